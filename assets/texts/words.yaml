@@ -52,6 +52,7 @@ Pledge: "Your word to an ally, which wins it over at once. A thing can be pledge
 Rival: "At each visit it bids for one ally, usually one that you need. Go there yourself, at a higher price, or that ally cools and its ask is lost."
 Call: "On each of its occasions a pledge is called with a chance of {call_chance}. Keep it and pay the bill, or break it and lose the support that it won. An ally that you betray also cools the one that it sways, and everybody believes your next pledges less."
 Red line: "Keeping some pledges turns a third member against you. Pledging them does not."
-Summit: "You may table one motion that eases the ruling. Failure costs {rebuff} office. A member that votes no loses what you pledged to it."
+Plot: "Before each summit the rival announces a plot against some allies. They cool unless you table the motion against it, and it passes. Like all its moves, a plot hurts more the better your chances are."
+Summit: "You may table one of the motions on its agenda, which is known in advance. Failure costs {rebuff} office. A member that votes no loses what you pledged to it."
 The last night: "On the eve of the crisis the allies make up their minds, and you may telephone two. One to whom you last kept your word helps for nothing, and brings the ally that it sways. One that you betrayed does not answer. The others are paid at once."
 Outcomes: "Security, office and independence. In a start with a calendar your score is their mean after the crisis, and each is won from 50. Cards trade office or independence for an ally's goodwill."

@@ -1,27 +1,32 @@
-"""Learn a calendar from random play, and compare the result with passing on other seeds.
+"""Learn a calendar by trial and error, and compare the result with passing on other seeds.
 
     python docs/examples/linear_learner.py [TRAINING_GAMES [TEST_GAMES]]
 
-A critic regresses the score on the position after the last move, which removes the luck of the last vote. An actor regresses the
-critic's value on how the random moves differed from the average legal move, and then always plays the move that it values most.
+A critic regresses the score on the position after the last move, which removes the luck of the last vote. The actor is a softmax
+over the moves' features. After each round of games it takes a step along the natural policy gradient, which is the regression of
+the critic's values on how the moves made differed from those that it expected to make. In the test it plays its likeliest move.
 """
 
 import sys
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
+from functools import partial
 from typing import NamedTuple
 
 import numpy as np
 from gymnasium import Env
+from scipy.special import softmax
 from scipy.stats import sem, t
 
 from sim.seats import summits_v0
 
 Observation = dict[str, np.ndarray]
-Policy = Callable[[Observation], int]
+Policy = Callable[[Observation], np.ndarray]
+"""Gives the probability of each action."""
 FIRST_TEST_SEED = 2_000_001
 POSITION = ("troops", "office", "independence")
 IN_SEAT, IN_MOVE = ([names.index(name) for name in POSITION] for names in (summits_v0.SEAT_FEATURES, summits_v0.MOVE_FEATURES))
-RIDGE = 3.0
+ROUNDS, STEP = 8, 0.6
+RIDGE = 10.0
 """Shrinks the weights as much as this many games in which the features had no effect."""
 
 
@@ -37,10 +42,12 @@ class Episode(NamedTuple):
 def play(env: Env, policy: Policy, seed: int) -> Episode:
     """Play one game."""
     observation, _ = env.reset(seed=seed)
+    rng = np.random.default_rng(seed)
     opening, differences = observation["seat"], np.zeros(len(summits_v0.MOVE_FEATURES))
     while True:
-        action, seat, moves = policy(observation), observation["seat"], observation["moves"]
-        differences += moves[action] - moves[observation["action_mask"] == 1].mean(axis=0)
+        chances, seat, moves = policy(observation), observation["seat"], observation["moves"]
+        action = int(rng.choice(len(chances), p=chances))
+        differences += moves[action] - chances @ moves
         observation, reward, terminated, truncated, info = env.step(action)
         if truncated:
             raise RuntimeError(f"the simulation failed with seed {seed}: {info['failure']}")
@@ -55,20 +62,27 @@ def regress(inputs: np.ndarray, targets: np.ndarray) -> np.ndarray:
     return np.linalg.solve(scaled.T @ scaled + RIDGE * np.eye(len(scale)), scaled.T @ (targets - targets.mean())) / scale
 
 
-def learn(env: Env, seeds: Iterable[int]) -> Policy:
-    """Play at random, and return the greedy policy. The opening position is among the inputs to absorb noise."""
-    rng = np.random.default_rng(0)
-    games = [play(env, lambda seen: int(rng.choice(np.flatnonzero(seen["action_mask"]))), seed) for seed in seeds]
-    scores, openings, closings, differences = map(np.array, zip(*games, strict=True))
-    values = closings @ regress(closings, scores)
-    weights = regress(np.hstack([differences, openings]), values)[: differences.shape[1]]
-    return lambda seen: int(np.argmax(np.where(seen["action_mask"], seen["moves"] @ weights, -np.inf)))
+def explore(weights: np.ndarray, seen: Observation) -> np.ndarray:
+    """Return the actor's probability of each action."""
+    return softmax(np.where(seen["action_mask"], seen["moves"] @ weights, -np.inf))
 
 
-def compare(training_games: int = 100, test_games: int = 40) -> tuple[np.ndarray, np.ndarray]:
+def learn(env: Env, count: int) -> Policy:
+    """Train on `count` games, and return the greedy policy. The opening position is among the inputs to absorb noise."""
+    weights, history = np.zeros(len(summits_v0.MOVE_FEATURES)), []
+    for seeds in np.array_split(np.arange(1, count + 1), min(ROUNDS, count)):
+        games = [play(env, partial(explore, weights), int(seed)) for seed in seeds]
+        history += games
+        critic = regress(np.array([game.closing for game in history]), np.array([game.score for game in history]))
+        _, openings, closings, differences = map(np.array, zip(*games, strict=True))
+        weights = weights + STEP * regress(np.hstack([differences, openings]), closings @ critic)[: len(weights)]
+    return lambda seen: np.eye(len(seen["moves"]))[np.argmax(explore(weights, seen))]
+
+
+def compare(training_games: int = 800, test_games: int = 200) -> tuple[np.ndarray, np.ndarray]:
     """Return the scores of the learner and of passing, on the same unseen seeds."""
     env, seeds = summits_v0.env(), range(FIRST_TEST_SEED, FIRST_TEST_SEED + test_games)
-    policies = (learn(env, range(1, training_games + 1)), lambda _: 0)
+    policies = (learn(env, training_games), lambda seen: np.eye(len(seen["moves"]))[0])
     learner, passing = (np.array([play(env, policy, seed).score for seed in seeds]) for policy in policies)
     return learner, passing
 

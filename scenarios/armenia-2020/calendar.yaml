@@ -3,7 +3,7 @@
 calendar:
   state: ARM
   opens: 2020-11-16
-  office: 72
+  office: 78
   independence: 70
   rival: {name: "Baku", state: AZE}
   crisis:
@@ -24,7 +24,7 @@ calendar:
     minds tonight, and you have time for two telephone calls.
   allies:
     RUS:
-      lean: -0.8
+      lean: 0.3
       scene: blocks
       sways: TJK
       line: "We have two partners in the Caucasus. Do not make us count to one."
@@ -104,9 +104,110 @@ calendar:
         paid: "The money was meant for the refugees from Karabakh. It will be in the papers."
         favour: "He is woken, and is gracious. He will speak to Minsk, as one veteran to another."
   motions:
-    observers: {title: "Observers on the border", text: "An attack becomes harder to deny", ease: 1.0, stance: 0.8}
-    one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1, ease: -0.5}
-    two-vetoes: {title: "Two vetoes cannot stop a ruling", text: "Russia keeps its own veto", dissent: 2, ease: -1.0}
+    observers:
+      title: "Observers on the border"
+      text: "An attack becomes harder to deny"
+      ease: 2.0
+      stance: 0.8
+      passed: "Twelve colonels arrive with binoculars. Whatever happens now, somebody will have seen it."
+    one-veto:
+      title: "One veto cannot stop a ruling"
+      text: "Russia keeps its veto. You give up yours"
+      ease: 1.5
+      dissent: 1
+      stance: -0.6
+      bill: {independence: 6}
+      passed: "Five small states have each lost a veto, and four of them know whose idea it was."
+    joint-command:
+      title: "A Russian general for the Caucasus"
+      text: "Moscow defends what it commands"
+      ease: 2.5
+      interests: {RUS: 2.2, KAZ: -0.4}
+      bill: {independence: 5}
+      passed: "He takes the office above your defence minister's. Your defeat would now be on his record."
+    unmarked-borders:
+      title: "The Soviet maps shall count"
+      text: "Others have unmarked borders too"
+      ease: 2.0
+      interests: {KGZ: 2.2, KAZ: 1.4, TJK: -0.8}
+      passed: "Bishkek has the maps framed. Dushanbe prefers an earlier edition."
+    no-revolutions:
+      title: "A declaration against revolutions"
+      text: "You came to power by one"
+      ease: 2.5
+      interests: {BLR: 2.2, TJK: 2.2}
+      bill: {office: 4}
+      passed: "You condemn the seizure of power from the street. Yerevan replays the film of you doing it."
+    hotline:
+      title: "A hotline between the six leaders"
+      text: "No aide can say that he is asleep"
+      ease: 3.0
+      strengthens_phone: 0.4
+      passed: "An ivory telephone without a dial is installed beside your bed."
+    open-books:
+      title: "Deals with outsiders must be declared"
+      text: "Baku's gifts become public. So do yours"
+      acts: [1, 2]
+      ease: 2.5
+      weakens_rival: 0.35
+      bill: {independence: 3}
+      passed: "The secretariat opens a register. Several crates of caviar go back unopened."
+    no-second-bloc:
+      title: "No military pacts outside the alliance"
+      text: "Brotherhood must stay cultural"
+      ease: 3.5
+      stance: 0.3
+      passed: "The Turkic summit adopts a common alphabet, and nothing else."
+      plot:
+        title: "A Turkic defence pact"
+        text: "Baku has invited its Turkic cousins to Shusha. The draft communiqué has a military annex."
+        targets: [KAZ, KGZ]
+        succeeded: "Two of your allies plant a tree in Shusha, and call your enemy their brother."
+    no-arms-sales:
+      title: "No arms for a member's enemy"
+      text: "It had not occurred to anybody"
+      ease: 3.5
+      stance: 0.3
+      passed: "The contract is postponed. Minsk asks who will now buy all these rockets."
+      plot:
+        title: "A billion for allied arms factories"
+        text: "Baku is ordering Belarusian rockets and Kazakh armoured cars. It will pay on delivery, in 2023."
+        targets: [BLR, KAZ]
+        succeeded: "Two of your allies now have a billion reasons to wish Baku good health."
+    allies-first:
+      title: "The treaty outranks all others"
+      text: "Moscow cannot be everybody's ally"
+      acts: [2, 3]
+      ease: 3.5
+      stance: 0.3
+      passed: "Moscow's lawyers change one word. Baku will be a valued partner."
+      plot:
+        title: "An alliance with Moscow"
+        text: "Baku has drafted a declaration of alliance with Russia. It is longer than yours, and mentions gas."
+        targets: [RUS]
+        succeeded: "Russia is now allied to both sides of your border, and sees no difficulty."
+    one-voice:
+      title: "No votes against an ally abroad"
+      text: "They need only be out of the room"
+      ease: 3.5
+      stance: 0.3
+      passed: "When the resolution is called, two ambassadors are found to be at lunch."
+      plot:
+        title: "A resolution of the Islamic states"
+        text: "Baku is collecting signatures that call you the aggressor. Each comes with a loan from the Gulf."
+        targets: [KGZ, TJK]
+        succeeded: "Bishkek and Dushanbe sign. They assure you that they did not read it."
+    joint-inquiry:
+      title: "A joint inquiry into forgeries"
+      text: "Let their own experts look"
+      ease: 3.5
+      stance: 0.3
+      passed: "The experts find that your secret letters were typed on an Azerbaijani keyboard."
+      plot:
+        title: "A dossier on your revolution"
+        text: "Baku is showing two old presidents letters in which you offer to train their students."
+        targets: [BLR, TJK]
+        succeeded: "Minsk and Dushanbe believe every word. They had always thought so."
   asks:
     road-guards:
       holder: RUS
@@ -115,7 +216,7 @@ calendar:
       text: >-
         You signed for a road to Nakhchivan. Somebody must stand on it whom both sides fear. Our border guards are already in
         the district, and need only your checkpoints.
-      bill: {independence: 12}
+      bill: {independence: 14}
       calls:
         - day: 2021-11-15
           text: >-
@@ -136,7 +237,7 @@ calendar:
       text: >-
         A day may come when many hands are raised against us in New York. We shall not count those. We shall count the ones
         that stay down, and look for yours.
-      bill: {office: 2, independence: 6}
+      bill: {office: 2, independence: 7}
       calls:
         - day: 2022-04-07
           when: "fired(ukraine_2022)"
@@ -153,7 +254,7 @@ calendar:
       text: >-
         You sent doctors and sappers to Aleppo, and we were touched. A coalition looks better with infantry in it. Yours
         would guard a few roads.
-      bill: {independence: 4, troops: 0.2}
+      bill: {independence: 5, troops: 0.2}
       calls:
         - day: 2021-04-20
           text: >-
@@ -172,7 +273,7 @@ calendar:
       text: >-
         Gyumri faces Turkey. Your trouble faces the other way. Give us the airfield at Sisian for forty-nine years, and we
         shall be near when you need us.
-      bill: {independence: 9}
+      bill: {independence: 10}
       calls:
         - day: 2022-01-24
           text: >-
@@ -213,7 +314,7 @@ calendar:
       text: >-
         Your man left that office early, under a cloud, and you say you are owed the rest of his term. Forget it. Give your
         claim to my man, and I shall forget the quarrel.
-      bill: {office: 4}
+      bill: {office: 5}
       calls:
         - day: 2022-09-01
           text: >-
@@ -229,7 +330,7 @@ calendar:
       text: >-
         Some of my citizens have taken a long holiday in Yerevan. They write a lot. We have a convention on extradition, you
         and I. I may send a list.
-      bill: {office: 5}
+      bill: {office: 6}
       calls:
         - day: 2021-05-25
           text: >-
@@ -249,7 +350,7 @@ calendar:
       text: >-
         Our country is entirely stable. Should that ever change, it would be valuable to have among the first arrivals a
         leader who was himself brought in by a crowd.
-      bill: {office: 8}
+      bill: {office: 9}
       calls:
         - day: 2022-01-06
           when: "crisis_open(kazakhstan_2022)"
@@ -266,7 +367,7 @@ calendar:
       text: >-
         Our containers would like a way to Europe that does not pass through Russia. We say this with the greatest respect
         for Russia. Your road, without anybody's guards, would do.
-      bill: {office: 4}
+      bill: {office: 5}
       offends: RUS
       calls:
         - day: 2021-11-22
@@ -287,7 +388,7 @@ calendar:
       text: >-
         We have a distinguished statesman who would be happier in Moscow than at home. Armenia has an old claim to the
         secretariat. It would be gracious to let it lapse.
-      bill: {office: 4}
+      bill: {office: 5}
       calls:
         - day: 2022-09-02
           text: >-
@@ -325,7 +426,7 @@ calendar:
       text: >-
         All these years in this alliance, and we get the exercises and the dust. Give us your claim to the top job. We have a
         general who needs to be out of town.
-      bill: {office: 4}
+      bill: {office: 5}
       calls:
         - day: 2022-08-31
           text: >-
@@ -405,7 +506,7 @@ calendar:
       text: >-
         Certain Pamiris have found that Yerevan needs no visa. They call themselves journalists. A stable country, like a
         good family, settles such things at home.
-      bill: {office: 5}
+      bill: {office: 6}
       calls:
         - day: 2021-04-12
           text: >-

@@ -25,7 +25,7 @@ calendar:
     making up their minds tonight, and you have time for two telephone calls.
   allies:
     RUS:
-      lean: -1.3
+      lean: -0.3
       scene: blocks
       sways: TJK
       line: "We have known your predecessor for thirty years. You, we are still reading."
@@ -105,9 +105,110 @@ calendar:
         paid: "Forty families are woken before dawn. None of them was on a square."
         favour: "He recognises a colleague in need, and says so to Minsk."
   motions:
-    watch-list: {title: "A joint watch on foreign agitators", text: "A foreign hand becomes easier to see", ease: 1.0, stance: 0.8}
-    one-veto: {title: "One veto cannot stop a ruling", text: "Russia keeps its own veto", dissent: 1}
-    two-vetoes: {title: "Two vetoes cannot stop a ruling", text: "Russia keeps its own veto", dissent: 2, ease: -1.0}
+    watch-list:
+      title: "A joint watch on foreign agitators"
+      text: "A foreign hand becomes easier to see"
+      ease: 2.0
+      stance: 0.8
+      passed: "Six security services begin to look for a foreign hand. None has ever failed to find one."
+    one-veto:
+      title: "One veto cannot stop a ruling"
+      text: "Russia keeps its veto. You give up yours"
+      ease: 1.5
+      dissent: 1
+      stance: -0.6
+      bill: {independence: 6}
+      passed: "Five states have each lost a veto, and four of them know whose idea it was."
+    open-airfields:
+      title: "Allied aircraft may land unannounced"
+      text: "Only one ally has the aircraft"
+      ease: 2.5
+      interests: {RUS: 2.2, KGZ: -0.4}
+      bill: {independence: 5}
+      passed: "Russian officers measure your runways, including those that you had not mentioned."
+    guard-duty:
+      title: "Peacekeepers shall not fire on crowds"
+      text: "Two of your allies came from a crowd"
+      ease: 2.0
+      interests: {ARM: 2.0, KGZ: 1.6, BLR: -0.8}
+      passed: "Yerevan and Bishkek can tell that to their parliaments. Minsk asks what the rifles are for."
+    extradition:
+      title: "Extradition without a court"
+      text: "You had promised a listening state"
+      ease: 2.5
+      interests: {BLR: 2.2, TJK: 2.2}
+      bill: {office: 4}
+      passed: "Two presidents send their lists that evening. Almaty's lawyers send you your own speeches."
+    hotline:
+      title: "A hotline between the six leaders"
+      text: "It bypasses the old guard's switchboard"
+      ease: 3.0
+      strengthens_phone: 0.4
+      passed: "You now have one telephone that does not click."
+    one-channel:
+      title: "Allies deal only with heads of state"
+      text: "The old guard will take it as a challenge"
+      acts: [1, 2]
+      ease: 2.5
+      weakens_rival: 0.35
+      bill: {office: 4}
+      passed: "His envoys are now met by deputy ministers. At home, his newspapers discover your faults."
+    no-honorary-chair:
+      title: "One chair for each member"
+      text: "A small matter of furniture"
+      ease: 3.5
+      stance: 0.3
+      passed: "He is given a medal instead, by post."
+      plot:
+        title: "An honorary chair for the old man"
+        text: "His two oldest colleagues are asked to seat him at the council for life. They like the precedent."
+        targets: [BLR, TJK]
+        succeeded: "He sits between Minsk and Dushanbe, and they talk of old times. You are handed the coats."
+    shared-files:
+      title: "Intelligence goes through the council"
+      text: "You would read what your spies send"
+      ease: 3.5
+      stance: 0.3
+      passed: "The file reaches you first. You correct its Chinese, and pass it on."
+      plot:
+        title: "A file on your years in Beijing"
+        text: "Your own spy chief is preparing a file for Moscow. It explains why your Chinese is so good."
+        targets: [RUS]
+        succeeded: "The Kremlin does not believe the file, and keeps it on the desk."
+    free-transit:
+      title: "Joint posts on allied borders"
+      text: "The customs service is not yours yet"
+      ease: 3.5
+      stance: 0.3
+      passed: "With allied inspectors watching, the scanners turn out to work."
+      plot:
+        title: "A blockade in your name"
+        text: "The old guard runs the customs. It means to stop every lorry from the south, and say that you ordered it."
+        targets: [KGZ, TJK]
+        succeeded: "Two countries' exports rot at your border, under your portrait."
+    no-foreign-funds:
+      title: "No money for an ally's politicians"
+      text: "Nobody can oppose it in public"
+      ease: 3.5
+      stance: 0.3
+      passed: "Several deputies cancel their orders for cars."
+      plot:
+        title: "Two parliaments for sale"
+        text: "Only two allies must ask a parliament before sending troops. The family's bankers are visiting both."
+        targets: [ARM, KGZ]
+        succeeded: "Deputies in Yerevan and Bishkek discover a deep belief in non-interference."
+    sealed-records:
+      title: "Leaders' conversations stay secret"
+      text: "Each of them has said worse"
+      acts: [2, 3]
+      ease: 3.5
+      stance: 0.3
+      passed: "Everybody thinks of his own tapes. Yours is returned unplayed."
+      plot:
+        title: "A tape of you at dinner"
+        text: "You once did impressions of the leaders of Belarus and Armenia. The old guard has the recording."
+        targets: [BLR, ARM]
+        succeeded: "Each thinks that you have caught the other perfectly. Neither will forgive you."
   asks:
     reactor:
       holder: RUS
@@ -115,7 +216,7 @@ calendar:
       text: >-
         You dig two fifths of the world's uranium, and sit in the dark. Let us build you a reactor. We supply the loan, the fuel
         and the engineers. It is only for sixty years.
-      bill: {independence: 18}
+      bill: {independence: 15}
       calls:
         - day: 2021-09-03
           text: >-
@@ -135,7 +236,7 @@ calendar:
       text: >-
         Three and a half million Russians live with you, mostly near us. We should hate them to feel abroad. Our deputies are
         excitable people, and some of them own old maps.
-      bill: {office: 13, independence: 4}
+      bill: {office: 11, independence: 3}
       calls:
         - day: 2021-08-16
           text: >-
@@ -155,7 +256,7 @@ calendar:
       text: >-
         You once said that you would not call it an annexation. That was a sentence with a hole in it. We should like to hear
         what you would call it.
-      bill: {office: 4, independence: 13}
+      bill: {office: 3, independence: 11}
       calls:
         - day: 2021-08-23
           text: >-
@@ -174,7 +275,7 @@ calendar:
       text: >-
         The Pentagon has built you a house for plague in Almaty. We are sure that it is for the marmots. We would be surer with
         a desk there, and a key.
-      bill: {independence: 14}
+      bill: {independence: 12}
       calls:
         - day: 2021-05-17
           text: >-
@@ -194,7 +295,7 @@ calendar:
       text: >-
         I have two fine refineries and one supplier, who turns the tap whenever I have an opinion. Sell me a million tonnes. Just
         so that he sees it go by in his own pipe.
-      bill: {office: 4}
+      bill: {office: 3}
       offends: RUS
       calls:
         - day: 2021-05-10
@@ -215,7 +316,7 @@ calendar:
       text: >-
         You were a big man at the United Nations, you know which fork to use. So go and tell them that I am a legitimate
         president! From you it will sound like a foreign language.
-      bill: {independence: 7}
+      bill: {independence: 6}
       calls:
         - day: 2021-05-28
           text: >-
@@ -255,7 +356,7 @@ calendar:
       text: >-
         One day you will want us to see an attack where others see a muddle. So shall we, and sooner. When Baku's soldiers stand
         on our land, will you say whose land it is?
-      bill: {independence: 6}
+      bill: {independence: 5}
       offends: BLR
       calls:
         - day: 2021-05-19
@@ -276,7 +377,7 @@ calendar:
       text: >-
         We buried four thousand boys, and our ally sent the winner congratulations. I do not ask you to weep. When the Turkic
         presidents raise their glasses, leave yours on the table.
-      bill: {office: 8}
+      bill: {office: 7}
       calls:
         - day: 2021-03-31
           text: >-
@@ -338,7 +439,7 @@ calendar:
       text: >-
         The Toktogul reservoir is so low that you can see the old village. When Bishkek gets cold, it changes presidents. Lend
         us fuel. You do not want that habit to spread.
-      bill: {office: 8}
+      bill: {office: 7}
       calls:
         - day: 2021-09-27
           text: >-
@@ -357,7 +458,7 @@ calendar:
       text: >-
         We joined a customs union with you, and the queue got longer. Our apricots turn to jam at your border. Somebody there is
         getting very rich. Is it you? No? Then open it.
-      bill: {office: 7}
+      bill: {office: 6}
       calls:
         - day: 2021-04-19
           text: >-
@@ -420,7 +521,7 @@ calendar:
       text: >-
         Everybody is preparing to have tea with the Taliban. I alone have not forgotten what they are. They will eat your bread.
         When the day comes, let them ask my pardon for it first.
-      bill: {office: 6, independence: 3}
+      bill: {office: 5, independence: 3}
       calls:
         - day: 2021-09-28
           when: "fired(taliban_2021)"

@@ -8,7 +8,7 @@ cards:
     bookmark: two-presidents
     seats: [KAZ]
     comes: 2021-05-03
-    when: "fired(kyrgyz_tajik_2021)"
+    when: "fired(kyrgyz_tajik_2021) and not pledge_owed(side-with-dushanbe)"
     place: capital
     speaker: {office: foreign minister}
     title: "Two allies go to war"
@@ -33,7 +33,7 @@ cards:
     bookmark: two-presidents
     seats: [KAZ]
     comes: 2021-05-17
-    when: "fired(syunik_2021)"
+    when: "fired(syunik_2021) and not pledge_owed(border-vote)"
     place: capital
     speaker: {office: foreign minister}
     title: "Baku crosses into Armenia"
@@ -113,7 +113,7 @@ cards:
     since: 2021-08-01
     rate: 0.09
     once: true
-    when: "today < '2021-10-15' and not pledge_kept(language)"
+    when: "today < '2021-10-15' and not pledge_kept(language) and not pledge_owed(language)"
     place: capital
     speaker: {office: minister}
     title: "The language patrols"

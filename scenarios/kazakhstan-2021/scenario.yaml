@@ -13,7 +13,9 @@ include: [calendar.yaml, cards.yaml]
 
 parameters:
   calendar_pledge: 3.2
-  calendar_rival: 1.6
+  calendar_rival: 1.0
+  calendar_phone: 1.2
+  calendar_warning: 0.3
   calendar_resolve: 40
   calendar_spread: 0.6
   calendar_abroad: 2

@@ -3,7 +3,7 @@
 calendar:
   state: RUS
   opens: 2020-12-07
-  office: 80
+  office: 84
   independence: 76
   rival: {name: "The West"}
   crisis:
@@ -24,7 +24,7 @@ calendar:
     their minds tonight, and you have time for two telephone calls.
   allies:
     BLR:
-      lean: -0.5
+      lean: 0.1
       scene: pipes
       sways: KAZ
       line: "I am with you to the end, elder brother! My soldiers, however, are needed for the potatoes."
@@ -40,7 +40,7 @@ calendar:
         paid: "Eight billion dollars vanish. Your finance minister asks for a glass of water."
         favour: "For once he asks for nothing. He rings Astana, and is not diplomatic."
     ARM:
-      lean: 2.3
+      lean: 2.9
       scene: market
       sways: KGZ
       line: "You told us that the treaty stops at the recognised border. We wrote it down."
@@ -56,7 +56,7 @@ calendar:
         paid: "Twenty years of patient acquisition are undone by fax."
         favour: "Yerevan pays its debts. It tells Bishkek that small states must stick to the treaty."
     KAZ:
-      lean: 1.2
+      lean: 1.8
       scene: steppe
       sways: TJK
       line: "We follow with interest any theory by which a neighbour's provinces become yours."
@@ -72,7 +72,7 @@ calendar:
         paid: "Gagarin's launch pad is now abroad in every sense."
         favour: "Astana finds a formula, and lends it to Dushanbe."
     KGZ:
-      lean: 1.7
+      lean: 2.3
       scene: lake
       sways: ARM
       line: "A million of ours sweep your streets. Must they dig your trenches too?"
@@ -88,7 +88,7 @@ calendar:
         paid: "Two battalions lose every third man. Russian mothers ask why theirs must stay."
         favour: "Bishkek has not forgotten. It tells Yerevan that you can keep a promise."
     TJK:
-      lean: 1.9
+      lean: 2.5
       scene: column
       sways: BLR
       line: "We are a small nation, but an old one. You send us deputy ministers."
@@ -104,9 +104,116 @@ calendar:
         paid: "You are now a tenant in Dushanbe. Your other landlords take note."
         favour: "He speaks for twenty minutes on respect, and agrees. Then he repeats it all to Minsk."
   motions:
-    joint-staff: {title: "Allied officers on your western border", text: "An attack becomes harder to deny", ease: 1.0, stance: 0.8}
-    one-veto: {title: "One veto cannot stop a ruling", text: "You keep your own veto", dissent: 1}
-    two-vetoes: {title: "Two vetoes cannot stop a ruling", text: "You keep your own veto", dissent: 2}
+    joint-staff:
+      title: "Allied officers on your western border"
+      text: "An attack becomes harder to deny"
+      ease: 2.0
+      stance: 0.8
+      bill: {independence: 2}
+      passed: "Five flags go up over a barracks near Belgorod. Whoever shells it will have hit them all."
+    one-veto:
+      title: "One veto cannot stop a ruling"
+      text: "You keep your veto, and they will resent it"
+      ease: 1.5
+      dissent: 1
+      stance: -1.6
+      bill: {independence: 4}
+      passed: "They sign, in exchange for committees. Each has understood that it may be the one outvoted."
+    borders-of-1991:
+      title: "The members' borders are final"
+      text: "Two of them have been wondering"
+      ease: 2.5
+      interests: {KAZ: 2.2, BLR: 1.4}
+      bill: {office: 6}
+      passed: "Two neighbours breathe out. Your patriots ask who allowed you to give away their provinces."
+    unmarked-borders:
+      title: "The treaty covers disputed borders"
+      text: "Yours will not be the only one"
+      ease: 2.0
+      interests: {ARM: 2.2, KGZ: 1.4, TJK: -0.8}
+      passed: "Yerevan has asked for this for years, and wonders aloud why you want it now."
+    rotating-command:
+      title: "The command rotates among the members"
+      text: "It has always been a Russian's"
+      ease: 2.5
+      interests: {TJK: 1.8, KGZ: 1.0, BLR: 1.0}
+      bill: {independence: 6}
+      passed: "A Tajik general orders a larger cap. Your own must now salute it."
+    hotline:
+      title: "A hotline between the six leaders"
+      text: "They have begun to miss your calls"
+      ease: 3.0
+      strengthens_phone: 0.4
+      passed: "Your technicians install five telephones that cannot be unplugged."
+    foreign-agents:
+      title: "A common law on foreign agents"
+      text: "Western money must wear a label"
+      acts: [1, 2]
+      ease: 2.5
+      weakens_rival: 0.35
+      interests: {ARM: -0.8}
+      passed: "The foundations pack their files. Half of Armenia's cabinet used to work for them."
+    own-payments:
+      title: "A fund for allies under sanctions"
+      text: "You would cover their losses"
+      acts: [3]
+      ease: 3.5
+      stance: 0.3
+      bill: {office: 3}
+      passed: "The bankers stay, and begin to find remarkable losses."
+      plot:
+        title: "Sanctions on those who help you"
+        text: "An American is touring Kazakh and Armenian banks. He asks how they would manage without dollars."
+        targets: [KAZ, ARM]
+        succeeded: "Your bank cards stop working in two allied capitals. So do your arguments."
+    no-foreign-bases:
+      title: "No foreign troops, even in transit"
+      text: "The Americans are looking for a room"
+      acts: [1, 2]
+      ease: 3.5
+      stance: 0.3
+      passed: "The Pentagon is told that the airfields are being repainted."
+      plot:
+        title: "American airfields in Central Asia"
+        text: "Leaving Afghanistan, the Pentagon wants to stay nearby. Unlike you, it pays rent."
+        targets: [KGZ, TJK]
+        succeeded: "No base opens, but Bishkek and Dushanbe have learned what yours should cost."
+    no-separate-peace:
+      title: "No separate talks on sanctions"
+      text: "Minsk has changed sides before"
+      ease: 3.5
+      stance: 0.3
+      passed: "He denounces the Western offer with passion, and keeps a copy."
+      plot:
+        title: "A door to Europe, ajar"
+        text: "Brussels hints at fewer sanctions for Minsk, and Yerevan will carry the letters in return for visas."
+        targets: [BLR, ARM]
+        succeeded: "Nothing is signed. Two allies merely take care not to be photographed with you."
+    common-transit:
+      title: "Allied freight crosses Russia freely"
+      text: "You lose a lever, and keep the road"
+      ease: 3.5
+      stance: 0.3
+      bill: {independence: 2}
+      passed: "The European study of the Caspian route is extended by five years."
+      plot:
+        title: "A trade route around you"
+        text: "Europe offers to pay for railways and ferries from China to Turkey. You are not on the map."
+        targets: [KAZ, KGZ]
+        succeeded: "The first train goes round you, with two presidents waving from it."
+    safe-deposits:
+      title: "A haven for allied fortunes"
+      text: "Your banks will ask no questions"
+      acts: [2, 3]
+      ease: 3.5
+      stance: 0.3
+      bill: {office: 3}
+      passed: "Several heavy aircraft land in Moscow. A blogger has their numbers."
+      plot:
+        title: "A list of the presidents' villas"
+        text: "Western lawyers have traced what two ruling families own abroad. They have not yet decided to freeze it."
+        targets: [TJK, BLR]
+        succeeded: "Two presidents hear from their children, and begin to speak of peace."
   asks:
     gas-for-minsk:
       holder: BLR
@@ -115,7 +222,7 @@ calendar:
       text: >-
         We rotted in the same trenches, and I pay twice what Smolensk pays! Is it a different gas? Does it get tired on the way?
         Gazprom has room for one discount. I have room for it too.
-      bill: {office: 7}
+      bill: {office: 6}
       calls:
         - day: 2021-11-30
           text: >-
@@ -135,7 +242,7 @@ calendar:
       text: >-
         Give me Iskanders. Not your crews with my flag on the door: mine, with my own button. I shall not press it. I only want
         the Poles to wonder, and perhaps you a little.
-      bill: {independence: 15}
+      bill: {independence: 13}
       calls:
         - day: 2021-11-15
           text: >-
@@ -155,7 +262,7 @@ calendar:
       text: >-
         Your people keep bringing me road maps, and every road ends in the Kremlin. One currency, one parliament, and I am what,
         a governor? Burn the last map, and I am your brother for life.
-      bill: {office: 5, independence: 8}
+      bill: {office: 4, independence: 7}
       calls:
         - day: 2021-11-04
           text: >-
@@ -174,7 +281,7 @@ calendar:
       text: >-
         You are our ally, and you call yourself a mediator. Can a man be both? When they cross our border, say who crossed
         it. One sentence, with a subject and a verb.
-      bill: {independence: 5}
+      bill: {independence: 4}
       offends: KAZ
       calls:
         - day: 2021-05-17
@@ -197,7 +304,7 @@ calendar:
       text: >-
         Our air defence lies in a scrapyard in Baku, where they show it to schoolchildren. We will pay for more in advance. We
         ask for something unusual: that it then arrives.
-      bill: {office: 6, troops: 0.15}
+      bill: {office: 5, troops: 0.15}
       calls:
         - day: 2021-11-17
           text: >-
@@ -217,7 +324,7 @@ calendar:
       text: >-
         You have had a base with us for a quarter of a century, and it has watched two wars from the window. Put a brigade where
         the shooting is. They would not dare, if it were you.
-      bill: {office: 11, troops: 0.25}
+      bill: {office: 9, troops: 0.25}
       calls:
         - day: 2021-08-26
           text: >-
@@ -237,7 +344,7 @@ calendar:
       text: >-
         You own our pipes, our railway and the meter on my wall. We have lost a war and have refugees in every school. Could the
         ally have a word with the owner?
-      bill: {office: 4}
+      bill: {office: 3}
       calls:
         - day: 2021-12-13
           text: >-
@@ -256,7 +363,7 @@ calendar:
       text: >-
         Four fifths of our oil exports cross your land to Novorossiysk. We have observed that the weather there depends on our
         statements. A treaty might improve the climate.
-      bill: {independence: 13}
+      bill: {independence: 11}
       calls:
         - day: 2021-08-12
           text: >-
@@ -276,7 +383,7 @@ calendar:
       text: >-
         Certain of your deputies describe our northern provinces as a gift from Russia. We are sure that they speak only for
         themselves. It would be reassuring to see one of them lose something.
-      bill: {office: 9}
+      bill: {office: 8}
       calls:
         - day: 2021-08-18
           text: >-
@@ -296,7 +403,7 @@ calendar:
       text: >-
         Our north burns coal, and your pipes end just across the border. We would welcome them at a friendly price, provided that
         the pipes became ours. We mention that China has also called.
-      bill: {office: 4, independence: 3}
+      bill: {office: 3, independence: 3}
       offends: BLR
       calls:
         - day: 2021-10-07
@@ -339,7 +446,7 @@ calendar:
       text: >-
         A third of our economy is sent home from your building sites. Your police treat our boys as a cash machine, then ban
         them for five years. Tear up the blacklist. It costs you nothing.
-      bill: {office: 9}
+      bill: {office: 8}
       calls:
         - day: 2021-09-06
           text: >-
@@ -404,7 +511,7 @@ calendar:
       text: >-
         I gave you a base until 2042 and asked no rent. I do count the men in it. When the Afghans come to the river, I wish to
         count more of them, and not fewer.
-      bill: {office: 10, troops: 0.25}
+      bill: {office: 8, troops: 0.25}
       calls:
         - day: 2021-08-24
           when: "fired(taliban_2021)"
@@ -425,7 +532,7 @@ calendar:
       text: >-
         You receive the Taliban in Moscow, and I learn of it from television. I do not ask for money. I ask that on Afghanistan
         you do nothing until you have heard me, to the end.
-      bill: {independence: 8}
+      bill: {independence: 7}
       calls:
         - day: 2021-10-19
           when: "fired(taliban_2021)"

@@ -2,6 +2,7 @@
 # The dated occasions are real. The answers, their sizes and all other scenes are invented, and no line is a quotation.
 # A logit costs about 3 points. Few answers gain points on balance, so that selling goodwill is no recipe.
 # The cards with `comes` announce the great events. The rates of the others deal about three of them in a game.
+# A card stays away while a pledge is owed that one of its answers would break.
 # The answers that ministers give roughly cancel out over a game.
 cards:
   almaty-burns:
@@ -68,7 +69,7 @@ cards:
     bookmark: first-among-equals
     seats: [RUS]
     comes: 2022-09-13
-    when: "fired(armenia_sept_2022)"
+    when: "fired(armenia_sept_2022) and not pledge_owed(name-baku) and not pledge_owed(guards-for-syunik)"
     place: capital
     speaker: {office: foreign minister}
     title: "Baku attacks Armenia"
@@ -126,7 +127,7 @@ cards:
     since: 2021-09-01
     rate: 0.15
     once: true
-    when: "fired(taliban_2021) and today < '2021-10-15'"
+    when: "fired(taliban_2021) and today < '2021-10-15' and not pledge_owed(respect)"
     place: capital
     speaker: {office: foreign minister}
     title: "Kabul has fallen"
@@ -153,7 +154,7 @@ cards:
     since: 2021-09-01
     rate: 0.25
     once: true
-    when: "today < '2021-09-15'"
+    when: "today < '2021-09-15' and not pledge_owed(migrants)"
     place: capital
     speaker: {office: minister}
     title: "A theme for the election"

@@ -20,11 +20,13 @@ include: [calendar.yaml, cards.yaml]
 
 parameters:
   calendar_pledge: 3.2
-  calendar_rival: 1.15
+  calendar_rival: 0.85
+  calendar_phone: 1.2
+  calendar_warning: 0.3
   calendar_resolve: 40
   calendar_spread: 0.6
   calendar_abroad: 2
-  calendar_defeat: 1.0  # a ruler who began the war answers for a defeat at home
+  calendar_defeat: 0.8  # a ruler who began the war answers for a defeat at home
 
 flags: {appealed: false}  # in the announced crisis
 

@@ -45,6 +45,8 @@ def scenario_schema() -> dict[str, Any]:
         )["properties"]
         for key in properties:
             told = {name: value for name, value in properties[key].items() if name != "title"}  # the title only repeats the key
+            if told.get("default", ...) is None:  # an editor would complete the key with `null`, which says nothing
+                del told["default"]
             properties[key] = {**told, "description": meaning_of(model, key)}
     for definition in definitions.values():
         definition.pop("title", None)  # it only repeats the definition's name

@@ -10,7 +10,7 @@ from sim.living.deterrence import forget_attack
 from sim.summits import motions, pledges, schedule
 from sim.summits.advice import advise
 from sim.summits.decisions import follow_advice, let_rival_move, make_own_move, pending_decision, settle
-from sim.summits.outlook import chance_of_rescue, imagine_announced, poll_first_vote
+from sim.summits.outlook import attends, chance_of_rescue, imagine_announced, poll_first_vote
 from sim.vocab import calendars, kinds
 from sim.world.chronicle import schedule_wakeup
 from sim.world.pools import IMAGINED, close_decision, proposal_slot
@@ -78,6 +78,12 @@ def suppose_reply(world: WorldRows, setting: SettingRows, kind: int, option: int
 def read_relation(world: WorldRows, setting: SettingRows, member: int) -> int:
     """Return a member's `relation_of`, without changing the world."""
     return pledges.relation_of(world, setting, member)
+
+
+@entry
+def read_attendance(world: WorldRows, member: int) -> bool:
+    """Return whether a member `attends`, without changing the world."""
+    return attends(world, member)
 
 
 @entry

@@ -184,6 +184,7 @@ WORDS: dict[str, Callable[[EventContext], object]] = {
     "ask": calendar_text("asks"),
     "taken": calendar_text("asks_taken"),
     "summit_motion": calendar_text("summit_motions"),
+    "plot": calendar_text("plots"),
     "rival": lambda context: context.names.words("calendar", "rival", context.language),
     "event": title_words,
     "message": lambda context: context.names.message(int(context.row.subject), int(context.row.detail), context.language) or "",

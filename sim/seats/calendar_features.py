@@ -53,15 +53,20 @@ def move_features(seen: Calendar, answer: Answer) -> np.ndarray:
     """Return the `MOVE_FEATURES` of an answer. The changes by a summit's motion are means over its adoption and rejection."""
     before, outcomes, passes = seen.outlook(), seen.outcomes(), answer.passes
     rebuff = min(outcomes.office, float(seen.game.setting.parameters["calendar_rebuff"][0]))
+    rejected = next((one for one in seen.answers() if one.id == "summit:nothing"), answer)
+    cases = ((passes, answer.after.troops), (1.0 - passes, rejected.after.troops))
+    factor = sum(chance * log((troops + FLOOR) / (before.troops + FLOOR)) for chance, troops in cases)
     values = {
-        "chance": passes, "troops": passes * (answer.after.troops - before.troops),
-        "troops_factor": passes * log((answer.after.troops + FLOOR) / (before.troops + FLOOR)) / log(1.0 + 1.0 / FLOOR),
+        "chance": passes, "troops": sum(chance * troops for chance, troops in cases) - before.troops,
+        "troops_factor": factor / log(1.0 + 1.0 / FLOOR),
         "office": (passes * (answer.outcomes.office - outcomes.office) - (1.0 - passes) * rebuff) / calendars.FULL,
         "independence": passes * (answer.outcomes.independence - outcomes.independence) / calendars.FULL,
     }  # fmt: skip
     member = answer.order.whom
     if answer.order.kind == "phone" and member:
         values["defenders"] = -seen.phone_bill(member).troops
+    elif answer.order.kind == "summit" and answer.subject:
+        values["defenders"] = -passes * seen.entry.motions[answer.subject].bill.troops
     elif answer.order.option in ("pledge", "keep"):
         ask = next(one for one in seen.asks() if one.id == answer.subject)
         member = ask.entry.holder

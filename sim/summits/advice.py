@@ -1,13 +1,13 @@
 """The rule of thumb by which the computer answers a calendar's decisions.
 
-It weighs each bill against the factor by which the move raises the chance of troops. `resolve` is the bill, in points, that it
-pays for a factor of e. Factors are used because under consensus the first member won barely shows in the chance itself.
+It weighs each bill against the factor by which the move raises the chance of the ruling. `resolve` is the bill, in points, that
+it pays for a factor of e. Factors are used because under consensus the first member won barely shows in the chance itself.
 """
 
 from sim.compiler import rule
 from sim.summits.motions import chance_at_summit, warm_members
 from sim.summits.night import answers_phone, move_stances_by_phone
-from sim.summits.outlook import chance_of_rescue, restore_stances, save_stances, shift_stance
+from sim.summits.outlook import chance_of_ruling, is_ally, restore_stances, save_stances, shift_stance
 from sim.summits.pledges import (
     arouse_jealousy,
     bill_factor,
@@ -18,6 +18,7 @@ from sim.summits.pledges import (
     price_factor,
     relation_of,
 )
+from sim.summits.plots import cool_targets, strength
 from sim.vocab import calendars, kinds
 from sim.vocab.arithmetic import log
 from sim.world.row_types import SettingRows, WorldRows
@@ -33,7 +34,7 @@ FAVOUR_USED = 0.5
 @rule
 def prospect(world: WorldRows, setting: SettingRows, resolve: float) -> float:
     """Return the worth of the present stances in points, and restore the saved ones."""
-    worth = resolve * log(FLOOR + chance_of_rescue(world, setting))
+    worth = resolve * log(FLOOR + chance_of_ruling(world, setting))
     restore_stances(world)
     return worth
 
@@ -55,7 +56,7 @@ def bill_of(world: WorldRows, setting: SettingRows, ask: int) -> float:
 def forestall_rival(world: WorldRows, setting: SettingRows, member: int) -> None:
     """Credit a member with the stance that the rival would have taken at even odds, if it is the one that is courted."""
     if member == world.calendar[0].courted:
-        shift_stance(world, member, setting.parameters[0].calendar_rival)
+        shift_stance(world, member, strength(world, setting))
 
 
 @rule
@@ -109,17 +110,48 @@ def advise_call(world: WorldRows, setting: SettingRows, ask: int, resolve: float
 
 
 @rule
+def credit_later_effects(world: WorldRows, setting: SettingRows, motion: int) -> None:
+    """Share among the allies the stance that a motion will gain later, from a weaker rival or from better telephone calls."""
+    definition, logits, allies = setting.motion_definitions[motion], 0.0, 0.0
+    saved = definition.weakens_rival * strength(world, setting)
+    for index in range(world.calendar[0].next_step, setting.calendar_steps.shape[0]):
+        kind = setting.calendar_steps[index].kind
+        if kind == calendars.VISIT or kind == calendars.SUMMIT or kind == calendars.PHONE:
+            logits += saved
+        if kind == calendars.PHONE:
+            logits += definition.strengthens_phone * setting.parameters[0].calendar_phone
+    for member in range(world.states.shape[0]):
+        allies += 1.0 if is_ally(world, member) else 0.0
+    for member in range(world.states.shape[0]):
+        if is_ally(world, member):
+            shift_stance(world, member, logits / allies)
+
+
+@rule
+def worth_of_motion(world: WorldRows, setting: SettingRows, motion: int, resolve: float) -> float:
+    """Return the prospect after a summit that adopts a motion, less its bill."""
+    charter, definition = world.charters[world.now[0].focus], setting.motion_definitions[motion]
+    dissent = charter.dissent
+    charter.dissent = max(dissent, definition.dissent)
+    warm_members(world, setting, motion)
+    if motion != world.calendar[0].plot:
+        cool_targets(world, setting)
+    credit_later_effects(world, setting, motion)
+    worth = prospect(world, setting, resolve)
+    charter.dissent = dissent
+    return worth - points_of(setting, definition.office, definition.independence, definition.troops)
+
+
+@rule
 def advise_summit(world: WorldRows, setting: SettingRows, legal: int, resolve: float) -> int:
     """Return the option of a summit."""
-    charter = world.charters[world.now[0].focus]
-    option, best, dissent, present = calendars.NOTHING, 0.0, charter.dissent, prospect(world, setting, resolve)
+    cool_targets(world, setting)
+    option, best, present = calendars.NOTHING, 0.0, prospect(world, setting, resolve)
     for motion in range(calendars.MOST_MOTIONS):
         if (legal >> (motion + 1)) & 1 == 1:
             passes = chance_at_summit(world, setting, motion)
-            warm_members(world, setting, motion)
-            charter.dissent = max(dissent, setting.motion_definitions[motion].dissent)
-            gain = passes * (prospect(world, setting, resolve) - present) - (1.0 - passes) * setting.parameters[0].calendar_rebuff
-            charter.dissent = dissent
+            gain = passes * (worth_of_motion(world, setting, motion, resolve) - present)
+            gain -= (1.0 - passes) * setting.parameters[0].calendar_rebuff
             if gain > best:
                 option, best = motion + 1, gain
     return option
@@ -128,13 +160,13 @@ def advise_summit(world: WorldRows, setting: SettingRows, legal: int, resolve: f
 @rule
 def advise_phone(world: WorldRows, setting: SettingRows, resolve: float) -> tuple[int, int]:
     """Return the option of a telephone call, and the member or -1. No later move builds on it, so it weighs the chance itself."""
-    whom, best, present = -1, 0.0, chance_of_rescue(world, setting)
+    whom, best, present = -1, 0.0, chance_of_ruling(world, setting)
     for member in range(world.states.shape[0]):
         if answers_phone(world, setting, member):
             ally, is_friend = setting.ally_definitions[member], relation_of(world, setting, member) == calendars.FRIEND
             move_stances_by_phone(world, setting, member, is_friend, 1.0)
             forestall_rival(world, setting, member)
-            gain = LAST_FACTOR * resolve * (chance_of_rescue(world, setting) - present)
+            gain = LAST_FACTOR * resolve * (chance_of_ruling(world, setting) - present)
             restore_stances(world)
             if not is_friend:
                 gain -= price_factor(world, setting, member) * points_of(setting, ally.office, ally.independence, ally.troops)

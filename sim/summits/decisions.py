@@ -2,10 +2,12 @@
 
 from sim.compiler import rule
 from sim.summits.advice import advise
-from sim.summits.motions import hold_vote, motions_available
+from sim.summits.agenda import motions_available
+from sim.summits.motions import hold_vote
 from sim.summits.night import answers_phone, dial
-from sim.summits.outlook import is_ally
+from sim.summits.outlook import attends
 from sim.summits.pledges import DRAW_CALL, answer_call, go_abroad, make_pledge, offered_by
+from sim.summits.plots import end_summit
 from sim.summits.rival import choose_courted, rival_moves
 from sim.vocab import calendars, kinds
 from sim.world.chronicle import schedule_wakeup
@@ -50,7 +52,7 @@ def is_called(world: WorldRows, setting: SettingRows, index: int) -> bool:
     """Return True if the pledge of a call step is owed to a member, and its draw comes up."""
     step = setting.calendar_steps[index]
     definition = setting.ask_definitions[step.subject]
-    if world.asks[step.subject].status != calendars.OWED or not is_ally(world, definition.holder):
+    if world.asks[step.subject].status != calendars.OWED or not attends(world, definition.holder):
         return False
     u = random_uniform(world.now[0].seed, L_CALENDAR, derive_key(DRAW_CALL, step.day, 0), definition.number, 0)
     return bool(u < setting.parameters[0].calendar_call)
@@ -78,7 +80,7 @@ def ask_state(world: WorldRows, setting: SettingRows, index: int, deadline: int)
             world.decisions[question].whom = whom
             world.calendar[0].pending = world.decisions[question].serial
             return
-    rival_moves(world, setting, -1, kind == kinds.PHONE)
+    let_rival_move(world, setting, kinds.SUMMIT if step.kind == calendars.SUMMIT else kind, 0, -1)
 
 
 @rule
@@ -114,7 +116,10 @@ def make_own_move(world: WorldRows, setting: SettingRows, kind: int, option: int
 
 @rule
 def let_rival_move(world: WorldRows, setting: SettingRows, kind: int, option: int, whom: int) -> None:
-    """Apply the rival's move after the answer to a visit or a telephone call."""
+    """Apply the rival's move after the answer to a visit, a summit or a telephone call."""
+    if kind == kinds.SUMMIT:
+        end_summit(world, setting)
+        return
     is_night = kind == kinds.PHONE
     has_gone = option == (calendars.DIAL if is_night else calendars.PLEDGE)
     rival_moves(world, setting, whom if has_gone else -1, is_night)
@@ -122,7 +127,7 @@ def let_rival_move(world: WorldRows, setting: SettingRows, kind: int, option: in
 
 @rule
 def settle(world: WorldRows, setting: SettingRows, question: int) -> None:
-    """Apply an answered decision and close it. The rival moves after every visit or telephone call, made or not."""
+    """Apply an answered decision and close it. The rival moves after every visit, summit or telephone call."""
     decision = world.decisions[question]
     kind, option, whom, index = decision.kind, decision.option, decision.whom, decision.subject
     close_decision(world, question)
@@ -130,8 +135,9 @@ def settle(world: WorldRows, setting: SettingRows, question: int) -> None:
     schedule_wakeup(world, world.now[0].day)
     if kind == kinds.CALL:
         answer_call(world, setting, setting.calendar_steps[index].subject, option == calendars.KEEP)
-    elif kind == kinds.SUMMIT and option != calendars.NOTHING:
+        return
+    if kind == kinds.SUMMIT and option != calendars.NOTHING:
         hold_vote(world, setting, option - 1, index)
-    elif kind == kinds.VISIT or kind == kinds.PHONE:
+    else:
         make_own_move(world, setting, kind, option, whom)
-        let_rival_move(world, setting, kind, option, whom)
+    let_rival_move(world, setting, kind, option, whom)

@@ -1,7 +1,7 @@
 """Motions at a summit, which change the coming ruling.
 
-Members know what such a motion is for, so each votes on it as it would on the ruling, plus the motion's `ease`. The charter's
-rule for amendments counts the votes.
+Members know what such a motion is for, so each votes on it as it would on the ruling, plus the motion's `ease` and its own
+interest. The charter's rule for amendments counts the votes.
 """
 
 from sim.charter.charter_12_decisions import tally, verdict_on
@@ -10,8 +10,8 @@ from sim.judgement.headcount import chance_of_adoption, has_a_say
 from sim.judgement.vote import choice_at, odds
 from sim.living.deterrence import forget_attack
 from sim.summits.outlook import imagine_announced, is_ally, poll_first_vote, shift_stance
-from sim.summits.pledges import DRAW_VOTE, release_pledges, shift_outcomes
-from sim.vocab import calendars, kinds, law
+from sim.summits.pledges import DRAW_VOTE, pay_bill, release_pledges, shift_outcomes
+from sim.vocab import kinds, law
 from sim.world.chronicle import log_event
 from sim.world.law import amend, charter_clause
 from sim.world.pools import IMAGINED
@@ -22,18 +22,6 @@ from sim.world.row_types import SettingRows, WorldRows
 DISSENT = charter_clause("dissent")
 CERTAIN = 50.0
 """A utility, in logits, at which a voter always says yes."""
-
-
-@rule
-def motions_available(world: WorldRows, setting: SettingRows) -> int:
-    """Return the lawful options of a summit as a bit mask. The veto is narrowed one step at a time."""
-    legal, focus = 1 << calendars.NOTHING, world.now[0].focus
-    for motion in range(calendars.MOST_MOTIONS):
-        definition = setting.motion_definitions[motion]
-        is_next = definition.dissent == 0 or definition.dissent == world.charters[focus].dissent + 1
-        if definition.is_used == 1 and world.summit_motions[motion].passed == 0 and is_next:
-            legal |= 1 << (motion + 1)
-    return legal
 
 
 @rule
@@ -49,8 +37,9 @@ def poll_summit(world: WorldRows, setting: SettingRows, motion: int) -> int:
     proposal.serial, proposal.matter, proposal.instrument = IMAGINED, kinds.AMENDMENT, kinds.NO_INSTRUMENT
     proposal.crisis, proposal.claim = 0, law.NO_FUNCTION
     for state in range(world.states.shape[0]):
-        defends = state == calendar.defender and definition.dissent > 0
-        world.votes[row, state].utility += definition.ease - (setting.parameters[0].calendar_veto if defends else 0.0)
+        p, stake = setting.parameters[0], setting.motion_interests[motion, state]
+        defence = p.calendar_veto if state == calendar.defender and definition.dissent > 0 else 0.0
+        world.votes[row, state].utility += definition.ease + stake.interest - defence - stake.is_target * p.calendar_temptation
     world.votes[row, calendar.state].utility = CERTAIN
     return row
 
@@ -68,19 +57,22 @@ def chance_at_summit(world: WorldRows, setting: SettingRows, motion: int) -> flo
 
 @rule
 def warm_members(world: WorldRows, setting: SettingRows, motion: int) -> None:
-    """Add a motion's `stance` to every member's."""
+    """Add a motion's `stance` and each member's own interest to the stances."""
     for member in range(world.states.shape[0]):
         if is_ally(world, member):
-            shift_stance(world, member, setting.motion_definitions[motion].stance)
+            interest = setting.motion_interests[motion, member].interest
+            shift_stance(world, member, setting.motion_definitions[motion].stance + interest)
 
 
 @rule
 def adopt(world: WorldRows, setting: SettingRows, motion: int) -> None:
-    """Apply a motion."""
+    """Apply a motion, and pay its bill."""
+    definition = setting.motion_definitions[motion]
     world.summit_motions[motion].passed = 1
+    pay_bill(world, definition.office, definition.independence, definition.troops, 1.0)
     warm_members(world, setting, motion)
-    if setting.motion_definitions[motion].dissent > 0:
-        amend(world, world.now[0].focus, DISSENT, float(setting.motion_definitions[motion].dissent))
+    if definition.dissent > 0:
+        amend(world, world.now[0].focus, DISSENT, float(definition.dissent))
 
 
 @rule

@@ -1,7 +1,7 @@
 """The night before the crisis: the members make up their minds, and the state telephones those who still answer."""
 
 from sim.compiler import rule
-from sim.summits.outlook import is_ally, shift_stance
+from sim.summits.outlook import attends, is_ally, shift_stance
 from sim.summits.pledges import DRAW_NIGHT, pay_bill, price_factor, relation_of, shift_listener, withdraw_asks
 from sim.vocab import calendars, kinds
 from sim.world.chronicle import log_event
@@ -24,7 +24,7 @@ def begin_night(world: WorldRows, setting: SettingRows) -> None:
 def answers_phone(world: WorldRows, setting: SettingRows, member: int) -> bool:
     """Return True if a member takes a telephone call. It takes one, unless it was betrayed."""
     is_free = (
-        is_ally(world, member) and setting.ally_definitions[member].has_phone == 1 and world.outcomes[member].has_spoken == 0
+        attends(world, member) and setting.ally_definitions[member].has_phone == 1 and world.outcomes[member].has_spoken == 0
     )
     return is_free and relation_of(world, setting, member) != calendars.BETRAYED
 
@@ -32,9 +32,12 @@ def answers_phone(world: WorldRows, setting: SettingRows, member: int) -> bool:
 @rule
 def move_stances_by_phone(world: WorldRows, setting: SettingRows, member: int, is_friend: bool, share: float) -> None:
     """Move the stances by a share of what a telephone call does. A friend also speaks to the ally that listens to it."""
-    shift_stance(world, member, share * setting.parameters[0].calendar_phone)
+    logits = share * setting.parameters[0].calendar_phone
+    for motion in range(calendars.MOST_MOTIONS):
+        logits *= 1.0 + world.summit_motions[motion].passed * setting.motion_definitions[motion].strengthens_phone
+    shift_stance(world, member, logits)
     if is_friend:
-        shift_listener(world, setting, member, share * setting.parameters[0].calendar_phone)
+        shift_listener(world, setting, member, logits)
 
 
 @rule

@@ -6,7 +6,7 @@ from sim.living.deterrence import chance_of_any_force, chance_of_lead, chance_of
 from sim.script.opcodes import DELIMITED, ON_TERRITORY, SELF_INFLICTED
 from sim.vocab import law
 from sim.vocab.arithmetic import clamp
-from sim.world.queries import is_member
+from sim.world.queries import is_boycotting, is_member
 from sim.world.row_types import SettingRows, WorldRows
 
 FIRMEST = 20.0
@@ -17,6 +17,12 @@ FIRMEST = 20.0
 def is_ally(world: WorldRows, state: int) -> bool:
     """Return True for a member of the organisation in focus other than the calendar's state."""
     return state != world.calendar[0].state and is_member(world, world.now[0].focus, state)
+
+
+@rule
+def attends(world: WorldRows, state: int) -> bool:
+    """Return True for an ally that does not boycott the council. One that does has no vote to sell."""
+    return is_ally(world, state) and not is_boycotting(world, world.now[0].focus, state)
 
 
 @rule
@@ -61,6 +67,17 @@ def poll_first_vote(world: WorldRows, setting: SettingRows, crisis: int) -> floa
     """Return the chance of the ruling, or of the troops if they need none. The votes stay in the first free motion."""
     record = world.crises[crisis]
     return chance_of_vote(world, setting, crisis, record.sought, claim_needed(world, record.organisation, crisis, record.sought))
+
+
+@rule
+def chance_of_ruling(world: WorldRows, setting: SettingRows) -> float:
+    """Return the chance of the first vote. It is the hard one, and far cheaper to compute than `chance_of_rescue`."""
+    crisis = imagine_announced(world, setting) if is_member(world, world.now[0].focus, world.calendar[0].state) else -1
+    if crisis < 0:
+        return 0.0
+    chance = poll_first_vote(world, setting, crisis)
+    forget_attack(world, crisis)
+    return chance
 
 
 @rule

@@ -3,14 +3,14 @@
 from sim.compiler import rule
 from sim.script.effects import apply_effects
 from sim.script.interpreter import truth
-from sim.summits.outlook import is_ally, shift_stance
+from sim.summits.outlook import attends, is_ally, shift_stance
 from sim.vocab import calendars, kinds
 from sim.vocab.arithmetic import clamp
 from sim.world.chronicle import log_event
 from sim.world.rng import L_CALENDAR, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
-DRAW_DECK, DRAW_CALL, DRAW_START, DRAW_VOTE, DRAW_NIGHT, DRAW_RIVAL = range(6)
+DRAW_DECK, DRAW_CALL, DRAW_START, DRAW_VOTE, DRAW_NIGHT, DRAW_RIVAL, DRAW_AGENDA = range(7)
 """The occasions of a calendar's random numbers."""
 MOST_AWAY = 0.9
 """The largest share of the defenders that can serve elsewhere."""
@@ -116,7 +116,7 @@ def is_delivered(world: WorldRows, setting: SettingRows, ask: int) -> bool:
 @rule
 def offered_by(world: WorldRows, setting: SettingRows, member: int) -> int:
     """Return the ask that can be pledged to a member today, or -1."""
-    for ask in range(world.asks.shape[0] if is_ally(world, member) else 0):
+    for ask in range(world.asks.shape[0] if attends(world, member) else 0):
         if world.asks[ask].status == calendars.OFFERED and setting.ask_definitions[ask].holder == member:
             return ask
     return -1
@@ -174,9 +174,9 @@ def is_displaced_by(world: WorldRows, setting: SettingRows, other: int, ask: int
 
 @rule
 def resent_breach(world: WorldRows, setting: SettingRows, ask: int) -> None:
-    """Let the holder take back what a broken pledge had won, turn to the rival that it sent away, and warn its listener."""
+    """Let the holder take back what a broken pledge had won, and warn its listener."""
     p, member = setting.parameters[0], setting.ask_definitions[ask].holder
-    shift_stance(world, member, -world.asks[ask].won - p.calendar_rival * world.asks[ask].is_outbid)
+    shift_stance(world, member, -world.asks[ask].won)
     shift_listener(world, setting, member, -p.calendar_warning)
 
 

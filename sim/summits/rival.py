@@ -2,23 +2,16 @@
 
 from sim.compiler import rule
 from sim.summits.advice import gain_of_pledge, prospect
-from sim.summits.outlook import chance_of_rescue, is_ally, save_stances, shift_stance
+from sim.summits.outlook import attends, is_ally, save_stances, shift_stance
 from sim.summits.pledges import DRAW_RIVAL, log_ask, offered_by, set_status
+from sim.summits.plots import effort
 from sim.vocab import calendars, kinds
 from sim.world.chronicle import log_event
 from sim.world.rng import L_CALENDAR, derive_key, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
-LEAST_EFFORT = 0.25
-"""The rival's effort against a state without a chance, as a share of its effort at even odds."""
 LEAST_HARM = 0.01
 """Added to every harm, in points, so that the rival still moves when no member matters."""
-
-
-@rule
-def effort(world: WorldRows, setting: SettingRows) -> float:
-    """Return the stance that the rival can take from a member. It tries harder the better the state's odds."""
-    return setting.parameters[0].calendar_rival * (LEAST_EFFORT + 2.0 * (1.0 - LEAST_EFFORT) * chance_of_rescue(world, setting))
 
 
 @rule
@@ -35,7 +28,7 @@ def choose_courted(world: WorldRows, setting: SettingRows, is_night: bool) -> No
     present = prospect(world, setting, resolve)
     for member in range(world.states.shape[0]):
         ask = offered_by(world, setting, member)
-        if ask >= 0 or (is_night and is_ally(world, member)):
+        if ask >= 0 or (is_night and attends(world, member)):
             shift_stance(world, member, -push)
             harm = present - prospect(world, setting, resolve)
             if ask >= 0:

@@ -4,6 +4,7 @@ from sim.compiler import entry, rarely_called, rule
 from sim.script.effects import apply_effects
 from sim.script.goals import judge_goal
 from sim.script.interpreter import open_crisis_of, truth
+from sim.summits.agenda import deal_agenda
 from sim.summits.decisions import answer_for_government, ask_state, pending_decision, settle
 from sim.summits.night import begin_night
 from sim.summits.outlook import chance_of_rescue, is_ally, shift_stance
@@ -66,6 +67,7 @@ def begin_step(world: WorldRows, setting: SettingRows, earliest: int) -> None:
     calendar.next_step += 1
     if step.kind == calendars.ACT:
         deal_asks(world, setting, step.subject)
+        deal_agenda(world, setting)
     elif step.kind == calendars.NIGHT:
         begin_night(world, setting)
     else:

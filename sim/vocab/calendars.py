@@ -28,7 +28,9 @@ RELATIONS = ("neutral", "friend", "betrayed")
 """What a member remembers. friend: the last pledge to it that fell due was kept. betrayed: it was broken."""
 NEUTRAL, FRIEND, BETRAYED = range(3)
 
-MOST_MOTIONS = 4
+MOST_MOTIONS = 16
+AGENDA = 3
+"""The most motions on one summit's agenda."""
 SUMMITS = ("nothing", *(f"motion_{number}" for number in range(1, MOST_MOTIONS + 1)))
 """The options of a summit: table nothing, or one of the calendar's motions."""
 NOTHING = 0

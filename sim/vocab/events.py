@@ -759,6 +759,10 @@ E_RIVAL_PHONED = event(
     "rival phoned", "diplomacy",
     "{rival|A rival} telephones {whom|a member} on the eve of the crisis",
 )
+E_PLOT_SUCCEEDED = event(
+    "plot succeeded", "diplomacy",
+    "{rival|A rival} turns allies against {who}[: {plot}]",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

@@ -1143,6 +1143,7 @@ class CalendarRow:
     pending: int
     defender: int
     courted: int
+    plot: int
     has_flown: int
     is_rebuffed: int
     chance: float
@@ -1161,6 +1162,8 @@ class SummitMotionRow:
     """A row of `world.summit_motions`."""
 
     passed: int
+    is_on_agenda: int
+    dealings: int
 
 
 class OutcomeRow:
@@ -1952,6 +1955,8 @@ class ParameterRow:
     interest_status_quo: float
     calendar_pledge: float
     calendar_rival: float
+    calendar_plot: float
+    calendar_temptation: float
     calendar_outbid: float
     calendar_warning: float
     calendar_doubt: float
@@ -2262,6 +2267,21 @@ class MotionDefinitionRow:
     ease: float
     stance: float
     dissent: int
+    weakens_rival: float
+    strengthens_phone: float
+    office: float
+    independence: float
+    troops: float
+    has_plot: int
+    acts: int
+    number: int
+
+
+class MotionInterestRow:
+    """A row of `setting.motion_interests`."""
+
+    interest: float
+    is_target: int
 
 
 class AllyDefinitionRow:
@@ -2478,6 +2498,8 @@ class SettingTables(Protocol):
     def ask_definitions(self) -> Rows[int, AskDefinitionRow]: ...
     @property
     def motion_definitions(self) -> Rows[int, MotionDefinitionRow]: ...
+    @property
+    def motion_interests(self) -> Rows[tuple[int, int], MotionInterestRow]: ...
     @property
     def ally_definitions(self) -> Rows[int, AllyDefinitionRow]: ...
     @property

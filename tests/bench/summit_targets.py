@@ -20,7 +20,7 @@ from sim.scenario.load import load
 from sim.vocab import calendars, kinds
 
 DICE = 48
-FIRST_SEED = 3000
+FIRST_SEED = 4000
 """Seeds below this were seen while the starts were tuned."""
 TRAINING = range(9000, 9010)
 CLIMBS = 40
@@ -100,7 +100,7 @@ def beats(own, others):
 
 def gain_of_keeping(table):
     """Return what keeping a called pledge gains over breaking it, in futures that the planner did not use."""
-    values = view(table).plan(futures=12, sample=1).result()
+    values = view(table).plan(futures=40, sample=1).result()
     return values["call:keep"] - values["call:break"]
 
 

@@ -33,6 +33,10 @@ MISTAKES = {
     "calendar.crisis.until=2000-11-01": "the calendar must close after its crisis begins",
     "calendar.opens=1999-01-01": "1999-01-01 is outside the time before the crisis",
     "calendar.motions.one-veto.dissent=0": "this motion changes nothing",
+    "calendar.motions.observers.acts=[4]": "there is no act 4",
+    "calendar.motions.observers.interests={XYZ: 1}": 'there is no state "XYZ"',
+    "calendar.motions.observers.plot={title: T, text: T, succeeded: S, targets: [GAR]}": "GAR has no seat in PACT",
+    "calendar.motions.observers.strengthens_phone=0.5": "nobody is ever telephoned",
 }
 
 

@@ -10,9 +10,7 @@ from sim.game.forecasting.hidden_information import fork_without_script
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
-STYLES = (0.4, 1.0, 2.5)
-"""The rules of thumb that play each future, as multiples of `calendar_resolve`."""
-FUTURES, REHEARSALS = 6, 16
+FUTURES, REHEARSALS = 20, 16
 PROBE = 0.3
 """The further share of defenders whose absence is rehearsed, to price a bill in troops."""
 
@@ -23,6 +21,11 @@ class Aim(NamedTuple):
     security: float = 1.0
     office: float = 1.0
     independence: float = 1.0
+
+    @property
+    def resolve(self) -> float:
+        """The factor on `calendar_resolve`: troops save security and office, and bills cost office and independence."""
+        return (self.security + self.office) / max(self.office + self.independence, 0.01)
 
 
 EVEN = Aim()
@@ -47,18 +50,15 @@ class CalendarPlanner:
         ]
 
     def value(self, option: int, whom: int = -1) -> float:
-        """Return the expected score after an answer, under the best rule of thumb for the rest of the calendar."""
+        """Return the expected score after an answer, if the rule of thumb plays the rest of the calendar."""
         origin, setting = self.masked
         words, results = (
             (self.scratch.buffer.view(np.int64), origin.buffer.view(np.int64)),
             np.zeros((self.futures, columns.COLUMNS)),
         )
-        scores = []
-        for style in STYLES:
-            resolve = style * float(setting.parameters["calendar_resolve"][0])
-            columns.try_futures(self.scratch.world, setting, *words, self.seed, option, whom, resolve, results)
-            scores.append(self._score(results))
-        return max(scores)
+        resolve = self.aim.resolve * float(setting.parameters["calendar_resolve"][0])
+        columns.try_futures(self.scratch.world, setting, *words, self.seed, option, whom, resolve, results)
+        return self._score(results)
 
     def _score(self, results: np.ndarray) -> float:
         chance, (alone, helped) = results[:, columns.CHANCE], self.stakes

@@ -25,6 +25,7 @@ REFERENCES = {
         decisions.organisation deployments.organisation units.organisation rulings.organisation chronicle.organisation
         deals.organisation questions.organisation""",
     "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event",
+    "summit_motions": "calendar.plot",
     "disputes": "crises.dispute",
     "units": "contingents.unit",
     "routes": "voyages.route",

@@ -6,7 +6,9 @@ from typing import Any
 from sim.game.turns.questions import Description, Facts
 from sim.game.view.calendar import Answer, AskView, Calendar, Odds, Outcomes, Outlook
 from sim.game.view.calendar_cards import CalendarCards, describe_shifts
+from sim.game.view.calendar_motions import describe_motion, describe_targets
 from sim.orders.order import Order
+from sim.report.names import sentence_case
 from sim.scenario.models.calendars import BillEntry
 from sim.utils.messages import translatable
 from sim.utils.translation import translate
@@ -97,13 +99,13 @@ def describe_position(seen: Calendar) -> Description:
     language, crisis = seen.game.names.language, seen.say(seen.entry.crisis.title)
     left = [step.kind for step in seen.steps() if not step.is_past]
     asks = [ask for ask in seen.asks() if ask.status in ("offered", "owed")]
-    rival, summit = _describe_rival(seen), _describe_last_summit(seen)
+    rival, summit, agenda = _describe_rival(seen), _describe_last_summit(seen), _describe_agenda(seen)
     facts: dict[str, Any] = {
         "stage": seen.stage, "outcomes": outcome_facts(seen.outcomes()), "crisis": {"title": crisis},
         "visits_left": left.count("visit"), "summits_left": left.count("summit"),
         "asks": [_ask_facts(seen, ask) for ask in asks], **rival.facts, **summit.facts,
         "phone_calls_left": left.count("phone"), "allies": _ally_facts(seen), "courted": seen.courted() or None,
-        "credibility": round(seen.credibility(), 3),
+        "credibility": round(seen.credibility(), 3), **agenda.facts,
     }  # fmt: skip
     if seen.stage != "open":
         facts["outlook"] = {"troops": round(seen.chance_at_crisis(), 3)}
@@ -123,7 +125,7 @@ def describe_position(seen: Calendar) -> Description:
         ruling=f"{outlook.ruling:.0%}", troops=f"{outlook.troops:.0%}",
     )  # fmt: skip
     allies = (_describe_ally(seen, state, odds, asks) for state, odds in outlook.odds.items())
-    return _join((describe_outcomes(seen), warning, _forecast(chances), *allies, rival, summit), {"calendar": facts})
+    return _join((describe_outcomes(seen), warning, _forecast(chances), *allies, rival, summit, agenda), {"calendar": facts})
 
 
 def _describe_ally(seen: Calendar, state: str, odds: Odds, asks: Iterable[AskView]) -> Description:
@@ -154,6 +156,16 @@ def _describe_rival(seen: Calendar) -> Description:
         day=taken.since, state=_name(seen, whom), how=how,
     )  # fmt: skip
     return Description(text, {"rival": {"day": taken.since.isoformat(), "whom": whom, "ask": taken.id, "text": how}})
+
+
+def _describe_agenda(seen: Calendar) -> Description:
+    language, plot, lines = seen.game.names.language, seen.plot(), []
+    if plot is not None:
+        lines.append(f"{translate('The plot: {title}', language, title=seen.say(plot.title))}. {describe_targets(seen, plot)}")
+    if titles := " · ".join(seen.say(seen.entry.motions[id].title) for id in seen.agenda()):
+        lines.append(translate("At the next summit: {motions}", language, motions=titles))
+    known = {"title": seen.say(plot.title), "targets": list(plot.targets)} if plot is not None else None
+    return _join(lines, {"agenda": list(seen.agenda()), "plot": known})
 
 
 def _describe_last_summit(seen: Calendar) -> Description:
@@ -216,7 +228,7 @@ def answer_numbers(seen: Calendar, order: Order, subject: str) -> Facts:
     if not subject:
         return {}
     if order.kind == "summit":
-        return {"motion": subject}
+        return {"motion": subject, "bill": seen.entry.motions[subject].bill.model_dump()}
     return {"ask": subject, **_terms(next(ask for ask in seen.asks() if ask.id == subject))}
 
 
@@ -264,7 +276,9 @@ def _describe_act(seen: Calendar, answer: Answer) -> list[str]:
         return [translate("Stay at home." if answer.order.kind == "visit" else "Table no motion.", language)]
     if answer.order.kind == "summit":
         motion = seen.entry.motions[answer.subject]
-        return [translate('Table "{title}".', language, title=seen.say(motion.title)), f"{seen.say(motion.text).rstrip('.')}."]
+        parts = (seen.say(motion.text).rstrip("."), describe_motion(seen, motion), ", ".join(_list_costs(motion.bill, language)))
+        sentences = (f"{sentence_case(part)}." for part in parts if part)
+        return [translate('Table "{title}".', language, title=seen.say(motion.title)), *sentences]
     ask = next(one for one in seen.asks() if one.id == answer.subject)
     state, has_phone = _name(seen, ask.entry.holder), seen.allies()[ask.entry.holder].price is not None
     if option == "break":

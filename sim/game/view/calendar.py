@@ -2,12 +2,13 @@
 
 from collections.abc import Callable, Mapping
 from datetime import date
+from itertools import compress
 from typing import Any
 
 import numpy as np
 
 from sim.engine import calendar_forecasts
-from sim.game.ai.calendar_planner import EVEN, Aim, CalendarPlanner
+from sim.game.ai.calendar_planner import EVEN, FUTURES, Aim, CalendarPlanner
 from sim.game.battles.battle import is_suing
 from sim.game.forecasting.crisis_rehearsals import CrisisStakes, Rehearsed, forecast_crisis
 from sim.game.forecasting.hidden_information import fork_without_script
@@ -16,11 +17,11 @@ from sim.game.view.calendar_records import Ally, Answer, AskView, Consequence, O
 from sim.game.view.situation import localise
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
-from sim.orders.calendar_orders import can_be_dialled
+from sim.orders.calendar_orders import ask_of_member, can_be_dialled
 from sim.orders.dispatch import OpenDecision
 from sim.orders.initiatives import OPTIONS
 from sim.orders.order import Order
-from sim.scenario.models.calendars import AllyEntry, BillEntry, CalendarEntry
+from sim.scenario.models.calendars import AllyEntry, BillEntry, CalendarEntry, PlotEntry
 from sim.vocab import calendars, kinds, law
 from sim.vocab.events import EVENTS
 from sim.world.buffer import StateBuffer
@@ -106,8 +107,24 @@ class Calendar(Subject):
                 calendars.RELATIONS[calendar_forecasts.read_relation(world, setting, index)],
                 entry.sways if entry.sways and members.get(entry.sways) else "", is_courted, float(noted["change_of_mind"]),
                 bool(noted["has_spoken"]), index == leading, multiply(entry.phone.bill, factor) if entry.phone else None,
+                members[state] and not calendar_forecasts.read_attendance(world, index),
             )  # fmt: skip
         return allies
+
+    def agenda(self) -> tuple[str, ...]:
+        """Return the ids of the motions that can be tabled at the next summit."""
+        dealt = self.game.space.world.summit_motions["is_on_agenda"].tolist()
+        return tuple(compress(self.entry.motions, dealt))
+
+    def plot(self) -> PlotEntry | None:
+        """Return the plot that will succeed at the next summit unless the motion against it passes, or None."""
+        motion = self.game.space.world.calendar["plot"].item(0)
+        return [*self.entry.motions.values()][motion].plot if motion >= 0 else None
+
+    def uncalled_since(self, day: date) -> list[AskView]:
+        """Return the owed pledges that had an occasion between a day and today, on which they were not called."""
+        owed = (ask for ask in self.asks() if ask.status == "owed")
+        return [ask for ask in owed if any(max(day, ask.since) <= call.day < self.game.today for call in ask.entry.calls)]
 
     def credibility(self) -> float:
         """Return what a new pledge wins, as a share of what it would before any breach."""
@@ -157,7 +174,7 @@ class Calendar(Subject):
             assert decision is not None
             order = Order(str(self.seat), decision.kind, option, decision.subject)
             if option == "pledge":
-                offered = (ask for ask in self.asks() if ask.status == "offered" and ask.entry.holder in self._allies())
+                offered = (ask for ask in self.asks() if ask.status == "offered" and self._receives(ask.entry.holder))
                 orders |= {f"visit:pledge:{ask.entry.holder}": (order._replace(whom=ask.entry.holder), ask.id) for ask in offered}
             elif option == "dial":
                 answering = (state for state in self.members() if self._answers_phone(state))
@@ -189,7 +206,7 @@ class Calendar(Subject):
             kind, who, whom, subject, detail = (int(event[name]) for name in ("kind", "who", "whom", "subject", "detail"))
             if kind in ABOUT_ASKS:
                 followed.append(Consequence(EVENTS[kind].name, states[whom], [*self.entry.asks][subject]))
-            elif kind in (kinds.E_SUMMIT_PASSED, kinds.E_SUMMIT_FAILED):
+            elif kind in (kinds.E_SUMMIT_PASSED, kinds.E_SUMMIT_FAILED, kinds.E_PLOT_SUCCEEDED):
                 followed.append(Consequence(EVENTS[kind].name, "", [*self.entry.motions][subject]))
             elif kind == kinds.E_SUMMIT_VOTE:
                 followed.append(Consequence(EVENTS[kind].name, states[who], kinds.CHOICES[detail]))
@@ -220,7 +237,7 @@ class Calendar(Subject):
         return next((id for id, (order, _) in self.orders().items() if self._choice(order) == advised), "")
 
     @slow_query
-    def plan(self, aim: Aim = EVEN, futures: int = 6, sample: int = 0) -> Callable[[], dict[str, float]]:
+    def plan(self, aim: Aim = EVEN, futures: int = FUTURES, sample: int = 0) -> Callable[[], dict[str, float]]:
         """Return the planner's expected score after each answer to the open decision, by move id."""
         space, setting = self.game.space.fork(), self.game.setting
         choices = {id: self._choice(order) for id, (order, _) in self.orders().items()}
@@ -273,7 +290,7 @@ class Calendar(Subject):
             ask = [*self.entry.asks].index(subject) if subject and kind != kinds.SUMMIT else -1
             whom, before_reply, if_kept = self.game.names.state(order.whom), None, None
             calendar_forecasts.suppose(fork.world, setting, kind, option, ask, whom)
-            if kind in (kinds.VISIT, kinds.PHONE):
+            if kind != kinds.CALL:
                 before_reply = self._outlook_in(fork)
                 calendar_forecasts.suppose_reply(fork.world, setting, kind, option, whom)
             after, outcomes = self._outlook_in(fork), self._outcomes_in(fork)
@@ -288,6 +305,9 @@ class Calendar(Subject):
         definitions = self.game.setting.ask_definitions
         owed = definitions["thing"][space.world.asks["status"] == calendars.OWED]
         return bool(definitions["offends"][ask] >= 0 or definitions["thing"][ask] in owed)
+
+    def _receives(self, state: str) -> bool:
+        return ask_of_member(self.game.space.world, self.game.setting, self.game.names.state(state)) >= 0
 
     def _answers_phone(self, state: str) -> bool:
         return can_be_dialled(self.game.space.world, self.game.setting, self.game.names.state(state))

@@ -71,6 +71,7 @@ class Ally(NamedTuple):
         has_spoken: Whether it has been telephoned in that night.
         is_leading: Whether it is the leading power.
         price: What it charges for a telephone call unless it is a friend; None if it cannot be telephoned.
+        is_boycotting: Whether it stays away from the council, and so takes no visit or call.
     """
 
     relation: str
@@ -80,6 +81,7 @@ class Ally(NamedTuple):
     has_spoken: bool
     is_leading: bool
     price: BillEntry | None
+    is_boycotting: bool
 
 
 class Step(NamedTuple):
@@ -101,7 +103,7 @@ class Answer(NamedTuple):
         outcomes: The outcomes then. A pledge's bill is not in them until it is kept.
         passes: The chance that a summit's motion is adopted; otherwise 1.
         votes: Each ally's odds on a summit's motion.
-        before_reply: The outlook before the rival's move; None unless it is a visit or a telephone call.
+        before_reply: The outlook before the rival's move; None for a called pledge, after which it makes none.
         if_kept: For a pledge that crosses a red line or is made twice, the outlook once it is kept; otherwise None.
     """
 

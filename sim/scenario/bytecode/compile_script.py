@@ -184,6 +184,11 @@ class _ScriptCompiler:
         for state, ally in calendar.allies.items():
             encoder.state(state, "allies", state)
             encoder.state(ally.sways, "allies", state, "sways")
+        for name, motion in calendar.motions.items():
+            for state in motion.interests:
+                encoder.state(state, "motions", name, "interests", state)
+            for index, state in enumerate(motion.plot.targets if motion.plot else ()):
+                encoder.state(state, "motions", name, "plot", "targets", index)
         event = self.scenario.events.get(calendar.crisis.event)
         return compile_calendar(calendar, event.at if event and event.at else calendar.crisis.until, encoder)
 

@@ -57,7 +57,7 @@ class AbroadEntry(Strict):
 
 
 class BillEntry(Strict):
-    """What keeping a pledge, or a telephone call, costs."""
+    """What keeping a pledge, a telephone call or a motion costs."""
 
     office: Level100 = Field(0.0, description="points of office")
     independence: Level100 = Field(0.0, description="points of independence")
@@ -87,21 +87,43 @@ class AllyEntry(Strict):
     phone: PhoneEntry | None = Field(None, description="lets it be telephoned in the `last_night`")
 
 
+class PlotEntry(Strict):
+    """A plan of the rival. It is announced when an act begins, and cools its targets unless the summit stops it."""
+
+    title: AnswerTitle
+    text: Said = Field(description="what the rival is preparing")
+    targets: Annotated[list[Identifier], Field(min_length=1, max_length=3)] = Field(description="the members that it cools")
+    succeeded: Said = Field(description="what follows if it is not stopped")
+
+
 class SummitMotionEntry(Strict):
     """A motion that changes the coming ruling."""
 
     title: AnswerTitle
     text: Line = Field(description="why it helps")
+    passed: Said | None = Field(None, description="what follows if it is adopted")
+    acts: Annotated[list[Annotated[int, Field(ge=1)]], Field(min_length=1)] | None = Field(
+        None, description="the acts, counted from 1, in which it can be on the agenda; by default all"
+    )
     ease: Logits = Field(0.0, description="how much more readily members vote for it than for the ruling, in logits")
     stance: Logits = Field(0.0, description="what it adds to every member's stance, in logits")
+    interests: dict[Identifier, Logits] = Field(
+        default_factory=dict, description="by member: what it adds to the vote on it and, if it passes, to the stance, in logits"
+    )
     dissent: Annotated[int, Field(ge=0, le=2)] = Field(
         0, description="amends the charter's `dissent` to this number; 2 can be tabled once 1 is in force"
     )
+    weakens_rival: Annotated[float, Field(ge=0, le=0.9)] = Field(0.0, description="the share of its effort that the rival loses")
+    strengthens_phone: Annotated[float, Field(ge=0, le=1)] = Field(
+        0.0, description="the share that it adds to the effect of each telephone call in the `last_night`"
+    )
+    bill: BillEntry = Field(default_factory=BillEntry, description="what its adoption costs")
+    plot: PlotEntry | None = Field(None, description="the rival's plot that it stops; the two are dealt together")
 
     @model_validator(mode="after")
     def _does_something(self) -> Self:
-        if not self.stance and not self.dissent:
-            raise ValueError("this motion changes nothing: write `stance` or `dissent`")
+        if not any((self.stance, self.dissent, *self.interests.values(), self.weakens_rival, self.strengthens_phone, self.plot)):
+            raise ValueError("this motion changes nothing: write `stance`, `interests`, `dissent` or `plot`")
         return self
 
 
@@ -146,7 +168,7 @@ class CalendarEntry(Strict):
     )
     allies: dict[Identifier, AllyEntry] = Field(default_factory=dict, description="the other members, by state")
     motions: Annotated[dict[Identifier, SummitMotionEntry], Field(max_length=calendars.MOST_MOTIONS)] = Field(
-        default_factory=dict, description="what can be tabled at its summits"
+        default_factory=dict, description="the deck from which each summit's agenda of three is dealt"
     )
     asks: Annotated[dict[Identifier, AskEntry], Field(min_length=1, max_length=64)] = Field(description="what members want")
 

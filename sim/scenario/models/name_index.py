@@ -370,6 +370,8 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
             yield ("asks_taken", str(number)), ask.taken
         for number, motion in enumerate(calendar.motions.values()):
             yield ("summit_motions", str(number)), motion.title
+            if motion.plot is not None:
+                yield ("plots", str(number)), motion.plot.title
 
 
 def _choice_texts(name: str, event: EventEntry) -> Iterable[tuple[tuple[str, str], Mapping[Any, str]]]:

@@ -14,6 +14,7 @@ def check_calendar(review: ValidationContext) -> None:
         return
     check_parties(review, calendar)
     check_night(review, calendar)
+    check_motions(review, calendar)
     crisis_day = check_crisis(review, calendar)
     if crisis_day is not None and check_acts(review, calendar, crisis_day):
         check_calls(review, calendar, crisis_day)
@@ -35,6 +36,10 @@ def check_parties(review: ValidationContext, calendar: CalendarEntry) -> None:
         if ask.offends == ask.holder:
             message = f"{ask.holder} would be offended by what it asked for"
             review.error("calendar", ("calendar", "asks", name, "offends"), message, "name another member, or remove the key")
+    for name, motion in calendar.motions.items():
+        members += [(("motions", name, "interests", state), state) for state in motion.interests]
+        targets = enumerate(motion.plot.targets if motion.plot else ())
+        members += [(("motions", name, "plot", "targets", index), state) for index, state in targets]
     for path, state in (*others, *members):
         if state == calendar.state:
             review.error("calendar", ("calendar", *path), f"{state} is the calendar's own state", "name another state")
@@ -60,6 +65,17 @@ def check_night(review: ValidationContext, calendar: CalendarEntry) -> None:
             "write the scene `last_night`, or remove every `phone`",
         )
         review.error("calendar", ("calendar", "allies", phones[0], "phone"), message, hint)
+
+
+def check_motions(review: ValidationContext, calendar: CalendarEntry) -> None:
+    """Check that the acts and the night to which motions refer exist."""
+    for name, motion in calendar.motions.items():
+        if motion.acts and max(motion.acts) > len(calendar.acts):
+            hint = f"write numbers from 1 to {len(calendar.acts)}"
+            review.error("calendar", ("calendar", "motions", name, "acts"), f"there is no act {max(motion.acts)}", hint)
+        if motion.strengthens_phone and not any(ally.phone for ally in calendar.allies.values()) and not calendar.last_night:
+            message, hint = "nobody is ever telephoned", "write `last_night` and give an ally a `phone`, or remove the key"
+            review.error("calendar", ("calendar", "motions", name, "strengthens_phone"), message, hint)
 
 
 def check_crisis(review: ValidationContext, calendar: CalendarEntry) -> date | None:

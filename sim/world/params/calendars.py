@@ -6,6 +6,8 @@ from sim.world.params.definition import Parameter, assumed
 CALENDAR_PARAMETERS: tuple[Parameter, ...] = (
     assumed("calendar_pledge", 2.8, 0.0, 10.0, "logit", "stance that a pledge wins, and that a breach loses again"),
     assumed("calendar_rival", 0.8, 0.0, 10.0, "logit", "stance lost when the rival meets an ask, at even odds; 0 for no rival"),
+    assumed("calendar_plot", 1.0, 0.0, 5.0, "factor", "stance that a plot takes from each target, relative to meeting its ask"),
+    assumed("calendar_temptation", 1.0, 0.0, 10.0, "logit", "how much less readily a plot's targets vote to stop it"),
     assumed("calendar_outbid", 2.0, 1.0, 5.0, "factor", "factor on the bill of a member that the rival is courting"),
     assumed("calendar_warning", 0.6, 0.0, 10.0, "logit", "stance that a breach loses with the member that listens to the holder"),
     assumed("calendar_doubt", 0.1, 0.0, 1.0, "share", "share of its worth that the state's word loses with each breach"),

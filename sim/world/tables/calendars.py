@@ -17,6 +17,7 @@ CALENDAR = Table(
         integer("pending", "0..", "serial of its open decision; 0 for none"),
         index("defender", "the member that defends its veto at summits"),
         index("courted", "the member to which the rival goes after the open visit or telephone call"),
+        index("plot", "the motion against the plot that the rival has announced"),
         flag("has_flown", "whether the state has visited the outside power in this act"),
         flag("is_rebuffed", "whether it has paid for a rejected ruling"),
         real("chance", "share", UNIT, "the chance of allied troops on the morning of the crisis"),
@@ -36,7 +37,14 @@ ASKS = Table(
 )
 
 SUMMIT_MOTIONS = Table(
-    "summit_motions", (str(calendars.MOST_MOTIONS),), "The calendar's motions.", (flag("passed", "whether a summit adopted it"),)
+    "summit_motions",
+    (str(calendars.MOST_MOTIONS),),
+    "What has become of each motion.",
+    (
+        flag("passed", "whether a summit adopted it"),
+        flag("is_on_agenda", "whether it can be tabled at the next summit"),
+        integer("dealings", "0..", "how often it has been put on an agenda"),
+    ),
 )
 
 OUTCOMES = Table(
@@ -109,6 +117,24 @@ MOTION_DEFINITIONS = Table(
         real("ease", "logit", "", "how much more readily members vote for it than for the ruling"),
         real("stance", "logit", "", "what it adds to every member's stance"),
         integer("dissent", "0..2", "the charter's `dissent` after it; 0 if it leaves that alone"),
+        real("weakens_rival", "share", UNIT, "the share of its effort that the rival loses"),
+        real("strengthens_phone", "share", UNIT, "the share that it adds to the effect of a telephone call"),
+        real("office", "points", POINTS, "office that its adoption costs"),
+        real("independence", "points", POINTS, "independence that its adoption costs"),
+        real("troops", "share", UNIT, "share of the defenders that its adoption sends away"),
+        flag("has_plot", "whether it stops a plot of the rival"),
+        integer("acts", "0..15", "bit i is set if it can be on the agenda of act i, counted from 0"),
+        identity("number", "stable hash of its id"),
+    ),
+)
+
+MOTION_INTERESTS = Table(
+    "motion_interests",
+    (str(calendars.MOST_MOTIONS), "S"),
+    "What each motion means to each member.",
+    (
+        real("interest", "logit", "", "what it adds to the member's vote on the motion and, if that passes, to its stance"),
+        flag("is_target", "whether the plot that the motion stops is aimed at the member"),
     ),
 )
 
@@ -127,4 +153,4 @@ ALLY_DEFINITIONS = Table(
 )
 
 WORLD_TABLES = (CALENDAR, ASKS, SUMMIT_MOTIONS, OUTCOMES)
-SETTING_TABLES = (CALENDAR_PLAN, CALENDAR_STEPS, ASK_DEFINITIONS, MOTION_DEFINITIONS, ALLY_DEFINITIONS)
+SETTING_TABLES = (CALENDAR_PLAN, CALENDAR_STEPS, ASK_DEFINITIONS, MOTION_DEFINITIONS, MOTION_INTERESTS, ALLY_DEFINITIONS)

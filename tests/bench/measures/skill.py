@@ -11,7 +11,7 @@ from sim.benchmark.suites import SUITES
 from sim.benchmark.summary import Estimate
 
 LADDER = ("random", "autopilot", "judgement", "planner")
-TRAINING_GAMES, TEST_GAMES = 100, 40
+TRAINING_GAMES, TEST_GAMES = 800, 200
 
 
 def estimate(values: list[float], sign: str = "") -> str:

@@ -87,12 +87,15 @@ def test_a_calendar_is_played_to_its_crisis_by_the_keyboard(begin):
         asked.append(kind)
         call = calendar.call()
         assert call is None or says(stage, call[1])
+        plot = calendar.plot()
+        assert kind != "visit" or says(stage, calendar.say(plot.text))
         stage.key("right")
         assert not [note.text for note in stage.ui.notes if note.state == CUT]
         stage.key("return")
         assert call is None or says(stage, calendar.say(call[0].entry.kept))
         votes = [one.subject for one in calendar.consequences() if one.kind == "summit vote"]
         assert bool(votes) == (kind == "summit")
+        assert kind != "summit" or says(stage, calendar.say(plot.succeeded)), "the first motion is not the one against it"
         for vote, words in VOTE_WORDS.items():
             assert stage.ui.texts().count(words) == votes.count(vote)
         stage.key("return")
@@ -122,7 +125,7 @@ def test_the_map_keeps_the_ruling_and_the_meters_and_a_former_member_has_no_odds
 def test_the_screenshot_of_a_summit_is_whole_in_russian(begin):
     wanted = screenshot.ScreenshotRequest("armenia-2020", 1, "2021-03-15", None, "calendar", (1280, 720), language="ru")
     app = screenshot.render_screen(wanted)
-    assert app.top.summit.selected == "summit:table:observers" and app.ui.place_of("summit.confirm") is not None
+    assert app.top.summit.selected.startswith("summit:table:") and app.ui.place_of("summit.confirm") is not None
     assert not [note.text for note in app.ui.notes if note.state == CUT]
     app.close()
     with pytest.raises(ValueError, match="VAL follows no calendar"):

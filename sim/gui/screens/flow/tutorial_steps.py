@@ -20,7 +20,7 @@ from sim.gui.view_state import View
 from sim.vocab.number_format import percent
 
 NEXT, CONFIRM, WAR_CONFIRM = "tutorial.next", "summit.confirm", "war.confirm"
-FUTURES = 32
+FUTURES = 96
 """More than the planner's default, so that the dice of a few imagined summits do not decide the advice."""
 
 

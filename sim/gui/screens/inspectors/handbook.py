@@ -30,7 +30,7 @@ STATUS_WORDS = {
 LAW = 1
 """Index of the articles tab."""
 
-CALENDAR_TERMS = ("Calendar", "Visit", "Pledge", "Rival", "Call", "Red line", "Summit", "The last night", "Outcomes")
+CALENDAR_TERMS = ("Calendar", "Visit", "Pledge", "Rival", "Call", "Red line", "Summit", "Plot", "The last night", "Outcomes")
 """The glossary's terms that make up the page on calendars, in the order in which a player meets them."""
 
 UNMODELLED = "Not modelled"

@@ -9,6 +9,7 @@ from sim.gui.screens.common.calendar_readings import Readings, expect, read_cale
 from sim.gui.screens.common.calendar_text import pledged
 from sim.gui.view_state import View
 from sim.report.law import RuleInForce
+from sim.scenario.models.calendars import PlotEntry, SummitMotionEntry
 
 
 class Board(NamedTuple):
@@ -22,6 +23,7 @@ class Board(NamedTuple):
         call: The pledge that is being called, with its scene.
         stakes_if_kept: The stakes if that pledge is kept, once they are known.
         pledged: The points of office and independence that are owed.
+        agenda, plot: The motions of the next summit, and the plot that one of them stops.
         card, options: The card that waits, and the answers that it offers.
     """
 
@@ -37,6 +39,8 @@ class Board(NamedTuple):
     readings: Readings
     stakes_if_kept: CrisisStakes | None
     pledged: dict[str, float]
+    agenda: tuple[SummitMotionEntry, ...]
+    plot: PlotEntry | None
     card: DealtCard | None = None
     options: tuple[Option, ...] = ()
 
@@ -85,6 +89,7 @@ def read_board(view: View) -> Board:
         calendar.is_night, view.seen.wars.voting_rule(), calendar.asks(), call,
         readings if decision is not None else readings._replace(answers=()), if_kept,
         {name: pledged(calendar, name) for name in ("office", "independence")},
+        tuple(calendar.entry.motions[id] for id in calendar.agenda()), calendar.plot(),
     )  # fmt: skip
     return with_card(view, board, card) if card else board
 

@@ -3,6 +3,8 @@
 from datetime import date
 from functools import partial
 
+import numpy as np
+
 from sim.game.view.calendar import Outcomes, Step
 from sim.game.view.calendar_records import ENOUGH
 from sim.gui.date_format import format_day, format_with_pattern
@@ -11,6 +13,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common import calendar_text as text
+from sim.gui.screens.summit.agenda import describe_terms
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
 from sim.gui.view_state import View
@@ -76,16 +79,16 @@ def draw_outcome(canvas: Canvas, board: Board, name: str, after: Outcomes | None
 
 
 def draw_timeline(canvas: Canvas, view: View, board: Board, box: Box) -> None:
-    """Draw the steps in proportion to time, the occasions of owed pledges, and the announced crisis."""
+    """Draw the steps at equal distances, the occasions of owed pledges, and the announced crisis."""
     if board.is_night:
         draw_night(canvas, board, box)
         return
     c, today, steps = canvas.colours, view.game.today, [step for step in board.steps if step.kind != "phone"]
-    first, last, y = board.calendar.entry.opens, steps[-1].day, box.y + 28
-    start, end = box.x + 36, box.right - CRISIS_WIDTH
+    start, end, y = box.x + 36, box.right - CRISIS_WIDTH, box.y + 28
+    ordinals, places = [step.day.toordinal() for step in steps], np.linspace(start, end, len(steps))
 
     def place(day: date) -> float:
-        return start + (end - start) * min(1.0, max(0.0, (day - first) / (last - first)))
+        return float(np.interp(day.toordinal(), ordinals, places))
 
     canvas.fill(Box(start, y - 1, end - start, 2), c.edge)
     canvas.fill(Box(start, y - 1, place(today) - start, 2), c.gold)
@@ -98,14 +101,12 @@ def draw_timeline(canvas: Canvas, view: View, board: Board, box: Box) -> None:
         x = place(min(days)) - 9
         if x - LABEL_WIDTH > box.x:
             canvas.text(Box(x - LABEL_WIDTH, y - 26, LABEL_WIDTH, 15), translate("may be called"), 12, c.violet, align="right")
-    places = [place(step.day) for step in steps[:-1]]
-    widths = [max(canvas.width(label, 13) for label in labels_of(step)) for step in steps[:-1]]
-    for index, (step, x, own) in enumerate(zip(steps, places, widths, strict=False)):
-        # Neighbours share the gap between them by the widths of their labels, because a summit's date is the longer one.
-        beside = (other for other in (index - 1, index + 1) if 0 <= other < len(places))
-        rooms = [2 * abs(x - places[other]) * own / (own + widths[other]) for other in beside]
-        is_now = board.kind == step.kind and step == next(one for one in steps if not one.is_past)
-        draw_step(canvas, step, is_now, x, y, min([LABEL_WIDTH, 2 * (end - x), *rooms]) - 3)
+    room = min(LABEL_WIDTH, (end - start) / (len(steps) - 1)) - 3
+    for step in steps[:-1]:
+        x, is_now = place(step.day), board.kind == step.kind and step == next(one for one in steps if not one.is_past)
+        draw_step(canvas, step, is_now, x, y, room)
+        tell = partial(step_tip, board, step)
+        canvas.hit(f"summit.step.{step.kind}.{step.day}", Box(x - 11, y - 8, 22, 20), "", tell=tell, focusable=False)
     if board.kind in ("", "call", "card"):
         canvas.disc(place(today), y, 7, c.violet if board.kind else c.gold)
     draw_crisis(canvas, board, Box(end, box.y + 6, CRISIS_WIDTH, box.h - 12))
@@ -121,7 +122,7 @@ def draw_night(canvas: Canvas, board: Board, box: Box) -> None:
 
 def labels_of(step: Step) -> tuple[str, str]:
     """Return the name and the date of a visit or a summit."""
-    return translate(text.STEP_WORDS[step.kind]), format_with_pattern(step.day, "LLL y" if step.kind == "summit" else "d MMM")
+    return translate(text.STEP_WORDS[step.kind]), format_with_pattern(step.day, "LLL y")
 
 
 def draw_step(canvas: Canvas, step: Step, is_now: bool, x: float, y: float, room: float) -> None:
@@ -138,8 +139,13 @@ def draw_step(canvas: Canvas, step: Step, is_now: bool, x: float, y: float, room
         canvas.text(Box(x - room / 2, y + 13, room, 18), name, 15, ink, weight, "middle")
         if canvas.width(when, 11) <= room:
             canvas.text(Box(x - room / 2, y + 30, room, 16), when, 13, c.third, align="middle")
-    tell = partial(Tip, step.title or name, format_day(step.day))
-    canvas.hit(f"summit.step.{step.kind}.{step.day}", Box(x - 11, y - 8, 22, 20), "", tell=tell, focusable=False)
+
+
+def step_tip(board: Board, step: Step) -> Tip:
+    """Return the tooltip of a visit or a summit. That of the next summit has its agenda."""
+    is_next = step == next((one for one in board.steps if one.kind == "summit" and not one.is_past), None)
+    motions = (f"{board.calendar.say(motion.title)}. {describe_terms(board, motion)}" for motion in board.agenda if is_next)
+    return Tip(step.title or labels_of(step)[0], format_day(step.day), note="\n".join(motions))
 
 
 def draw_crisis(canvas: Canvas, board: Board, box: Box) -> None:
@@ -156,4 +162,5 @@ def draw_crisis(canvas: Canvas, board: Board, box: Box) -> None:
         rows.append(TipRow(translate_plural("in {n} day", "in {n} days", days)))
     canvas.text(Box(inner.x, inner.centre[1], inner.w, inner.h / 2), words, 15, c.text)
     note = translate("The game ends with this crisis. Only members that vote yes send troops.")
+    note += " " + translate("Both figures rehearse the fight with today's armies and losses, and with the allies who would come.")
     canvas.hit("summit.crisis", box, title, tell=partial(Tip, title, rows=rows, note=note), focusable=False)

@@ -5,6 +5,7 @@ from functools import partial
 from sim.game.view.calendar import Answer, Odds
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
+from sim.gui.kit.portrait_drawing import Mood
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.screens.common.calendar_text import UNKNOWN, format_shift
@@ -17,6 +18,7 @@ from sim.vocab.number_format import percent
 
 VOTE_WORDS = {"yes": "Votes yes", "no": "Votes no", "abstain": "Abstains"}
 VOTE_HUES = {"yes": "good", "no": "bad", "abstain": "second"}
+VOTE_MOODS: dict[str, Mood] = {"yes": "pleased", "no": "angry", "abstain": "neutral"}
 ROOMY = 190.0
 """The width from which a card has a large portrait and the member's own line. A narrower one has the line in its tooltip."""
 ASK_HEIGHT, SCENE_HEIGHT = 122.0, 76.0
@@ -24,6 +26,7 @@ MOST_NOTES = 3
 """The notes that fit below an ask. The card's tooltip has them all."""
 LIKELY_VETO = 0.25
 """The chance of a no from which a card is marked."""
+LIKELY_YES = 0.6
 CHANGED_MIND = 0.5
 """The change of stance in the last night, in logits, from which a card mentions it."""
 RELATION_HUES = {"friend": "good", "betrayed": "danger"}
@@ -42,6 +45,20 @@ def line_of(board: Board, state: str) -> str:
     is_owed = any(ask.entry.holder == state and ask.status == "owed" for ask in board.asks)
     line = {"friend": ally.friend, "betrayed": ally.betrayed}.get(relation, ally.hopeful if is_owed else None)
     return quote(board.calendar.say(line or ally.line))
+
+
+def mood_of(board: Board, state: str, odds: Odds | None, vote: str) -> Mood:
+    """Return a leader's expression: by the vote just cast, else by a broken word, else by the odds on the card."""
+    relation = board.allies[state].relation
+    if vote:
+        return VOTE_MOODS[vote]
+    if relation == "betrayed":
+        return "angry"
+    if odds is not None and odds.no >= LIKELY_VETO:
+        return "worried"
+    if odds is not None and odds.yes >= LIKELY_YES:
+        return "pleased" if relation == "friend" else "hopeful"
+    return "neutral"
 
 
 def ally_scene(board: Board, state: str) -> str:
@@ -101,8 +118,10 @@ def draw_member(
     canvas.box(box, fill, 8, getattr(c, VOTE_HUES[vote]) if vote else edge, 2 if vote or is_on else 1)
     if scene := ally_scene(board, state):
         canvas.scene(scene, Box(box.x + 2, box.y + 2, box.w - 4, SCENE_HEIGHT), 0.62, 6, c.bar)
-    (office, hue), side = face_of(view, state), 54.0 if is_roomy else 36.0
-    canvas.face(office, getattr(c, hue), inner.x, inner.y, side, view.flag(state))
+    if board.plot is not None and state in board.plot.targets:
+        draw_target_tag(canvas, box)
+    (face, hue), side = face_of(view, state, mood_of(board, state, after, vote)), 54.0 if is_roomy else 36.0
+    canvas.face(face, getattr(c, hue), inner.x, inner.y, side, view.flag(state))
     beside = Box(inner.x + side + 12, inner.y + side / 2 - 23, inner.w - side - 12, 26)
     canvas.text(beside, view.state_name(state), 20, c.text, "bold")
     ally, below = board.allies[state], beside._replace(y=beside.bottom, h=17)
@@ -138,6 +157,15 @@ def draw_member(
         foot = Box(inner.x, y, inner.w, (box.bottom - 3 - y) / left)
         y += canvas.paragraph(foot, words, 14, mix_colours(getattr(c, tint), c.text, 0.25))
     return hit.clicked
+
+
+def draw_target_tag(canvas: Canvas, card: Box) -> None:
+    """Mark the card of a member at which the rival's plot is aimed."""
+    words = translate("Target of the plot").upper()
+    wide = min(card.w - 56, canvas.width(words, 11, "bold") + 12)
+    tag = Box(card.right - wide - 3, card.y + 3, wide, 14)
+    canvas.box(tag, canvas.colours.bad, 4)
+    canvas.text(tag, words, 11, canvas.colours.bar, "bold", "middle")
 
 
 def describe_absence(board: Board, state: str) -> str:

@@ -1,32 +1,22 @@
 """What the calendar's screen asks at each kind of decision and on a card, and what it says between them."""
 
-from typing import NamedTuple
-
 from sim.game.cards.hand import DealtCard
 from sim.game.view.calendar import Answer, AskView
 from sim.gui.date_format import format_day, format_with_pattern, short_day
 from sim.gui.i18n import translate
 from sim.gui.screens.common import calendar_text as text
+from sim.gui.screens.summit.agenda import describe_agenda, plot_tile, pose_summit
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.cards import option_tile, scene_tile
+from sim.gui.screens.summit.figures import parameter, reply_label, ruling_figure, ruling_figures, yes_figures
 from sim.gui.screens.summit.members import ally_scene, line_of, quote
 from sim.gui.screens.summit.slips import phone_slip, warnings_of
-from sim.gui.screens.summit.tiles import Tile
+from sim.gui.screens.summit.tiles import Question, Tile
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
 
 WIDE = 2.2
 """The weight of a tile with a member's speech."""
-NOTABLE_DRIFT = 0.04
-
-
-class Question(NamedTuple):
-    """The lower part of the screen: its heading, its tiles, the rule that matters, and the label of its button."""
-
-    heading: str
-    tiles: list[Tile]
-    rule: str
-    button: str
 
 
 def pose_question(view: View, board: Board, member: str, selected: Answer | None) -> Question:
@@ -42,51 +32,6 @@ def pose_question(view: View, board: Board, member: str, selected: Answer | None
     if board.kind == "summit":
         return pose_summit(view, board, selected)
     return describe_interval(view, board, member)
-
-
-def parameter(view: View, name: str) -> float:
-    """Return one of the game's parameters."""
-    return view.game.setting.parameters[name].item(0)
-
-
-def ruling_figure(board: Board, answer: Answer, label: str = "") -> tuple[str, str]:
-    """Return the chance of the ruling before and after an answer, with its label."""
-    return text.format_shift(board.readings.ruling or 0.0, answer.after.ruling), label or translate("the ruling")
-
-
-def describe_drift(before: float | None, now: float | None) -> str:
-    """Say how the chance of the ruling has moved between two decisions; "" if it has hardly moved."""
-    if before is None or now is None or abs(now - before) < NOTABLE_DRIFT:
-        return ""
-    shift = text.format_shift(before, now)
-    return translate("Since your last decision, the allies' own wars and quarrels have moved the ruling: {shift}.", shift=shift)
-
-
-def reply_label(board: Board) -> str:
-    """Return the label of a chance that includes the rival's move, or "" if it will make none."""
-    return translate("after the rival's move") if board.courted() else ""
-
-
-def ruling_figures(board: Board, answer: Answer) -> list[tuple[str, str]]:
-    """Return what an answer itself does to the chance of the ruling, and what the rival's move then leaves of it."""
-    own = answer.before_reply or answer.after
-    figures = [ruling_figure(board, answer._replace(after=own))]
-    if own != answer.after:
-        figures.append((percent(answer.after.ruling), reply_label(board)))
-    return figures
-
-
-def yes_figures(view: View, board: Board, answer: Answer, state: str) -> list[tuple[str, str]]:
-    """Return what an answer itself does to a member's chance of a yes; nothing if it has no vote."""
-    outlook, after = board.readings.outlook, (answer.before_reply or answer.after).odds.get(state)
-    if outlook is None or after is None or state not in outlook.odds:
-        return []
-    return [(text.format_shift(outlook.odds[state].yes, after.yes), yes_label(view, state))]
-
-
-def yes_label(view: View, state: str) -> str:
-    """Return the label of a member's chance of a yes."""
-    return translate("{state} votes yes", state=view.state_name(state))
 
 
 def describe_threat(view: View, board: Board) -> str:
@@ -128,17 +73,20 @@ def pose_visit(view: View, board: Board, member: str, selected: Answer | None) -
     """Return a visit. The members' cards select its pledges."""
     calendar, abroad, stay = board.calendar, board.answer("visit:abroad"), board.answer("visit:stay")
     advice = translate(
-        "Choose an ally above. A pledge wins it over today. The bill comes only if the pledge is called, which has a chance of "
-        "{chance} on each of its occasions.", chance=percent(parameter(view, "calendar_call")),
+        "Choose an ally above: it warms today. You pay only if it calls the pledge ({chance} on each occasion).",
+        chance=percent(parameter(view, "calendar_call")),
     )  # fmt: skip
-    if not any(ask.status == "offered" and board.members[ask.entry.holder] for ask in board.asks):
+    if board.readings.answers and not any(map(board.approach, board.members)):
         advice = translate("No ally has an open ask.")
     prompt = Tile(translate("Make a pledge"), advice, warning=describe_threat(view, board), weight=WIDE)
     tiles = [member_tile(view, board, member) if member else prompt]
+    if board.plot is not None:  # the other answers keep their places when a member is chosen
+        plot = plot_tile(board, board.plot)
+        tiles = [tiles[0]._replace(weight=2 * plot.weight)] if member else [prompt._replace(weight=plot.weight), plot]
     if abroad is not None and (entry := calendar.entry.abroad) is not None:
         gain = text.format_points((stay or abroad).outcomes.independence, abroad.outcomes.independence)
         figures = [ruling_figure(board, abroad), (gain, translate("Independence").lower())]
-        tiles.append(Tile(calendar.say(entry.title), calendar.say(entry.text), figures, abroad.id))
+        tiles.append(Tile(calendar.say(entry.title), calendar.say(entry.text), figures, abroad.id, weight=1.2))
     if stay is not None:
         words = translate("You pledge nothing, and lose the visit.")
         tiles.append(
@@ -148,7 +96,7 @@ def pose_visit(view: View, board: Board, member: str, selected: Answer | None) -
     heading, credibility = translate("You may make one visit"), calendar.credibility()
     if credibility < 1.0:
         heading = translate("One visit. Your word is now worth {share}", share=percent(credibility))
-    return Question(heading, tiles, describe_threat(view, board) if member else "", button)
+    return Question(heading, tiles, describe_threat(view, board) if member else describe_agenda(board), button)
 
 
 def phone_tile(view: View, board: Board, member: str) -> Tile:
@@ -214,29 +162,6 @@ def pose_call(view: View, board: Board, ask: AskView, scene: str, selected: Answ
     button = next((tile.heading for tile in tiles if selected and tile.move == selected.id), translate("Give your answer"))
     rule = translate("A thing that is pledged twice can be delivered only once.") if ask.conflicts else ""
     return Question(translate("{state} calls in your pledge", state=holder), tiles, rule, button)
-
-
-def pose_summit(view: View, board: Board, selected: Answer | None) -> Question:
-    """Return a summit, with each motion's chance and what it does if it passes."""
-    calendar, tiles = board.calendar, []
-    for answer in sorted(board.readings.answers, key=lambda answer: not answer.subject):
-        if answer.subject:
-            motion = calendar.entry.motions[answer.subject]
-            figures = [
-                (percent(answer.passes), translate("it passes")),
-                ruling_figure(board, answer, translate("the ruling, if it does")),
-            ]
-            tiles.append(Tile(calendar.say(motion.title), calendar.say(motion.text), figures, answer.id))
-        else:
-            left = sum(step.kind == "summit" and not step.is_past for step in board.steps) - 1
-            words = translate("Summits left before the crisis: {n}", n=left) if left else translate("This is the last summit.")
-            tiles.append(Tile(translate("Table nothing"), words, [ruling_figure(board, answer)], answer.id))
-    rule = translate(
-        "A motion that fails costs {n} office. A member that votes no loses what you pledged to it.",
-        n=f"{parameter(view, 'calendar_rebuff'):g}",
-    )
-    button = translate("Table nothing") if selected is not None and not selected.subject else translate("Put it to the vote")
-    return Question(translate("You may table one motion"), tiles, rule, button)
 
 
 def pose_card(view: View, board: Board, card: DealtCard, selected: Answer | None) -> Question:

@@ -6,10 +6,11 @@ from sim.game.view.calendar import Answer, Consequence
 from sim.gui.i18n import translate
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.common.icons import signed
+from sim.gui.screens.summit.agenda import describe_terms
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.cards import result_tile
+from sim.gui.screens.summit.figures import parameter, reply_figures, ruling_figures, yes_figures
 from sim.gui.screens.summit.members import VOTE_WORDS
-from sim.gui.screens.summit.questions import parameter, ruling_figure, ruling_figures, yes_figures, yes_label
 from sim.gui.screens.summit.tiles import Tile
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
@@ -66,6 +67,8 @@ class Report:
                 tiles.append(self.rival_tile(view, one))
             elif one.kind in ("favour called", "price paid"):
                 tiles.append(self.phone_tile(view, one))
+            elif one.kind == "plot succeeded":
+                tiles.append(self.plot_tile(view))
             elif one.state:
                 tiles += self.ask_tiles(view, one)
             else:
@@ -85,9 +88,11 @@ class Report:
     def motion_tile(self, view: View, one: Consequence) -> Tile:
         """Return the result of a summit's vote."""
         calendar = self.before.calendar
-        title = calendar.say(calendar.entry.motions[one.subject].title)
+        motion = calendar.entry.motions[one.subject]
+        title = calendar.say(motion.title)
         if one.kind == "summit motion passed":
-            return Tile(translate("The motion passes"), title, [ruling_figure(self.before, self.answer)], hue="good")
+            words, terms = calendar.say(motion.passed) or title, describe_terms(self.before, motion)
+            return Tile(translate("The motion passes"), words, [self.own_ruling()], warning=terms, hue="good", warning_hue="gold")
         against = ", ".join(view.state_name(state) for state, vote in self.votes.items() if vote == "no")
         why = translate("Against: {states}", states=against) if against else translate("Too few members voted yes.")
         cost = signed(-parameter(view, "calendar_rebuff"), 0), translate("Office").lower()
@@ -119,17 +124,21 @@ class Report:
         if one.kind == "rival outbid":
             words = translate("You got there first. {state} sends its other suitor away.", state=values["state"])
             return Tile(translate("{rival} is outbid", rival=values["rival"]), words, hue="good")
-        between, after, figures = self.answer.before_reply or self.answer.after, self.answer.after, []
-        if one.state in between.odds and one.state in after.odds:
-            shift = text.format_shift(between.odds[one.state].yes, after.odds[one.state].yes)
-            figures.append((shift, yes_label(view, one.state)))
-        figures.append((text.format_shift(between.ruling, after.ruling), translate("the ruling")))
+        figures = reply_figures(view, self.answer, [one.state])
         if one.kind == "rival phoned":
             words = translate("{state} is on another line for a long time.", state=values["state"])
         else:
             ask, say = calendar.entry.asks[one.subject], calendar.say
             words = translate("{taken}. You can no longer pledge: {ask}.", taken=say(ask.taken), ask=say(ask.title))
         return Tile(translate("{rival} replies", rival=values["rival"]), words, figures, hue="bad")
+
+    def plot_tile(self, view: View) -> Tile:
+        """Return the rival's plot, which the summit has not stopped. A motion that fails moves no stance."""
+        has_passed = any(one.kind == "summit motion passed" for one in self.followed)
+        answer, plot = self.answer if has_passed else self.before.answer("summit:nothing"), self.before.plot
+        assert answer is not None and plot is not None
+        say, figures = self.before.calendar.say, reply_figures(view, answer, plot.targets)
+        return Tile(translate("The plot succeeds: {title}", title=say(plot.title)), say(plot.succeeded), figures, hue="bad")
 
     def phone_tile(self, view: View, one: Consequence) -> Tile:
         """Return what came of a telephone call."""

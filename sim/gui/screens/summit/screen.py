@@ -16,10 +16,11 @@ from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board, read_board
 from sim.gui.screens.summit.canvas import Canvas
 from sim.gui.screens.summit.header import draw_header, draw_timeline, title_of
+from sim.gui.screens.summit.meanwhile import LastSeen, describe_meanwhile
 from sim.gui.screens.summit.members import draw_member
-from sim.gui.screens.summit.questions import Question, describe_drift, pose_question
+from sim.gui.screens.summit.questions import pose_question
 from sim.gui.screens.summit.report import BEAT, Report
-from sim.gui.screens.summit.tiles import GAP, draw_tile, place_tiles
+from sim.gui.screens.summit.tiles import GAP, Question, draw_tile, place_tiles
 from sim.gui.screens.voting.vote_count import describe_blocking
 from sim.gui.view_state import CALENDAR, NOTE_SECONDS, View
 
@@ -48,8 +49,7 @@ class SummitScreen:
         """Whether the first frame, in which a calendar opens by itself, has passed."""
         self.is_following = False
         """Whether the player lets time pass on this screen, which then comes back after a card or a vote."""
-        self.left_at: float | None = None
-        """The chance of the ruling after the last answer."""
+        self.last_seen: LastSeen | None = None
         self.was_interrupted = False
         """Whether a card or the count of a vote was shown in the last frame."""
 
@@ -175,7 +175,7 @@ class SummitScreen:
     def go_on(self) -> None:
         """Let time run to the next decision. Fights, and the cards of a game that began before the calendar, wait on the map."""
         view, self.report, self.member = self.view, None, ""
-        self.left_at = self.board.readings.ruling if self.board is not None else None
+        self.last_seen = LastSeen(view.game.today, self.board.readings) if self.board is not None else None
         cabinet = view.game.cabinets.get(view.seat or "")
         has_cards = cabinet is not None and not cabinet.has_calendar and cabinet.is_open and cabinet.ledger.is_dealt
         if has_cards or view.fight_waits or view.game.is_over or view.seen.calendar.stage != "open":
@@ -259,10 +259,13 @@ class SummitScreen:
         main, side = Box(box.right - 340, row.bottom + 10, 340, 42), Box(box.x, row.bottom + 14, 84, 34)
         refusals = [one.text for one in view.messages if one.kind == "refusal"]
         note = Box(side.right + 200, main.y + 6, main.x - side.right - 216, main.h)
-        rule = question.rule or describe_blocking(view, board.rule)
-        if board.kind and self.report is None and not self.selected and not board.is_night:
-            rule = describe_drift(self.left_at, board.readings.ruling) or rule
-        canvas.paragraph(note, refusals[-1] if refusals else rule, 15, c.danger if refusals else c.second)
+        words, ink = question.rule or describe_blocking(view, board.rule), c.second
+        is_fresh = board.kind and self.report is None and not self.selected
+        if refusals:
+            words, ink = refusals[-1], c.danger
+        elif is_fresh and self.last_seen is not None and (news := describe_meanwhile(view, board, self.last_seen)):
+            words, ink = news, c.gold
+        canvas.paragraph(note, words, 15, ink)
         is_unanswered = self.report is None and bool(board.kind) and board.answer(self.selected) is None
         reason = translate("Choose an answer first: click it, or use the arrow keys.") if is_unanswered else ""
         if canvas.button("summit.confirm", main, question.button, is_main=True, reason=reason):

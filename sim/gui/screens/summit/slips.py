@@ -75,6 +75,9 @@ def phone_slip(view: View, board: Board, state: str) -> Slip:
 
 def read_slip(view: View, board: Board, state: str) -> Slip:
     """Return the box of a member, marked if the rival is courting it."""
+    if board.allies[state].is_boycotting:
+        words = translate("It has quarrelled with the alliance. Until it returns, it neither helps nor blocks you.")
+        return Slip(translate("Boycott"), "third", translate("Takes no visit or call"), words)
     slip = phone_slip(view, board, state) if board.is_night and board.call is None else ask_slip(view, board, state)
     if board.courted() != state:
         return slip
@@ -87,8 +90,9 @@ def draw_slip(canvas: Canvas, slip: Slip, shift: str, box: Box) -> None:
     canvas.box(box, mix_colours(c.bar, hue, 0.16) if slip.is_marked else c.bar, 6, hue if slip.is_marked else c.edge)
     used = 6 + canvas.text(Box(inner.x + 40, inner.y, inner.w - 40, 17), shift, 15, c.gold, "bold", "right") if shift else 0.0
     canvas.text(Box(inner.x, inner.y, inner.w - used, 17), slip.label.upper(), 12, hue, "bold")
-    title = Box(inner.x, inner.y + 19, inner.w, (inner.h - 19) * 0.52)
+    title = Box(inner.x, inner.y + 19, inner.w, (inner.h - 19) * (0.4 if slip.warning else 0.52))
     y = title.y + 2 + canvas.paragraph(title, slip.title, 17, c.text if slip.is_live else c.third, "medium")
     rest = Box(inner.x, y, inner.w, box.bottom - y - 2)
-    used = canvas.paragraph(rest._replace(h=rest.h / 2) if slip.warning else rest, slip.detail, 14, c.second)
+    share = len(slip.detail) / max(1, len(slip.detail) + len(slip.warning))
+    used = canvas.paragraph(rest._replace(h=rest.h * share) if slip.warning else rest, slip.detail, 14, c.second)
     canvas.paragraph(Box(rest.x, y + used, rest.w, rest.h - used), slip.warning, 14, c.bad)

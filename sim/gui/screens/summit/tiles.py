@@ -21,7 +21,7 @@ class Tile(NamedTuple):
         figures: Numbers, each with its label.
         move: The move id of the answer that it selects, or "".
         weight: Its width relative to the others in its row.
-        hue: The name of the colour of its heading.
+        hue, warning_hue: The names of the colours of its heading and its warning.
         scene: The illustration behind a tile that is not an answer, or "".
     """
 
@@ -33,6 +33,16 @@ class Tile(NamedTuple):
     weight: float = 1.0
     hue: str = "text"
     scene: str = ""
+    warning_hue: str = "bad"
+
+
+class Question(NamedTuple):
+    """The lower part of the screen: its heading, its tiles, the rule that matters, and the label of its button."""
+
+    heading: str
+    tiles: list[Tile]
+    rule: str
+    button: str
 
 
 def place_tiles(tiles: Sequence[Tile], row: Box) -> list[Box]:
@@ -62,7 +72,7 @@ def draw_tile(canvas: Canvas, tile: Tile, box: Box, is_on: bool) -> bool:
     used = canvas.paragraph(
         body._replace(h=max(20.0, body.h * share)), tile.text, 17, c.second if tile.move and not is_on else c.text
     )
-    canvas.paragraph(Box(body.x, body.y + used, body.w, body.h - used), tile.warning, 15, c.bad)
+    canvas.paragraph(Box(body.x, body.y + used, body.w, body.h - used), tile.warning, 15, getattr(c, tile.warning_hue))
     draw_figures(canvas, tile.figures, Box(inner.x, inner.bottom - FIGURES, inner.w, FIGURES))
     return hit is not None and hit.clicked
 

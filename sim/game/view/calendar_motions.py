@@ -1,0 +1,30 @@
+"""What a summit's motions and the rival's plot do, in the words of both the window and a text seat."""
+
+from sim.game.view.calendar import Calendar
+from sim.game.view.calendar_cards import Shifts, describe_shifts
+from sim.scenario.models.calendars import PlotEntry, SummitMotionEntry
+from sim.utils.translation import translate
+
+
+def describe_motion(seen: Calendar, motion: SummitMotionEntry) -> str:
+    """Describe what a motion does to the allies, the rival and the last night. Its bill and its amendment are left out."""
+    language, members = seen.game.names.language, [state for state, is_member in seen.members().items() if is_member]
+    shifts = {state: motion.stance + motion.interests.get(state, 0.0) for state in members}
+    parts = [translate("Stops the plot", language)] if motion.plot is not None else []
+    if motion.interests:
+        parts.append(describe_shifts(Shifts({}, shifts), seen.game.names))
+    elif motion.stance:
+        parts.append(translate("All allies warm", language) if motion.stance > 0 else translate("All allies cool", language))
+    if motion.weakens_rival:
+        parts.append(translate("The rival's moves become {n}\u00a0% weaker", language, n=round(100 * motion.weakens_rival)))
+    if motion.strengthens_phone:
+        more = round(100 * motion.strengthens_phone)
+        parts.append(translate("Calls in the last night win {n}\u00a0% more", language, n=more))
+    return " · ".join(filter(None, parts))
+
+
+def describe_targets(seen: Calendar, plot: PlotEntry) -> str:
+    """Say whom a plot will cool, and what prevents that."""
+    names = seen.game.names
+    states = ", ".join(names.text("states", names.state(state)) for state in plot.targets)
+    return translate("Unless the summit stops it, it will cool: {states}.", names.language, states=states)

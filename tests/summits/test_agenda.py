@@ -1,0 +1,93 @@
+"""The agenda of a summit, what its motions do and cost, and the rival's plots."""
+
+import pytest
+from calendar_game import ALLIES, ENEMIES, FRIENDS, RIVAL, WITH_NIGHT, WITH_RIVAL, Play, leans
+
+from sim.orders.order import Order
+
+PLOT = "calendar.motions.ban={title: Ban, text: B, plot: {title: A bribe, text: T, targets: [BOR, DUN], succeeded: S}}"
+DECK = [f"calendar.motions.m{number}={{title: M, text: M, stance: 1}}" for number in range(4)]
+
+
+def shifts_by(play: Play, move: str) -> dict[str, float]:
+    before = play.reach(move.partition(":")[0]).stances()
+    after = play.answer(move).stances()
+    return {ally: after.get(ally, 0) - before.get(ally, 0) for ally in ALLIES if after.get(ally) != before.get(ally)}
+
+
+def test_the_agenda_is_known_at_the_first_visit_and_differs_between_acts_and_seeds():
+    firsts = set()
+    for seed in range(4):
+        play = Play(*DECK, seed=seed).reach("visit")
+        first = play.view.agenda()
+        assert len(first) == 3 and play.reach("summit").moves()[1:] == [f"summit:table:{id}" for id in first]
+        assert set(first).isdisjoint(play.answer("summit:nothing").reach("summit").view.agenda())
+        firsts.add(first)
+    assert len(firsts) > 1
+
+
+def test_a_motion_waits_for_its_act():
+    play = Play("calendar.motions.observers.acts=[2]").reach("summit")
+    assert play.view.agenda() == ("one-veto",)
+    assert play.game.give(Order("CEL", "summit", "motion_1", play.view.decision().subject)) is not None
+    assert "observers" in play.answer("summit:nothing").reach("summit").view.agenda()
+
+
+def test_an_interest_moves_the_vote_and_then_the_stance_and_only_adoption_is_billed():
+    terms = "calendar.motions.observers={stance: 0, interests: {BOR: 2, DUN: -1}, bill: {independence: 5}}"
+    plain, partial = (Play(*more).reach("summit").view.answers()[1].votes for more in ((), (terms,)))
+    assert partial["BOR"].yes > plain["BOR"].yes and partial["DUN"].yes < plain["DUN"].yes and partial["EST"] == plain["EST"]
+    for allies, shifts, independence in ((FRIENDS, {"BOR": 2, "DUN": -1}, 65), (ENEMIES, {}, 70)):
+        play = Play(terms, allies)
+        assert (shifts_by(play, "summit:table:observers"), play.view.outcomes().independence) == (shifts, independence)
+
+
+@pytest.mark.parametrize(
+    ("allies", "move", "factor"),
+    [(FRIENDS, "nothing", 2.05), (FRIENDS, "table:one-veto", 2.05), (FRIENDS, "table:ban", 0), (ENEMIES, "table:ban", 0.65)],
+)
+def test_a_plot_succeeds_once_unless_its_motion_passes_and_hurts_a_leader_more(allies, move, factor):
+    play = Play(PLOT, WITH_RIVAL, allies).reach("visit")
+    assert play.table.question.facts["calendar"]["plot"] == {"title": "A bribe", "targets": ["BOR", "DUN"]}
+    expected = dict.fromkeys(("BOR", "DUN") if factor else (), -factor * RIVAL)
+    assert shifts_by(play, f"summit:{move}") == pytest.approx(expected, abs=0.02)
+    assert play.reach("summit").view.plot() is None and "ban" not in play.view.agenda()
+    assert sum("A bribe" in line for line in play.told()) == bool(factor)
+
+
+def test_the_forecast_of_a_summit_includes_the_plot_and_the_computer_stops_it():
+    others = (f"calendar.motions.{id}.acts=[2]" for id in ("observers", "one-veto"))
+    play = Play(PLOT, "calendar.motions.ban.ease=5", WITH_RIVAL, leans(ARD=6, BOR=3, DUN=3, EST=6), *others).reach("summit")
+    nothing, ban = play.view.answers()
+    assert nothing.after.ruling < ban.after.ruling == play.view.outlook().ruling and play.view.advice() == ban.id
+    assert play.game.give(nothing.order) is None and play.view.outlook() == nothing.after
+
+
+def test_without_a_rival_nobody_plots():
+    assert Play(PLOT).reach("visit").view.plot() is None
+
+
+def test_motions_weaken_the_rival_and_strengthen_telephone_calls():
+    terms = "calendar.motions.observers={weakens_rival: 0.5, strengthens_phone: 0.5}"
+    play = Play(*WITH_NIGHT, FRIENDS, WITH_RIVAL, terms).answer("summit:table:observers").reach("phone")
+    courted = play.view.courted()
+    dialled = "BOR" if courted == "ARD" else "ARD"
+    assert shifts_by(play, f"phone:dial:{dialled}") == pytest.approx({dialled: 2.4, courted: -0.5 * 2.05 * RIVAL}, abs=0.02)
+
+
+def test_a_member_that_boycotts_sells_nothing_and_is_not_courted():
+    play = Play(*WITH_NIGHT, WITH_RIVAL, PLOT, "calendar.motions.ban.acts=[2]").reach("visit")
+    play.game.space.world.seats["boycott_until"][0, play.game.names.state("BOR")] = play.game.last_day
+    play.table.play("pass")
+    while play.table.question is not None and play.view.stage == "open":
+        assert play.view.allies()["BOR"].is_boycotting and play.view.courted() != "BOR" and play.view.plot() is None
+        assert not [move for move in play.moves() if move.endswith("BOR")]
+        play.table.play("pass")
+
+
+def test_an_occasion_that_passes_without_a_call_is_reported():
+    play = Play("parameters.calendar_call=0").answer("visit:pledge:BOR").reach("visit")
+    day = play.game.today
+    assert not play.view.uncalled_since(day)
+    assert [ask.id for ask in play.finish().view.uncalled_since(day)] == ["side"]
+    assert not play.view.uncalled_since(play.game.today)
