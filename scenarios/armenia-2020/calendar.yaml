@@ -107,7 +107,7 @@ calendar:
     observers:
       title: "Observers on the border"
       text: "An attack becomes harder to deny"
-      ease: 2.0
+      ease: 2.5
       stance: 0.8
       passed: "Twelve colonels arrive with binoculars. Whatever happens now, somebody will have seen it."
     one-veto:
@@ -128,7 +128,7 @@ calendar:
     unmarked-borders:
       title: "The Soviet maps shall count"
       text: "Others have unmarked borders too"
-      ease: 2.0
+      ease: 2.5
       interests: {KGZ: 2.2, KAZ: 1.4, TJK: -0.8}
       passed: "Bishkek has the maps framed. Dushanbe prefers an earlier edition."
     no-revolutions:
@@ -155,8 +155,8 @@ calendar:
     no-second-bloc:
       title: "No military pacts outside the alliance"
       text: "Brotherhood must stay cultural"
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {independence: 3}
       passed: "The Turkic summit adopts a common alphabet, and nothing else."
       plot:
         title: "A Turkic defence pact"
@@ -166,8 +166,8 @@ calendar:
     no-arms-sales:
       title: "No arms for a member's enemy"
       text: "It had not occurred to anybody"
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {office: 2}
       passed: "The contract is postponed. Minsk asks who will now buy all these rockets."
       plot:
         title: "A billion for allied arms factories"
@@ -178,8 +178,8 @@ calendar:
       title: "The treaty outranks all others"
       text: "Moscow cannot be everybody's ally"
       acts: [2, 3]
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {independence: 3}
       passed: "Moscow's lawyers change one word. Baku will be a valued partner."
       plot:
         title: "An alliance with Moscow"
@@ -189,8 +189,8 @@ calendar:
     one-voice:
       title: "No votes against an ally abroad"
       text: "They need only be out of the room"
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {independence: 2}
       passed: "When the resolution is called, two ambassadors are found to be at lunch."
       plot:
         title: "A resolution of the Islamic states"
@@ -200,8 +200,8 @@ calendar:
     joint-inquiry:
       title: "A joint inquiry into forgeries"
       text: "Let their own experts look"
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {office: 2}
       passed: "The experts find that your secret letters were typed on an Azerbaijani keyboard."
       plot:
         title: "A dossier on your revolution"

@@ -108,7 +108,7 @@ calendar:
     watch-list:
       title: "A joint watch on foreign agitators"
       text: "A foreign hand becomes easier to see"
-      ease: 2.0
+      ease: 2.5
       stance: 0.8
       passed: "Six security services begin to look for a foreign hand. None has ever failed to find one."
     one-veto:
@@ -129,7 +129,7 @@ calendar:
     guard-duty:
       title: "Peacekeepers shall not fire on crowds"
       text: "Two of your allies came from a crowd"
-      ease: 2.0
+      ease: 2.5
       interests: {ARM: 2.0, KGZ: 1.6, BLR: -0.8}
       passed: "Yerevan and Bishkek can tell that to their parliaments. Minsk asks what the rifles are for."
     extradition:
@@ -156,8 +156,8 @@ calendar:
     no-honorary-chair:
       title: "One chair for each member"
       text: "A small matter of furniture"
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {office: 2}
       passed: "He is given a medal instead, by post."
       plot:
         title: "An honorary chair for the old man"
@@ -167,8 +167,8 @@ calendar:
     shared-files:
       title: "Intelligence goes through the council"
       text: "You would read what your spies send"
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {independence: 3}
       passed: "The file reaches you first. You correct its Chinese, and pass it on."
       plot:
         title: "A file on your years in Beijing"
@@ -178,8 +178,8 @@ calendar:
     free-transit:
       title: "Joint posts on allied borders"
       text: "The customs service is not yours yet"
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {independence: 2}
       passed: "With allied inspectors watching, the scanners turn out to work."
       plot:
         title: "A blockade in your name"
@@ -189,8 +189,8 @@ calendar:
     no-foreign-funds:
       title: "No money for an ally's politicians"
       text: "Nobody can oppose it in public"
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {independence: 2}
       passed: "Several deputies cancel their orders for cars."
       plot:
         title: "Two parliaments for sale"
@@ -201,8 +201,8 @@ calendar:
       title: "Leaders' conversations stay secret"
       text: "Each of them has said worse"
       acts: [2, 3]
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {office: 2}
       passed: "Everybody thinks of his own tapes. Yours is returned unplayed."
       plot:
         title: "A tape of you at dinner"

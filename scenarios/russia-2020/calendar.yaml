@@ -107,7 +107,7 @@ calendar:
     joint-staff:
       title: "Allied officers on your western border"
       text: "An attack becomes harder to deny"
-      ease: 2.0
+      ease: 2.5
       stance: 0.8
       bill: {independence: 2}
       passed: "Five flags go up over a barracks near Belgorod. Whoever shells it will have hit them all."
@@ -129,7 +129,7 @@ calendar:
     unmarked-borders:
       title: "The treaty covers disputed borders"
       text: "Yours will not be the only one"
-      ease: 2.0
+      ease: 2.5
       interests: {ARM: 2.2, KGZ: 1.4, TJK: -0.8}
       passed: "Yerevan has asked for this for years, and wonders aloud why you want it now."
     rotating-command:
@@ -157,8 +157,7 @@ calendar:
       title: "A fund for allies under sanctions"
       text: "You would cover their losses"
       acts: [3]
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
       bill: {office: 3}
       passed: "The bankers stay, and begin to find remarkable losses."
       plot:
@@ -170,8 +169,8 @@ calendar:
       title: "No foreign troops, even in transit"
       text: "The Americans are looking for a room"
       acts: [1, 2]
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {office: 2}
       passed: "The Pentagon is told that the airfields are being repainted."
       plot:
         title: "American airfields in Central Asia"
@@ -181,8 +180,8 @@ calendar:
     no-separate-peace:
       title: "No separate talks on sanctions"
       text: "Minsk has changed sides before"
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
+      bill: {independence: 2}
       passed: "He denounces the Western offer with passion, and keeps a copy."
       plot:
         title: "A door to Europe, ajar"
@@ -192,8 +191,7 @@ calendar:
     common-transit:
       title: "Allied freight crosses Russia freely"
       text: "You lose a lever, and keep the road"
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
       bill: {independence: 2}
       passed: "The European study of the Caspian route is extended by five years."
       plot:
@@ -205,8 +203,7 @@ calendar:
       title: "A haven for allied fortunes"
       text: "Your banks will ask no questions"
       acts: [2, 3]
-      ease: 3.5
-      stance: 0.3
+      ease: 2.5
       bill: {office: 3}
       passed: "Several heavy aircraft land in Moscow. A blogger has their numbers."
       plot:
