@@ -35,8 +35,11 @@ def write_odds(world: WorldRows, setting: SettingRows, row: int, into: Shares) -
 
 @entry
 def read_outlook(world: WorldRows, setting: SettingRows, into: Shares) -> tuple[float, float]:
-    """Return the chances of the ruling and of troops if the crisis came today, and write the voters' odds on the ruling."""
-    row, ruling = world.now[0].proposals_used, 0.0
+    """Return the chances of the ruling and of troops if the crisis came today, and write the voters' odds on the ruling.
+
+    Their motives stay in the first free row of `votes`.
+    """
+    row, troops = world.now[0].proposals_used, chance_of_rescue(world, setting)
     crisis = imagine_announced(world, setting) if row < world.proposals.shape[0] else -1
     if crisis < 0:
         write_odds(world, setting, -1, into)
@@ -46,7 +49,7 @@ def read_outlook(world: WorldRows, setting: SettingRows, into: Shares) -> tuple[
     write_odds(world, setting, row, into)
     world.proposals[row].serial = 0
     forget_attack(world, crisis)
-    return ruling, chance_of_rescue(world, setting)
+    return ruling, troops
 
 
 @entry

@@ -335,4 +335,7 @@ class Calendar(Subject):
     def _outlook_in(self, fork: StateBuffer) -> Outlook:
         odds = np.zeros((len(self.game.names.states), 2))
         ruling, troops = calendar_forecasts.read_outlook(fork.world, self.game.setting, odds)
-        return Outlook(float(ruling), float(troops), self._odds_by_ally(odds))
+        voters, row = self._odds_by_ally(odds), fork.world.now["proposals_used"].item(0)
+        votes = {state: fork.world.votes[row, self.game.names.state(state)] for state in voters}
+        motives = {state: {name: float(vote[f"term_{name}"]) for name in kinds.VOTE_TERMS} for state, vote in votes.items()}
+        return Outlook(float(ruling), float(troops), voters, motives)

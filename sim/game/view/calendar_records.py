@@ -34,11 +34,16 @@ class Odds(NamedTuple):
 
 
 class Outlook(NamedTuple):
-    """What the council would do if the crisis came today: the chances of the ruling and of troops, and each ally's odds."""
+    """What the council would do if the crisis came today: the chances of the ruling and of troops, and each ally's odds.
+
+    Attributes:
+        motives: Each ally's `kinds.VOTE_TERMS` on the ruling, in logits.
+    """
 
     ruling: float
     troops: float
     odds: Mapping[str, Odds]
+    motives: Mapping[str, Mapping[str, float]]
 
 
 class AskView(NamedTuple):

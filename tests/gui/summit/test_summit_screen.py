@@ -11,6 +11,7 @@ from sim.gui.i18n import choose
 from sim.gui.kit.painter import CUT
 from sim.gui.screens.common.calendar_text import format_shift
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.summit.meanwhile import main_cause
 from sim.gui.screens.summit.members import VOTE_WORDS
 from sim.gui.view_state import CALENDAR
 from sim.vocab import kinds
@@ -87,6 +88,7 @@ def test_a_calendar_is_played_to_its_crisis_by_the_keyboard(begin):
         asked.append(kind)
         call = calendar.call()
         assert call is None or says(stage, call[1])
+        assert asked.count("phone") != 1 or says(stage, "tonight: "), "the cards explain the changes of mind"
         plot = calendar.plot()
         assert kind != "visit" or says(stage, calendar.say(plot.text))
         stage.key("right")
@@ -163,6 +165,13 @@ def test_cards_are_answered_on_the_calendar_and_no_key_loses_one(monkeypatch):
         stage.step(count=2)
     assert not game.cabinet.is_open and view.panel == CALENDAR
     stage.app.close()
+
+
+def test_a_drift_is_put_down_to_the_motive_that_moved_most_in_its_direction():
+    before, now = {"promises": 1.0, "patrons_pull": 0.0}, {"promises": 1.6, "patrons_pull": -1.0}
+    assert main_cause(before, now, 0.6, is_warmer=False) == "Follows the leading power"
+    assert main_cause(before, now, 0.6, is_warmer=True) == "Has taken heart tonight"
+    assert main_cause(before, now, 0.0, is_warmer=True) == "The news has warmed it"
 
 
 def test_the_last_night_gives_two_calls_without_letting_time_pass(begin):

@@ -1,5 +1,7 @@
 """Everything that the calendar's screen shows of one position, read before anything is drawn."""
 
+from collections.abc import Mapping
+from types import MappingProxyType
 from typing import NamedTuple
 
 from sim.game.cards.hand import DealtCard
@@ -25,6 +27,7 @@ class Board(NamedTuple):
         pledged: The points of office and independence that are owed.
         agenda, plot: The motions of the next summit, and the plot that one of them stops.
         card, options: The card that waits, and the answers that it offers.
+        drifts: By member, why its odds have moved since the last answer, with the name of a colour.
     """
 
     calendar: Calendar
@@ -43,6 +46,7 @@ class Board(NamedTuple):
     plot: PlotEntry | None
     card: DealtCard | None = None
     options: tuple[Option, ...] = ()
+    drifts: Mapping[str, tuple[str, str]] = MappingProxyType({})
 
     def answer(self, id: str) -> Answer | None:
         """Return the answer with a move id, or None."""

@@ -69,7 +69,7 @@ def draw_outcome(canvas: Canvas, board: Board, name: str, after: Outcomes | None
     canvas.text(Box(box.x, box.y + 3, box.w - used - 6, 24), label, 16, c.text)
     note = translate("expected, after the crisis") if board.calendar.stage != "closed" else ""
     if name != "security" and board.calendar.stage == "open":
-        note = translate("pledges may cost {n}", n=round(owed)) if owed else translate("no pledge will cost this")
+        note = translate("pledges may cost {n}", n=round(owed)) if owed else translate("nothing is pledged")
         if name == "office" and (stakes := board.readings.stakes) is not None:
             defeat = round(stakes.alone.office_lost)
             note = translate("pledges may cost {n}, defeat {defeat}", n=round(owed), defeat=defeat)
@@ -85,7 +85,8 @@ def draw_timeline(canvas: Canvas, view: View, board: Board, box: Box) -> None:
         return
     c, today, steps = canvas.colours, view.game.today, [step for step in board.steps if step.kind != "phone"]
     start, end, y = box.x + 36, box.right - CRISIS_WIDTH, box.y + 28
-    ordinals, places = [step.day.toordinal() for step in steps], np.linspace(start, end, len(steps))
+    ordinals = [step.day.toordinal() for step in steps]
+    places = [*np.linspace(start, end, len(steps) + 1)[:-2], end - 8]  # most calls fall into the last gap, so it is twice as wide
 
     def place(day: date) -> float:
         return float(np.interp(day.toordinal(), ordinals, places))
@@ -101,12 +102,19 @@ def draw_timeline(canvas: Canvas, view: View, board: Board, box: Box) -> None:
         x = place(min(days)) - 9
         if x - LABEL_WIDTH > box.x:
             canvas.text(Box(x - LABEL_WIDTH, y - 26, LABEL_WIDTH, 15), translate("may be called"), 12, c.violet, align="right")
-    room = min(LABEL_WIDTH, (end - start) / (len(steps) - 1)) - 3
+    room = min(LABEL_WIDTH, (end - start) / len(steps)) - 3
     for step in steps[:-1]:
         x, is_now = place(step.day), board.kind == step.kind and step == next(one for one in steps if not one.is_past)
         draw_step(canvas, step, is_now, x, y, room)
         tell = partial(step_tip, board, step)
         canvas.hit(f"summit.step.{step.kind}.{step.day}", Box(x - 11, y - 8, 22, 20), "", tell=tell, focusable=False)
+    if board.calendar.entry.last_night is not None:
+        title, label = translate("The last night"), Box(end - 1.4 * room - 4, y + 13, 1.4 * room, 18)
+        note = translate("Each ally's mind then shifts by chance. You make two telephone calls, and so does the rival.")
+        canvas.disc(places[-1], y, 5, c.blue)
+        canvas.text(label, title, 15, c.blue, align="right")
+        canvas.text(label._replace(y=y + 30, h=16), translate("minds may change"), 13, c.third, align="right")
+        canvas.hit("summit.night", label, "", tell=partial(Tip, title, note=note), focusable=False)
     if board.kind in ("", "call", "card"):
         canvas.disc(place(today), y, 7, c.violet if board.kind else c.gold)
     draw_crisis(canvas, board, Box(end, box.y + 6, CRISIS_WIDTH, box.h - 12))

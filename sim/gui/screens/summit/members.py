@@ -11,7 +11,7 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.screens.common.calendar_text import UNKNOWN, format_shift
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
-from sim.gui.screens.summit.slips import draw_slip, read_slip
+from sim.gui.screens.summit.slips import describe_result, draw_slip, read_slip
 from sim.gui.screens.voting.council_members import face_of
 from sim.gui.view_state import View
 from sim.vocab.number_format import percent
@@ -21,14 +21,12 @@ VOTE_HUES = {"yes": "good", "no": "bad", "abstain": "second"}
 VOTE_MOODS: dict[str, Mood] = {"yes": "pleased", "no": "angry", "abstain": "neutral"}
 ROOMY = 190.0
 """The width from which a card has a large portrait and the member's own line. A narrower one has the line in its tooltip."""
-ASK_HEIGHT, SCENE_HEIGHT = 122.0, 76.0
+ASK_HEIGHT, SCENE_HEIGHT = 136.0, 76.0
 MOST_NOTES = 3
 """The notes that fit below an ask. The card's tooltip has them all."""
 LIKELY_VETO = 0.25
 """The chance of a no from which a card is marked."""
 LIKELY_YES = 0.6
-CHANGED_MIND = 0.5
-"""The change of stance in the last night, in logits, from which a card mentions it."""
 RELATION_HUES = {"friend": "good", "betrayed": "danger"}
 
 
@@ -44,6 +42,8 @@ def line_of(board: Board, state: str) -> str:
         return ""
     is_owed = any(ask.entry.holder == state and ask.status == "owed" for ask in board.asks)
     line = {"friend": ally.friend, "betrayed": ally.betrayed}.get(relation, ally.hopeful if is_owed else None)
+    if relation != "betrayed" and is_offended(board, state):
+        line = None
     return quote(board.calendar.say(line or ally.line))
 
 
@@ -67,23 +67,31 @@ def ally_scene(board: Board, state: str) -> str:
     return ally.scene or "" if ally is not None else ""
 
 
-def notes_of(board: Board, state: str) -> list[tuple[str, str]]:
-    """Return a member's earlier pledges and its red lines that can still matter, each with the name of its colour."""
-    say, main, change = board.calendar.say, board.main_ask(state), board.allies[state].change_of_mind
-    if board.is_night:
-        note = (translate("Has cold feet tonight"), "bad") if change < 0 else (translate("Has taken heart tonight"), "good")
-        return [note] if abs(change) >= CHANGED_MIND else []
+def is_offended(board: Board, state: str) -> bool:
+    """Return whether a member's red line has been crossed since a pledge to it was last made or kept."""
+    amends = [ask.since for ask in board.asks if ask.entry.holder == state and ask.status in ("owed", "kept")]
+    offences = (ask.since for ask in board.asks if ask.entry.offends == state and ask.status == "kept")
+    return any(all(day < offence for day in amends) for offence in offences)
+
+
+def notes_of(view: View, board: Board, state: str) -> list[tuple[str, str]]:
+    """Return a member's news, and its earlier pledges and red lines that can still matter, each with the name of its colour."""
+    say, main, news = board.calendar.say, board.main_ask(state), [board.drifts[state]] if state in board.drifts else []
+    if is_offended(board, state):
+        news.append((translate("You have crossed its red line."), "danger"))
     owed = (ask for ask in board.asks if ask.entry.holder == state and ask.status == "owed" and ask.occasions and ask != main)
     lines = (ask for ask in board.asks if ask.entry.offends == state and ask.status in ("offered", "owed") and ask.occasions)
+    holders = dict.fromkeys(ask.entry.holder for ask in lines)
     return [
+        *news,
         *((translate("You owe: {ask}", ask=say(ask.entry.title)), "violet") for ask in owed),
-        *((translate("Red line: {ask}", ask=say(ask.entry.title)), "danger") for ask in lines),
+        *((translate("Red line: what {state} wants", state=view.state_name(holder)), "danger") for holder in holders),
     ]
 
 
 def member_tip(view: View, board: Board, state: str) -> Tip:
     """Return a member's tooltip, which has what a narrow card leaves out."""
-    lines, sways = [line_of(board, state), *(words for words, _ in notes_of(board, state))], board.allies[state].sways
+    lines, sways = [line_of(board, state), *(words for words, _ in notes_of(view, board, state))], board.allies[state].sways
     if sways:
         lines.append(translate("{state} listens to it, for good or ill.", state=view.state_name(sways)))
     if board.allies[state].is_leading:
@@ -108,7 +116,7 @@ def draw_member(
     if selected is not None:
         odds, after = (selected.votes.get(state),) * 2 if is_motion else (odds, selected.after.odds.get(state))
     edge = c.gold if is_on else c.bad if after is not None and after.no >= LIKELY_VETO else c.line
-    notes = notes_of(board, state)
+    notes = notes_of(view, board, state)
     if len(notes) > MOST_NOTES:
         notes[MOST_NOTES - 1 :] = [(translate_plural("{n} more", "{n} more", len(notes) - MOST_NOTES + 1), "second")]
     has_line = is_roomy and len(notes) < 2
@@ -149,9 +157,7 @@ def draw_member(
         canvas.paragraph(Box(inner.x, y, inner.w, 52), "" if is_belied else line_of(board, state), 14, ink)
         y += 56
     ask_box = Box(inner.x, y, inner.w, min(ASK_HEIGHT * (1.0 if is_roomy else 1.2), inner.bottom - y - 32))
-    answer = board.approach(state)
-    shift = f"→ {percent(answer.after.ruling)}" if answer is not None else ""
-    draw_slip(canvas, read_slip(view, board, state), shift, ask_box)
+    draw_slip(canvas, read_slip(view, board, state), describe_result(board.approach(state)), ask_box)
     y = ask_box.bottom + 4
     for left, (words, tint) in zip(range(len(notes), 0, -1), notes, strict=True):
         foot = Box(inner.x, y, inner.w, (box.bottom - 3 - y) / left)

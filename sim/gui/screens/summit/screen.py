@@ -16,7 +16,7 @@ from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.board import Board, read_board
 from sim.gui.screens.summit.canvas import Canvas
 from sim.gui.screens.summit.header import draw_header, draw_timeline, title_of
-from sim.gui.screens.summit.meanwhile import LastSeen, describe_meanwhile
+from sim.gui.screens.summit.meanwhile import LastSeen, drift_notes, list_news
 from sim.gui.screens.summit.members import draw_member
 from sim.gui.screens.summit.questions import pose_question
 from sim.gui.screens.summit.report import BEAT, Report
@@ -87,6 +87,8 @@ class SummitScreen:
             return
         if self.report is not None and self.report.position != (view.game.branch.number, view.game.day, view.seat):
             self.report = None
+        if self.last_seen is not None and self.last_seen.day > view.game.today:  # the game was rewound
+            self.last_seen = None
         view.messages = [one for one in view.messages if one.kind != "refusal" or view.app.now - one.since < NOTE_SECONDS]
         self.board = view.read(("board", view.tick(), view.running), partial(read_board, view))
         matter = self.board.card.name if self.board.card is not None else calendar.decision() if self.board.kind else None
@@ -175,10 +177,12 @@ class SummitScreen:
     def go_on(self) -> None:
         """Let time run to the next decision. Fights, and the cards of a game that began before the calendar, wait on the map."""
         view, self.report, self.member = self.view, None, ""
-        self.last_seen = LastSeen(view.game.today, self.board.readings) if self.board is not None else None
+        calendar = view.seen.calendar
+        is_open = calendar.stage == "open"
+        self.last_seen = LastSeen(view.game.today, calendar.outlook(), calendar.outcomes().security) if is_open else None
         cabinet = view.game.cabinets.get(view.seat or "")
         has_cards = cabinet is not None and not cabinet.has_calendar and cabinet.is_open and cabinet.ledger.is_dealt
-        if has_cards or view.fight_waits or view.game.is_over or view.seen.calendar.stage != "open":
+        if has_cards or view.fight_waits or view.game.is_over or not is_open:
             view.leave()
         else:
             view.speed, view.paused, self.is_following = max(view.speed, SPEED), False, True
@@ -193,6 +197,8 @@ class SummitScreen:
         board = report.before if report is not None and is_revealing else now
         if report is not None and not is_revealing:  # another decision of the same day waits until the report has been read
             board = now._replace(kind="", call=None, card=None, readings=now.readings._replace(answers=()))
+        if report is None and board.kind and self.last_seen is not None:
+            board = board._replace(drifts=drift_notes(board, self.last_seen))
         selected = (report.answer if is_revealing and report.votes else None) if report else board.answer(self.selected)
         votes = report.shown_votes() if report is not None else {}
         state = (view.past(), text_languages(), board.kind, self.selected, self.member, report and report.revealed, view.running)
@@ -258,12 +264,12 @@ class SummitScreen:
                 self.choose(canvas.ui, tile.move)
         main, side = Box(box.right - 340, row.bottom + 10, 340, 42), Box(box.x, row.bottom + 14, 84, 34)
         refusals = [one.text for one in view.messages if one.kind == "refusal"]
-        note = Box(side.right + 200, main.y + 6, main.x - side.right - 216, main.h)
+        note = Box(side.right + 200, main.y, main.x - side.right - 216, main.h + 8)
         words, ink = question.rule or describe_blocking(view, board.rule), c.second
         is_fresh = board.kind and self.report is None and not self.selected
         if refusals:
             words, ink = refusals[-1], c.danger
-        elif is_fresh and self.last_seen is not None and (news := describe_meanwhile(view, board, self.last_seen)):
+        elif is_fresh and self.last_seen is not None and (news := " ".join(list_news(view, board, self.last_seen))):
             words, ink = news, c.gold
         canvas.paragraph(note, words, 15, ink)
         is_unanswered = self.report is None and bool(board.kind) and board.answer(self.selected) is None

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from sim.game.view.calendar import AskView
+from sim.game.view.calendar import Answer, AskView
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.theme import mix_colours
@@ -10,6 +10,7 @@ from sim.gui.screens.common.calendar_text import describe_bill
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.canvas import Canvas
 from sim.gui.view_state import View
+from sim.vocab.number_format import percent
 
 STATUS_WORDS = {
     "offered": "Asks", "owed": "You pledged", "kept": "You kept your word", "broken": "You broke your word",
@@ -33,9 +34,10 @@ class Slip(NamedTuple):
 def warnings_of(view: View, board: Board, ask: AskView) -> list[str]:
     """Return whose red line keeping an ask crosses, and who else is owed the same thing."""
     offended = [ask.entry.offends] if board.members.get(ask.entry.offends or "") else []
+    others = ", ".join(map(view.state_name, dict.fromkeys(ask.conflicts)))
     return [
-        *(translate("Crosses a red line: {state}", state=view.state_name(state)) for state in offended),
-        *(translate("Rules out your pledge to: {state}", state=view.state_name(state)) for state in dict.fromkeys(ask.conflicts)),
+        *(translate("Offends: {state}", state=view.state_name(state)) for state in offended),
+        *([translate("Already pledged to: {states}", states=others)] if others else []),
     ]
 
 
@@ -84,15 +86,25 @@ def read_slip(view: View, board: Board, state: str) -> Slip:
     return slip._replace(label=translate("{rival} is bidding", rival=board.rival()), hue="bad", is_marked=True)
 
 
-def draw_slip(canvas: Canvas, slip: Slip, shift: str, box: Box) -> None:
-    """Draw the box. `shift` is the chance of the ruling after going to the member and the rival's move, or ""."""
-    c, inner, hue = canvas.colours, box.inset(9, 6), getattr(canvas.colours, slip.hue)
+def describe_result(answer: Answer | None) -> str:
+    """Give the chance of the ruling after going to a member and after the rival's move; "" if the player cannot go there."""
+    if answer is None:
+        return ""
+    if answer.if_kept is None:
+        return translate("Ruling → {chance}", chance=percent(answer.after.ruling))
+    return translate("Ruling → {chance}, kept {kept}", chance=percent(answer.after.ruling), kept=percent(answer.if_kept.ruling))
+
+
+def draw_slip(canvas: Canvas, slip: Slip, result: str, box: Box) -> None:
+    """Draw the box, with the line of `describe_result` at its foot."""
+    c, inner, hue = canvas.colours, box.inset(9, 4), getattr(canvas.colours, slip.hue)
     canvas.box(box, mix_colours(c.bar, hue, 0.16) if slip.is_marked else c.bar, 6, hue if slip.is_marked else c.edge)
-    used = 6 + canvas.text(Box(inner.x + 40, inner.y, inner.w - 40, 17), shift, 15, c.gold, "bold", "right") if shift else 0.0
-    canvas.text(Box(inner.x, inner.y, inner.w - used, 17), slip.label.upper(), 12, hue, "bold")
-    title = Box(inner.x, inner.y + 19, inner.w, (inner.h - 19) * (0.4 if slip.warning else 0.52))
-    y = title.y + 2 + canvas.paragraph(title, slip.title, 17, c.text if slip.is_live else c.third, "medium")
-    rest = Box(inner.x, y, inner.w, box.bottom - y - 2)
-    share = len(slip.detail) / max(1, len(slip.detail) + len(slip.warning))
-    used = canvas.paragraph(rest._replace(h=rest.h * share) if slip.warning else rest, slip.detail, 14, c.second)
+    canvas.text(inner._replace(h=17), slip.label.upper(), 12, hue, "bold")
+    if result:
+        inner = inner._replace(h=inner.h - 16)
+        canvas.text(inner._replace(y=inner.bottom, h=17), result, 15, c.gold, "bold")
+    title = Box(inner.x, inner.y + 17, inner.w, (inner.h - 17) * (0.34 if slip.warning else 0.52))
+    y = title.y + 1 + canvas.paragraph(title, slip.title, 17, c.text if slip.is_live else c.third, "medium")
+    rest = Box(inner.x, y, inner.w, inner.bottom - y + 2)
+    used = canvas.paragraph(rest._replace(h=rest.h / 2) if slip.warning else rest, slip.detail, 14, c.second)
     canvas.paragraph(Box(rest.x, y + used, rest.w, rest.h - used), slip.warning, 14, c.bad)
