@@ -16,13 +16,13 @@ COOLING_WORDS = {
     "patrons_pull": "Follows the leading power", "anticipation": "Follows the leading power",
     "overstretch": "Has a war of its own", "reciprocity": "Was refused help itself", "opinion": "Opinion at home has turned",
     "ties_to_aggressor": "Has drawn closer to your enemy", "solidarity": "Your relations have worsened",
-    "night": "Has cold feet tonight", "other": "The news has cooled it",
+    "night": "Has cold feet tonight", "other": "The news has cooled it", "hold": "Your hold on it has weakened",
 }  # fmt: skip
 WARMING_WORDS = {
     "patrons_pull": "Follows the leading power", "anticipation": "Follows the leading power",
     "overstretch": "Has troops to spare again", "shared_threat": "Feels threatened too", "opinion": "Opinion at home has turned",
     "ties_to_aggressor": "Has fallen out with your enemy", "solidarity": "Your relations have improved",
-    "night": "Has taken heart tonight", "other": "The news has warmed it",
+    "night": "Has taken heart tonight", "other": "The news has warmed it", "hold": "Your hold on it has grown",
 }  # fmt: skip
 
 
@@ -34,11 +34,17 @@ class LastSeen(NamedTuple):
     security: float
 
 
-def main_cause(before: Mapping[str, float], now: Mapping[str, float], night: float, is_warmer: bool) -> str:
-    """Name the motive that has moved most in the direction of a member's odds. `night` is its change of mind, in logits."""
+def main_cause(before: Mapping[str, float], now: Mapping[str, float], night: float, is_warmer: bool, leads: bool = False) -> str:
+    """Name the motive that has moved most in the direction of a member's odds.
+
+    Args:
+        night: Its change of mind in the last night, in logits.
+        leads: Whether the player is the leading power.
+    """
     shifts = {name: now[name] - before[name] for name in now} | {"night": night}
     shifts["promises"] -= night  # a change of mind moves the stance, which is part of this motive
     name = (max if is_warmer else min)(shifts, key=shifts.__getitem__)
+    name = "hold" if leads and name in ("patrons_pull", "anticipation") else name
     words = WARMING_WORDS if is_warmer else COOLING_WORDS
     return translate(words.get(name, words["other"]))
 
@@ -48,11 +54,13 @@ def drift_notes(board: Board, last: LastSeen) -> dict[str, tuple[str, str]]:
     before, now, notes = last.outlook, board.readings.outlook, {}
     if now is None or last.day == board.calendar.game.today:
         return notes
+    leads = not any(ally.is_leading for ally in board.allies.values())
     for state in before.odds.keys() & now.odds.keys():
         old, new = before.odds[state].yes, now.odds[state].yes
         if abs(new - old) >= NOTABLE_DRIFT:
-            cause = main_cause(before.motives[state], now.motives[state], board.allies[state].change_of_mind, new > old)
-            notes[state] = f"{cause}: {format_shift(old, new)}", "good" if new > old else "bad"
+            cause = main_cause(before.motives[state], now.motives[state], board.allies[state].change_of_mind, new > old, leads)
+            shift = format_shift(old, new).replace(" ", "\u00a0")
+            notes[state] = f"{cause}: {shift}", "good" if new > old else "bad"
     return notes
 
 
