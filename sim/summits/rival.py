@@ -18,7 +18,7 @@ LEAST_HARM = 0.01
 def choose_courted(world: WorldRows, setting: SettingRows, is_night: bool) -> None:
     """Let the rival draw a member, with a chance in proportion to the harm that its loss does by the state's rule of thumb.
 
-    At a visit it needs an open ask to meet. At night it can reach anybody, even a member that the state no longer can.
+    At a visit it needs an open ask to meet. At night it can reach any member to which the state has not yet spoken.
     """
     push, resolve, target, total = effort(world, setting), setting.parameters[0].calendar_resolve, -1, 0.0
     world.calendar[0].courted = -1
@@ -28,7 +28,7 @@ def choose_courted(world: WorldRows, setting: SettingRows, is_night: bool) -> No
     present = prospect(world, setting, resolve)
     for member in range(world.states.shape[0]):
         ask = offered_by(world, setting, member)
-        if ask >= 0 or (is_night and attends(world, member)):
+        if ask >= 0 or (is_night and attends(world, member) and world.outcomes[member].has_spoken == 0):
             shift_stance(world, member, -push)
             harm = present - prospect(world, setting, resolve)
             if ask >= 0:

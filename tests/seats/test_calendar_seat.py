@@ -4,6 +4,7 @@ import json
 import re
 
 import pytest
+from calendar_game import ENEMIES, Play
 
 from sim.game import Table, judgement, planner
 from sim.game.view.calendar import Calendar
@@ -57,8 +58,8 @@ def test_a_call_shows_its_scene_and_keeping_costs_what_it_printed(opening):
     assert calendar.outlook().ruling == pytest.approx(printed["ruling"], abs=0.001)
 
 
-def test_the_last_summit_is_reported_with_those_who_blocked_it(opening):
-    table = opening.clone()
+def test_the_last_summit_is_reported_with_those_who_blocked_it():
+    table = Play(ENEMIES).table
     while table.question.move("summit:nothing") is None:
         table.play("pass")
     move = min((one for one in table.question.answers if "chance" in one.facts), key=lambda one: one.facts["chance"])

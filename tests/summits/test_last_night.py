@@ -62,6 +62,7 @@ def test_the_rival_telephones_the_member_that_it_courts_unless_the_player_does()
     blocked = Play(*only_doubter).answer("phone:dial:ARD")
     assert blocked.stances() == pytest.approx(before | {"ARD": before["ARD"] + PHONE})
     assert blocked.view.outcomes().independence == 40
+    assert blocked.reach("phone").view.courted() not in ("ARD", ""), "an ally that has been paid stays bought"
     assert play.answer("phone:wait").stances()["ARD"] < before["ARD"]
 
 

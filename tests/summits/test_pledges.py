@@ -44,11 +44,11 @@ def test_a_new_act_withdraws_the_old_asks_and_keeps_the_pledges():
 def test_the_rival_takes_the_ask_that_hurts_most_and_tries_harder_against_good_odds(waverer, ask):
     firm = dict.fromkeys(("ARD", "BOR", "DUN", "EST"), 10)
     play = Play(WITH_RIVAL, leans(**firm | {waverer: 1})).reach("visit")
-    chance = play.view.outlook().troops
+    chance = play.view.outlook().ruling
     assert play.view.courted() == waverer
     play.answer("visit:stay")
     assert [name for name, status in play.statuses().items() if status == "taken"] == [ask]
-    assert chance > 0.1 and play.stances() == pytest.approx(firm | {waverer: 1 - RIVAL * (0.25 + 1.5 * chance)})
+    assert chance > 0.1 and play.stances() == pytest.approx(firm | {waverer: 1 - RIVAL * (0.65 + 1.4 * chance**2)})
     assert f"visit:pledge:{waverer}" not in play.reach("visit").moves()
 
 
@@ -96,11 +96,11 @@ def test_a_broken_pledge_loses_what_it_won_and_wakes_its_hook():
     assert play.reach("visit").flag("is_known") and not play.flag("is_delivered")
 
 
-def test_a_breach_makes_later_pledges_worth_less_and_sends_an_outbid_holder_to_the_rival():
+def test_a_breach_makes_later_pledges_worth_less_and_loses_what_an_outbid_pledge_won():
     play = Play().answer("visit:pledge:ARD", "call:break", "visit:pledge:BOR")
     assert play.view.credibility() == 0.9 and play.stances() == pytest.approx({"BOR": 0.9 * PLEDGE})
     play = Play(WITH_RIVAL, leans(ARD=10, BOR=-2, DUN=10, EST=10)).answer("visit:pledge:BOR", "call:break")
-    assert play.stances()["BOR"] == pytest.approx(-2 - RIVAL)
+    assert play.stances()["BOR"] == pytest.approx(-2)
 
 
 def test_a_red_line_is_crossed_by_keeping_and_not_by_pledging():

@@ -1,12 +1,15 @@
 """The agenda of a summit, what its motions do and cost, and the rival's plots."""
 
 import pytest
-from calendar_game import ALLIES, ENEMIES, FRIENDS, RIVAL, WITH_NIGHT, WITH_RIVAL, Play, leans
+from calendar_game import ALLIES, ENEMIES, FRIENDS, PHONE_ENTRY, RIVAL, WITH_NIGHT, WITH_RIVAL, Play, leans
 
 from sim.orders.order import Order
 
-PLOT = "calendar.motions.ban={title: Ban, text: B, plot: {title: A bribe, text: T, targets: [BOR, DUN], succeeded: S}}"
-DECK = [f"calendar.motions.m{number}={{title: M, text: M, stance: 1}}" for number in range(4)]
+PLOT = (
+    "calendar.motions={observers: {title: O, text: O, stance: 0.8}, one-veto: {title: V, text: V, dissent: 1}, "
+    "ban: {title: Ban, text: B, plot: {title: A bribe, text: T, targets: [BOR, DUN], succeeded: S}}}"
+)
+DECK = "calendar.motions={" + ", ".join(f"m{number}: {{title: M, text: M, stance: 1}}" for number in range(6)) + "}"
 
 
 def shifts_by(play: Play, move: str) -> dict[str, float]:
@@ -18,7 +21,7 @@ def shifts_by(play: Play, move: str) -> dict[str, float]:
 def test_the_agenda_is_known_at_the_first_visit_and_differs_between_acts_and_seeds():
     firsts = set()
     for seed in range(4):
-        play = Play(*DECK, seed=seed).reach("visit")
+        play = Play(DECK, seed=seed).reach("visit")
         first = play.view.agenda()
         assert len(first) == 3 and play.reach("summit").moves()[1:] == [f"summit:table:{id}" for id in first]
         assert set(first).isdisjoint(play.answer("summit:nothing").reach("summit").view.agenda())
@@ -34,10 +37,10 @@ def test_a_motion_waits_for_its_act():
 
 
 def test_an_interest_moves_the_vote_and_then_the_stance_and_only_adoption_is_billed():
-    terms = "calendar.motions.observers={stance: 0, interests: {BOR: 2, DUN: -1}, bill: {independence: 5}}"
+    terms = "calendar.motions.observers={title: O, text: O, ease: 1, interests: {BOR: 2, DUN: -1}, bill: {independence: 5}}"
     plain, partial = (Play(*more).reach("summit").view.answers()[1].votes for more in ((), (terms,)))
     assert partial["BOR"].yes > plain["BOR"].yes and partial["DUN"].yes < plain["DUN"].yes and partial["EST"] == plain["EST"]
-    for allies, shifts, independence in ((FRIENDS, {"BOR": 2, "DUN": -1}, 65), (ENEMIES, {}, 70)):
+    for allies, shifts, independence in ((FRIENDS, {"BOR": 2, "DUN": -1}, 55), (ENEMIES, {}, 60)):
         play = Play(terms, allies)
         assert (shifts_by(play, "summit:table:observers"), play.view.outcomes().independence) == (shifts, independence)
 
@@ -68,8 +71,9 @@ def test_without_a_rival_nobody_plots():
 
 
 def test_motions_weaken_the_rival_and_strengthen_telephone_calls():
-    terms = "calendar.motions.observers={weakens_rival: 0.5, strengthens_phone: 0.5}"
-    play = Play(*WITH_NIGHT, FRIENDS, WITH_RIVAL, terms).answer("summit:table:observers").reach("phone")
+    terms = "calendar.motions.observers={title: O, text: O, weakens_rival: 0.5, strengthens_phone: 0.5}"
+    phones = (f"calendar.allies.{ally}={{lean: 10, {PHONE_ENTRY}}}" for ally in ("ARD", "BOR"))
+    play = Play(WITH_NIGHT[0], FRIENDS, *phones, WITH_RIVAL, terms).answer("summit:table:observers").reach("phone")
     courted = play.view.courted()
     dialled = "BOR" if courted == "ARD" else "ARD"
     assert shifts_by(play, f"phone:dial:{dialled}") == pytest.approx({dialled: 2.4, courted: -0.5 * 2.05 * RIVAL}, abs=0.02)

@@ -3,6 +3,7 @@
 import inspect
 import itertools
 from collections.abc import Mapping
+from datetime import date
 from functools import cached_property
 from random import Random
 
@@ -51,7 +52,7 @@ def choices(game, seat):
         "decision": [one for one in waiting if one.kind == "appeal"], "option": ["peacekeepers"], "force": forces,
         "topic": TOPICS,
         "text": [None], "stakes": [None], "ask": [ask.id for ask in view.calendar.asks()][:1] if view.calendar.exists else [],
-        "order": [one.order for one in view.council.reforms() if one.refusal is None][:1],
+        "order": [one.order for one in view.council.reforms() if one.refusal is None][:1], "day": [date.min],
     }  # fmt: skip
 
 

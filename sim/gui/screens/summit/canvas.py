@@ -60,6 +60,20 @@ class Canvas:
             ui.text(at.x, at.y + step * (number + 0.5) - ui.line_height(points) / 2, line, points, colour, weight, most=at.w + 1)
         return len(lines) * step / self.unit
 
+    def paragraphs(self, box: Box, *parts: tuple[str, float, Tint, str]) -> None:
+        """Draw paragraphs below each other, each given as text, size, colour and weight. They shrink together until all fit."""
+        ui, shown, less, y = self.ui, [part for part in parts if part[0]], 0, box.y
+
+        def height(text: str, size: float, weight: str) -> float:
+            points = self._points(max(LEAST_TEXT, size))
+            return len(ui.lines_of(text, box.w * self.unit, points, weight)) * LEADING * points * ui.theme.text_factor / self.unit
+
+        most = max((size for _, size, _, _ in shown), default=0.0) - LEAST_TEXT
+        while less < most and sum(height(text, size - less, weight) for text, size, _, weight in shown) > box.h:
+            less += 1
+        for text, size, colour, weight in shown:
+            y += self.paragraph(Box(box.x, y, box.w, box.bottom - y + 0.5), text, max(LEAST_TEXT, size - less), colour, weight)
+
     def box(self, box: Box, fill: Tint, radius: float = 7.0, edge: Tint | None = None, thick: float = 1.0) -> None:
         """Draw a rounded box."""
         self.ui.box(self.logical(box), fill, radius * self.unit, edge, thick * self.unit)

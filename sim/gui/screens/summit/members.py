@@ -77,6 +77,8 @@ def is_offended(board: Board, state: str) -> bool:
 def notes_of(view: View, board: Board, state: str) -> list[tuple[str, str]]:
     """Return a member's news, and its earlier pledges and red lines that can still matter, each with the name of its colour."""
     say, main, news = board.calendar.say, board.main_ask(state), [board.drifts[state]] if state in board.drifts else []
+    if board.allies[state].is_boycotting:  # its box then shows no ask
+        main = None
     if is_offended(board, state):
         news.append((translate("You have crossed its red line."), "danger"))
     owed = (ask for ask in board.asks if ask.entry.holder == state and ask.status == "owed" and ask.occasions and ask != main)

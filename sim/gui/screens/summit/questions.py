@@ -44,8 +44,6 @@ def describe_threat(view: View, board: Board) -> str:
     threat = translate("{rival} is courting {state}, and wins it unless you go there now.", **values)
     if board.is_night:
         threat = translate("{rival} is ringing {state}, and wins it unless you ring first.", **values)
-    if board.is_night and sum(step.kind == "phone" and not step.is_past for step in board.steps) > 1:
-        threat += " " + translate("It bids again after this call, even for an ally that you have called.")
     if board.is_night and board.allies[courted].relation == "friend":
         return threat
     more = percent(parameter(view, "calendar_outbid") - 1.0)

@@ -24,7 +24,7 @@ from sim.gui.screens.summit.tiles import GAP, Question, draw_tile, place_tiles
 from sim.gui.screens.voting.vote_count import describe_blocking
 from sim.gui.view_state import CALENDAR, NOTE_SECONDS, View
 
-MARGIN, HEADER, TIMELINE, HEADING, TILES, FOOT = 24.0, 66.0, 80.0, 38.0, 144.0, 62.0
+MARGIN, HEADER, TIMELINE, HEADING, TILES, FOOT = 24.0, 66.0, 80.0, 38.0, 150.0, 60.0
 """Lengths in page units. The members' cards take the remaining height."""
 WIDEST_CARD, HIGHEST_CARD = 400.0, 400.0
 SPEED = 4

@@ -103,8 +103,6 @@ def draw_slip(canvas: Canvas, slip: Slip, result: str, box: Box) -> None:
     if result:
         inner = inner._replace(h=inner.h - 16)
         canvas.text(inner._replace(y=inner.bottom, h=17), result, 15, c.gold, "bold")
-    title = Box(inner.x, inner.y + 17, inner.w, (inner.h - 17) * (0.34 if slip.warning else 0.52))
-    y = title.y + 1 + canvas.paragraph(title, slip.title, 17, c.text if slip.is_live else c.third, "medium")
-    rest = Box(inner.x, y, inner.w, inner.bottom - y + 2)
-    used = canvas.paragraph(rest._replace(h=rest.h / 2) if slip.warning else rest, slip.detail, 14, c.second)
-    canvas.paragraph(Box(rest.x, y + used, rest.w, rest.h - used), slip.warning, 14, c.bad)
+    title = slip.title, 17, c.text if slip.is_live else c.third, "medium"
+    body = Box(inner.x, inner.y + 17, inner.w, inner.h - 16)
+    canvas.paragraphs(body, title, (slip.detail, 16, c.second, "regular"), (slip.warning, 15, c.bad, "regular"))

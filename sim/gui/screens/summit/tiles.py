@@ -68,11 +68,8 @@ def draw_tile(canvas: Canvas, tile: Tile, box: Box, is_on: bool) -> bool:
         canvas.box(box, c.raised if hit.hovered else c.bar, 8, c.edge)
     canvas.text(inner._replace(h=27), tile.heading, 19, hue, "bold")
     body = Box(inner.x, inner.y + 28, min(LONGEST_LINE, inner.w), inner.h - 28 - (FIGURES if tile.figures else 0.0))
-    share = len(tile.text) / (len(tile.text) + len(tile.warning) + 30) if tile.warning else 1.0
-    used = canvas.paragraph(
-        body._replace(h=max(20.0, body.h * share)), tile.text, 17, c.second if tile.move and not is_on else c.text
-    )
-    canvas.paragraph(Box(body.x, body.y + used, body.w, body.h - used), tile.warning, 15, getattr(c, tile.warning_hue))
+    ink = c.second if tile.move and not is_on else c.text
+    canvas.paragraphs(body, (tile.text, 17, ink, "regular"), (tile.warning, 16, getattr(c, tile.warning_hue), "regular"))
     draw_figures(canvas, tile.figures, Box(inner.x, inner.bottom - FIGURES, inner.w, FIGURES))
     return hit is not None and hit.clicked
 
