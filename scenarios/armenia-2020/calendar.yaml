@@ -519,3 +519,176 @@ calendar:
       kept: "They are driven to the airport. Your ombudsman resigns."
       broken: "They turn out to have left for Warsaw, on documents that look very new."
       taken: "Baku deports the Tajiks that Dushanbe names"
+    russian-schools:
+      holder: RUS
+      title: "Russian as an official language"
+      text: >-
+        You have a lovely alphabet. Our duty officer cannot read it. Think how that might delay an appeal for help.
+      bill: {office: 4, independence: 6}
+      calls:
+        - day: 2021-09-01
+          text: >-
+            Term has begun, and Moscow has sent the textbooks. Your language law is in the top box.
+        - day: 2022-08-15
+          text: >-
+            Yerevan's cafés are full of Russians. Moscow calls them traitors, and demands their language rights.
+      kept: "The law passes. Teachers lay a wreath at the alphabet's monument."
+      broken: "You decline, in faultless Russian."
+      taken: "Baku opens more Russian schools"
+    gold-for-moscow:
+      holder: RUS
+      thing: gold
+      title: "The Amulsar gold, for Moscow"
+      text: >-
+        You have a mountain of gold with ecologists sitting on it. We have experience of both.
+      bill: {office: 3, independence: 7}
+      calls:
+        - day: 2021-10-04
+          text: >-
+            A Russian firm wants the Amulsar licence. It has been in mining since Tuesday.
+        - day: 2022-07-11
+          text: >-
+            Moscow has gone off dollars, and asks after its mountain.
+      kept: "The gold goes north. You keep the cyanide."
+      broken: "You find a rare butterfly on the site. Moscow asks to see it."
+      taken: "Baku sells Moscow a share of a gas field"
+    gold-for-kazakhstan:
+      holder: KAZ
+      thing: gold
+      title: "The Amulsar gold, for the Kazakhs"
+      text: >-
+        Certain of our families wish to keep their savings abroad, ideally under a mountain. You have one at Amulsar.
+      bill: {office: 6}
+      calls:
+        - day: 2021-10-11
+          text: >-
+            Kazakh bulldozers have reached the pickets at Amulsar. The pickets all voted for you.
+        - day: 2022-07-18
+          text: >-
+            The Kazakh bid for Amulsar is back. Only the name of the nephew has changed.
+      kept: "Your police carry your voters off the mountain."
+      broken: "You order another audit. The savings go to Dubai."
+      taken: "Baku finds Kazakh savings a quiet bank"
+    only-trade:
+      holder: KAZ
+      title: "Your veto on a political union"
+      text: >-
+        We joined an economic union, and are attached to the adjective. Somebody should tell Moscow. Ideally somebody with no
+        common border.
+      bill: {office: 3}
+      offends: RUS
+      calls:
+        - day: 2021-10-25
+          text: >-
+            Moscow proposes a Eurasian parliament. The Kazakh delegate passes you the microphone.
+        - day: 2022-06-20
+          text: >-
+            Moscow wants the whole union to answer Western sanctions. The Kazakhs have typed out your objection.
+      kept: "You object. Kazakhstan offers to mediate between you and Moscow."
+      broken: "Kazakhstan has to say it itself. It takes forty minutes."
+      taken: "Baku says aloud what the Kazakhs think"
+    empty-chair:
+      holder: BLR
+      title: "Your chair in Brussels, left empty"
+      text: >-
+        Eastern Partnership! Six partners, and they count the spoons only after me. If I do not dine there, neither do you.
+      bill: {office: 2, independence: 5}
+      calls:
+        - day: 2021-12-13
+          text: >-
+            Brussels expects you this week, with billions on the table. Minsk has sent you a sick note.
+        - day: 2022-05-23
+          text: >-
+            Europe has invited its eastern partners again. Minsk offers you a tour of a dairy on the same day.
+      kept: "You stay away. Baku kindly explains your position."
+      broken: "You stand at the back of the photograph. Minsk enlarges it."
+      taken: "Baku puts in a word for Minsk in Brussels"
+    minsk-guest:
+      holder: BLR
+      thing: guest
+      title: "Bishkek's fugitive, as your guest"
+      text: >-
+        I have kept a Kyrgyz president since 2010. He is looking pale! Give him a month on Lake Sevan, and return him as you
+        found him.
+      bill: {office: 2}
+      offends: KGZ
+      calls:
+        - day: 2021-08-23
+          text: >-
+            Minsk's lodger has packed his fishing rods. Bishkek reminds you of his sentence.
+        - day: 2022-06-06
+          text: >-
+            Minsk wants a villa for its Kyrgyz lodger, with two exits.
+      kept: "He catches a trout. All Bishkek sees the photograph."
+      broken: "You say that the lake is fully booked."
+      taken: "Baku lends Minsk a villa by the sea"
+    fugitive:
+      holder: KGZ
+      thing: guest
+      title: "Bishkek's fugitive, under arrest"
+      text: >-
+        We collect former presidents, and Minsk has one of the set. If he ever lands in Yerevan, lock the door.
+      bill: {office: 2}
+      offends: BLR
+      calls:
+        - day: 2021-08-30
+          text: >-
+            The fugitive's jet is refuelling in Yerevan. Bishkek asks you to mislay the hose.
+        - day: 2022-06-09
+          text: >-
+            The fugitive is at a Yerevan dentist's. Bishkek says that you have forty minutes.
+      kept: "You arrest him. Minsk is shocked that a traveller can be treated so."
+      broken: "Your police are held up in traffic."
+      taken: "Baku traces Bishkek's stolen millions"
+    kumtor:
+      holder: KGZ
+      title: "Your word against the Canadians"
+      text: >-
+        At Kumtor, Canada got the gold and we got the hole. When the lawyers come, we need a democrat to say that taking it
+        back is reform.
+      bill: {office: 2, independence: 4}
+      calls:
+        - day: 2021-09-20
+          text: >-
+            Bishkek has seized Kumtor and is being sued. You are its character witness.
+        - day: 2022-04-04
+          text: >-
+            The Canadians are about to settle. Bishkek wants one more insult, from you.
+      kept: "You speak up. The Armenians of Montreal put away their chequebooks."
+      broken: "You praise the rule of law. Bishkek takes it personally."
+      taken: "Baku pays Bishkek's London lawyers"
+    the-heir:
+      holder: TJK
+      title: "A state welcome for his son"
+      text: >-
+        I searched the whole nation for a mayor and a speaker of the senate. Both proved to be my son. Receive him as what he
+        may next prove to be.
+      bill: {office: 6}
+      calls:
+        - day: 2021-11-01
+          text: >-
+            The son lands tomorrow. Dushanbe has sent the length of the carpet.
+        - day: 2022-06-27
+          text: >-
+            The son is ready to address your parliament, on opportunities for the young.
+      kept: "The leader of a revolution toasts a dynasty, on live television."
+      broken: "The mayor is met by a mayor. His father will not forget it."
+      taken: "Baku shows Dushanbe how a son succeeds"
+    aluminium:
+      holder: TJK
+      title: "Its aluminium for your foil mill"
+      text: >-
+        Your mill rolls Siberian metal, which has no history. Mine costs a little more, because the invoice travels by the
+        Virgin Islands.
+      bill: {office: 3}
+      offends: RUS
+      calls:
+        - day: 2021-12-06
+          text: >-
+            The Tajik ingots have come. Somebody must tell the mill's Russian owners.
+        - day: 2022-07-25
+          text: >-
+            Aluminium has fallen by a third since March. Dushanbe, true to tradition, offers the old price.
+      kept: "You make the world's dearest foil. The owners ring the Kremlin."
+      broken: "You buy one ingot, for a museum."
+      taken: "Baku ships ore to the Tajik smelter for nothing"

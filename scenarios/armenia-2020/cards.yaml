@@ -186,7 +186,9 @@ cards:
     seats: [ARM]
     rate: 0.06
     once: true
-    when: "pledge_kept(road-guards) or pledge_kept(second-base) or pledge_kept(syria) or pledge_kept(un-vote)"
+    when: >-
+      pledge_kept(road-guards) or pledge_kept(second-base) or pledge_kept(gold-for-moscow) or pledge_kept(russian-schools) or
+      pledge_kept(syria) or pledge_kept(un-vote)
     place: capital
     speaker: {office: minister}
     title: "A march on the embassy"
@@ -212,7 +214,9 @@ cards:
     seats: [ARM]
     rate: 0.2
     once: true
-    when: "pledge_broken(road-guards) or pledge_broken(second-base) or pledge_broken(syria) or pledge_broken(un-vote)"
+    when: >-
+      pledge_broken(road-guards) or pledge_broken(second-base) or pledge_broken(gold-for-moscow) or
+      pledge_broken(russian-schools) or pledge_broken(syria) or pledge_broken(un-vote)
     place: capital
     speaker: {office: minister}
     title: "A queue at Upper Lars"
@@ -238,7 +242,9 @@ cards:
     seats: [ARM]
     rate: 0.2
     once: true
-    when: "pledge_broken(sanctions) or pledge_broken(post-for-minsk) or pledge_broken(belarusian-exiles)"
+    when: >-
+      pledge_broken(sanctions) or pledge_broken(post-for-minsk) or pledge_broken(minsk-guest) or pledge_broken(empty-chair)
+      or pledge_broken(belarusian-exiles)
     place: capital
     speaker: {office: foreign minister}
     title: "Minsk has tractors to sell"
@@ -265,7 +271,9 @@ cards:
     seats: [ARM]
     rate: 0.02
     once: true
-    when: "pledge_owed(road-guards) or pledge_owed(second-base) or pledge_owed(syria) or pledge_owed(un-vote)"
+    when: >-
+      pledge_owed(road-guards) or pledge_owed(second-base) or pledge_owed(gold-for-moscow) or pledge_owed(russian-schools) or
+      pledge_owed(syria) or pledge_owed(un-vote)
     place: capital
     speaker: {office: minister}
     title: "Your promise has leaked"
@@ -301,7 +309,7 @@ cards:
     speaker: {office: minister of energy}
     title: "Ten more years for Metsamor"
     text: >-
-      Moscow is cool towards you, but Rosatom is not. Your one reactor makes a third of your electricity, and is older than
+      Rosatom has come with a present. Your one reactor makes a third of your electricity, and is older than
       most of your ministers. Rosatom will nurse it on credit, if nobody else may bid for the next one.
     stake: "Is there a side door to the Kremlin?"
     answers:
