@@ -536,3 +536,170 @@ calendar:
       kept: "The trains stay in Kostanay, and the millers lay off their night shift."
       broken: "You call it humanitarian wheat. Dushanbe asks why it has an invoice."
       taken: "The old guard's mills give Dushanbe a year's credit"
+    sputnik:
+      holder: RUS
+      title: "No vaccine but Sputnik"
+      text: >-
+        We hear that you are talking to Pfizer. Allies should have compatible antibodies.
+      bill: {office: 5, independence: 8}
+      calls:
+        - day: 2021-08-02
+          text: >-
+            Moscow wants its monopoly signed. The second doses will follow, some time.
+        - day: 2021-11-08
+          text: >-
+            Pfizer's crates are on their way. Moscow suggests a warm warehouse.
+      kept: "Your people are immune, and cannot prove it in Europe."
+      broken: "Russians book vaccine tours to Almaty."
+      taken: "The old guard takes Sputnik on camera"
+    data-for-moscow:
+      holder: RUS
+      thing: data
+      title: "Your state databases, run by Moscow"
+      text: >-
+        Our savings bank could run your whole government online. You would be given a password.
+      bill: {office: 3, independence: 11}
+      calls:
+        - day: 2021-09-13
+          text: >-
+            The bank's contract is ready. The form already has your details.
+        - day: 2021-11-18
+          text: >-
+            Your programmers petition against the Russian platform. Moscow offers to host the petition.
+      kept: "Moscow now hears of each Kazakh birth before the father."
+      broken: "You decline the terms and conditions."
+      taken: "The old guard brings Moscow a hard disk"
+    data-for-minsk:
+      holder: BLR
+      thing: data
+      title: "Your state databases, run by Minsk"
+      text: >-
+        I have the best programmers in the world, and some are still in the country! Give them work. I know exactly where
+        they are.
+      bill: {office: 4, independence: 3}
+      calls:
+        - day: 2021-08-09
+          text: >-
+            Hackers have taken Minsk's passport register. It has room for yours.
+        - day: 2021-11-10
+          text: >-
+            Minsk wants the contract signed before its engineer gets his Polish visa.
+      kept: "The system shows your rating as eighty per cent. Nothing else works."
+      broken: "You plead a technical fault. Minsk invented that one."
+      taken: "The old guard's banks buy Minsk's software"
+    salmon:
+      holder: BLR
+      title: "Your stamp on Belarusian oysters"
+      text: >-
+        Moscow bans Europe's food, so I send it to you, and it gets lost near Moscow. Just sign that it was tasty!
+      bill: {office: 3}
+      offends: RUS
+      calls:
+        - day: 2021-07-26
+          text: >-
+            Russian customs ask whether Aktobe really ate ninety tonnes of oysters.
+        - day: 2021-11-23
+          text: >-
+            Minsk needs receipts for its New Year parmesan.
+      kept: "You sign. Moscow sends you a lemon."
+      broken: "A Russian bulldozer gets the lot."
+      taken: "The old guard lends Minsk a customs stamp"
+    prisoners:
+      holder: ARM
+      title: "Your plea for its prisoners"
+      text: >-
+        Baku calls our prisoners terrorists, and you its brother. Find out whether it means either.
+      bill: {office: 3, independence: 4}
+      calls:
+        - day: 2021-07-28
+          text: >-
+            Baku is sentencing prisoners by the dozen. Their mothers have written to you.
+        - day: 2021-11-16
+          text: >-
+            Yerevan's list of prisoners has grown. It encloses Baku's telephone number.
+      kept: "Five come home. Baku adds them to your port fees."
+      broken: "You say that the line was busy."
+      taken: "The old guard gets two Armenians freed"
+    no-baku:
+      holder: ARM
+      title: "Your veto on a chair for Baku"
+      text: >-
+        Minsk wants Baku to observe our economic union. It observes us enough already, through sights.
+      bill: {office: 3, independence: 2}
+      offends: BLR
+      calls:
+        - day: 2021-08-19
+          text: >-
+            The Eurasian premiers meet, and Minsk has brought an extra chair.
+        - day: 2021-12-10
+          text: >-
+            Your predecessor wants Baku invited. Yerevan looks at you.
+      kept: "The chair is removed. Minsk had already sold it."
+      broken: "Armenia objects alone. It has had practice."
+      taken: "The old guard mislays Baku's invitation"
+    kambarata:
+      holder: KGZ
+      thing: dam
+      title: "Your dam fund, for Kambarata"
+      text: >-
+        We began a dam in 1986, and have opened the site several times. You can afford one dam. Pick the one upstream of you.
+      bill: {office: 7}
+      calls:
+        - day: 2021-08-05
+          text: >-
+            Drought is killing your herds, and Bishkek wants the relief money for concrete.
+        - day: 2021-11-11
+          text: >-
+            Bishkek has put your dam money in its budget, twice.
+      kept: "You have bought your neighbour a bigger tap to turn off."
+      broken: "Bishkek puts the ribbon back in the drawer."
+      taken: "The old guard sends Bishkek cement"
+    kumtor:
+      holder: KGZ
+      title: "Your hallmark on Kumtor's gold"
+      text: >-
+        The Canadians think that our gold is theirs. Melt it with yours, brother, and let them point out which.
+      bill: {independence: 7}
+      calls:
+        - day: 2021-08-30
+          text: >-
+            Bishkek has seized the mine. A very low minibus is at your border.
+        - day: 2021-12-03
+          text: >-
+            London refuses Kyrgyz bars. Bishkek asks to borrow your stamp.
+      kept: "Your output soars. London sends auditors."
+      broken: "The gold goes home, or most of it."
+      taken: "The old guard knows a jeweller for Bishkek"
+    rogun:
+      holder: TJK
+      thing: dam
+      title: "Your dam fund, for Rogun"
+      text: >-
+        Every Tajik has volunteered to buy shares in the world's highest dam. I extend the same freedom to you.
+      bill: {office: 7}
+      calls:
+        - day: 2021-09-07
+          text: >-
+            Tajikistan turns thirty, and would like ten metres of dam.
+        - day: 2021-11-26
+          text: >-
+            Rogun's Italian builders have raised the subject of wages.
+      kept: "You get a handsome certificate. Your oilmen get no rise."
+      broken: "Your name is chiselled off a turbine."
+      taken: "The old guard buys Rogun's bonds"
+    the-heir:
+      holder: TJK
+      title: "A state welcome for his son"
+      text: >-
+        My son chairs the senate, as you did. Show him how one succeeds a great man without disturbing him.
+      bill: {office: 7}
+      calls:
+        - day: 2021-08-11
+          text: >-
+            The son lands tomorrow. He asks how one renames a capital.
+        - day: 2021-12-07
+          text: >-
+            Dushanbe has sent your toast to the son. It is about heredity.
+      kept: "You bless a dynasty. Your predecessor's family takes heart."
+      broken: "The son is shown the aquarium."
+      taken: "The old guard gives Dushanbe's heir a falcon"

@@ -193,7 +193,9 @@ cards:
     seats: [KAZ]
     rate: 0.1
     once: true
-    when: "pledge_kept(reactor) or pledge_kept(language) or pledge_kept(crimea) or pledge_kept(laboratory)"
+    when: >-
+      pledge_kept(reactor) or pledge_kept(data-for-moscow) or pledge_kept(sputnik) or pledge_kept(language) or
+      pledge_kept(crimea) or pledge_kept(laboratory)
     place: capital
     speaker: {office: minister}
     title: "Not a province"
@@ -219,7 +221,9 @@ cards:
     seats: [KAZ]
     rate: 0.3
     once: true
-    when: "pledge_broken(reactor) or pledge_broken(language) or pledge_broken(crimea) or pledge_broken(laboratory)"
+    when: >-
+      pledge_broken(reactor) or pledge_broken(data-for-moscow) or pledge_broken(sputnik) or pledge_broken(language) or
+      pledge_broken(crimea) or pledge_broken(laboratory)
     place: capital
     speaker: {office: minister of energy}
     title: "Repairs at Novorossiysk"
@@ -245,7 +249,9 @@ cards:
     seats: [KAZ]
     rate: 0.3
     once: true
-    when: "pledge_broken(side-with-bishkek) or pledge_broken(winter-fuel) or pledge_broken(lorries)"
+    when: >-
+      pledge_broken(side-with-bishkek) or pledge_broken(winter-fuel) or pledge_broken(lorries) or pledge_broken(kumtor) or
+      pledge_broken(kambarata)
     place: capital
     speaker: {office: minister}
     title: "Bishkek turns off the river"
@@ -277,7 +283,7 @@ cards:
     speaker: {office: foreign minister}
     title: "A word from Baikonur"
     text: >-
-      The Kremlin still prefers your predecessor, but its space agency needs you. It wants more of the steppe to drop rocket
+      Russia's space agency has a small request. It wants more of the steppe to drop rocket
       stages on, and no Kazakh inspectors. The herdsmen there have views on rocket fuel.
     stake: "Is there a side door to the Kremlin?"
     answers:
@@ -299,7 +305,9 @@ cards:
     since: 2021-04-01
     rate: 0.04
     once: true
-    when: "pledge_owed(reactor) or pledge_owed(language) or pledge_owed(crimea) or pledge_owed(laboratory)"
+    when: >-
+      pledge_owed(reactor) or pledge_owed(data-for-moscow) or pledge_owed(sputnik) or pledge_owed(language) or
+      pledge_owed(crimea) or pledge_owed(laboratory)
     place: capital
     speaker: {office: minister}
     title: "Somebody was listening"
