@@ -543,3 +543,180 @@ calendar:
       kept: "You give way. Your Afghan policy is now made in Dushanbe."
       broken: "You thank him for his frankness, and go ahead. He tells the story to every visitor."
       taken: "The West receives him in Paris, with the horse guards"
+    seat-for-minsk:
+      holder: BLR
+      thing: seat
+      title: "The spare Soyuz seat, for Minsk"
+      text: >-
+        They keep closing countries to me. So we shall go over the top! Give me a seat in your rocket. I have picked the
+        girl, and the potato.
+      bill: {office: 6}
+      calls:
+        - day: 2021-12-29
+          text: >-
+            A Japanese billionaire has just shown what a seat is worth. Minsk offers condensed milk.
+        - day: 2022-07-12
+          text: >-
+            The crew list closes today. Minsk has already printed the stamp.
+      kept: "A Russian who trained for eleven years gives up his seat, and gives an interview."
+      broken: "You offer to take the potato."
+      taken: "The West hints at spare parts for Minsk's airline"
+    seat-for-kazakhstan:
+      holder: KAZ
+      thing: seat
+      title: "The spare Soyuz seat, for a Kazakh"
+      text: >-
+        For sixty years we have received the parts of your rockets that come down. We would be interested in the part that
+        goes up.
+      bill: {office: 6}
+      calls:
+        - day: 2021-10-05
+          text: >-
+            You have found room in orbit for an actress. Kazakhstan asks whether its colonel should audition.
+        - day: 2022-09-21
+          text: >-
+            An American flies from Baikonur today. The landlord asks how hostile one must be to qualify.
+      kept: "You pay for the seat. The cosmonaut thanks all partners equally."
+      broken: "Kazakh bailiffs take an interest in your launch pad."
+      taken: "The West shows the Kazakhs round Cape Canaveral"
+    oysters:
+      holder: BLR
+      title: "No questions about its oysters"
+      text: >-
+        Your inspectors say that Belarus has no sea. Is that brotherly? If you must catch a smuggler, the papers all say
+        Kazakhstan.
+      bill: {office: 4}
+      offends: KAZ
+      calls:
+        - day: 2021-12-20
+          text: >-
+            Forty lorries of Belarusian oysters are held at Smolensk. Minsk advises you to decide before they thaw.
+        - day: 2022-06-06
+          text: >-
+            Belarus has had a record harvest of kiwis. Your customs need somebody to blame.
+      kept: "You fine the Kazakhs, who never got a bite."
+      broken: "You send a bulldozer. Minsk mourns the labour of its peasants."
+      taken: "The West waves Minsk's lorries through"
+    alphabet:
+      holder: KAZ
+      title: "Your blessing on its Latin alphabet"
+      text: >-
+        We are leaving only your alphabet, and very slowly. It would be helpful to hear from you that the letter Q is not a
+        NATO base.
+      bill: {office: 5, independence: 4}
+      calls:
+        - day: 2021-11-10
+          text: >-
+            The Kazakhs have a primer for their fourth draft alphabet. You are to write the preface.
+        - day: 2022-06-16
+          text: >-
+            A delegation has come to your forum from Qazaqstan. It will sit down when the nameplate agrees.
+      kept: "Your patriots report forty-two letters surrendered without a fight."
+      broken: "You object. The reply comes in English."
+      taken: "The West prints Kazakhstan's new primers"
+    prisoners:
+      holder: ARM
+      title: "Its prisoners, fetched from Baku"
+      text: >-
+        Point eight of your ceasefire says that the prisoners come home. You often quote point nine, so you must have passed
+        it on the way.
+      bill: {independence: 7}
+      calls:
+        - day: 2021-11-26
+          text: >-
+            Both leaders are in Sochi. Yerevan has a list of names, and Baku a list of prices.
+        - day: 2022-08-31
+          text: >-
+            The prisoners' mothers are at the gate of your base in Gyumri. They have brought your signature.
+      kept: "The aircraft lands full. Baku will tell you later what you owe."
+      broken: "The aircraft lands empty, in front of the families."
+      taken: "The West brings fifteen Armenians home"
+    no-rockets:
+      holder: ARM
+      title: "No more allied rockets for Baku"
+      text: >-
+        We collect what falls on us, and the labels need no translation. Could the alliance stop supplying us by that route?
+        Begin with Minsk.
+      bill: {independence: 4}
+      offends: BLR
+      calls:
+        - day: 2021-10-12
+          text: >-
+            A train from Minsk is crossing Russia to Baku. Its tractors have a range of two hundred kilometres.
+        - day: 2022-07-20
+          text: >-
+            Baku's freighters are loading in Belarus. Yerevan reminds you whose sky lies between.
+      kept: "The cargo goes back. Minsk has already spent the deposit."
+      broken: "You call it business. Yerevan expects delivery shortly."
+      taken: "The West blacklists Baku's arms dealers"
+    kambarata:
+      holder: KGZ
+      thing: dam
+      title: "Your dam fund, for Kambarata"
+      text: >-
+        You promised us a dam in 2009, and again in 2012. We have enough foundation stones to block the river. This time send
+        money.
+      bill: {office: 7}
+      calls:
+        - day: 2021-10-25
+          text: >-
+            Bishkek is rationing power, and wants the loan. It asks you not to bring up the last one.
+        - day: 2022-06-08
+          text: >-
+            Work has begun at Kambarata again. The excavator is hired until Friday.
+      kept: "You pay. To save time, the treasury writes it off the same day."
+      broken: "You send another foundation stone."
+      taken: "The West's bankers measure a Kyrgyz gorge"
+    rogun:
+      holder: TJK
+      thing: dam
+      title: "Your dam fund, for Rogun"
+      text: >-
+        Your engineers once proposed to make my dam fifty metres lower. I have decided to forgive them. You may pay for those
+        fifty metres.
+      bill: {office: 7}
+      calls:
+        - day: 2021-12-27
+          text: >-
+            He has brought a model of Rogun to St Petersburg. Your part lifts off.
+        - day: 2022-06-28
+          text: >-
+            You are in Dushanbe, before a pyramid of melons. The estimate for Rogun is under your plate.
+      kept: "The dam rises on your money, under his portrait."
+      broken: "Your base begins to share in the national power cuts."
+      taken: "The West calls Rogun green, and offers a loan"
+    customs-share:
+      holder: KGZ
+      title: "A slice of the Kazakhs' customs money"
+      text: >-
+        We get 1.9 per cent of the union's duties. In a restaurant that would be an insult. Take some from the Kazakhs: they
+        get it back at the border anyway.
+      bill: {office: 3}
+      offends: KAZ
+      calls:
+        - day: 2021-12-10
+          text: >-
+            The union is dividing its duties. Bishkek has brought its own calculator.
+        - day: 2022-08-26
+          text: >-
+            The premiers are at Issyk-Kul. Their boat will return to shore when the shares are agreed.
+      kept: "Bishkek gets three per cent. Kazakhstan admires your generosity with its money."
+      broken: "Kyrgyz customs stop noticing China."
+      taken: "The West drops its duties on Kyrgyz goods"
+    pamiris:
+      holder: TJK
+      title: "Its Pamiris, with your passports"
+      text: >-
+        Certain Pamiris criticise me from Moscow, in the belief that they are your citizens. Any office can make a clerical
+        error.
+      bill: {office: 6, independence: 2}
+      calls:
+        - day: 2022-01-12
+          text: >-
+            Pamiris have picketed the Tajik embassy. Dushanbe has booked their seats, one way.
+        - day: 2022-07-29
+          text: >-
+            Dushanbe wants two brothers from Moscow. Their sentences are typed already.
+      kept: "They vanish at Domodedovo. Everybody learns what your passport is worth."
+      broken: "You cite human rights. Dushanbe asks the interpreter to repeat it."
+      taken: "The West deports a critic to Dushanbe"

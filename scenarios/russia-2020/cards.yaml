@@ -252,6 +252,7 @@ cards:
     once: true
     when: >-
       pledge_kept(gas-for-minsk) or pledge_kept(gas-for-yerevan) or pledge_kept(gas-for-the-north) or pledge_kept(migrants)
+      or pledge_kept(rogun) or pledge_kept(kambarata)
     place: capital
     speaker: {office: minister}
     title: "Stop feeding them"
@@ -286,9 +287,11 @@ cards:
     rate: 0.15
     once: true
     when: >-
-      pledge_broken(pipeline) or pledge_broken(northern-border) or pledge_broken(gas-for-the-north) or
-      pledge_broken(side-with-bishkek) or pledge_broken(migrants) or pledge_broken(missiles-for-bishkek) or
-      pledge_broken(side-with-dushanbe) or pledge_broken(base-201) or pledge_broken(respect)
+      pledge_broken(pipeline) or pledge_broken(pamiris) or pledge_broken(customs-share) or pledge_broken(alphabet) or
+      pledge_broken(seat-for-kazakhstan) or pledge_broken(northern-border) or pledge_broken(gas-for-the-north) or
+      pledge_broken(side-with-bishkek) or pledge_broken(migrants) or pledge_broken(rogun) or pledge_broken(kambarata) or
+      pledge_broken(missiles-for-bishkek) or pledge_broken(side-with-dushanbe) or pledge_broken(base-201) or
+      pledge_broken(respect)
     place: capital
     speaker: {office: foreign minister}
     title: "Central Asia has visitors"
@@ -322,7 +325,9 @@ cards:
     seats: [RUS]
     rate: 0.15
     once: true
-    when: "pledge_broken(gas-for-minsk) or pledge_broken(iskanders) or pledge_broken(union-state)"
+    when: >-
+      pledge_broken(gas-for-minsk) or pledge_broken(iskanders) or pledge_broken(union-state) or pledge_broken(oysters) or
+      pledge_broken(seat-for-minsk)
     place: capital
     speaker: {office: minister of energy}
     title: "Minsk looks at the valve"
@@ -388,7 +393,7 @@ cards:
     speaker: {office: foreign minister}
     title: "The Kazakhs want a say"
     text: >-
-      Kazakhstan is cool towards you, and has asked for something dull. It wants the Eurasian commission to stop copying out
+      Kazakhstan has asked for something dull. It wants the Eurasian commission to stop copying out
       your trade bans, and a Kazakh at its customs desk. Bishkek, whose lorries would pass that desk, begs you to refuse.
     stake: "Whose common market is it?"
     answers:
