@@ -84,7 +84,7 @@ calendar:
         text: >-
           Bad timing, friend: we expect a war of our own this week. We could think of you more calmly if we had your drones.
           And pay for the flight.
-        bill: {office: 4, troops: 0.1}
+        bill: {office: 6}
         paid: "The crates leave Erebuni as the first shells are being fused."
         favour: "Bishkek says yes before you have finished, and goes to work on its Kazakh cousins."
     TJK:
@@ -155,7 +155,8 @@ calendar:
     no-second-bloc:
       title: "No military pacts outside the alliance"
       text: "Brotherhood must stay cultural"
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {independence: 3}
       passed: "The Turkic summit adopts a common alphabet, and nothing else."
       plot:
@@ -166,7 +167,8 @@ calendar:
     no-arms-sales:
       title: "No arms for a member's enemy"
       text: "It had not occurred to anybody"
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {office: 2}
       passed: "The contract is postponed. Minsk asks who will now buy all these rockets."
       plot:
@@ -178,7 +180,8 @@ calendar:
       title: "The treaty outranks all others"
       text: "Moscow cannot be everybody's ally"
       acts: [2, 3]
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {independence: 3}
       passed: "Moscow's lawyers change one word. Baku will be a valued partner."
       plot:
@@ -189,7 +192,8 @@ calendar:
     one-voice:
       title: "No votes against an ally abroad"
       text: "They need only be out of the room"
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {independence: 2}
       passed: "When the resolution is called, two ambassadors are found to be at lunch."
       plot:
@@ -200,7 +204,8 @@ calendar:
     joint-inquiry:
       title: "A joint inquiry into forgeries"
       text: "Let their own experts look"
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {office: 2}
       passed: "The experts find that your secret letters were typed on an Azerbaijani keyboard."
       plot:
@@ -254,7 +259,7 @@ calendar:
       text: >-
         You sent doctors and sappers to Aleppo, and we were touched. A coalition looks better with infantry in it. Yours
         would guard a few roads.
-      bill: {independence: 5, troops: 0.2}
+      bill: {office: 4, independence: 5}
       calls:
         - day: 2021-04-20
           text: >-
@@ -442,7 +447,7 @@ calendar:
       text: >-
         We need somebody to stand between us and the Tajiks who is not Russian and not a cousin of either. Your men know
         mountains. They would hardly have to shoot.
-      bill: {office: 3, troops: 0.2}
+      bill: {office: 7}
       calls:
         - day: 2021-05-03
           when: "fired(kyrgyz_tajik_2021)"
@@ -485,7 +490,7 @@ calendar:
       text: >-
         I guard thirteen hundred kilometres of river for all of you. In 2013 this alliance promised me help, and I am still
         being sent resolutions. Send me soldiers.
-      bill: {office: 3, troops: 0.2}
+      bill: {office: 7}
       calls:
         - day: 2021-10-18
           when: "fired(taliban_2021)"

@@ -41,7 +41,7 @@ calendar:
         paid: "The shares change hands at three in the morning, at a friendly price."
         favour: "Moscow has finished reading you, and approves. It tells Dushanbe which of you is the leader."
     BLR:
-      lean: -1.1
+      lean: -1
       scene: pipes
       sways: RUS
       line: "I had a square full of them too. I took a rifle and flew over it. Did I call you?"
@@ -57,7 +57,7 @@ calendar:
         paid: "You name three embassies. Thirty years of balancing end in one paragraph."
         favour: "He gives you an hour of advice on riot police, then gives Moscow another."
     ARM:
-      lean: 0.8
+      lean: 0.9
       scene: market
       sways: KGZ
       line: "A crowd brought me to power. And when we were at war, this alliance consulted its map."
@@ -73,7 +73,7 @@ calendar:
         paid: "You say it. Ankara and Baku stop returning your calls."
         favour: "He sighs, and agrees. He will explain it to Bishkek, as one man of the street to another."
     KGZ:
-      lean: -1.3
+      lean: -1.2
       scene: lake
       sways: ARM
       line: "We have thrown out three presidents, and nobody sent a soldier. You get used to it."
@@ -89,7 +89,7 @@ calendar:
         paid: "The farmers of the south will learn of it with their spring bills."
         favour: "Bishkek will come, and tells Yerevan that a revolutionary may do so with a clear conscience."
     TJK:
-      lean: -1.4
+      lean: -1.3
       scene: column
       sways: BLR
       line: "A country should have one Leader of the Nation. Kindly tell me which of you it is."
@@ -156,7 +156,8 @@ calendar:
     no-honorary-chair:
       title: "One chair for each member"
       text: "A small matter of furniture"
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {office: 2}
       passed: "He is given a medal instead, by post."
       plot:
@@ -167,7 +168,8 @@ calendar:
     shared-files:
       title: "Intelligence goes through the council"
       text: "You would read what your spies send"
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {independence: 3}
       passed: "The file reaches you first. You correct its Chinese, and pass it on."
       plot:
@@ -178,7 +180,8 @@ calendar:
     free-transit:
       title: "Joint posts on allied borders"
       text: "The customs service is not yours yet"
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {independence: 2}
       passed: "With allied inspectors watching, the scanners turn out to work."
       plot:
@@ -189,7 +192,8 @@ calendar:
     no-foreign-funds:
       title: "No money for an ally's politicians"
       text: "Nobody can oppose it in public"
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {independence: 2}
       passed: "Several deputies cancel their orders for cars."
       plot:
@@ -201,7 +205,8 @@ calendar:
       title: "Leaders' conversations stay secret"
       text: "Each of them has said worse"
       acts: [2, 3]
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {office: 2}
       passed: "Everybody thinks of his own tapes. Yours is returned unplayed."
       plot:

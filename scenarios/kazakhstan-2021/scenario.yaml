@@ -12,6 +12,7 @@ replace: [bookmarks, cards, endings, measures, expect, events.kazakhstan_2022]
 include: [calendar.yaml, cards.yaml]
 
 parameters:
+  calendar_plot: 1.5
   calendar_pledge: 3.2
   calendar_rival: 1.0
   calendar_phone: 1.2

@@ -24,7 +24,7 @@ calendar:
     their minds tonight, and you have time for two telephone calls.
   allies:
     BLR:
-      lean: 0.1
+      lean: 0.2
       scene: pipes
       sways: KAZ
       line: "I am with you to the end, elder brother! My soldiers, however, are needed for the potatoes."
@@ -40,7 +40,7 @@ calendar:
         paid: "Eight billion dollars vanish. Your finance minister asks for a glass of water."
         favour: "For once he asks for nothing. He rings Astana, and is not diplomatic."
     ARM:
-      lean: 2.9
+      lean: 3
       scene: market
       sways: KGZ
       line: "You told us that the treaty stops at the recognised border. We wrote it down."
@@ -56,7 +56,7 @@ calendar:
         paid: "Twenty years of patient acquisition are undone by fax."
         favour: "Yerevan pays its debts. It tells Bishkek that small states must stick to the treaty."
     KAZ:
-      lean: 1.8
+      lean: 1.9
       scene: steppe
       sways: TJK
       line: "We follow with interest any theory by which a neighbour's provinces become yours."
@@ -72,7 +72,7 @@ calendar:
         paid: "Gagarin's launch pad is now abroad in every sense."
         favour: "Astana finds a formula, and lends it to Dushanbe."
     KGZ:
-      lean: 2.3
+      lean: 2.4
       scene: lake
       sways: ARM
       line: "A million of ours sweep your streets. Must they dig your trenches too?"
@@ -84,11 +84,11 @@ calendar:
         text: >-
           Your recruiters are taking our boys off the building sites. Send them home tonight, with their wages. Then we can
           talk about soldiers who have volunteered.
-        bill: {office: 4, troops: 0.1}
+        bill: {office: 5}
         paid: "Two battalions lose every third man. Russian mothers ask why theirs must stay."
         favour: "Bishkek has not forgotten. It tells Yerevan that you can keep a promise."
     TJK:
-      lean: 2.5
+      lean: 2.6
       scene: column
       sways: BLR
       line: "We are a small nation, but an old one. You send us deputy ministers."
@@ -157,7 +157,8 @@ calendar:
       title: "A fund for allies under sanctions"
       text: "You would cover their losses"
       acts: [3]
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {office: 3}
       passed: "The bankers stay, and begin to find remarkable losses."
       plot:
@@ -169,7 +170,8 @@ calendar:
       title: "No foreign troops, even in transit"
       text: "The Americans are looking for a room"
       acts: [1, 2]
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {office: 2}
       passed: "The Pentagon is told that the airfields are being repainted."
       plot:
@@ -180,7 +182,8 @@ calendar:
     no-separate-peace:
       title: "No separate talks on sanctions"
       text: "Minsk has changed sides before"
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {independence: 2}
       passed: "He denounces the Western offer with passion, and keeps a copy."
       plot:
@@ -191,7 +194,8 @@ calendar:
     common-transit:
       title: "Allied freight crosses Russia freely"
       text: "You lose a lever, and keep the road"
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {independence: 2}
       passed: "The European study of the Caspian route is extended by five years."
       plot:
@@ -203,7 +207,8 @@ calendar:
       title: "A haven for allied fortunes"
       text: "Your banks will ask no questions"
       acts: [2, 3]
-      ease: 2.5
+      ease: 3.0
+      stance: 0.2
       bill: {office: 3}
       passed: "Several heavy aircraft land in Moscow. A blogger has their numbers."
       plot:
@@ -301,7 +306,7 @@ calendar:
       text: >-
         Our air defence lies in a scrapyard in Baku, where they show it to schoolchildren. We will pay for more in advance. We
         ask for something unusual: that it then arrives.
-      bill: {office: 5, troops: 0.15}
+      bill: {office: 7}
       calls:
         - day: 2021-11-17
           text: >-
@@ -321,7 +326,7 @@ calendar:
       text: >-
         You have had a base with us for a quarter of a century, and it has watched two wars from the window. Put a brigade where
         the shooting is. They would not dare, if it were you.
-      bill: {office: 9, troops: 0.25}
+      bill: {office: 12}
       calls:
         - day: 2021-08-26
           text: >-
@@ -508,7 +513,7 @@ calendar:
       text: >-
         I gave you a base until 2042 and asked no rent. I do count the men in it. When the Afghans come to the river, I wish to
         count more of them, and not fewer.
-      bill: {office: 8, troops: 0.25}
+      bill: {office: 11}
       calls:
         - day: 2021-08-24
           when: "fired(taliban_2021)"

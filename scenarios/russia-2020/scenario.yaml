@@ -19,6 +19,7 @@ remove:  # the war in Ukraine is not fought on the map, and these events need it
 include: [calendar.yaml, cards.yaml]
 
 parameters:
+  calendar_plot: 1.5
   calendar_pledge: 3.2
   calendar_rival: 0.85
   calendar_phone: 1.2
@@ -26,7 +27,7 @@ parameters:
   calendar_resolve: 40
   calendar_spread: 0.6
   calendar_abroad: 2
-  calendar_defeat: 0.8  # a ruler who began the war answers for a defeat at home
+  calendar_defeat: 0.9  # a ruler who began the war answers for a defeat at home
 
 flags: {appealed: false}  # in the announced crisis
 
