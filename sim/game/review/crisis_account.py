@@ -33,6 +33,8 @@ class CrisisAccount(NamedTuple):
         fates: Each location's fate (`battle_summary.FATES`).
         terms: What came of the player's offer: "accepted", "refused" or "withdrawn"; "" if none was made.
         is_spent: Whether the player's side had run out of will or men.
+        has_called_up: Whether the player has drawn on the reserves.
+        is_rejected: Whether the council has rejected the ruling.
     """
 
     seen: TheatreView
@@ -41,6 +43,8 @@ class CrisisAccount(NamedTuple):
     terms: str
     loss: SecurityLoss
     is_spent: bool
+    has_called_up: bool
+    is_rejected: bool
 
 
 def account_of(game: Game, seat: str) -> CrisisAccount | None:
@@ -59,6 +63,8 @@ def account_of(game: Game, seat: str) -> CrisisAccount | None:
         seen_theatre(world, slot, game.names, game.place_names, game.names.language), after, fates_of(world, slot),
         _terms(given(game, crisis, seat), after), _loss(game, seat, slot, calendar.outcomes().security),
         bool(own["will"] < SPENT or own["men"] < SPENT * own["start"]),
+        not {"reinforce", "assign"}.isdisjoint(given(game, crisis, seat)),
+        any(one.crisis == crisis and one.claim is not None and not one.passed for one in game.rulings),
     )  # fmt: skip
 
 

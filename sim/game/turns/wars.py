@@ -37,9 +37,18 @@ def due_question(game: Game, fight: Turn, passed: Iterable[int]) -> Turn | None:
     if not days and len(seen.options(RESERVES, serial)) > 1:
         return fight._replace(kind=RESERVES)
     is_early = len(days) > len(PAUSES) or (bool(days) and game.day < days[-1] + PAUSES[len(days) - 1])
+    if not is_early and len(days) > 1 and seen.is_announced(serial):
+        is_early = not is_suing(game, serial, fight.seat) and not has_turned(game, serial, days[-1])
     if (is_early or awaits_vote(game, serial)) and not has_new_offer(game, fight, max(days, default=0)):
         return None
     return fight._replace(kind=TERMS) if len(seen.options(TERMS, serial)) > 1 else None
+
+
+def has_turned(game: Game, crisis: int, asked_on: int) -> bool:
+    """Return whether a council has voted on troops, or the attacker has escalated, since the morning of `asked_on`."""
+    force, escalated = kinds.MATTERS[kinds.USE_OF_FORCE], kinds.EVENT_KINDS[kinds.E_ESCALATED]
+    has_voted = any(one.day >= asked_on and (one.matter, one.crisis) == (force, crisis) for one in game.rulings)
+    return has_voted or any(one.day >= asked_on and (one.kind, one.subject) == (escalated, crisis) for one in game.events)
 
 
 def has_new_offer(game: Game, fight: Turn, asked_on: int) -> bool:

@@ -143,7 +143,7 @@ class Battlefield:
         sentences = [sentence.fill(self.theatre.sides[1 - self.battle.side].name, round(enemy, -1), round(own, -1), self.dead)]
         forces = self._world.deployments
         is_coming = (forces["crisis"] == self.battle.serial) & np.isin(forces["stage"], (kinds.MOBILISING, kinds.MOVING))
-        return join_messages(" ", sentences + ([Message("A council is sending troops.")] if is_coming.any() else []))
+        return join_messages(" ", sentences + ([Message("Alliance troops are on their way.")] if is_coming.any() else []))
 
     @property
     def faces_crowd(self) -> bool:

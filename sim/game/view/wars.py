@@ -212,7 +212,7 @@ class Wars(Subject):
         troops = Message("Only the members that vote yes send troops.")
         if self._is_barred(crisis, calendar.entry.crisis.measure):
             needed = Message("The council must {}.", calendar.say(calendar.entry.crisis.ruling))
-            troops = join_messages(" ", (needed, troops, Message("If it refuses, it turns to lesser help.")))
+            troops = join_messages(" ", (needed, troops, Message("If it refuses, it sends none.")))
         weaker = next((one for one in WEAKER if one in decision.options and not self._is_barred(crisis, one)), "")
         labels = {
             calendar.entry.crisis.measure: (Message("Ask for troops"), troops),
@@ -227,7 +227,7 @@ class Wars(Subject):
 
     def _call_ups(self, crisis: int, slot: int, side: int) -> list[WarAnswer]:
         reserve = self.game.space.world.theatre_sides["reserve"].item(slot, side)
-        stay = Message("They replace your losses little by little, at no further cost.")
+        stay = Message("Reservists replace your losses little by little, at no further cost.")
         answers = [WarAnswer("reserves:none", self._command(HANDED_OVER, crisis), Message("Call up nobody"), stay)]
         for id, title, share in (("some", Message("Call up a quarter"), RESERVES), ("all", Message("Call up everybody"), 1.0)):
             order = self._command("reinforce", crisis, float(int(share * reserve)))

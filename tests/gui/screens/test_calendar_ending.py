@@ -129,6 +129,7 @@ def test_a_fight_without_allies_is_accounted_for_before_the_ending(language):
     ending, security = stage.app.top, seen.calendar.outcomes().security
     account = ending.account.account
     assert account.loss.ground > 0 and account.loss.dead > 0
+    assert not account.has_called_up and not account.is_rejected
     assert sum(account.loss) + security == pytest.approx(100) and screen.view.dialog is None
     assert stage.has(translate("Why security is {n}", n=round(security))) and stage.has(translate(TERMS_WORDS[account.terms]))
     assert not [note.text for note in stage.ui.notes if note.state == CUT]

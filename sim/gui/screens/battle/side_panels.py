@@ -93,7 +93,9 @@ def places_panel(ui: Ui, front: BattleView, box: Box) -> None:
         two = high >= 44
         state = status_label(front.status(place), front.is_challenger)
         room = row.right - x - 38
-        ui.text(x + 32, middle - (20 if two else 10), sentence_case(seen.name), 15 if two else 14, c.text, "medium", most=room)
+        name = sentence_case(seen.name)
+        size = ui.fitting(name, 15 if two else 14, room, "medium", 11)
+        ui.text(x + 32, middle - (20 if two else 10), name, size, c.text, "medium", most=room)
         if two:
             ui.text(x + 32, middle, f"{state} · {translate(PLACE_MEANINGS[seen.kind])}", 13, c.second, most=room)
         ui.focus_ring(id, row)

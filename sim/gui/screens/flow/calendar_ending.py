@@ -40,8 +40,6 @@ if TYPE_CHECKING:
 
 PANELS, BUTTONS, GAP = 192.0, 46.0, 12.0
 """The heights of the row of outcomes and of the buttons, and the gap between all parts."""
-ENOUGH_GAMES = 25
-"""The number of the ministers' games from which a verdict is given, while the rest are still being played."""
 LISTED = 7
 """The most endings that the list has room for."""
 
@@ -72,18 +70,20 @@ class CalendarEnding:
         self.shows_account = False
         self.expected: Expectation | None = None
         self.ministers: WithoutYou | None = None
-        """The ministers' games so far."""
+        """The ministers' games, once all are played, so that no figure changes while it is read."""
         self.error, self.is_closed = "", False
         self.thread = start_background_thread(self._compare, "forecast of the ending")
 
     def _compare(self) -> None:
         try:
             self.expected = self.review.expectation()
+            latest = None
             for tally in self.review.without_you():
-                self.ministers = tally
+                latest = tally
                 if self.is_closed:
                     return
                 give_way()
+            self.ministers = latest
         except (ValueError, RuntimeError) as error:
             self.ministers, self.error = None, str(error)
 
@@ -201,7 +201,7 @@ class CalendarEnding:
 
     def verdict(self, is_comparing: bool) -> str:
         """Return the line below the scores."""
-        if is_comparing and (self.ministers is None or len(self.ministers.scores) < ENOUGH_GAMES):
+        if is_comparing:
             return translate("Replaying with your ministers alone …")
         if self.error or self.expected is None:
             return self.error

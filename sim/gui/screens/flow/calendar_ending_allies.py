@@ -9,7 +9,6 @@ from sim.gui.kit.flags import flag_code
 from sim.gui.kit.lists import scroll
 from sim.gui.kit.portraits import draw_face
 from sim.gui.kit.scenes import draw_scene
-from sim.gui.number_format import format_number
 from sim.gui.portrait_choice import government_in
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.flow.page_zoom import zoom_of
@@ -23,6 +22,8 @@ GRANTED_WORDS = {
 }  # fmt: skip
 GAP, NARROWEST, HEAD, VOTE_ROW, TITLE = 12.0, 180.0, 56.0, 19.0, 28.0
 """The gap between cards, their least width, and the heights of a card's head, of one vote in it and of the title."""
+MOST_TITLES = 3
+"""The most entries that a card has room to show with their titles."""
 LEAST_PICTURE = 40.0
 """The spare height from which a card shows the ally's country."""
 
@@ -53,7 +54,7 @@ def lesser_help(review: CalendarReview) -> str:
 def troop_words(ally: AllyRecord) -> str:
     """Say whether an ally came."""
     if ally.arrived:
-        return translate("{n} troops came", n=format_number(ally.arrived))
+        return translate("Troops came")  # no number: losses between its echelons make it differ from the one sent
     return translate("Troops on their way") if ally.has_sent else translate("Sent no troops")
 
 
@@ -74,6 +75,8 @@ def entries_of(ally: AllyRecord) -> list[Entry]:
     ]
     if ally.call is not None:
         entries.append(entry_of(ally.call))
+    if len(entries) > MOST_TITLES:
+        entries = [entry._replace(title="") for entry in entries]
     return entries or [Entry(translate("You pledged nothing"), "third")]
 
 

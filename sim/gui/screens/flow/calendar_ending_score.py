@@ -49,15 +49,16 @@ def score_steps(review: CalendarReview, expected: Expectation | None, ministers:
 def skill_words(expected: float, ministers: WithoutYou) -> str:
     """Say how the position on the morning of the crisis compares with what ministers reach, allowing for their sample."""
     if abs(expected - ministers.score) < max(CHANCE_MARGIN, 2 * ministers.error):
-        return translate("Your ministers would have done as well.")
-    return translate("You outplayed your ministers." if expected > ministers.score else "Your ministers would have done better.")
+        return translate("You prepared as well as your ministers.")
+    is_better = expected > ministers.score
+    return translate("You prepared better than your ministers." if is_better else "You prepared worse than your ministers.")
 
 
 def chance_words(score: float, expected: float) -> str:
     """Say how the crisis went, compared with what was to be expected on its morning."""
     if abs(score - expected) < CHANCE_MARGIN:
-        return translate("The crisis went as expected.")
-    return translate("The crisis went better than expected." if score > expected else "The crisis went worse than expected.")
+        return translate("Luck then changed the score little.")
+    return translate("Luck and orders then added points." if score > expected else "Luck and orders then cost points.")
 
 
 def draw_score(ui: Ui, box: Box, steps: list[ScoreStep], verdict: str) -> None:

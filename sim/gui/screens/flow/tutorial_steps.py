@@ -231,14 +231,14 @@ def on_report(report: Report) -> Advice:
 
 # -- the crisis -------------------------------------------------------------------------------------------------------
 def on_war_question(scene: WarQuestion) -> Advice:
-    """Return the advice on one of a war's questions: the answer whose forecast shows the highest score."""
-    scores = {id: one.outcomes.score for id, one in scene.forecasts().items() if one.outcomes is not None}
+    """Return the advice on one of a war's questions: the answer whose three outcomes, as shown, have the highest sum."""
+    scores = {id: sum(map(round, one.outcomes)) for id, one in scene.forecasts().items() if one.outcomes is not None}
     best = max(scene.answers, key=lambda answer: scores[answer.id], default=None) if scores else None
     if best is None:
         return Advice("crisis", translate("Your advisers are thinking …"))
     if scene.selected == best.id:
         return Advice("crisis", translate("Read what it does, then confirm it."), (WAR_CONFIRM,))
-    words = translate("Your advisers would choose “{answer}”: it has the best score.", answer=translate_term(best.title))
+    words = translate("Your advisers would choose “{answer}”: no answer has a higher total.", answer=translate_term(best.title))
     return Advice("crisis", words, (f"summit.answer.{best.id}",))
 
 

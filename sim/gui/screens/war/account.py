@@ -32,9 +32,14 @@ TERMS_WORDS = {
     "withdrawn": "You offered terms, and withdrew them before they were accepted.",
 }
 FATE_WORDS = {
-    "held": "Held", "returned": "Lost, and yours again", "lost": "Lost", "given_up": "Lost without being captured",
+    "held": "Yours at the end", "returned": "Lost, and yours again", "lost": "Lost", "given_up": "Lost without being captured",
     "contested": "Split by the front line",
 }  # fmt: skip
+COST_WORDS = {
+    (True, True): "for reserves and the ruling", (True, False): "for reserves", (False, True): "for the rejected ruling",
+    (False, False): "for other causes",
+}  # fmt: skip
+"""What else has cost office, by whether reserves were called up and whether the ruling was rejected."""
 FATE_HUES = {"held": "good", "returned": "good", "lost": "danger", "given_up": "danger", "contested": "gold"}
 
 
@@ -77,7 +82,9 @@ class AccountPage:
             title = translate("You have the upper hand" if self.outcomes.security >= ENOUGH else "They have the upper hand")
             title = translate("The government falls") if self.result.has_fallen else title
             return title, " ".join([*terms, translate("The fighting goes on, and is counted as it stands today.")])
-        title = end_title(after.seen, after.end, False, after.fates, self.game.names.language)
+        # A place that is held at the end may have been lost and retaken, so the headline names none as having held.
+        fates = tuple("returned" if fate == "held" else fate for fate in after.fates)
+        title = end_title(after.seen, after.end, False, fates, self.game.names.language)
         if after.end == "held":
             terms.append(translate("In the end they gave way."))
         if after.stopped == "spent":
@@ -135,6 +142,7 @@ class AccountPage:
             other = lost - round(self.cost_of_defeat)
             other = other if other > 1 and not self.result.has_fallen else 0  # a single point may be rounding
             label = translate("for the government's fall" if self.result.has_fallen else "for the fight")
-            parts += [Part(lost - other, label, "danger"), Part(other, translate("for reserves or the ruling"), "violet")]
+            cause = translate(COST_WORDS[self.account.has_called_up, self.account.is_rejected])
+            parts += [Part(lost - other, label, "danger"), Part(other, cause, "violet")]
         draw_tile(canvas, Tile(translate("Why office is {n}", n=office), " ".join(words), ROOM, hue="gold"), box, False)
         draw_parts(canvas, parts, box)

@@ -6,7 +6,6 @@ from typing import NamedTuple
 from sim.game.view.calendar import Outcomes
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
-from sim.gui.number_format import format_number
 from sim.gui.screens.common.calendar_text import OUTCOME_HUES, OUTCOME_WORDS
 from sim.gui.screens.summit.canvas import Canvas
 
@@ -23,17 +22,15 @@ class Part(NamedTuple):
 
 
 def draw_outcomes(canvas: Canvas, outcomes: Outcomes, tile: Box) -> None:
-    """Draw the three outcomes and the score."""
+    """Draw the three outcomes. Weighing them is left to the player."""
     c, row = canvas.colours, Box(tile.x + 16, tile.bottom - 52, tile.w - 32, 28)
-    for name, cell in zip(OUTCOME_WORDS, row._replace(w=row.w - 66).columns(3, 10), strict=True):
+    for name, cell in zip(OUTCOME_WORDS, row.columns(3, 10), strict=True):
         value = getattr(outcomes, name)
         canvas.text(cell, f"{value:.0f}", 22, c.text, "bold")
         track = Box(cell.x + 38, cell.y + 12, cell.w - 44, 7)
         canvas.fill(track, c.line)
         canvas.fill(track._replace(w=track.w * value / 100), getattr(c, OUTCOME_HUES[name]))
         canvas.text(cell._replace(y=cell.bottom, h=17), translate(OUTCOME_WORDS[name]).lower(), 14, c.second)
-    canvas.text(row, format_number(outcomes.score, 1), 25, c.gold, "bold", "right")
-    canvas.text(row._replace(y=row.bottom, h=17), translate("score"), 14, c.second, align="right")
 
 
 def draw_parts(canvas: Canvas, parts: Sequence[Part], tile: Box) -> None:

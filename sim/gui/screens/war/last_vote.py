@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from sim.gui.i18n import translate
+from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.screens.common import calendar_text as text
@@ -83,7 +83,11 @@ class LastVote:
     def draw_verdict(self, page: Page, board: Board, box: Box) -> None:
         """Draw the count so far or the verdict, and the button."""
         choices = [self.votes[state].choice for state in self.order[: self.revealed]]
-        figures = [(str(choices.count("yes")), translate("allies for")), (str(choices.count("no")), translate("allies against"))]
+        ayes, noes = choices.count("yes"), choices.count("no")
+        figures = [
+            (str(ayes), translate_plural("ally for", "allies for", ayes)),
+            (str(noes), translate_plural("ally against", "allies against", noes)),
+        ]
         if self.step and self.view.seen.wars.last_votes()[:1] == (self.ruling,):
             figures.append((percent(board.calendar.chance_at_crisis()), translate("chance of troops before the vote")))
         is_on_force = self.ruling.matter == kinds.MATTERS[kinds.USE_OF_FORCE]
@@ -94,7 +98,10 @@ class LastVote:
             if self.is_latest:
                 figures.append((text.format_outcome(board.readings, "security"), translate("security to expect now")))
             hue = "good" if self.ruling.passed else "danger"
-            tile = Tile(verdict_title(self.ruling), follows(self.view, self.ruling), figures, hue=hue)
+            words = follows(self.view, self.ruling)
+            if self.step == "ruling" and not self.ruling.passed:  # the votes on lesser help get no scene
+                words = translate("Without the ruling, the charter allows no troops.")
+            tile = Tile(verdict_title(self.ruling), words, figures, hue=hue)
         self.draw_foot(page, tile, box)
 
     def draw_foot(self, page: Page, tile: Tile, box: Box) -> None:

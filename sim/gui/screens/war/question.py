@@ -34,7 +34,7 @@ from sim.vocab.theatre import HELD, LOST
 TILES = {"appeal": 184.0, "reserves": 204.0, "terms": 156.0}
 """The height of the answers to each question."""
 NOTABLE = 0.05
-"""The chance from which a defeat or the fall of the government is shown as a warning."""
+"""The chance from which the fall of the government is shown beside the risk of defeat."""
 
 
 class WarQuestion:
@@ -173,7 +173,7 @@ def tile_of(answer: WarAnswer, forecast: WarForecast | None, note: str) -> Tile:
         figures, defeat = [*ROOM], percent(forecast.defeat)
         if forecast.falls >= NOTABLE:
             warning = translate("Risk of defeat {defeat}, of losing office {falls}", defeat=defeat, falls=percent(forecast.falls))
-        elif forecast.defeat >= NOTABLE:
+        else:
             warning = translate("Risk of defeat {defeat}", defeat=defeat)
     elif forecast is not None:
         figures = [

@@ -73,7 +73,7 @@ class ReliefScene(LastVote):
         figures.append((text.format_outcome(board.readings, "security"), label))
         story = translate(STORY_WORDS[point.kind], state=view.state_name(point.attacker) if point.attacker else "")
         if point.kind == "arrived" and point.attacker:
-            stays = translate("{state} has not backed down, so there will be a fight.", state=view.state_name(point.attacker))
+            stays = translate("{state} has not backed down, so the fight goes on.", state=view.state_name(point.attacker))
             story = f"{story} {stays}"
         self.draw_foot(page, Tile(format_day(point.day), story, figures, hue=self.hue), box)
 
