@@ -3,8 +3,8 @@
 calendar:
   state: ARM
   opens: 2020-11-16
-  office: 78
-  independence: 70
+  office: 84
+  independence: 74
   rival: {name: "Baku", state: AZE}
   crisis:
     event: armenia_sept_2022
@@ -221,7 +221,7 @@ calendar:
       text: >-
         You signed for a road to Nakhchivan. Somebody must stand on it whom both sides fear. Our border guards are already in
         the district, and need only your checkpoints.
-      bill: {independence: 14}
+      bill: {independence: 20}
       calls:
         - day: 2021-11-15
           text: >-
@@ -242,7 +242,7 @@ calendar:
       text: >-
         A day may come when many hands are raised against us in New York. We shall not count those. We shall count the ones
         that stay down, and look for yours.
-      bill: {office: 2, independence: 7}
+      bill: {office: 3, independence: 10}
       calls:
         - day: 2022-04-07
           when: "fired(ukraine_2022)"
@@ -259,7 +259,7 @@ calendar:
       text: >-
         You sent doctors and sappers to Aleppo, and we were touched. A coalition looks better with infantry in it. Yours
         would guard a few roads.
-      bill: {office: 4, independence: 5}
+      bill: {office: 6, independence: 7}
       calls:
         - day: 2021-04-20
           text: >-
@@ -278,7 +278,7 @@ calendar:
       text: >-
         Gyumri faces Turkey. Your trouble faces the other way. Give us the airfield at Sisian for forty-nine years, and we
         shall be near when you need us.
-      bill: {independence: 10}
+      bill: {independence: 14}
       calls:
         - day: 2022-01-24
           text: >-
@@ -299,7 +299,7 @@ calendar:
       text: >-
         They call me a dictator and you a democrat. Good! Then they will listen when you tell them to leave my potash alone.
         You have one speech in you. Save it for me.
-      bill: {office: 3, independence: 3}
+      bill: {office: 4, independence: 4}
       calls:
         - day: 2021-11-15
           text: >-
@@ -319,7 +319,7 @@ calendar:
       text: >-
         Your man left that office early, under a cloud, and you say you are owed the rest of his term. Forget it. Give your
         claim to my man, and I shall forget the quarrel.
-      bill: {office: 5}
+      bill: {office: 7}
       calls:
         - day: 2022-09-01
           text: >-
@@ -335,7 +335,7 @@ calendar:
       text: >-
         Some of my citizens have taken a long holiday in Yerevan. They write a lot. We have a convention on extradition, you
         and I. I may send a list.
-      bill: {office: 6}
+      bill: {office: 9}
       calls:
         - day: 2021-05-25
           text: >-
@@ -355,7 +355,7 @@ calendar:
       text: >-
         Our country is entirely stable. Should that ever change, it would be valuable to have among the first arrivals a
         leader who was himself brought in by a crowd.
-      bill: {office: 9}
+      bill: {office: 13}
       calls:
         - day: 2022-01-06
           when: "crisis_open(kazakhstan_2022)"
@@ -372,7 +372,7 @@ calendar:
       text: >-
         Our containers would like a way to Europe that does not pass through Russia. We say this with the greatest respect
         for Russia. Your road, without anybody's guards, would do.
-      bill: {office: 5}
+      bill: {office: 7}
       offends: RUS
       calls:
         - day: 2021-11-22
@@ -393,7 +393,7 @@ calendar:
       text: >-
         We have a distinguished statesman who would be happier in Moscow than at home. Armenia has an old claim to the
         secretariat. It would be gracious to let it lapse.
-      bill: {office: 5}
+      bill: {office: 7}
       calls:
         - day: 2022-09-02
           text: >-
@@ -431,7 +431,7 @@ calendar:
       text: >-
         All these years in this alliance, and we get the exercises and the dust. Give us your claim to the top job. We have a
         general who needs to be out of town.
-      bill: {office: 5}
+      bill: {office: 7}
       calls:
         - day: 2022-08-31
           text: >-
@@ -447,7 +447,7 @@ calendar:
       text: >-
         We need somebody to stand between us and the Tajiks who is not Russian and not a cousin of either. Your men know
         mountains. They would hardly have to shoot.
-      bill: {office: 7}
+      bill: {office: 10}
       calls:
         - day: 2021-05-03
           when: "fired(kyrgyz_tajik_2021)"
@@ -490,7 +490,7 @@ calendar:
       text: >-
         I guard thirteen hundred kilometres of river for all of you. In 2013 this alliance promised me help, and I am still
         being sent resolutions. Send me soldiers.
-      bill: {office: 7}
+      bill: {office: 10}
       calls:
         - day: 2021-10-18
           when: "fired(taliban_2021)"
@@ -511,7 +511,7 @@ calendar:
       text: >-
         Certain Pamiris have found that Yerevan needs no visa. They call themselves journalists. A stable country, like a
         good family, settles such things at home.
-      bill: {office: 6}
+      bill: {office: 9}
       calls:
         - day: 2021-04-12
           text: >-
@@ -529,7 +529,7 @@ calendar:
       title: "Russian as an official language"
       text: >-
         You have a lovely alphabet. Our duty officer cannot read it. Think how that might delay an appeal for help.
-      bill: {office: 4, independence: 6}
+      bill: {office: 6, independence: 9}
       calls:
         - day: 2021-09-01
           text: >-
@@ -546,7 +546,7 @@ calendar:
       title: "The Amulsar gold, for Moscow"
       text: >-
         You have a mountain of gold with ecologists sitting on it. We have experience of both.
-      bill: {office: 3, independence: 7}
+      bill: {office: 4, independence: 10}
       calls:
         - day: 2021-10-04
           text: >-
@@ -563,7 +563,7 @@ calendar:
       title: "The Amulsar gold, for the Kazakhs"
       text: >-
         Certain of our families wish to keep their savings abroad, ideally under a mountain. You have one at Amulsar.
-      bill: {office: 6}
+      bill: {office: 9}
       calls:
         - day: 2021-10-11
           text: >-
@@ -580,7 +580,7 @@ calendar:
       text: >-
         We joined an economic union, and are attached to the adjective. Somebody should tell Moscow. Ideally somebody with no
         common border.
-      bill: {office: 3}
+      bill: {office: 4}
       offends: RUS
       calls:
         - day: 2021-10-25
@@ -597,7 +597,7 @@ calendar:
       title: "Your chair in Brussels, left empty"
       text: >-
         Eastern Partnership! Six partners, and they count the spoons only after me. If I do not dine there, neither do you.
-      bill: {office: 2, independence: 5}
+      bill: {office: 3, independence: 7}
       calls:
         - day: 2021-12-13
           text: >-
@@ -615,7 +615,7 @@ calendar:
       text: >-
         I have kept a Kyrgyz president since 2010. He is looking pale! Give him a month on Lake Sevan, and return him as you
         found him.
-      bill: {office: 2}
+      bill: {office: 3}
       offends: KGZ
       calls:
         - day: 2021-08-23
@@ -633,7 +633,7 @@ calendar:
       title: "Bishkek's fugitive, under arrest"
       text: >-
         We collect former presidents, and Minsk has one of the set. If he ever lands in Yerevan, lock the door.
-      bill: {office: 2}
+      bill: {office: 3}
       offends: BLR
       calls:
         - day: 2021-08-30
@@ -651,7 +651,7 @@ calendar:
       text: >-
         At Kumtor, Canada got the gold and we got the hole. When the lawyers come, we need a democrat to say that taking it
         back is reform.
-      bill: {office: 2, independence: 4}
+      bill: {office: 3, independence: 6}
       calls:
         - day: 2021-09-20
           text: >-
@@ -668,7 +668,7 @@ calendar:
       text: >-
         I searched the whole nation for a mayor and a speaker of the senate. Both proved to be my son. Receive him as what he
         may next prove to be.
-      bill: {office: 6}
+      bill: {office: 9}
       calls:
         - day: 2021-11-01
           text: >-
@@ -685,7 +685,7 @@ calendar:
       text: >-
         Your mill rolls Siberian metal, which has no history. Mine costs a little more, because the invoice travels by the
         Virgin Islands.
-      bill: {office: 3}
+      bill: {office: 4}
       offends: RUS
       calls:
         - day: 2021-12-06

@@ -13,6 +13,7 @@ remove: [events.moscow_baku_2022]  # here Baku courts whom it chooses
 include: [calendar.yaml, cards.yaml]
 
 parameters:
+  calendar_call: 0.5
   calendar_plot: 1.5
   calendar_pledge: 3.2
   calendar_rival: 0.85

@@ -3,7 +3,7 @@
 calendar:
   state: RUS
   opens: 2020-12-07
-  office: 84
+  office: 90
   independence: 76
   rival: {name: "The West"}
   crisis:
@@ -24,7 +24,7 @@ calendar:
     their minds tonight, and you have time for two telephone calls.
   allies:
     BLR:
-      lean: 0.2
+      lean: 0.1
       scene: pipes
       sways: KAZ
       line: "I am with you to the end, elder brother! My soldiers, however, are needed for the potatoes."
@@ -40,7 +40,7 @@ calendar:
         paid: "Eight billion dollars vanish. Your finance minister asks for a glass of water."
         favour: "For once he asks for nothing. He rings Astana, and is not diplomatic."
     ARM:
-      lean: 3
+      lean: 2.9
       scene: market
       sways: KGZ
       line: "You told us that the treaty stops at the recognised border. We wrote it down."
@@ -56,7 +56,7 @@ calendar:
         paid: "Twenty years of patient acquisition are undone by fax."
         favour: "Yerevan pays its debts. It tells Bishkek that small states must stick to the treaty."
     KAZ:
-      lean: 1.9
+      lean: 1.8
       scene: steppe
       sways: TJK
       line: "We follow with interest any theory by which a neighbour's provinces become yours."
@@ -72,7 +72,7 @@ calendar:
         paid: "Gagarin's launch pad is now abroad in every sense."
         favour: "Astana finds a formula, and lends it to Dushanbe."
     KGZ:
-      lean: 2.4
+      lean: 2.3
       scene: lake
       sways: ARM
       line: "A million of ours sweep your streets. Must they dig your trenches too?"
@@ -88,7 +88,7 @@ calendar:
         paid: "Two battalions lose every third man. Russian mothers ask why theirs must stay."
         favour: "Bishkek has not forgotten. It tells Yerevan that you can keep a promise."
     TJK:
-      lean: 2.6
+      lean: 2.5
       scene: column
       sways: BLR
       line: "We are a small nation, but an old one. You send us deputy ministers."
@@ -224,7 +224,7 @@ calendar:
       text: >-
         We rotted in the same trenches, and I pay twice what Smolensk pays! Is it a different gas? Does it get tired on the way?
         Gazprom has room for one discount. I have room for it too.
-      bill: {office: 6}
+      bill: {office: 8}
       calls:
         - day: 2021-11-30
           text: >-
@@ -244,7 +244,7 @@ calendar:
       text: >-
         Give me Iskanders. Not your crews with my flag on the door: mine, with my own button. I shall not press it. I only want
         the Poles to wonder, and perhaps you a little.
-      bill: {independence: 13}
+      bill: {independence: 17}
       calls:
         - day: 2021-11-15
           text: >-
@@ -264,7 +264,7 @@ calendar:
       text: >-
         Your people keep bringing me road maps, and every road ends in the Kremlin. One currency, one parliament, and I am what,
         a governor? Burn the last map, and I am your brother for life.
-      bill: {office: 4, independence: 7}
+      bill: {office: 5, independence: 9}
       calls:
         - day: 2021-11-04
           text: >-
@@ -283,7 +283,7 @@ calendar:
       text: >-
         You are our ally, and you call yourself a mediator. Can a man be both? When they cross our border, say who crossed
         it. One sentence, with a subject and a verb.
-      bill: {independence: 4}
+      bill: {independence: 5}
       offends: KAZ
       calls:
         - day: 2021-05-17
@@ -306,7 +306,7 @@ calendar:
       text: >-
         Our air defence lies in a scrapyard in Baku, where they show it to schoolchildren. We will pay for more in advance. We
         ask for something unusual: that it then arrives.
-      bill: {office: 7}
+      bill: {office: 9}
       calls:
         - day: 2021-11-17
           text: >-
@@ -326,7 +326,7 @@ calendar:
       text: >-
         You have had a base with us for a quarter of a century, and it has watched two wars from the window. Put a brigade where
         the shooting is. They would not dare, if it were you.
-      bill: {office: 12}
+      bill: {office: 16}
       calls:
         - day: 2021-08-26
           text: >-
@@ -346,7 +346,7 @@ calendar:
       text: >-
         You own our pipes, our railway and the meter on my wall. We have lost a war and have refugees in every school. Could the
         ally have a word with the owner?
-      bill: {office: 3}
+      bill: {office: 4}
       calls:
         - day: 2021-12-13
           text: >-
@@ -365,7 +365,7 @@ calendar:
       text: >-
         Four fifths of our oil exports cross your land to Novorossiysk. We have observed that the weather there depends on our
         statements. A treaty might improve the climate.
-      bill: {independence: 11}
+      bill: {independence: 14}
       calls:
         - day: 2021-08-12
           text: >-
@@ -385,7 +385,7 @@ calendar:
       text: >-
         Certain of your deputies describe our northern provinces as a gift from Russia. We are sure that they speak only for
         themselves. It would be reassuring to see one of them lose something.
-      bill: {office: 8}
+      bill: {office: 10}
       calls:
         - day: 2021-08-18
           text: >-
@@ -405,7 +405,7 @@ calendar:
       text: >-
         Our north burns coal, and your pipes end just across the border. We would welcome them at a friendly price, provided that
         the pipes became ours. We mention that China has also called.
-      bill: {office: 3, independence: 3}
+      bill: {office: 4, independence: 4}
       offends: BLR
       calls:
         - day: 2021-10-07
@@ -426,7 +426,7 @@ calendar:
       text: >-
         You arm us, you arm them, and then you are sorry for our loss. The maps of that border are in your archive. Take them
         out, and say who is standing on whose land.
-      bill: {independence: 3}
+      bill: {independence: 4}
       offends: TJK
       calls:
         - day: 2021-05-04
@@ -448,7 +448,7 @@ calendar:
       text: >-
         A third of our economy is sent home from your building sites. Your police treat our boys as a cash machine, then ban
         them for five years. Tear up the blacklist. It costs you nothing.
-      bill: {office: 8}
+      bill: {office: 10}
       calls:
         - day: 2021-09-06
           text: >-
@@ -469,7 +469,7 @@ calendar:
       text: >-
         You have had an air base with us for years, rent free, more or less. We have an air defence too: he is called Bakyt, and
         he has binoculars. Give us something that goes up.
-      bill: {office: 3}
+      bill: {office: 4}
       offends: TJK
       calls:
         - day: 2021-05-24
@@ -491,7 +491,7 @@ calendar:
       text: >-
         I have been your friend through five Kyrgyz presidents. They come, they shout, they flee to Minsk or go to prison. When
         there is trouble at Vorukh, consider which of us will still be here.
-      bill: {independence: 3}
+      bill: {independence: 4}
       offends: KGZ
       calls:
         - day: 2021-05-08
@@ -513,7 +513,7 @@ calendar:
       text: >-
         I gave you a base until 2042 and asked no rent. I do count the men in it. When the Afghans come to the river, I wish to
         count more of them, and not fewer.
-      bill: {office: 11}
+      bill: {office: 14}
       calls:
         - day: 2021-08-24
           when: "fired(taliban_2021)"
@@ -534,7 +534,7 @@ calendar:
       text: >-
         You receive the Taliban in Moscow, and I learn of it from television. I do not ask for money. I ask that on Afghanistan
         you do nothing until you have heard me, to the end.
-      bill: {independence: 7}
+      bill: {independence: 9}
       calls:
         - day: 2021-10-19
           when: "fired(taliban_2021)"
@@ -555,7 +555,7 @@ calendar:
       text: >-
         They keep closing countries to me. So we shall go over the top! Give me a seat in your rocket. I have picked the
         girl, and the potato.
-      bill: {office: 6}
+      bill: {office: 8}
       calls:
         - day: 2021-12-29
           text: >-
@@ -573,7 +573,7 @@ calendar:
       text: >-
         For sixty years we have received the parts of your rockets that come down. We would be interested in the part that
         goes up.
-      bill: {office: 6}
+      bill: {office: 8}
       calls:
         - day: 2021-10-05
           text: >-
@@ -590,7 +590,7 @@ calendar:
       text: >-
         Your inspectors say that Belarus has no sea. Is that brotherly? If you must catch a smuggler, the papers all say
         Kazakhstan.
-      bill: {office: 4}
+      bill: {office: 5}
       offends: KAZ
       calls:
         - day: 2021-12-20
@@ -608,7 +608,7 @@ calendar:
       text: >-
         We are leaving only your alphabet, and very slowly. It would be helpful to hear from you that the letter Q is not a
         NATO base.
-      bill: {office: 5, independence: 4}
+      bill: {office: 6, independence: 5}
       calls:
         - day: 2021-11-10
           text: >-
@@ -625,7 +625,7 @@ calendar:
       text: >-
         Point eight of your ceasefire says that the prisoners come home. You often quote point nine, so you must have passed
         it on the way.
-      bill: {independence: 7}
+      bill: {independence: 9}
       calls:
         - day: 2021-11-26
           text: >-
@@ -642,7 +642,7 @@ calendar:
       text: >-
         We collect what falls on us, and the labels need no translation. Could the alliance stop supplying us by that route?
         Begin with Minsk.
-      bill: {independence: 4}
+      bill: {independence: 5}
       offends: BLR
       calls:
         - day: 2021-10-12
@@ -661,7 +661,7 @@ calendar:
       text: >-
         You promised us a dam in 2009, and again in 2012. We have enough foundation stones to block the river. This time send
         money.
-      bill: {office: 7}
+      bill: {office: 9}
       calls:
         - day: 2021-10-25
           text: >-
@@ -679,7 +679,7 @@ calendar:
       text: >-
         Your engineers once proposed to make my dam fifty metres lower. I have decided to forgive them. You may pay for those
         fifty metres.
-      bill: {office: 7}
+      bill: {office: 9}
       calls:
         - day: 2021-12-27
           text: >-
@@ -696,7 +696,7 @@ calendar:
       text: >-
         We get 1.9 per cent of the union's duties. In a restaurant that would be an insult. Take some from the Kazakhs: they
         get it back at the border anyway.
-      bill: {office: 3}
+      bill: {office: 4}
       offends: KAZ
       calls:
         - day: 2021-12-10
@@ -714,7 +714,7 @@ calendar:
       text: >-
         Certain Pamiris criticise me from Moscow, in the belief that they are your citizens. Any office can make a clerical
         error.
-      bill: {office: 6, independence: 2}
+      bill: {office: 8, independence: 3}
       calls:
         - day: 2022-01-12
           text: >-

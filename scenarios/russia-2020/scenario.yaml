@@ -19,6 +19,7 @@ remove:  # the war in Ukraine is not fought on the map, and these events need it
 include: [calendar.yaml, cards.yaml]
 
 parameters:
+  calendar_call: 0.5
   calendar_plot: 1.5
   calendar_pledge: 3.2
   calendar_rival: 0.85
