@@ -84,11 +84,16 @@ def planner(aim=EVEN):
 
 
 def recipe(plan):
-    """Return a player with one move for each step of the calendar. It keeps the pledges that the plan does not mention."""
+    """Return a player with one move for each step of the calendar.
+
+    It keeps the pledges that the plan does not mention. Where the deal lacks its motion or its ask, it asks the advisers.
+    """
 
     def choose(seen):
         wanted = plan.get(seen.decision().subject, "call:keep")
-        return wanted if wanted in seen.orders() else next(iter(seen.orders()))
+        if wanted in seen.orders():
+            return wanted
+        return seen.advice() if seen.decision().subject in plan else next(iter(seen.orders()))
 
     return choose
 

@@ -22,8 +22,8 @@ from sim.vocab import calendars, kinds
 DICE = 48
 FIRST_SEED = 4000
 """Seeds below this were seen while the starts were tuned."""
-TRAINING = range(9000, 9010)
-CLIMBS = 40
+TRAINING = range(9000, 9020)
+CLIMBS = 50
 
 
 class Start:
@@ -121,12 +121,12 @@ def troops_decide(table):
 
 
 def best_recipe(start):
-    """Climb from the best of four of the planner's games to a fixed plan, on seeds of its own."""
+    """Climb from the best of four of the planner's games, or from staying at home, to a fixed plan, on seeds of its own."""
     logs, dice = [[] for _ in range(4)], Random(1)
     for seed, log in zip(TRAINING, logs, strict=False):
         play_to_crisis(start.table(seed), planner(), log)
     menus = {view(table).decision().subject: [*view(table).orders()] for log in logs for table, _ in log}
-    plans = [{view(table).decision().subject: move for table, move in log} for log in logs]
+    plans = [{}, *({view(table).decision().subject: move for table, move in log} for log in logs)]
     best, plan = max(((sum(scores(start, TRAINING, recipe(one))), one) for one in plans), key=lambda pair: pair[0])
     for step in dice.choices([*menus], k=CLIMBS):
         other = plan | {step: dice.choice(menus[step])}
