@@ -20,7 +20,7 @@ parameters:
   calendar_phone: 1.2
   calendar_warning: 0.3
   calendar_resolve: 40
-  calendar_call_up: 4  # reserves pay after a refusal, and not with allied troops
+  calendar_call_up: 2  # reserves pay after a refusal, and not with allied troops
   calendar_spread: 0.6
   calendar_abroad: 2
   calendar_defeat: 0.7  # a second lost war would finish the government

@@ -18,7 +18,7 @@ parameters:
   calendar_phone: 1.2
   calendar_warning: 0.3
   calendar_resolve: 40
-  calendar_call_up: 16  # reserves pay after a refusal, and not with allied troops
+  calendar_call_up: 10  # about what reserves gain in this fight
   calendar_spread: 0.6
   calendar_abroad: 2
 

@@ -26,6 +26,7 @@ parameters:
   calendar_phone: 1.2
   calendar_warning: 0.3
   calendar_resolve: 40
+  calendar_call_up: 1.5  # about what reserves gain in this fight
   calendar_spread: 0.6
   calendar_abroad: 2
   calendar_defeat: 0.9  # a ruler who began the war answers for a defeat at home

@@ -194,7 +194,7 @@ def coming_panel(ui: Ui, operations: BattleControls, front: BattleView, box: Box
     else:
         caveat = translate("two reports in three are right")
         ui.text(box.right - 16, box.y + 11, caveat, 13, c.third, align="right", most=wide - 120)
-    ui.text(x, box.y + 32, title, 20 if not low else 16, c.text, "bold", most=wide)
+    ui.text(x, box.y + 32, title, ui.fitting(title, 20 if not low else 16, wide, "bold", 11), c.text, "bold", most=wide)
     y = box.y + (62 if not low else 54)
     if not low:
         y += ui.paragraph(Box(x, y, wide, 70), report(operations, front), 14, c.second) + 10
