@@ -16,7 +16,7 @@ from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
-from sim.vocab import kinds
+from sim.vocab import kinds, law
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 
@@ -209,11 +209,19 @@ class Battlefield:
         return bool(((forces["crisis"] == self.battle.serial) & (forces["serial"] > 0)).any())
 
     @property
+    def is_ruled_out(self) -> bool:
+        """Whether a council has rejected the ruling that troops for this crisis need."""
+        crises = self._world.crises
+        return bool(((crises["serial"] == self.battle.serial) & (crises["ruling"] == law.REJECTED)).any())
+
+    @property
     def assumption(self) -> str:
         """What an outlook assumes while a council has yet to answer, unlike the stakes of the vote; otherwise empty."""
         motions = self._world.proposals
         is_tabled = ((motions["crisis"] == self.battle.serial) & (motions["stage"] == kinds.PROPOSAL_OPEN)).any()
         is_awaited = is_tabled or self._theatre["reacts_on"] == NEVER
+        if is_awaited and self.is_ruled_out:
+            return Message("The council may yet grant lesser help; this forecast assumes none.")
         return Message("The council has yet to answer; this forecast assumes no help from it.") if is_awaited else ""
 
     def end_title(self, outlook: Outlook, end: str) -> str:

@@ -12,10 +12,12 @@ from sim.gui.screens.war.last_vote import BEAT, LastVote
 from sim.gui.screens.war.relief import ReliefScene
 from sim.gui.view_state import WAR
 
+NEEDS_RULING = "organisations.PACT.charter.in_case_of.border=statement"
+
 
 def test_the_crisis_asks_three_things_and_reveals_the_vote_with_the_pledges(monkeypatch):
     monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 2)
-    table = Table.start(FIVE, "CEL", "eve", 1, ("decision",), overrides=[ENEMIES, "parameters.calendar_call=1"])
+    table = Table.start(FIVE, "CEL", "eve", 1, ("decision",), overrides=[ENEMIES, NEEDS_RULING, "parameters.calendar_call=1"])
     while (answers := table.question.answers)[-1].category != "appeal":
         table.play(next((move for move in answers if move.option in ("pledge", "break")), "pass"))
     stage = Stage(lambda app: GameScreen(app, table.game), size=(1280, 720), nightly_orders=False)
@@ -50,12 +52,13 @@ def test_the_crisis_asks_three_things_and_reveals_the_vote_with_the_pledges(monk
         stage.step(seconds=BEAT)
         assert sum(note.id.startswith("war.ally.") and "%" not in note.text for note in stage.ui.notes) == 1
         stage.key("return")
-        assert stage.has("Votes no") and stage.has("Blocked by an objection")
+        assert stage.has("Votes no") and stage.has("Claim rejected: blocked by an objection")
         stage.key("return")
 
         run_until(lambda: stage.has("Do you offer terms?"))
         stage.click("war.command")
         stage.until(lambda: stage.ui.place_of("operations.begin") is not None)
+        assert stage.has("Without the ruling") and not stage.has("The council has yet to answer")
         stage.click("operations.staff")
         assert stage.ui.place_of("operations.command") is not None and view.running
         stage.app.settings.nightly_orders = True
@@ -69,8 +72,7 @@ def test_the_crisis_asks_three_things_and_reveals_the_vote_with_the_pledges(monk
 def test_a_won_vote_follows_the_amended_rule_and_shows_the_troops_before_the_ending(monkeypatch, deterrence, title):
     monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 2)
     overrides = f"parameters.escalate_deterrence={deterrence}", "parameters.contribute_habit=4"
-    needs_ruling = "organisations.PACT.charter.in_case_of.border=statement"
-    play = Play(FRIENDS, needs_ruling, *overrides).answer("summit:table:one-veto")
+    play = Play(FRIENDS, NEEDS_RULING, *overrides).answer("summit:table:one-veto")
     while play.table.question.answers[-1].category != "appeal":
         play.table.play("pass")
     stage = Stage(lambda app: GameScreen(app, play.game), size=(1280, 720), nightly_orders=False)

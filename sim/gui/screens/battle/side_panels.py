@@ -160,6 +160,8 @@ def awaited_words(view: View, front: BattleView) -> str:
         return translate("On the way: {who}. The first arrive on {day}.", who=who, day=format_day(first, False))
     if front.has_force:
         return translate("The council has agreed. Your allies are deciding on troops.")
+    if front.is_ruled_out:
+        return translate("Without the ruling, the charter allows no troops.")
     if front.assumption:
         return translate("The defender has asked for help, and the council is deciding.")
     if front.battle.is_party and front.is_challenger:
