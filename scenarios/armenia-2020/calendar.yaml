@@ -40,7 +40,7 @@ calendar:
         paid: "By dawn a Russian major sits at your radar screen."
         favour: "Moscow remembers what you signed. It also wakes Dushanbe, which lives on its remittances."
     BLR:
-      lean: 0
+      lean: 0.2
       scene: pipes
       sways: RUS
       line: "I sell tractors to Baku, and Baku pays on time. What do you buy?"
@@ -56,7 +56,7 @@ calendar:
         paid: "You say it, slowly. Two of your ministers resign by text message."
         favour: "He shouts that he never forgets a friend, then rings Moscow and shouts it again."
     KAZ:
-      lean: 0
+      lean: 0.2
       scene: steppe
       sways: KGZ
       line: "Our oil goes west through Baku. We favour dialogue in all its forms."
@@ -72,7 +72,7 @@ calendar:
         paid: "The lease arrives within ten minutes. It was dated last week."
         favour: "For once the answer has no subordinate clause. Bishkek gets a call as well."
     KGZ:
-      lean: 0
+      lean: 0.2
       scene: lake
       sways: KAZ
       line: "We have an unmarked border too. Nobody ever came for ours."
@@ -88,7 +88,7 @@ calendar:
         paid: "The crates leave Erebuni as the first shells are being fused."
         favour: "Bishkek says yes before you have finished, and goes to work on its Kazakh cousins."
     TJK:
-      lean: 0
+      lean: 0.2
       scene: column
       sways: BLR
       line: "The Taliban are across the river. Your mountains are a long way off."
@@ -107,13 +107,13 @@ calendar:
     observers:
       title: "Observers on the border"
       text: "An attack becomes harder to deny"
-      ease: 2.5
+      ease: 0.9
       stance: 0.8
       passed: "Twelve colonels arrive with binoculars. Whatever happens now, somebody will have seen it."
     one-veto:
       title: "One veto cannot stop a ruling"
       text: "Russia keeps its veto. You give up yours"
-      ease: 1.5
+      ease: 0.7
       dissent: 1
       stance: -0.6
       bill: {independence: 6}
@@ -121,41 +121,41 @@ calendar:
     joint-command:
       title: "A Russian general for the Caucasus"
       text: "Moscow defends what it commands"
-      ease: 2.5
+      ease: 0.9
       interests: {RUS: 2.2, KAZ: -0.4}
       bill: {independence: 5}
       passed: "He takes the office above your defence minister's. Your defeat would now be on his record."
     unmarked-borders:
       title: "The Soviet maps shall count"
       text: "Others have unmarked borders too"
-      ease: 2.5
+      ease: 0.9
       interests: {KGZ: 2.2, KAZ: 1.4, TJK: -0.8}
       passed: "Bishkek has the maps framed. Dushanbe prefers an earlier edition."
     no-revolutions:
       title: "A declaration against revolutions"
       text: "You came to power by one"
-      ease: 2.5
+      ease: 0.9
       interests: {BLR: 2.2, TJK: 2.2}
       bill: {office: 4}
       passed: "You condemn the seizure of power from the street. Yerevan replays the film of you doing it."
     hotline:
       title: "A hotline between the six leaders"
       text: "No aide can say that he is asleep"
-      ease: 3.0
+      ease: 1.3
       strengthens_phone: 0.4
       passed: "An ivory telephone without a dial is installed beside your bed."
     open-books:
       title: "Deals with outsiders must be declared"
       text: "Baku's gifts become public. So do yours"
       acts: [1, 2]
-      ease: 2.5
+      ease: 0.9
       weakens_rival: 0.35
       bill: {independence: 3}
       passed: "The secretariat opens a register. Several crates of caviar go back unopened."
     no-second-bloc:
       title: "No military pacts outside the alliance"
       text: "Brotherhood must stay cultural"
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {independence: 3}
       passed: "The Turkic summit adopts a common alphabet, and nothing else."
@@ -167,7 +167,7 @@ calendar:
     no-arms-sales:
       title: "No arms for a member's enemy"
       text: "It had not occurred to anybody"
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {office: 2}
       passed: "The contract is postponed. Minsk asks who will now buy all these rockets."
@@ -180,7 +180,7 @@ calendar:
       title: "The treaty outranks all others"
       text: "Moscow cannot be everybody's ally"
       acts: [2, 3]
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {independence: 3}
       passed: "Moscow's lawyers change one word. Baku will be a valued partner."
@@ -192,7 +192,7 @@ calendar:
     one-voice:
       title: "No votes against an ally abroad"
       text: "They need only be out of the room"
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {independence: 2}
       passed: "When the resolution is called, two ambassadors are found to be at lunch."
@@ -204,7 +204,7 @@ calendar:
     joint-inquiry:
       title: "A joint inquiry into forgeries"
       text: "Let their own experts look"
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {office: 2}
       passed: "The experts find that your secret letters were typed on an Azerbaijani keyboard."

@@ -13,6 +13,10 @@ remove: [events.moscow_baku_2022]  # here Baku courts whom it chooses
 include: [calendar.yaml, cards.yaml]
 
 parameters:
+  calendar_rebuff: 3
+  calendar_safe: 55
+  calendar_temptation: 1.5
+  calendar_linkage: 0.5
   calendar_call: 0.5
   calendar_plot: 1.5
   calendar_pledge: 3.2
@@ -23,7 +27,7 @@ parameters:
   calendar_call_up: 2  # reserves pay after a refusal, and not with allied troops
   calendar_spread: 0.6
   calendar_abroad: 2
-  calendar_defeat: 0.7  # a second lost war would finish the government
+  calendar_defeat: 1.3  # a second lost war would finish the government
 
 flags: {appealed: false}  # in the announced crisis
 

@@ -3,7 +3,7 @@
 calendar:
   state: KAZ
   opens: 2021-01-18
-  office: 80
+  office: 86
   independence: 76
   rival: {name: "The old guard"}
   crisis:
@@ -41,7 +41,7 @@ calendar:
         paid: "The shares change hands at three in the morning, at a friendly price."
         favour: "Moscow has finished reading you, and approves. It tells Dushanbe which of you is the leader."
     BLR:
-      lean: -1
+      lean: -1.05
       scene: pipes
       sways: RUS
       line: "I had a square full of them too. I took a rifle and flew over it. Did I call you?"
@@ -57,7 +57,7 @@ calendar:
         paid: "You name three embassies. Thirty years of balancing end in one paragraph."
         favour: "He gives you an hour of advice on riot police, then gives Moscow another."
     ARM:
-      lean: 0.9
+      lean: 0.85
       scene: market
       sways: KGZ
       line: "A crowd brought me to power. And when we were at war, this alliance consulted its map."
@@ -73,7 +73,7 @@ calendar:
         paid: "You say it. Ankara and Baku stop returning your calls."
         favour: "He sighs, and agrees. He will explain it to Bishkek, as one man of the street to another."
     KGZ:
-      lean: -1.2
+      lean: -1.25
       scene: lake
       sways: ARM
       line: "We have thrown out three presidents, and nobody sent a soldier. You get used to it."
@@ -89,7 +89,7 @@ calendar:
         paid: "The farmers of the south will learn of it with their spring bills."
         favour: "Bishkek will come, and tells Yerevan that a revolutionary may do so with a clear conscience."
     TJK:
-      lean: -1.3
+      lean: -1.35
       scene: column
       sways: BLR
       line: "A country should have one Leader of the Nation. Kindly tell me which of you it is."
@@ -108,13 +108,13 @@ calendar:
     watch-list:
       title: "A joint watch on foreign agitators"
       text: "A foreign hand becomes easier to see"
-      ease: 2.5
+      ease: 0.9
       stance: 0.8
       passed: "Six security services begin to look for a foreign hand. None has ever failed to find one."
     one-veto:
       title: "One veto cannot stop a ruling"
       text: "Russia keeps its veto. You give up yours"
-      ease: 1.5
+      ease: 0.7
       dissent: 1
       stance: -0.6
       bill: {independence: 6}
@@ -122,41 +122,41 @@ calendar:
     open-airfields:
       title: "Allied aircraft may land unannounced"
       text: "Only one ally has the aircraft"
-      ease: 2.5
+      ease: 0.9
       interests: {RUS: 2.2, KGZ: -0.4}
       bill: {independence: 5}
       passed: "Russian officers measure your runways, including those that you had not mentioned."
     guard-duty:
       title: "Peacekeepers shall not fire on crowds"
       text: "Two of your allies came from a crowd"
-      ease: 2.5
+      ease: 0.9
       interests: {ARM: 2.0, KGZ: 1.6, BLR: -0.8}
       passed: "Yerevan and Bishkek can tell that to their parliaments. Minsk asks what the rifles are for."
     extradition:
       title: "Extradition without a court"
       text: "You had promised a listening state"
-      ease: 2.5
+      ease: 0.9
       interests: {BLR: 2.2, TJK: 2.2}
       bill: {office: 4}
       passed: "Two presidents send their lists that evening. Almaty's lawyers send you your own speeches."
     hotline:
       title: "A hotline between the six leaders"
       text: "It bypasses the old guard's switchboard"
-      ease: 3.0
+      ease: 1.3
       strengthens_phone: 0.4
       passed: "You now have one telephone that does not click."
     one-channel:
       title: "Allies deal only with heads of state"
       text: "The old guard will take it as a challenge"
       acts: [1, 2]
-      ease: 2.5
+      ease: 0.9
       weakens_rival: 0.35
       bill: {office: 4}
       passed: "His envoys are now met by deputy ministers. At home, his newspapers discover your faults."
     no-honorary-chair:
       title: "One chair for each member"
       text: "A small matter of furniture"
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {office: 2}
       passed: "He is given a medal instead, by post."
@@ -168,7 +168,7 @@ calendar:
     shared-files:
       title: "Intelligence goes through the council"
       text: "You would read what your spies send"
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {independence: 3}
       passed: "The file reaches you first. You correct its Chinese, and pass it on."
@@ -180,7 +180,7 @@ calendar:
     free-transit:
       title: "Joint posts on allied borders"
       text: "The customs service is not yours yet"
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {independence: 2}
       passed: "With allied inspectors watching, the scanners turn out to work."
@@ -192,7 +192,7 @@ calendar:
     no-foreign-funds:
       title: "No money for an ally's politicians"
       text: "Nobody can oppose it in public"
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {independence: 2}
       passed: "Several deputies cancel their orders for cars."
@@ -205,7 +205,7 @@ calendar:
       title: "Leaders' conversations stay secret"
       text: "Each of them has said worse"
       acts: [2, 3]
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {office: 2}
       passed: "Everybody thinks of his own tapes. Yours is returned unplayed."
@@ -221,7 +221,7 @@ calendar:
       text: >-
         You dig two fifths of the world's uranium, and sit in the dark. Let us build you a reactor. We supply the loan, the fuel
         and the engineers. It is only for sixty years.
-      bill: {independence: 15}
+      bill: {independence: 20}
       calls:
         - day: 2021-09-03
           text: >-
@@ -241,7 +241,7 @@ calendar:
       text: >-
         Three and a half million Russians live with you, mostly near us. We should hate them to feel abroad. Our deputies are
         excitable people, and some of them own old maps.
-      bill: {office: 11, independence: 3}
+      bill: {office: 15, independence: 4}
       calls:
         - day: 2021-08-16
           text: >-
@@ -261,7 +261,7 @@ calendar:
       text: >-
         You once said that you would not call it an annexation. That was a sentence with a hole in it. We should like to hear
         what you would call it.
-      bill: {office: 3, independence: 11}
+      bill: {office: 4, independence: 15}
       calls:
         - day: 2021-08-23
           text: >-
@@ -280,7 +280,7 @@ calendar:
       text: >-
         The Pentagon has built you a house for plague in Almaty. We are sure that it is for the marmots. We would be surer with
         a desk there, and a key.
-      bill: {independence: 12}
+      bill: {independence: 16}
       calls:
         - day: 2021-05-17
           text: >-
@@ -300,7 +300,7 @@ calendar:
       text: >-
         I have two fine refineries and one supplier, who turns the tap whenever I have an opinion. Sell me a million tonnes. Just
         so that he sees it go by in his own pipe.
-      bill: {office: 3}
+      bill: {office: 4}
       offends: RUS
       calls:
         - day: 2021-05-10
@@ -321,7 +321,7 @@ calendar:
       text: >-
         You were a big man at the United Nations, you know which fork to use. So go and tell them that I am a legitimate
         president! From you it will sound like a foreign language.
-      bill: {independence: 6}
+      bill: {independence: 8}
       calls:
         - day: 2021-05-28
           text: >-
@@ -341,7 +341,7 @@ calendar:
       text: >-
         NATO is clanking its tracks under my window. Send me your paratroops, and let the Poles see some new faces. I shall feed
         them. They will come home fat!
-      bill: {office: 3, troops: 0.2}
+      bill: {office: 4, troops: 0.2}
       calls:
         - day: 2021-09-09
           text: >-
@@ -361,7 +361,7 @@ calendar:
       text: >-
         One day you will want us to see an attack where others see a muddle. So shall we, and sooner. When Baku's soldiers stand
         on our land, will you say whose land it is?
-      bill: {independence: 5}
+      bill: {independence: 7}
       offends: BLR
       calls:
         - day: 2021-05-19
@@ -382,7 +382,7 @@ calendar:
       text: >-
         We buried four thousand boys, and our ally sent the winner congratulations. I do not ask you to weep. When the Turkic
         presidents raise their glasses, leave yours on the table.
-      bill: {office: 7}
+      bill: {office: 9}
       calls:
         - day: 2021-03-31
           text: >-
@@ -402,7 +402,7 @@ calendar:
       text: >-
         Our road to Iran now runs through their checkpoints. You have a brigade with blue helmets and good English. Baku might
         fire on us, but would it fire on a brother?
-      bill: {office: 3, troops: 0.2}
+      bill: {office: 4, troops: 0.2}
       calls:
         - day: 2021-08-26
           text: >-
@@ -422,7 +422,7 @@ calendar:
       text: >-
         You call us your closest brothers at every wedding. Good. When it comes to blows at Batken, remember that a brother does
         not hold both coats.
-      bill: {independence: 3}
+      bill: {independence: 4}
       offends: TJK
       calls:
         - day: 2021-04-30
@@ -444,7 +444,7 @@ calendar:
       text: >-
         The Toktogul reservoir is so low that you can see the old village. When Bishkek gets cold, it changes presidents. Lend
         us fuel. You do not want that habit to spread.
-      bill: {office: 7}
+      bill: {office: 9}
       calls:
         - day: 2021-09-27
           text: >-
@@ -463,7 +463,7 @@ calendar:
       text: >-
         We joined a customs union with you, and the queue got longer. Our apricots turn to jam at your border. Somebody there is
         getting very rich. Is it you? No? Then open it.
-      bill: {office: 6}
+      bill: {office: 8}
       calls:
         - day: 2021-04-19
           text: >-
@@ -483,7 +483,7 @@ calendar:
       text: >-
         We are the only Persians at a table of Turks, and we notice how the dishes are passed. When the Kyrgyz next provoke us,
         show me that this is an alliance and not a family.
-      bill: {office: 3}
+      bill: {office: 4}
       offends: KGZ
       calls:
         - day: 2021-05-19
@@ -505,7 +505,7 @@ calendar:
       text: >-
         In the nineties a Kazakh battalion stood on my river, and seventeen of its sons fell in one gorge. I have not forgotten.
         The Americans will not guard it. I have kept your place for you.
-      bill: {office: 3, troops: 0.2}
+      bill: {office: 4, troops: 0.2}
       calls:
         - day: 2021-08-24
           when: "fired(taliban_2021)"
@@ -526,7 +526,7 @@ calendar:
       text: >-
         Everybody is preparing to have tea with the Taliban. I alone have not forgotten what they are. They will eat your bread.
         When the day comes, let them ask my pardon for it first.
-      bill: {office: 5, independence: 3}
+      bill: {office: 7, independence: 4}
       calls:
         - day: 2021-09-28
           when: "fired(taliban_2021)"
@@ -546,7 +546,7 @@ calendar:
       title: "No vaccine but Sputnik"
       text: >-
         We hear that you are talking to Pfizer. Allies should have compatible antibodies.
-      bill: {office: 5, independence: 8}
+      bill: {office: 7, independence: 11}
       calls:
         - day: 2021-08-02
           text: >-
@@ -563,7 +563,7 @@ calendar:
       title: "Your state databases, run by Moscow"
       text: >-
         Our savings bank could run your whole government online. You would be given a password.
-      bill: {office: 3, independence: 11}
+      bill: {office: 4, independence: 15}
       calls:
         - day: 2021-09-13
           text: >-
@@ -581,7 +581,7 @@ calendar:
       text: >-
         I have the best programmers in the world, and some are still in the country! Give them work. I know exactly where
         they are.
-      bill: {office: 4, independence: 3}
+      bill: {office: 5, independence: 4}
       calls:
         - day: 2021-08-09
           text: >-
@@ -597,7 +597,7 @@ calendar:
       title: "Your stamp on Belarusian oysters"
       text: >-
         Moscow bans Europe's food, so I send it to you, and it gets lost near Moscow. Just sign that it was tasty!
-      bill: {office: 3}
+      bill: {office: 4}
       offends: RUS
       calls:
         - day: 2021-07-26
@@ -614,7 +614,7 @@ calendar:
       title: "Your plea for its prisoners"
       text: >-
         Baku calls our prisoners terrorists, and you its brother. Find out whether it means either.
-      bill: {office: 3, independence: 4}
+      bill: {office: 4, independence: 5}
       calls:
         - day: 2021-07-28
           text: >-
@@ -630,7 +630,7 @@ calendar:
       title: "Your veto on a chair for Baku"
       text: >-
         Minsk wants Baku to observe our economic union. It observes us enough already, through sights.
-      bill: {office: 3, independence: 2}
+      bill: {office: 4, independence: 3}
       offends: BLR
       calls:
         - day: 2021-08-19
@@ -648,7 +648,7 @@ calendar:
       title: "Your dam fund, for Kambarata"
       text: >-
         We began a dam in 1986, and have opened the site several times. You can afford one dam. Pick the one upstream of you.
-      bill: {office: 7}
+      bill: {office: 9}
       calls:
         - day: 2021-08-05
           text: >-
@@ -664,7 +664,7 @@ calendar:
       title: "Your hallmark on Kumtor's gold"
       text: >-
         The Canadians think that our gold is theirs. Melt it with yours, brother, and let them point out which.
-      bill: {independence: 7}
+      bill: {independence: 9}
       calls:
         - day: 2021-08-30
           text: >-
@@ -681,7 +681,7 @@ calendar:
       title: "Your dam fund, for Rogun"
       text: >-
         Every Tajik has volunteered to buy shares in the world's highest dam. I extend the same freedom to you.
-      bill: {office: 7}
+      bill: {office: 9}
       calls:
         - day: 2021-09-07
           text: >-
@@ -697,7 +697,7 @@ calendar:
       title: "A state welcome for his son"
       text: >-
         My son chairs the senate, as you did. Show him how one succeeds a great man without disturbing him.
-      bill: {office: 7}
+      bill: {office: 9}
       calls:
         - day: 2021-08-11
           text: >-

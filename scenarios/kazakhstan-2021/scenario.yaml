@@ -12,6 +12,12 @@ replace: [bookmarks, cards, endings, measures, expect, events.kazakhstan_2022]
 include: [calendar.yaml, cards.yaml]
 
 parameters:
+  calendar_defeat: 0.8
+  calendar_call: 0.5
+  calendar_rebuff: 3
+  calendar_safe: 55
+  calendar_temptation: 1.5
+  calendar_linkage: 0.5
   calendar_plot: 1.5
   calendar_pledge: 3.2
   calendar_rival: 1.0
@@ -43,7 +49,7 @@ events:
       men: 2000
       troops: militia
       cause: 0.36
-      holders: 800
+      holders: 550
       loyalty: 0.8
       places:
         almaty: {kind: city, name: Almaty, at: [76.9, 43.2], worth: 0.3, cover: 1.0, status: held}

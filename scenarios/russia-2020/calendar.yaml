@@ -24,7 +24,7 @@ calendar:
     their minds tonight, and you have time for two telephone calls.
   allies:
     BLR:
-      lean: 0.1
+      lean: 0.2
       scene: pipes
       sways: KAZ
       line: "I am with you to the end, elder brother! My soldiers, however, are needed for the potatoes."
@@ -40,7 +40,7 @@ calendar:
         paid: "Eight billion dollars vanish. Your finance minister asks for a glass of water."
         favour: "For once he asks for nothing. He rings Astana, and is not diplomatic."
     ARM:
-      lean: 2.9
+      lean: 3
       scene: market
       sways: KGZ
       line: "You told us that the treaty stops at the recognised border. We wrote it down."
@@ -56,7 +56,7 @@ calendar:
         paid: "Twenty years of patient acquisition are undone by fax."
         favour: "Yerevan pays its debts. It tells Bishkek that small states must stick to the treaty."
     KAZ:
-      lean: 1.8
+      lean: 1.9
       scene: steppe
       sways: TJK
       line: "We follow with interest any theory by which a neighbour's provinces become yours."
@@ -72,7 +72,7 @@ calendar:
         paid: "Gagarin's launch pad is now abroad in every sense."
         favour: "Astana finds a formula, and lends it to Dushanbe."
     KGZ:
-      lean: 2.3
+      lean: 2.4
       scene: lake
       sways: ARM
       line: "A million of ours sweep your streets. Must they dig your trenches too?"
@@ -88,7 +88,7 @@ calendar:
         paid: "Two battalions lose every third man. Russian mothers ask why theirs must stay."
         favour: "Bishkek has not forgotten. It tells Yerevan that you can keep a promise."
     TJK:
-      lean: 2.5
+      lean: 2.6
       scene: column
       sways: BLR
       line: "We are a small nation, but an old one. You send us deputy ministers."
@@ -107,14 +107,14 @@ calendar:
     joint-staff:
       title: "Allied officers on your western border"
       text: "An attack becomes harder to deny"
-      ease: 2.5
+      ease: 0.9
       stance: 0.8
       bill: {independence: 2}
       passed: "Five flags go up over a barracks near Belgorod. Whoever shells it will have hit them all."
     one-veto:
       title: "One veto cannot stop a ruling"
       text: "You keep your veto, and they will resent it"
-      ease: 1.5
+      ease: 0.7
       dissent: 1
       stance: -1.6
       bill: {independence: 4}
@@ -122,34 +122,34 @@ calendar:
     borders-of-1991:
       title: "The members' borders are final"
       text: "Two of them have been wondering"
-      ease: 2.5
+      ease: 0.9
       interests: {KAZ: 2.2, BLR: 1.4}
       bill: {office: 6}
       passed: "Two neighbours breathe out. Your patriots ask who allowed you to give away their provinces."
     unmarked-borders:
       title: "The treaty covers disputed borders"
       text: "Yours will not be the only one"
-      ease: 2.5
+      ease: 0.9
       interests: {ARM: 2.2, KGZ: 1.4, TJK: -0.8}
       passed: "Yerevan has asked for this for years, and wonders aloud why you want it now."
     rotating-command:
       title: "The command rotates among the members"
       text: "It has always been a Russian's"
-      ease: 2.5
+      ease: 0.9
       interests: {TJK: 1.8, KGZ: 1.0, BLR: 1.0}
       bill: {independence: 6}
       passed: "A Tajik general orders a larger cap. Your own must now salute it."
     hotline:
       title: "A hotline between the six leaders"
       text: "They have begun to miss your calls"
-      ease: 3.0
+      ease: 1.3
       strengthens_phone: 0.4
       passed: "Your technicians install five telephones that cannot be unplugged."
     foreign-agents:
       title: "A common law on foreign agents"
       text: "Western money must wear a label"
       acts: [1, 2]
-      ease: 2.5
+      ease: 0.9
       weakens_rival: 0.35
       interests: {ARM: -0.8}
       passed: "The foundations pack their files. Half of Armenia's cabinet used to work for them."
@@ -157,7 +157,7 @@ calendar:
       title: "A fund for allies under sanctions"
       text: "You would cover their losses"
       acts: [3]
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {office: 3}
       passed: "The bankers stay, and begin to find remarkable losses."
@@ -170,7 +170,7 @@ calendar:
       title: "No foreign troops, even in transit"
       text: "The Americans are looking for a room"
       acts: [1, 2]
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {office: 2}
       passed: "The Pentagon is told that the airfields are being repainted."
@@ -182,10 +182,10 @@ calendar:
     no-separate-peace:
       title: "No separate talks on sanctions"
       text: "Minsk has changed sides before"
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {independence: 2}
-      passed: "He denounces the Western offer with passion, and keeps a copy."
+      passed: "Minsk denounces the Western offer with passion, and keeps a copy."
       plot:
         title: "A door to Europe, ajar"
         text: "Brussels hints at fewer sanctions for Minsk, and Yerevan will carry the letters in return for visas."
@@ -194,7 +194,7 @@ calendar:
     common-transit:
       title: "Allied freight crosses Russia freely"
       text: "You lose a lever, and keep the road"
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {independence: 2}
       passed: "The European study of the Caspian route is extended by five years."
@@ -207,7 +207,7 @@ calendar:
       title: "A haven for allied fortunes"
       text: "Your banks will ask no questions"
       acts: [2, 3]
-      ease: 3.0
+      ease: 1.3
       stance: 0.2
       bill: {office: 3}
       passed: "Several heavy aircraft land in Moscow. A blogger has their numbers."

@@ -19,6 +19,10 @@ remove:  # the war in Ukraine is not fought on the map, and these events need it
 include: [calendar.yaml, cards.yaml]
 
 parameters:
+  calendar_rebuff: 3
+  calendar_safe: 55
+  calendar_temptation: 1.5
+  calendar_linkage: 0.5
   calendar_call: 0.5
   calendar_plot: 1.5
   calendar_pledge: 3.2
@@ -29,7 +33,7 @@ parameters:
   calendar_call_up: 1.5  # about what reserves gain in this fight
   calendar_spread: 0.6
   calendar_abroad: 2
-  calendar_defeat: 0.9  # a ruler who began the war answers for a defeat at home
+  calendar_defeat: 1.6  # a ruler who began the war answers for a defeat at home
 
 flags: {appealed: false}  # in the announced crisis
 

@@ -1,6 +1,6 @@
 """Motions at a summit, which change the coming ruling.
 
-Members know what such a motion is for, so each votes on it as it would on the ruling, plus the motion's `ease` and its own
+Members know what such a motion is for, so each weighs its view of the ruling, the motion's `ease` and its own
 interest. The charter's rule for amendments counts the votes.
 """
 
@@ -39,6 +39,7 @@ def poll_summit(world: WorldRows, setting: SettingRows, motion: int) -> int:
     for state in range(world.states.shape[0]):
         p, stake = setting.parameters[0], setting.motion_interests[motion, state]
         defence = p.calendar_veto if state == calendar.defender and definition.dissent > 0 else 0.0
+        world.votes[row, state].utility *= p.calendar_linkage
         world.votes[row, state].utility += definition.ease + stake.interest - defence - stake.is_target * p.calendar_temptation
     world.votes[row, calendar.state].utility = CERTAIN
     return row

@@ -67,6 +67,10 @@ def relation_of(world: WorldRows, setting: SettingRows, member: int) -> int:
         if setting.ask_definitions[ask].holder == member and (status == calendars.KEPT or status == calendars.BROKEN):
             if since > latest or (since == latest and status == calendars.BROKEN):
                 relation, latest = calendars.FRIEND if status == calendars.KEPT else calendars.BETRAYED, since
+    for ask in range(world.asks.shape[0] if relation == calendars.FRIEND else 0):
+        is_later = world.asks[ask].status == calendars.KEPT and world.asks[ask].since >= latest
+        if is_later and setting.ask_definitions[ask].offends == member:
+            return calendars.NEUTRAL
     return relation
 
 

@@ -18,7 +18,7 @@ LEAST_HARM = 0.01
 def choose_courted(world: WorldRows, setting: SettingRows, is_night: bool) -> None:
     """Let the rival draw a member, with a chance in proportion to the harm that its loss does by the state's rule of thumb.
 
-    At a visit it needs an open ask to meet. At night it can reach any member to which the state has not yet spoken.
+    At a visit it needs an open ask to meet. At night it can reach any member that nobody has telephoned yet.
     """
     push, resolve, target, total = effort(world, setting), setting.parameters[0].calendar_resolve, -1, 0.0
     world.calendar[0].courted = -1
@@ -28,7 +28,8 @@ def choose_courted(world: WorldRows, setting: SettingRows, is_night: bool) -> No
     present = prospect(world, setting, resolve)
     for member in range(world.states.shape[0]):
         ask = offered_by(world, setting, member)
-        if ask >= 0 or (is_night and attends(world, member) and world.outcomes[member].has_spoken == 0):
+        is_unrung = world.outcomes[member].has_spoken == 0 and world.outcomes[member].has_heard_rival == 0
+        if ask >= 0 or (is_night and attends(world, member) and is_unrung):
             shift_stance(world, member, -push)
             harm = present - prospect(world, setting, resolve)
             if ask >= 0:
@@ -52,6 +53,7 @@ def rival_moves(world: WorldRows, setting: SettingRows, visited: int, is_night: 
         return
     ask = offered_by(world, setting, member)
     if is_night:
+        world.outcomes[member].has_heard_rival = 1
         log_event(world, kinds.E_RIVAL_PHONED, who=calendar.state, whom=member)
     elif ask >= 0:
         set_status(world, ask, calendars.TAKEN)

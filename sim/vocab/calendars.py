@@ -25,7 +25,8 @@ WAIT, DIAL = range(2)
 PHONE_CALLS = 2
 
 RELATIONS = ("neutral", "friend", "betrayed")
-"""What a member remembers. friend: the last pledge to it that fell due was kept. betrayed: it was broken."""
+"""What a member remembers. friend: the last pledge to it that fell due was kept, and its red line has not been crossed since.
+betrayed: that pledge was broken."""
 NEUTRAL, FRIEND, BETRAYED = range(3)
 
 MOST_MOTIONS = 16

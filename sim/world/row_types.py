@@ -1175,6 +1175,7 @@ class OutcomeRow:
     troops_away: float
     change_of_mind: float
     has_spoken: int
+    has_heard_rival: int
     saved_stance: float
 
 
@@ -1957,6 +1958,7 @@ class ParameterRow:
     calendar_rival: float
     calendar_plot: float
     calendar_temptation: float
+    calendar_linkage: float
     calendar_outbid: float
     calendar_warning: float
     calendar_doubt: float

@@ -10,7 +10,7 @@ from random import Random
 from statistics import fmean
 
 import numpy as np
-from summit_players import SIMPLE, advised, exploit, idle, planner, recipe
+from summit_players import SIMPLE, advised, exploit, go_it_alone, idle, planner, recipe
 
 from sim.engine.day import OF_NOBODY, simulate_until
 from sim.game.ai.calendar_planner import Aim
@@ -20,7 +20,7 @@ from sim.scenario.load import load
 from sim.vocab import calendars, kinds
 
 DICE = 48
-FIRST_SEED = 4000
+FIRST_SEED = 5000
 """Seeds below this were seen while the starts were tuned."""
 TRAINING = range(9000, 9020)
 CLIMBS = 50
@@ -89,6 +89,16 @@ def exploited(start, seed):
     return table
 
 
+def unaided(start, seed):
+    """Go it alone, and then ask for nothing, which spares the defenders a refusal."""
+    table = play_to_crisis(start.table(seed), go_it_alone)
+    while table.question is not None and (move := table.question.move("appeal:none")) is None:
+        table.play("pass")
+    if table.question is not None:
+        table.game.give(move.order)
+    return table
+
+
 def percent(values):
     values = list(values)
     return round(100 * fmean(values)) if values else None
@@ -141,6 +151,7 @@ def measure(start, seeds, is_quick):
     ends = [play_to_crisis(start.table(seed), planner(), log) for seed, log in zip(seeds, logs, strict=True)]
     own, field = [expected(end).score for end in ends], {name: scores(start, seeds, one) for name, one in SIMPLE.items()}
     field["the exploit script"] = [expected(exploited(start, seed)).score for seed in seeds]
+    field["never asking for help"] = [expected(unaided(start, seed)).score for seed in seeds]
     field["the rule of thumb"] = scores(start, seeds, advised)
     yield "planner's score", round(fmean(own), 1)
     for name, others in field.items():

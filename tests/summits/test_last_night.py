@@ -64,6 +64,14 @@ def test_the_rival_telephones_the_member_that_it_courts_unless_the_player_does()
     assert blocked.view.outcomes().independence == 40
     assert blocked.reach("phone").view.courted() not in ("ARD", ""), "an ally that has been paid stays bought"
     assert play.answer("phone:wait").stances()["ARD"] < before["ARD"]
+    assert play.reach("phone").view.courted() not in ("ARD", ""), "the rival rings each ally once"
+
+
+@pytest.mark.parametrize(("day", "relation"), [("2000-05-08", "friend"), ("2000-05-20", "neutral")])
+def test_crossing_a_red_line_cancels_only_an_earlier_favour(day, relation):
+    play = Play(f"calendar.asks.side.calls=[{{day: {day}, text: Now.}}]")
+    play.answer("visit:pledge:BOR", "visit:pledge:DUN", "call:keep", "call:keep")
+    assert play.view.allies()["DUN"].relation == relation
 
 
 def test_a_night_that_is_left_to_ministers_does_not_delay_the_crisis():

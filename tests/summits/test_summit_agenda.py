@@ -95,3 +95,11 @@ def test_an_occasion_that_passes_without_a_call_is_reported():
     assert not play.view.uncalled_since(day)
     assert [ask.id for ask in play.finish().view.uncalled_since(day)] == ["side"]
     assert not play.view.uncalled_since(play.game.today)
+
+
+def test_a_weaker_linkage_draws_the_chances_of_strong_and_weak_states_together():
+    def chance(allies: str, linkage: float) -> float:
+        return Play(allies, f"parameters.calendar_linkage={linkage}").reach("summit").view.answers()[1].passes
+
+    assert chance(ENEMIES, 1) < chance(ENEMIES, 0) == pytest.approx(chance(FRIENDS, 0))
+    assert chance(FRIENDS, 0) < chance(FRIENDS, 1)

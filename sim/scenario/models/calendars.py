@@ -105,7 +105,7 @@ class SummitMotionEntry(Strict):
     acts: Annotated[list[Annotated[int, Field(ge=1)]], Field(min_length=1)] | None = Field(
         None, description="the acts, counted from 1, in which it can be on the agenda; by default all"
     )
-    ease: Logits = Field(0.0, description="how much more readily members vote for it than for the ruling, in logits")
+    ease: Logits = Field(0.0, description="what it adds to every vote on it, in logits")
     stance: Logits = Field(0.0, description="what it adds to every member's stance, in logits")
     interests: dict[Identifier, Logits] = Field(
         default_factory=dict, description="by member: what it adds to the vote on it and, if it passes, to the stance, in logits"

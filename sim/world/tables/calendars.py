@@ -58,6 +58,7 @@ OUTCOMES = Table(
         real("troops_away", "share", "0..0.9", "in a calendar, the share of its defenders that serve elsewhere"),
         real("change_of_mind", "logit", "", "how its stance on the calendar's state moved in the last night"),
         flag("has_spoken", "whether the calendar's state has telephoned it in the last night"),
+        flag("has_heard_rival", "whether the rival has telephoned it in the last night"),
         real("saved_stance", "logit", "", "its stance on the calendar's state, while a move is being weighed"),
     ),
 )
@@ -114,7 +115,7 @@ MOTION_DEFINITIONS = Table(
     "The motions that can be tabled at the calendar's summits.",
     (
         flag("is_used", "whether the calendar has this motion"),
-        real("ease", "logit", "", "how much more readily members vote for it than for the ruling"),
+        real("ease", "logit", "", "what it adds to every vote on it"),
         real("stance", "logit", "", "what it adds to every member's stance"),
         integer("dissent", "0..2", "the charter's `dissent` after it; 0 if it leaves that alone"),
         real("weakens_rival", "share", UNIT, "the share of its effort that the rival loses"),

@@ -69,11 +69,11 @@ def draw_outcome(canvas: Canvas, board: Board, name: str, after: Outcomes | None
     canvas.text(Box(box.x, box.y + 3, box.w - used - 6, 24), label, 16, c.text)
     note = translate("expected, after the crisis") if board.calendar.stage != "closed" else ""
     if name != "security" and board.calendar.stage == "open":
-        note = translate("pledges may cost {n}", n=round(owed)) if owed else translate("nothing is pledged")
+        note = translate("pledges may cost {n}", n=round(owed)) if owed else translate("none of it is pledged")
         if name == "office" and (stakes := board.readings.stakes) is not None:
             defeat = round(stakes.alone.office_lost)
-            note = translate("pledges may cost {n}, defeat {defeat}", n=round(owed), defeat=defeat)
-            note = note if owed else translate("a defeat would cost {n}", n=defeat)
+            note = translate("pledged {n}; without troops −{defeat}", n=round(owed), defeat=defeat)
+            note = note if owed else translate("without troops, expect −{n}", n=defeat)
     canvas.text(Box(box.x, box.y + 35, box.w, 18), note, 14, c.second)
     canvas.hit(f"summit.{name}", box, f"{label} {shown}", tell=partial(text.outcome_tip, board.calendar, board.readings, name))
 

@@ -43,7 +43,7 @@ def line_of(board: Board, state: str) -> str:
     is_owed = any(ask.entry.holder == state and ask.status == "owed" for ask in board.asks)
     line = {"friend": ally.friend, "betrayed": ally.betrayed}.get(relation, ally.hopeful if is_owed else None)
     if relation != "betrayed" and is_offended(board, state):
-        line = None
+        return ""
     return quote(board.calendar.say(line or ally.line))
 
 
@@ -82,12 +82,18 @@ def notes_of(view: View, board: Board, state: str) -> list[tuple[str, str]]:
     if is_offended(board, state):
         news.append((translate("You have crossed its red line."), "danger"))
     owed = (ask for ask in board.asks if ask.entry.holder == state and ask.status == "owed" and ask.occasions and ask != main)
-    lines = (ask for ask in board.asks if ask.entry.offends == state and ask.status in ("offered", "owed") and ask.occasions)
-    holders = dict.fromkeys(ask.entry.holder for ask in lines)
+    live = (ask for ask in board.asks if ask.status in ("offered", "owed") and (ask.occasions or ask in (board.call or ())))
+    lines = (
+        translate("Red line: your pledge to {state}", state=view.state_name(ask.entry.holder))
+        if ask.status == "owed"
+        else translate("Red line: what {state} wants", state=view.state_name(ask.entry.holder))
+        for ask in live
+        if ask.entry.offends == state
+    )
     return [
         *news,
         *((translate("You owe: {ask}", ask=say(ask.entry.title)), "violet") for ask in owed),
-        *((translate("Red line: what {state} wants", state=view.state_name(holder)), "danger") for holder in holders),
+        *((line, "danger") for line in dict.fromkeys(lines)),
     ]
 
 

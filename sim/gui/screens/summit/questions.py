@@ -36,7 +36,7 @@ def pose_question(view: View, board: Board, member: str, selected: Answer | None
 
 def describe_threat(view: View, board: Board) -> str:
     """Say whom the rival is courting, and what getting there first costs."""
-    if not (courted := board.courted()):
+    if not (courted := board.courted()) or not board.readings.answers:
         return ""
     values = {"rival": board.rival(), "state": view.state_name(courted)}
     if board.approach(courted) is None:

@@ -265,7 +265,8 @@ class SummitScreen:
         main, side = Box(box.right - 340, row.bottom + 10, 340, 42), Box(box.x, row.bottom + 14, 84, 34)
         refusals = [one.text for one in view.messages if one.kind == "refusal"]
         note = Box(side.right + 200, main.y, main.x - side.right - 216, main.h + 8)
-        words, ink = question.rule or describe_blocking(view, board.rule), c.second
+        blocking = translate("On the ruling: {rule}", rule=rule) if (rule := describe_blocking(view, board.rule)) else ""
+        words, ink = question.rule or blocking, c.second
         is_fresh = board.kind and self.report is None and not self.selected
         if refusals:
             words, ink = refusals[-1], c.danger
