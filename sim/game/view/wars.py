@@ -37,7 +37,7 @@ HEADINGS = {
 WEAKER = {
     "mission": (
         Message("Ask only for observers"),
-        Message("They need no ruling. They do not fight, and only help talks and intelligence."),
+        Message("They need a vote, but no ruling. They do not fight, and only help talks and intelligence."),
     ),
     "statement": (Message("Ask only for words of support"), Message("No troops come, and no ruling is needed.")),
 }

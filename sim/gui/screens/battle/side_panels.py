@@ -139,6 +139,8 @@ def allies_panel(ui: Ui, view: View, front: BattleView, box: Box) -> None:
         room = wide - size - 14
         men = ui.text(box.right - 16, y, format_troops(unit.men), 15, c.text, "bold", "right")
         name = view.state_name(unit.state) or shared_contingent_name(view, front, unit, [one.state for one in guests])
+        if not unit.state and ui.text_width(name, 11, "medium") > room - men - 8:
+            name = translate("Several")
         ui.text(x + size + 14, y, name, ui.fitting(name, 15, room - men - 8, "medium", 11), c.text, "medium", most=room - men - 8)
         if high >= 40:
             terms = describe_conditions(front, unit)

@@ -123,7 +123,7 @@ class BattleView(Battlefield):
         if self.feared >= 0:
             return translate("They may attack {place}", place=self.location_name(self.feared))
         if self.camp >= 0:
-            return translate("They stay in {place}", place=self.location_name(self.camp))
+            return translate("They hold their ground: {place}", place=self.location_name(self.camp))
         return translate("No attack is expected")
 
     def drafted_units(self) -> list[Unit]:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from sim.game.core.players import PERSON
 from sim.game.session import Game
+from sim.game.view.calendar_records import ENOUGH
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
@@ -114,7 +115,8 @@ class Briefing(Loading):
         c, k, aims = ui.colours, zoom_of(ui), self.start.mark.seats[self.start.state].aims.values()
         first, *parts = (part.inset(16 * k, 10 * k) for part in box.columns(len(aims) + 1, GAP))
         ui.panel(box, 8)
-        ui.paragraph(first, translate("Your score is the mean of what is left at the end:"), 18 * k, c.gold, "medium")
+        words = translate("Your score is the mean of three outcomes. Each is won from {n}.", n=f"{ENOUGH:g}")
+        ui.paragraph(first, words, 18 * k, c.gold, "medium")
         for aim, part in zip(aims, parts, strict=True):
             ui.text(part.x, part.y, localised_name(aim.title), 19 * k, c.text, "bold", most=part.w)
             ui.paragraph(part._replace(y=part.y + 28 * k), localised_name(aim.text), 16 * k, c.second)

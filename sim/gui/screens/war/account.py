@@ -69,7 +69,7 @@ class AccountPage:
         for draw in parts[: ui.unfold("account", 1 + len(parts)) - 1]:  # each picture has a frame to itself
             draw()
         if morning is not None:
-            words = translate("As the crisis began, you could expect security {n}.", n=round(morning.outcomes.security))
+            words = translate("As the crisis began, asking for troops promised security {n}.", n=round(morning.outcomes.security))
             canvas.text(Box(row.x, row.bottom + 10, row.w - 360, 42), words, 17, canvas.colours.second)
         is_pressed = canvas.button("account.on", Box(row.right - 340, row.bottom + 10, 340, 42), translate("Go on"), True)
         return is_pressed or bool(ui.take("escape") or ui.take("space"))
@@ -125,7 +125,7 @@ class AccountPage:
         if self.account.after is not None and self.account.after.end == "government_fallen":
             words.append(translate("A government that falls loses all its ground, whatever its forces still hold."))
         elif {"held", "returned"}.issuperset(self.account.fates):
-            words.append(translate("Only the ground that you lack at the end counts, and you have all of it."))
+            words.append(translate("You have all your ground. Your own dead count as a share of your population."))
         else:
             words.append(translate("Ground counts by its share of what the enemy came for. A split place counts half."))
         draw_tile(canvas, Tile(translate("Why security is {n}", n=security), " ".join(words), ROOM, hue="good"), box, False)

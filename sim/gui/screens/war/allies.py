@@ -82,7 +82,10 @@ def show_allies(page: Page, board: Board, stands: Mapping[str, Stand], row: Box,
         draw_portrait(canvas, page.view, state, ally_scene(board, state), MOODS.get(stand.hue, "neutral"), top)
         draw_stand(canvas, stand, top._replace(y=top.bottom, h=band))
         y = top.bottom + band + 7
-        draw_record(canvas, records[state], "" if stand.hue else line_of(board, state), Box(box.x + 10, y, box.w - 20, box.bottom - y - 4))
+        relation = board.allies[state].relation if state in board.allies else ""
+        is_belied = bool(stand.hue) and (stand.hue, relation) not in (("good", "friend"), ("bad", "betrayed"))
+        words = "" if is_belied else line_of(board, state)
+        draw_record(canvas, records[state], words, Box(box.x + 10, y, box.w - 20, box.bottom - y - 4))
 
     for state, box in zip(stands, page.columns(row, len(stands)), strict=True):
         # A card that changes its colour is a new part, so that new portraits are drawn one in a frame.
