@@ -58,7 +58,10 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
         return
     if size:
         draw_face(ui, local_face("commander", unit.state), c.gold, box.x, box.y + 2, size, view.flag(unit.state))
-    ui.text(x, box.y, front.unit_label(unit.row), 18 if tall else 15, c.text, "bold", most=wide)
+    name = front.unit_label(unit.row)
+    if ui.text_width(name, 11, "bold") > wide:
+        name = translate("Contingent") if unit.is_guest else translate("Army brigade")
+    ui.text(x, box.y, name, ui.fitting(name, 18 if tall else 15, wide, "bold", 11), c.text, "bold", most=wide)
     fatigue = translate("rested") if unit.ready >= 0.85 else translate("tired") if unit.ready >= 0.45 else translate("worn out")
     y = box.y + (27 if tall else 21)
     ui.text(x, y, translate("{n} men · {rest}", n=format_troops(unit.men), rest=fatigue), 14 if tall else 13, c.second, most=wide)
