@@ -10,7 +10,7 @@ briefing: >-
 extends: real-timeline
 diverges: 2021-01-18
 replace: [bookmarks, cards, endings, measures, expect, events.kazakhstan_2022]
-include: [calendar.yaml, cards.yaml]
+include: [calendar.yaml, cards.yaml, generals.yaml]
 
 parameters:
   calendar_defeat: 0.6
@@ -74,8 +74,9 @@ bookmarks:
     title: "Two Presidents"
     line: "You have the title. Who has the allies?"
     story: >-
-      The first president has retired, and kept the party, the security council and the spies. Fuel prices are freed at the
-      new year, and his people are waiting for the riots. Your police will not stand alone. Five allies can come, and each can veto.
+      The first president has retired, and kept the spies. His people await the fuel riots of the new year. Five allies can come,
+      and each can veto. But your three generals watch what you pay: one deserts if your office is below 65, two below 55,
+      all below 45.
     scene: square
     heat: 2
     more: false
@@ -144,5 +145,7 @@ measures:
 
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
-  troops_matter: {mean: "security(KAZ)", given: 'granted(kazakhstan_2022) >= "peacekeepers"', at_least: 65}
+  troops_matter:
+    {mean: "security(KAZ)", given: 'granted(kazakhstan_2022) >= "peacekeepers" and not fired(police-defect)', at_least: 65}
   alone_is_costly: {mean: "security(KAZ)", given: 'granted(kazakhstan_2022) < "peacekeepers"', at_most: 45}
+  generals_matter: {mean: "security(KAZ)", given: 'fired(guard-defects) and not fired(spies-defect)', at_most: 60}

@@ -27,7 +27,7 @@ parameters:
   calendar_call: 0.6
   calendar_plot: 1.5
   calendar_pledge: 3.2
-  calendar_rival: 0.85
+  calendar_rival: 0.6  # Russia has no leading power to win, and must win five allies one by one
   calendar_outbid: 2.5
   calendar_phone: 1.2
   calendar_warning: 0.3

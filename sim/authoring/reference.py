@@ -171,7 +171,8 @@ def _first_sentence(model: type[BaseModel]) -> str:
 def _language() -> Iterator[str]:
     """Functions of conditions."""
     yield "## Conditions and expressions\n"
-    yield "Numbers, `+ - * /`, comparisons (`< <= > >= == !=`, also in chains), `and`, `or`, `not`, brackets, `true`, `false`.\n"
+    yield "Numbers, `+ - * /`, comparisons (`< <= > >= == !=`, also in chains), `and`, `or`, `not`, brackets, `true`, `false`."
+    yield "`4 if flag(provoked) else 1` chooses between two numbers.\n"
     yield "| Syntax | Result | Meaning |\n| --- | --- | --- |"
     for name in FUNCTIONS:
         operations = [operation for _, operation in FUNCTIONS[name]]

@@ -28,8 +28,17 @@ def record_setbacks(world: WorldRows, theatre: int) -> None:
 
 
 @rule
+def shares_power(world: WorldRows, theatre: int) -> bool:
+    """Return True if a fight for power was settled. The country is whole again, but the challenger has a share in ruling it."""
+    return world.theatres[theatre].outcome == words.SETTLED and world.theatres[theatre].aim == words.POWER
+
+
+@rule
 def share_lost(world: WorldRows, theatre: int) -> float:
-    """Return the share of the challenger's objectives that the holder is left without. Contested places count half."""
+    """Return the share of the challenger's objectives that the holder is left without. Contested places count half.
+
+    The price of sharing power is what the challenger held when the fighting stopped.
+    """
     if world.theatres[theatre].outcome == words.GOVERNMENT_FALLEN:
         return 1.0
     lost, wanted = 0.0, 0.0
@@ -37,7 +46,8 @@ def share_lost(world: WorldRows, theatre: int) -> float:
         place = world.theatre_places[theatre, index]
         if place.wanted == 1:
             wanted += place.worth
-            lost += place.worth * 0.5 * float(words.HELD - final_status(world, theatre, index))
+            status = place.status if shares_power(world, theatre) else final_status(world, theatre, index)
+            lost += place.worth * 0.5 * float(words.HELD - status)
     return ratio(lost, wanted)
 
 

@@ -99,6 +99,8 @@ GOOD = {
     "population(ARD) == 100000000 and gdp(ARD) == 500000000000 and active_military(CEL) == 9000": True,
     "reputation(ARD) == 0.5 and protest(ARD) == 0 and troops_abroad(ARD) == 0 and outside_patron(ARD) == 0": True,
     "leader_days(CEL) == 2": True,
+    "10 + (1 if year < 2000 else 2 + year if year < 2001 and true else 3) == 2012": True,
+    "(1 if year < 2000 else 2) == 1": False,
     "on_course(CEL) and recorded_leader(CEL)": True,
     "threat_meter(CEL) > threat_meter(ARD) and home_meter(CEL) < home_meter(ARD) and trust_meter(FEN) == 0": True,
     "crises(CEL) > 0 and crises(ARD) == 0": True,

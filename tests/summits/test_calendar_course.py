@@ -6,6 +6,7 @@ from datetime import date
 import pytest
 from calendar_game import ENEMIES, FIVE, FRIENDS, WITH_RIVAL, Play, leans
 
+from sim.compiler import call
 from sim.engine.run import Run
 from sim.game.session import Game
 from sim.game.storage import saves
@@ -13,7 +14,8 @@ from sim.game.turns.table import Table
 from sim.game.view.calendar import Calendar
 from sim.scenario.build import build
 from sim.scenario.load import load
-from sim.vocab import calendars, kinds
+from sim.theatre.setbacks import share_lost
+from sim.vocab import calendars, kinds, theatre
 
 
 @pytest.fixture(scope="module")
@@ -124,3 +126,13 @@ def test_a_reluctant_state_does_not_veto_its_own_appeal():
     play = Play(FRIENDS, "parameters.vote_habit=-1", "parameters.vote_solidarity=0").reach("visit")
     allies = math.prod(1.0 - odds.no for odds in play.view.outlook().odds.values())
     assert play.view.outlook().ruling == pytest.approx(allies, abs=0.005)
+
+
+@pytest.mark.parametrize(("aim", "lost"), [(theatre.POWER, 0.5), (theatre.LAND, 0.0)])
+def test_sharing_power_costs_what_the_challenger_held(alone, aim, lost):
+    world = alone.game.space.fork().world
+    world.theatres["aim"][0], world.theatres["outcome"][0] = aim, theatre.SETTLED
+    places = world.theatre_places[0]
+    places["wanted"], places["worth"], places["status"] = 0, 1.0, theatre.HELD
+    places["wanted"][:2], places["status"][0] = 1, theatre.LOST
+    assert call(share_lost, world, 0) == lost

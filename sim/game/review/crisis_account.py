@@ -4,13 +4,13 @@ from typing import NamedTuple
 
 from sim.compiler import call
 from sim.game.battles.battle import given
-from sim.game.battles.battle_summary import Aftermath, aftermath, closed_row, ended_fights, fates_of
+from sim.game.battles.battle_summary import Aftermath, aftermath, closed_row, ended_fights, fate_of, fates_of
 from sim.game.session import Game
 from sim.game.view.calendar import Calendar
 from sim.orders.troop_orders import theatre_of
 from sim.report.theatres import TheatreView, seen_theatre
 from sim.theatre.outcome import SPENT
-from sim.theatre.setbacks import lose_security
+from sim.theatre.setbacks import lose_security, shares_power
 from sim.vocab import calendars
 from sim.vocab.theatre import HOLDER
 
@@ -33,6 +33,7 @@ class CrisisAccount(NamedTuple):
         is_spent: Whether the player's side had run out of will or men.
         has_called_up: Whether the player has drawn on the reserves.
         is_rejected: Whether the council has rejected the ruling.
+        shares_power: Whether a settlement has given the challenger a share in the government.
     """
 
     seen: TheatreView
@@ -43,6 +44,7 @@ class CrisisAccount(NamedTuple):
     is_spent: bool
     has_called_up: bool
     is_rejected: bool
+    shares_power: bool
 
 
 def account_of(game: Game, seat: str) -> CrisisAccount | None:
@@ -58,12 +60,16 @@ def account_of(game: Game, seat: str) -> CrisisAccount | None:
     after, world = aftermath(game, end, seat) if end is not None else None, game.space.world
     own, state = world.theatre_sides[slot, HOLDER], game.names.state(seat)
     has_fought_before = any(row["subject"] != crisis and state in (row["who"], row["whom"]) for row in ended_fights(game, 0))
+    fates, is_shared = fates_of(world, slot), bool(call(shares_power, world, slot))
+    if is_shared:
+        places = world.theatre_places[slot]
+        fates = tuple(fate_of(status, status) for status in places["status"][places["worth"] > 0.0].tolist())
     return CrisisAccount(
-        seen_theatre(world, slot, game.names, game.place_names, game.names.language), after, fates_of(world, slot),
+        seen_theatre(world, slot, game.names, game.place_names, game.names.language), after, fates,
         _terms(given(game, crisis, seat), after), _loss(game, seat, slot, calendar.outcomes().security, has_fought_before),
         bool(own["will"] < SPENT or own["men"] < SPENT * own["start"]),
         not {"reinforce", "assign"}.isdisjoint(given(game, crisis, seat)),
-        any(one.crisis == crisis and one.claim is not None and not one.passed for one in game.rulings),
+        any(one.crisis == crisis and one.claim is not None and not one.passed for one in game.rulings), is_shared,
     )  # fmt: skip
 
 

@@ -52,5 +52,5 @@ def signature(function: str) -> str:
 def conversion(found: str | None, needed: str, source: str) -> str | None:
     """Return the remedy for the text `source` of the type `found` where another type is needed, or None if there is none."""
     if (found, needed) == (A_TRUTH, A_NUMBER):
-        return "true and false do not count as 1 and 0: use a `variable` that events set, or `count(...)`"
+        return f"write `(1 if {source} else 0)`"
     return f"compare it, as in `{source} > 0.5`" if (found, needed) == (A_NUMBER, A_TRUTH) else None

@@ -122,6 +122,8 @@ class _Compiler(Quantifiers):
             return self.logic(node, register, depth)
         if isinstance(node, ast.UnaryOp):
             return self.prefix(node, register, depth)
+        if isinstance(node, ast.IfExp):
+            return self.conditional(node, register, depth)
         if isinstance(node, ast.BinOp) and type(node.op) in ARITHMETIC:
             self.need(A_NUMBER, node.left, register, depth)
             self.need(A_NUMBER, node.right, register + 1, depth)
@@ -325,6 +327,15 @@ class _Compiler(Quantifiers):
         for jump in jumps:
             self.rows[jump] = Instruction(skip, len(self.rows) - jump - 1, 0, register)
         return ExpressionType(A_TRUTH)
+
+    def conditional(self, node: ast.IfExp, register: int, depth: int) -> ExpressionType:
+        """Compile `A if CONDITION else B`, for two numbers."""
+        self.need(A_NUMBER, node.orelse, register, depth)
+        self.need(A_TRUTH, node.test, register + 1, depth)
+        jump = self.hole()
+        self.need(A_NUMBER, node.body, register, depth)
+        self.fill(jump, opcodes.SKIP_IF_FALSE, register + 1)
+        return ExpressionType(A_NUMBER)
 
     def prefix(self, node: ast.UnaryOp, register: int, depth: int) -> ExpressionType:
         """Compile `not`, or a unary sign."""

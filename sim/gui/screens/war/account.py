@@ -131,6 +131,8 @@ class AccountPage:
             words.append(translate("A government that falls loses all its ground, whatever its forces still hold."))
         elif {"held", "returned"}.issuperset(self.account.fates):
             words.append(translate("You have all your ground. Your own dead count as a share of your population."))
+        elif self.account.shares_power:
+            words.append(translate("The settlement lets your enemies govern what they held. A split place counts half."))
         else:
             words.append(translate("Ground counts by its share of what the enemy came for. A split place counts half."))
         draw_tile(canvas, Tile(translate("Why security is {n}", n=security), " ".join(words), ROOM, hue="good"), box, False)
