@@ -20,7 +20,7 @@ calendar:
     title: "Fly to Ankara"
     text: "Drones, and a toast to the Turkic world. Moscow asks for a map of that world."
   last_night: >-
-    The squares of the west are full, and Almaty's police have stopped answering. It will be tomorrow. Your allies are
+    The squares of the west are full, and Almaty's shops are boarding up. It will be tomorrow. Your allies are
     making up their minds tonight, and you have time for two telephone calls.
   allies:
     RUS:
@@ -206,7 +206,7 @@ calendar:
     no-foreign-funds:
       title: "No money for an ally's politicians"
       narrative: "to ban the funding of an ally's politicians"
-      text: "Nobody can oppose it in public"
+      text: "It is awkward to oppose in public"
       ease: 1.3
       stance: 0.2
       bill: {independence: 2}

@@ -11,13 +11,14 @@ indicators:
     warn_below: 2
     text: >-
       When the streets rise, the police desert you if your office is below 65, the national guard below 55 and the army below 45.
-      Each brings the old guard 2,000 men. The spies add 4,000 if no ally is on its way after four days.
+      What reserves cost counts too. Each brings the old guard 1,500 men.
+      The spies add 6,000 if no ally is on its way after four days.
 
 templates:
   defection:
     on: {what: crisis_opened, crisis: kazakhstan_2022}
     requires: "office(KAZ) < needed"
-    do: [{enlist: {of: kazakhstan_2022, side: challenger, men: 2000}}]
+    do: [{enlist: {of: kazakhstan_2022, side: challenger, men: 1500}}]
 
 events:
   police-defect:
@@ -41,4 +42,4 @@ events:
     on: {what: crisis_opened, crisis: kazakhstan_2022}
     delay: 4
     requires: 'crisis_open(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers"'
-    do: [{enlist: {of: kazakhstan_2022, side: challenger, men: 4000}}]
+    do: [{enlist: {of: kazakhstan_2022, side: challenger, men: 6000}}]

@@ -13,7 +13,7 @@ replace: [bookmarks, cards, endings, measures, expect, events.kazakhstan_2022]
 include: [calendar.yaml, cards.yaml, generals.yaml]
 
 parameters:
-  calendar_defeat: 0.6
+  calendar_defeat: 1.3
   calendar_call: 0.6
   calendar_rebuff: 3
   calendar_safe: 55
@@ -21,15 +21,14 @@ parameters:
   calendar_linkage: 0.5
   calendar_plot: 1.5
   calendar_pledge: 3.2
-  calendar_rival: 1.1
-  calendar_outbid: 2.5
+  calendar_rival: 0.9
   calendar_phone: 1.2
   calendar_warning: 0.3
   calendar_resolve: 40
   calendar_call_up: 10  # about what reserves gain in this fight
   calendar_spread: 0.6
   calendar_abroad: 2
-  planned_collective_defence: 6000  # an airlift, not a corps, so the fight stays open after the vote; in 2022 some 2,500 came
+  planned_collective_defence: 7500  # an airlift, not a corps, so the fight stays open after the vote; in 2022 some 2,500 came
 
 flags: {appealed: false}  # in the announced crisis
 
@@ -116,8 +115,8 @@ endings:
   governor-general:
     title: "The Governor-General"
     condition: "security(KAZ) >= 50 and independence(KAZ) < 50"
-    text: "You are rid of the man who stood behind your chair. Several ambassadors stand there now."
-    narrative: "Kazakhstan's president was rid of his predecessor, but now depended on his allies."
+    text: "One old man used to stand behind your chair. Several ambassadors stand there now."
+    narrative: "Kazakhstan's president withstood his predecessor, but now depended on his allies."
   quiet-streets:
     title: "Closed Shutters"
     condition: "security(KAZ) >= 50"
@@ -148,4 +147,3 @@ expect:
   troops_matter:
     {mean: "security(KAZ)", given: 'granted(kazakhstan_2022) >= "peacekeepers" and not fired(police-defect)', at_least: 65}
   alone_is_costly: {mean: "security(KAZ)", given: 'granted(kazakhstan_2022) < "peacekeepers"', at_most: 45}
-  generals_matter: {mean: "security(KAZ)", given: 'fired(guard-defects) and not fired(spies-defect)', at_most: 60}

@@ -186,7 +186,7 @@ BAD = {
     "7 // 2 > 1": "is not allowed in a condition",
     "year in year": "is not allowed in a condition",
     "year is year": "is not allowed in a condition",
-    "true if true else false": "is not allowed in a condition",
+    "1 if true else false": "is a number, and a boolean is needed",
     "(true, false)": "is not allowed in a condition",
     "stability.ARD > 1": "is not allowed in a condition",
     "f'x' == 1": "is not allowed in a condition",

@@ -5,6 +5,7 @@ from datetime import date
 import numpy as np
 
 from sim.engine.calendar_forecasts import COLUMNS, rehearse_crisis
+from sim.game.forecasting.crisis_rehearsals import rehearse
 from sim.game.forecasting.hidden_information import fork_without_script
 from sim.game.review.alternatives import leave_to_ministers
 from sim.game.session import Game
@@ -38,3 +39,19 @@ def test_an_idle_convoy_goes_on_filling_the_depots():
     leave_to_ministers(game, date(2012, 5, 1).toordinal())
     assert game.space.world.events["fired"][game.names.event("first-load")] == 5
     assert not game.space.world.events["fired"][game.names.event("second-load")]
+
+
+def test_a_forecast_in_the_crisis_keeps_the_announced_events_that_are_due():
+    game = Game.start("kazakhstan-2021", 1, {"KAZ": "person"}, bookmark="two-presidents")
+    leave_to_ministers(game, date(2022, 1, 6).toordinal())
+    world = fork_without_script(game.space, game.setting).space.world
+    assert world.now["events_due"][0] <= world.due_days["day"][game.names.event("spies-defect")] == date(2022, 1, 9).toordinal()
+
+
+def test_a_president_without_his_generals_is_less_safe_even_with_allied_troops():
+    game = Game.start("kazakhstan-2021", 1, {"KAZ": "person"}, bookmark="two-presidents")
+    masked, security = fork_without_script(game.space, game.setting), {}
+    for office in (85, 66, 40):
+        masked.space.world.outcomes["office"][game.names.state("KAZ")] = office
+        security[office] = rehearse(masked, True).security
+    assert security[85] == security[66] > security[40] + 10

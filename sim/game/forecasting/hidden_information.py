@@ -54,18 +54,18 @@ def fork_without_script(space: StateBuffer, setting: Setting) -> MaskedWorld:
     """Return a fork of the world state and a copy of the static data, both without knowledge of the future."""
     fork = space.fork()
     today = int(fork.world.now["day"][0])
-    silence_script(fork)
+    silence_script(fork, setting)
     open_ends(fork, setting, today)
     return MaskedWorld(fork, setting_today(setting, dict(fork.drawn.sizes), today))
 
 
-def silence_script(space: StateBuffer) -> None:
+def silence_script(space: StateBuffer, setting: Setting) -> None:
     """Disable dated and follow-up events and switch to random crises. `setting_today` handles conditions and hazards."""
     world = space.world
     world.now["crises_mode"] = kinds.DRAWN
     world.now["next_dated"] = len(world.events)
-    world.due_days["day"] = NEVER
-    world.now["events_due"] = NEVER
+    world.due_days["day"][~reacts_to_announced_crisis(setting)] = NEVER
+    world.now["events_due"] = world.due_days["day"].min(initial=NEVER)
     world.now["script_due"] = world.now["day"]  # the script still tracks granted measures and takes readings
 
 

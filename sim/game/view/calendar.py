@@ -92,7 +92,7 @@ class Calendar(Subject):
                 tuple(other.holder for key, other in owed if other.thing == ask.thing and key != name),
                 multiply(ask.bill, calendar_forecasts.read_bill_factor(self.game.space.world, self.game.setting, index)),
                 bool(self.game.space.world.asks["is_outbid"][index]),
-                self._changes_if_kept(index) if ask.do and status in (calendars.OFFERED, calendars.OWED) else (),
+                self._changes_if_kept(index) if status in (calendars.OFFERED, calendars.OWED) else (),
             )
             for index, ((name, ask), (status, since, *_)) in enumerate(rows)
             if status != calendars.UNSEEN

@@ -329,13 +329,17 @@ class _Compiler(Quantifiers):
         return ExpressionType(A_TRUTH)
 
     def conditional(self, node: ast.IfExp, register: int, depth: int) -> ExpressionType:
-        """Compile `A if CONDITION else B`, for two numbers."""
-        self.need(A_NUMBER, node.orelse, register, depth)
+        """Compile `A if CONDITION else B`, for two numbers or two conditions."""
+        sort = self.term(node.orelse, register, depth + 1).sort
+        if sort is None:
+            return ExpressionType(None)
+        if sort not in (A_NUMBER, A_TRUTH):
+            return self.tell("wrong-sort", node.orelse, f"`if` chooses between numbers or conditions, and this is {_a(sort)}")
         self.need(A_TRUTH, node.test, register + 1, depth)
         jump = self.hole()
-        self.need(A_NUMBER, node.body, register, depth)
+        self.need(sort, node.body, register, depth)
         self.fill(jump, opcodes.SKIP_IF_FALSE, register + 1)
-        return ExpressionType(A_NUMBER)
+        return ExpressionType(sort)
 
     def prefix(self, node: ast.UnaryOp, register: int, depth: int) -> ExpressionType:
         """Compile `not`, or a unary sign."""

@@ -139,8 +139,11 @@ def describe_breach(view: View, board: Board, ask: AskView) -> str:
     ally, parts = board.allies[state], []
     if ask.has_outbid:
         parts.append(translate("It takes the rival's offer after all."))
-    if ally.price is not None:
+    owes_more = any(one != ask and one.entry.holder == state and one.status == "owed" and one.occasions for one in board.asks)
+    if ally.price is not None and (owes_more or board.steps_left("visit")):
         parts.append(translate("It takes no call in the last night, unless you keep a later pledge."))
+    elif ally.price is not None:
+        parts.append(translate("It takes no call in the last night."))
     if ally.sways:
         parts.append(translate("{state} cools too.", state=view.state_name(ally.sways)))
     return " ".join(parts)

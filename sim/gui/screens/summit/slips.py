@@ -108,7 +108,7 @@ def describe_result(board: Board, state: str) -> str:
         # Beside a likelier veto a gain can vanish, since an opponent also objects more readily as the others come round.
         noes = {member: odds.no for member, odds in idle.after.odds.items()}
         if percent(idle.after.ruling) == percent(answer.after.ruling) and noes.get(state, 1.0) < max(noes.values(), default=0.0):
-            return translate("{gain}: the risk is elsewhere", gain=gain)
+            return translate("{gain}: another ally blocks", gain=gain)
         return translate("Ruling {gain}", gain=gain)
     return translate("Ruling {gain}, {kept} if kept", gain=gain, kept=format_gain(idle.after.ruling, answer.if_kept.ruling))
 
