@@ -56,10 +56,10 @@ parameters:
   calendar_linkage: 0.5
   calendar_call: 0.6
   calendar_plot: 1.5
-  calendar_pledge: 3.2
-  calendar_rival: 0.85
-  calendar_phone: 1.0
-  calendar_warning: 0.3
+  calendar_pledge: 2.3
+  calendar_rival: 0.6
+  calendar_phone: 0.8
+  calendar_warning: 0.2
   calendar_resolve: 36
   calendar_call_up: 5
   calendar_spread: 0.6

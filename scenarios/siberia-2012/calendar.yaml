@@ -192,7 +192,7 @@ calendar:
       text: >-
         Two convoys give us light. A third would give us industry. We hear that you have one going up and down a river with
         boots. We have been patient since 1983, and we should like to make something again.
-      bill: {office: 4}
+      bill: {office: 6}
       calls:
         - day: 2012-11-12
           text: >-
@@ -214,7 +214,7 @@ calendar:
       text: >-
         Our generals won in Angola and the Ogaden. Yours have fought one war, which lasted an afternoon. The brigades live on
         our island and eat our rice. Let them take our orders, the Siberian one included.
-      bill: {independence: 12}
+      bill: {independence: 18}
       calls:
         - day: 2012-09-17
           text: >-
@@ -236,7 +236,7 @@ calendar:
       text: >-
         In 1983 you began a power station at Juraguá, and said that you would be back on Monday. We have kept the site swept.
         With turbines it could burn cane waste, and we would need fewer of your ships.
-      bill: {office: 10}
+      bill: {office: 15}
       calls:
         - day: 2012-06-11
           text: >-
@@ -257,7 +257,7 @@ calendar:
       text: >-
         A machine near Moscow mistook a cloud for a rocket, and Havana died of it. Your textbooks call this an imperialist
         attack. We do not ask for it back. We ask for one accurate sentence.
-      bill: {office: 11}
+      bill: {office: 16}
       calls:
         - day: 2012-09-25
           text: >-
@@ -278,7 +278,7 @@ calendar:
       text: >-
         Australian frigates call at Barbados, and pirates come from what was Florida. If our army is to go to Asia, something
         must stay and face the sea. You have guns that merely look at a river.
-      bill: {office: 4, troops: 0.2}
+      bill: {office: 6, troops: 0.2}
       calls:
         - day: 2012-08-06
           text: >-
@@ -298,7 +298,7 @@ calendar:
       text: >-
         We were sweetening your tea when Santo Domingo was still hunting communists. Now it joins the queue and undercuts us.
         Seniority should mean something, even after the end of the world.
-      bill: {office: 4}
+      bill: {office: 6}
       offends: DOM
       calls:
         - day: 2012-05-21
@@ -320,7 +320,7 @@ calendar:
       text: >-
         West of your Urals lie ten thousand kilometres of rail that go nowhere. Lend us one convoy, and we shall lay four
         hundred from sea to sea. Everybody has promised us a canal. We would settle for a train.
-      bill: {office: 4}
+      bill: {office: 6}
       calls:
         - day: 2012-10-08
           text: >-
@@ -342,7 +342,7 @@ calendar:
       text: >-
         The joint force has fought in one country, and it is ours. Yet it is commanded from a beach, by people who were last
         shot at in Africa. Our comandante cannot spell, but he was shot at on Tuesday.
-      bill: {independence: 7}
+      bill: {independence: 10}
       offends: CUB
       calls:
         - day: 2012-07-19
@@ -365,7 +365,7 @@ calendar:
       text: >-
         God gave us nineteen volcanoes and no oil. You carry fuel across an ocean to people who are sitting on a boiler. Send
         turbines once, brother, and your tankers need hardly come again.
-      bill: {office: 10}
+      bill: {office: 15}
       calls:
         - day: 2012-08-20
           text: >-
@@ -387,7 +387,7 @@ calendar:
       text: >-
         The rebels walk, and so do we, so we never meet except by accident. You have the last helicopters in the socialist
         world. Lend them for one dry season, and we shall have men to spare for your river.
-      bill: {office: 3, troops: 0.2}
+      bill: {office: 4, troops: 0.2}
       calls:
         - day: 2012-12-03
           text: >-
@@ -407,7 +407,7 @@ calendar:
       text: >-
         You have a province that the maps give to somebody else. What a coincidence! Nicoya was ours until 1824. Say so, and we
         shall find it much easier to see your point about Manchuria.
-      bill: {independence: 5}
+      bill: {independence: 8}
       offends: DOM
       calls:
         - day: 2012-07-25
@@ -428,7 +428,7 @@ calendar:
       text: >-
         Every tanker brings a bill, and we keep them all in a dry place. We owe you eleven years of everything that we grow. A
         debtor cannot volunteer, brother. He can only be collected.
-      bill: {office: 9}
+      bill: {office: 14}
       calls:
         - day: 2012-11-19
           text: >-
@@ -449,7 +449,7 @@ calendar:
       text: >-
         We have three harvests in the warehouses, and you have children who have never seen a sweet. All that stands between
         them is one convoy. In business this is called an opportunity.
-      bill: {office: 3}
+      bill: {office: 4}
       calls:
         - day: 2012-06-25
           text: >-
@@ -471,7 +471,7 @@ calendar:
       text: >-
         You gave a Dominican the corner office, and nothing to sign. We have had generals, and we did not enjoy it. No brigade
         should move, yours included, without a civilian's signature.
-      bill: {independence: 11}
+      bill: {independence: 16}
       calls:
         - day: 2012-10-15
           text: >-
@@ -491,7 +491,7 @@ calendar:
       text: >-
         Our oil comes thirty-five days, last in the queue, past a country that sells it. Waive one clause of the treaty. We get
         petrol, you get a convoy back, and only the doctrine is hurt.
-      bill: {office: 7, independence: 2}
+      bill: {office: 10, independence: 3}
       offends: CUB
       calls:
         - day: 2012-09-10
@@ -513,7 +513,7 @@ calendar:
       text: >-
         Congress has a naive question: do the Manchurians want to be Siberian? It could be settled by asking them. We can lend
         you the boxes. They have a slot at the top, and nothing in them to begin with.
-      bill: {office: 5, independence: 6}
+      bill: {office: 8, independence: 9}
       calls:
         - day: 2012-12-10
           text: >-
@@ -533,7 +533,7 @@ calendar:
       text: >-
         We are the only member that holds elections, and our opposition keeps reading out a list of Cuban librarians. Cuba will
         not listen to us. It might listen to its electricity.
-      bill: {office: 4}
+      bill: {office: 6}
       offends: CUB
       calls:
         - day: 2012-05-14
@@ -554,7 +554,7 @@ calendar:
       text: >-
         You pay us in tractors. They have excellent heaters. We now have one for every nine farmers, and cannot get anybody to
         take them as change. We understand that Yakutia produces something smaller.
-      bill: {office: 6, independence: 3}
+      bill: {office: 9, independence: 4}
       calls:
         - day: 2012-12-17
           text: >-

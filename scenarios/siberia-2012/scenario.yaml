@@ -55,7 +55,7 @@ parameters:
   calendar_linkage: 0.5
   calendar_call: 0.6
   calendar_plot: 1.5
-  calendar_pledge: 2.7  # with only three allies, a pledge to each must not settle the vote
+  calendar_pledge: 3.2  # with only three allies, a pledge to each must not settle the vote
   calendar_rival: 0.85
   calendar_phone: 1.0
   calendar_warning: 0.3

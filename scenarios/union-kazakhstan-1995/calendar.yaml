@@ -198,7 +198,7 @@ calendar:
       text: "They would see that nobody is fleeing"
       ease: 1.4
       stance: 0.2
-      bill: {independence: 3}
+      bill: {independence: 6}
       passed: "The observers find the refugees at home, having lunch."
       plot:
         title: "A train of refugees"
@@ -211,7 +211,7 @@ calendar:
       text: "The Kremlin has had two lessons in this"
       ease: 1.4
       stance: 0.2
-      bill: {office: 2}
+      bill: {office: 5}
       passed: "The letter is found in a safe, and its author in a new post in Chukotka."
       plot:
         title: "A letter from forty colonels"
@@ -224,7 +224,7 @@ calendar:
       text: "Every line to the south crosses your north"
       ease: 1.4
       stance: 0.2
-      bill: {independence: 2}
+      bill: {independence: 5}
       passed: "The pickets find a sentry on each set of points, and go fishing."
       plot:
         title: "Pickets on the grain line"
@@ -238,7 +238,7 @@ calendar:
       acts: [2, 3]
       ease: 1.4
       stance: 0.2
-      bill: {office: 2}
+      bill: {office: 5}
       passed: "The bloc's edition is seized. It turns out to have Australia upside down."
       plot:
         title: "A map with something for all"
@@ -253,7 +253,7 @@ calendar:
       text: >-
         You ask why the 40th Army is not paid. It is a fair question, and we put it back to you. Fifteen million more a month,
         and most of it would come straight home in the soldiers' pockets.
-      bill: {office: 13}
+      bill: {office: 16}
       calls:
         - day: 1995-04-03
           text: >-
@@ -275,7 +275,7 @@ calendar:
       text: >-
         The whole country drilled that field, and the whole country put out the fire. It burned for four hundred days. We do not
         say that it is ours. We say that it is common.
-      bill: {office: 3, independence: 14}
+      bill: {office: 4, independence: 17}
       calls:
         - day: 1995-05-29
           text: >-
@@ -297,7 +297,7 @@ calendar:
       text: >-
         The president does not cling to office. He merely feels that the reforms are at a decisive stage, as they have been
         since 1985. It would come best from you, since you want the job.
-      bill: {office: 5}
+      bill: {office: 6}
       offends: RUS
       calls:
         - day: 1995-06-12
@@ -318,7 +318,7 @@ calendar:
       text: >-
         When you closed the test site, there was a device already down the shaft. The physicists say that the safest way to
         remove it is to set it off. They would naturally take readings.
-      bill: {office: 15}
+      bill: {office: 18}
       calls:
         - day: 1995-05-31
           text: >-
@@ -337,7 +337,7 @@ calendar:
       text: >-
         There is a perfectly good pipe to Samara. We cannot think why you keep looking at China. A country with one pipe has one
         friend, and that is so much simpler.
-      bill: {independence: 16}
+      bill: {independence: 19}
       calls:
         - day: 1995-04-24
           text: >-
@@ -356,7 +356,7 @@ calendar:
       text: >-
         Six million of your people would feel calmer with a second passport. They would keep it in a drawer. We should hardly
         ever need to protect them.
-      bill: {office: 6, independence: 8}
+      bill: {office: 7, independence: 10}
       calls:
         - day: 1995-03-27
           text: >-
@@ -377,7 +377,7 @@ calendar:
       text: >-
         We pay three fifths of this Union and get one chair. We want twenty million a month back. It will come off the end of
         the payroll, wherever that is. Oh, is it?
-      bill: {office: 3}
+      bill: {office: 4}
       offends: UNI
       calls:
         - day: 1995-05-22
@@ -399,7 +399,7 @@ calendar:
       text: >-
         Our people went out to you at twenty, with a song and a tent. They are sixty now, and you want them to learn the dative
         in Kazakh. We have not managed it in Belarusian.
-      bill: {office: 10}
+      bill: {office: 12}
       calls:
         - day: 1995-04-10
           text: >-
@@ -420,7 +420,7 @@ calendar:
       text: >-
         We hear that you have put something aside for the 40th Army. A soldier eats it and it is gone. A tractor lasts for
         years, if you buy a second one for parts.
-      bill: {office: 3}
+      bill: {office: 4}
       calls:
         - day: 1995-05-03
           text: >-
@@ -441,7 +441,7 @@ calendar:
       text: >-
         We are sending our warheads back to Russia, and feel foolish doing it alone. You say that yours are the Union's. Then
         why do you mention them in every speech?
-      bill: {independence: 9}
+      bill: {independence: 11}
       calls:
         - day: 1995-04-26
           text: >-
@@ -461,7 +461,7 @@ calendar:
       text: >-
         You have oil, and we have children. The Union should recognise which is the greater expense. Twenty million more a
         month. You need not pay it; you need only not be paid.
-      bill: {office: 4}
+      bill: {office: 5}
       calls:
         - day: 1995-03-20
           text: >-
@@ -482,7 +482,7 @@ calendar:
       text: >-
         Foreigners are confused about who leads Central Asia. We had observatories when you had sheep. It would be a kindness to
         the foreigners if you told them.
-      bill: {office: 5, independence: 5}
+      bill: {office: 6, independence: 6}
       calls:
         - day: 1995-06-05
           text: >-
@@ -503,7 +503,7 @@ calendar:
       text: >-
         We both live downstream of the Kyrgyz, who have begun to speak of water as a product. If we two refuse to pay, they can
         hardly keep it.
-      bill: {office: 3}
+      bill: {office: 4}
       offends: KGZ
       calls:
         - day: 1995-06-26
@@ -525,7 +525,7 @@ calendar:
       text: >-
         You sell what is under your ground, and call it trade. We give away what falls on ours, and you call it nature. If you
         paid a little, Tashkent would be ashamed not to. Well, it would be alone.
-      bill: {office: 4}
+      bill: {office: 5}
       offends: UZB
       calls:
         - day: 1995-06-28
@@ -545,7 +545,7 @@ calendar:
       text: >-
         Our epic is a thousand years old this summer, approximately. We have invited sixty countries, and have since looked in
         the treasury. The hero's mother was very nearly a Kazakh.
-      bill: {office: 3}
+      bill: {office: 4}
       calls:
         - day: 1995-07-17
           text: >-
@@ -566,7 +566,7 @@ calendar:
       text: >-
         It is three hours from our capital to yours, and nine posts. Each takes a melon. By Alma-Ata we are exporting the lorry.
         Could we not be one country, for vegetables?
-      bill: {office: 4, independence: 4}
+      bill: {office: 5, independence: 5}
       calls:
         - day: 1995-07-24
           text: >-
@@ -584,7 +584,7 @@ calendar:
       text: >-
         Everybody has voted to defend our border, and we have the minutes to prove it. We have tried showing them to the
         Afghans. Might we have one battalion as well?
-      bill: {office: 4, troops: 0.2}
+      bill: {office: 5, troops: 0.2}
       calls:
         - day: 1995-04-07
           text: >-
@@ -602,7 +602,7 @@ calendar:
       title: "Northern wheat, on credit"
       narrative: "to supply wheat on credit"
       text: "We should like to borrow three hundred thousand tonnes of wheat. We say borrow because both of us have parliaments."
-      bill: {office: 9}
+      bill: {office: 11}
       calls:
         - day: 1995-03-22
           text: >-
@@ -622,7 +622,7 @@ calendar:
       text: >-
         We have a war, and a transfer that was calculated for a peace. Fifteen million more would buy bandages. Nobody will
         propose it, because nobody needs our vote. Do you?
-      bill: {office: 4}
+      bill: {office: 5}
       calls:
         - day: 1995-06-14
           text: >-

@@ -182,9 +182,9 @@ calendar:
       title: "Presidents meet only in council"
       narrative: "to let the presidents meet only in council"
       text: "Hunting trips included"
-      ease: 1.6
+      ease: 1.4
       stance: 0.2
-      bill: {office: 2}
+      bill: {office: 5}
       passed: "The lodge is aired for nothing. The bison have a quiet weekend."
       plot:
         title: "A weekend in the forest"
@@ -195,9 +195,9 @@ calendar:
       title: "Banknotes by head of population"
       narrative: "to share out banknotes by population"
       text: "The mint is in Russia, but it is yours"
-      ease: 1.6
+      ease: 1.4
       stance: 0.2
-      bill: {independence: 2}
+      bill: {independence: 5}
       passed: "The money trains leave with an escort from each republic, all watching each other."
       plot:
         title: "No cash for the mountains"
@@ -208,9 +208,9 @@ calendar:
       title: "One price for oil in the Union"
       narrative: "to set one price for oil"
       text: "A discount would have to be given to all"
-      ease: 1.6
+      ease: 1.4
       stance: 0.2
-      bill: {independence: 2}
+      bill: {independence: 5}
       passed: "Russia finds that it cannot afford to be generous to everybody."
       plot:
         title: "Cheap oil for neutrals"
@@ -222,9 +222,9 @@ calendar:
       narrative: "to keep the party archives sealed"
       text: "Most of those present are in them"
       acts: [2, 3]
-      ease: 1.6
+      ease: 1.4
       stance: 0.2
-      bill: {office: 2}
+      bill: {office: 5}
       passed: "History is postponed for seventy-five years."
       plot:
         title: "The Politburo's minutes"
@@ -240,7 +240,7 @@ calendar:
       text: >-
         A fifth of our land ticks. The reactor was the Union's, and so was the silence. You have a loan coming, which you mean
         to give to colonels. We have children who need to live somewhere else.
-      bill: {office: 3}
+      bill: {office: 4}
       calls:
         - day: 1993-04-26
           text: >-
@@ -262,7 +262,7 @@ calendar:
       text: >-
         We built the lorries that built the oilfields. Now we are told that geology is destiny. Declare the wells common
         property. You would get the duties, and we would get through the winter.
-      bill: {office: 8}
+      bill: {office: 10}
       offends: KAZ
       calls:
         - day: 1993-05-24
@@ -284,7 +284,7 @@ calendar:
       text: >-
         One city cannot hold two governments. We have clean streets, and no ambitions. Send us the ministries. You could keep
         the Kremlin, for receptions.
-      bill: {office: 4, independence: 8}
+      bill: {office: 5, independence: 10}
       calls:
         - day: 1993-06-01
           text: >-
@@ -305,7 +305,7 @@ calendar:
       text: >-
         We were the Union's assembly shop. The parts still come, and the tractors still leave the line. They have filled the
         yard and the football ground. Somebody used to buy them. We think it was you.
-      bill: {office: 6}
+      bill: {office: 7}
       calls:
         - day: 1993-03-29
           text: >-
@@ -327,7 +327,7 @@ calendar:
       text: >-
         For seventy years the first man sat in Moscow and the second was sent to us. Let the presidency go round. We suggest
         beginning in the middle of the alphabet, at about K.
-      bill: {office: 4, independence: 12}
+      bill: {office: 5, independence: 14}
       calls:
         - day: 1993-06-07
           text: >-
@@ -349,7 +349,7 @@ calendar:
       text: >-
         The Americans have come to sign for Tengiz, and ask who owns it. It is an embarrassing question to be asked at home.
         Give up the Union's share, and we can give them an answer.
-      bill: {independence: 7}
+      bill: {independence: 8}
       offends: BLR
       calls:
         - day: 1993-04-06
@@ -371,7 +371,7 @@ calendar:
       text: >-
         You set off four hundred and fifty bombs on our steppe, and told the shepherds to lie in a ditch. The army has had its
         use of us. It can wait a little for its money, as they did.
-      bill: {office: 4}
+      bill: {office: 5}
       calls:
         - day: 1993-05-17
           text: >-
@@ -392,7 +392,7 @@ calendar:
       text: >-
         A hundred of your largest missiles stand in our pastures. If they are ever fired, the answer will come to our address.
         We do not want the button. We want to be asked.
-      bill: {independence: 14}
+      bill: {independence: 17}
       calls:
         - day: 1993-06-28
           text: >-
@@ -412,7 +412,7 @@ calendar:
       text: >-
         We dried up a sea to clothe you, and you paid in tractors that did not start. Liverpool has a price for cotton. It is
         printed every day. We can send you the newspaper.
-      bill: {office: 7}
+      bill: {office: 8}
       calls:
         - day: 1993-04-19
           text: >-
@@ -434,7 +434,7 @@ calendar:
         There is a headquarters across the square from our government, and it does not return our calls. You cannot pay it, and
         we can. Think of it as a saving.
       when: "commands(UNI, turkestan-district)"
-      bill: {independence: 11}
+      bill: {independence: 13}
       calls:
         - day: 1993-05-31
           text: >-
@@ -456,7 +456,7 @@ calendar:
       text: >-
         The Kyrgyz have a dam that we all built. They want to open it in winter, to warm themselves. Cotton does not grow in
         winter. There used to be a man in Moscow who explained this to them.
-      bill: {office: 4}
+      bill: {office: 5}
       offends: KGZ
       calls:
         - day: 1993-06-21
@@ -478,7 +478,7 @@ calendar:
       text: >-
         We are twenty-one million, and we hear that the Kazakhs are measuring your office. Your last vice-president locked you
         in a villa. Take one of ours. He would ask us first.
-      bill: {office: 5, independence: 7}
+      bill: {office: 6, independence: 8}
       calls:
         - day: 1993-07-12
           text: >-
@@ -499,7 +499,7 @@ calendar:
       text: >-
         We have no oil and no gas. We have a lake behind a wall, and if we keep it until December we have light. Our neighbours
         regard this as theft. Would you tell them that it is physics?
-      bill: {independence: 4}
+      bill: {independence: 5}
       offends: UZB
       calls:
         - day: 1993-06-23
@@ -520,7 +520,7 @@ calendar:
       text: >-
         We have done all that the Western economists advised, and they are very pleased with us. Our pensioners are selling
         their medals. It would be a small sum for you. Everything about us is small.
-      bill: {office: 7}
+      bill: {office: 8}
       calls:
         - day: 1993-05-04
           text: >-
@@ -542,7 +542,7 @@ calendar:
       text: >-
         Three summers ago neighbours in Osh killed each other over a field, until your troops came. The field is still there. We
         would sleep better with a regiment that is related to nobody.
-      bill: {office: 4, troops: 0.2}
+      bill: {office: 5, troops: 0.2}
       calls:
         - day: 1993-06-04
           text: >-
@@ -562,7 +562,7 @@ calendar:
       text: >-
         Some Canadians have found a mountain of ours to be partly gold. By law it must go to your vault, where it would be
         lonely. Might we sell it ourselves?
-      bill: {independence: 9}
+      bill: {independence: 11}
       calls:
         - day: 1993-07-19
           text: >-
@@ -583,7 +583,7 @@ calendar:
       text: >-
         You left Afghanistan, but it has not left us. It comes over the river every night, on inner tubes. It is the Union's
         border. We only live behind it.
-      bill: {office: 3, troops: 0.2}
+      bill: {office: 4, troops: 0.2}
       calls:
         - day: 1993-07-14
           text: >-
@@ -604,7 +604,7 @@ calendar:
       text: >-
         The plan told us to grow cotton, and said that bread would be sent. We have kept our half of the plan. There are two
         crowds in Dushanbe, and the bakery is between them.
-      bill: {office: 3}
+      bill: {office: 4}
       calls:
         - day: 1993-03-22
           text: >-
@@ -626,7 +626,7 @@ calendar:
         Your division in Dushanbe is neutral. It sells to both sides at the same price. Put it under our orders, and at least
         there will be one customer.
       when: "commands(UNI, dushanbe-division)"
-      bill: {office: 3, independence: 7}
+      bill: {office: 4, independence: 8}
       calls:
         - day: 1993-05-06
           text: >-
@@ -647,7 +647,7 @@ calendar:
       text: >-
         Every train that reaches us crosses Uzbekistan, and some of them come out again. Tashkent would like to choose our
         ministers. Tell it that they are chosen in Moscow, as they always were.
-      bill: {office: 4}
+      bill: {office: 5}
       offends: UZB
       calls:
         - day: 1993-07-26
