@@ -18,7 +18,7 @@ calendar:
   abroad:
     to: TUR
     title: "Fly to Ankara"
-    text: "Drones, and a toast to the Turkic world. Moscow asks for a map of that world."
+    text: "Contracts, and a toast to the Turkic world. Moscow asks for a map of that world."
   last_night: >-
     The squares of the west are full, and Almaty's shops are boarding up. It will be tomorrow. Your allies are
     making up their minds tonight, and you have time for two telephone calls.
@@ -541,7 +541,7 @@ calendar:
         - day: 2021-08-24
           when: "fired(taliban_2021)"
           text: >-
-            Kabul has fallen, and white flags fly on the bridges of the Panj. Dushanbe asks for your air assault brigade. Its
+            Kabul has fallen, and white flags fly on the bridges of the Panj. Dushanbe asks for your mountain brigade. Its
             barracks are three hours from Almaty, which is why you like it there.
         - day: 2021-12-01
           when: "fired(taliban_2021)"

@@ -9,6 +9,8 @@ from sim.game.forecasting.crisis_rehearsals import rehearse
 from sim.game.forecasting.hidden_information import fork_without_script
 from sim.game.review.alternatives import leave_to_ministers
 from sim.game.session import Game
+from sim.game.turns.table import Table
+from sim.game.view.calendar import Calendar
 
 RELEASES = ("cuba-releases", "nicaragua-releases", "dominicans-release")
 
@@ -55,3 +57,15 @@ def test_a_president_without_his_generals_is_less_safe_even_with_allied_troops()
         masked.space.world.outcomes["office"][game.names.state("KAZ")] = office
         security[office] = rehearse(masked, True).security
     assert security[85] == security[66] > security[40] + 10
+
+
+def test_a_bill_that_the_rival_has_raised_shows_the_generals_that_it_would_lose():
+    game = Table.start("kazakhstan-2021", "KAZ", "two-presidents", 1, ("decision",)).game
+    seen = Calendar(game, "KAZ")
+    ask = next(ask for ask in seen.asks() if 0 < ask.entry.bill.office < 10)
+    game.space.world.calendar["courted"] = game.names.state(ask.entry.holder)
+    game.space.world.outcomes["office"][game.names.state("KAZ")] = 65 + ask.entry.bill.office
+    (change,) = seen._changes_if_kept([*seen.entry.asks].index(ask.id))
+    assert (change.name, change.value) == ("generals", -1)
+    game.space.world.outcomes["office"][game.names.state("KAZ")] = 65
+    assert seen.phone_changes("KGZ")[0].value < 0 and not seen.phone_changes("RUS")

@@ -136,6 +136,15 @@ class Calendar(Subject):
         ally = self.allies()[state]
         return ally.price if ally.price is not None and ally.relation != "friend" else BillEntry()
 
+    @cached_until_change
+    def phone_changes(self, state: str) -> tuple[Indicator, ...]:
+        """Return what paying a member's `phone_bill` would do to the scenario's indicators."""
+        if not self.game.scenario.indicators:
+            return ()
+        fork = self.game.space.fork()
+        calendar_forecasts.suppose(fork.world, self.game.setting, kinds.PHONE, calendars.DIAL, -1, self.game.names.state(state))
+        return indicator_changes(self.game, str(self.seat), fork.world)
+
     def courted(self) -> str:
         """Return the member to which the rival goes after the open visit or telephone call, or ""."""
         return next((state for state, ally in self.allies().items() if ally.is_courted), "")
@@ -309,6 +318,9 @@ class Calendar(Subject):
         if not self.game.scenario.indicators:
             return ()
         fork = self.game.space.fork()
+        if fork.world.asks["status"][ask] == calendars.OFFERED:  # the pledge fixes the bill, which the rival may have raised
+            holder = self.game.setting.ask_definitions["holder"].item(ask)
+            calendar_forecasts.suppose(fork.world, self.game.setting, kinds.VISIT, calendars.PLEDGE, ask, holder)
         calendar_forecasts.suppose(fork.world, self.game.setting, kinds.CALL, calendars.KEEP, ask, -1)
         return indicator_changes(self.game, str(self.seat), fork.world)
 

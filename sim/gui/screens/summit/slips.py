@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from sim.game.view.calendar import AskView
+from sim.game.view.calendar_indicators import describe_changes
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.theme import mix_colours
@@ -81,7 +82,8 @@ def phone_slip(view: View, board: Board, state: str) -> Slip:
     if ally.relation == "friend":
         also = translate("It will also speak to: {state}", state=view.state_name(ally.sways)) if ally.sways else ""
         return Slip(translate("You kept your word"), "good", translate("Owes you a favour"), also, is_live=True, is_marked=True)
-    return Slip(translate("Its price"), "second", board.calendar.say(phone.title), describe_bill(ally.price), is_live=True)
+    cost = ", ".join((describe_bill(ally.price), *describe_changes(board.calendar.phone_changes(state), view.game.names)))
+    return Slip(translate("Its price"), "second", board.calendar.say(phone.title), cost, is_live=True)
 
 
 def read_slip(view: View, board: Board, state: str) -> Slip:
@@ -107,7 +109,8 @@ def describe_result(board: Board, state: str) -> str:
     if answer.if_kept is None:
         # Beside a likelier veto a gain can vanish, since an opponent also objects more readily as the others come round.
         noes = {member: odds.no for member, odds in idle.after.odds.items()}
-        if percent(idle.after.ruling) == percent(answer.after.ruling) and noes.get(state, 1.0) < max(noes.values(), default=0.0):
+        is_blocked = any(no >= 0.5 for member, no in noes.items() if member != state)
+        if percent(idle.after.ruling) == percent(answer.after.ruling) and is_blocked:
             return translate("{gain}: another ally blocks", gain=gain)
         return translate("Ruling {gain}", gain=gain)
     return translate("Ruling {gain}, {kept} if kept", gain=gain, kept=format_gain(idle.after.ruling, answer.if_kept.ruling))
