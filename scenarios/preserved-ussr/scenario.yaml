@@ -7,7 +7,7 @@ premise: "The Soviet Union survived the failed coup of August 1991 in a looser f
 summary: "In December 1991 eight republics sign a Union instead of ending one. It has a president, an army and no taxes. Who pays the army, and whom does it obey?"
 briefing: "There are two presidents in Moscow. Mikhail Gorbachev, the Union's, commands the army; Boris Yeltsin, Russia's, collects the money. Tax, army, currency, resources and exit are shared for now, and each can move to the Union or to the republics. A garrison that goes unpaid will obey whoever feeds it."
 extends: real-timeline
-replace: [reference, map.place_names, events, units, measures, expect, endings, states.RUS.objectives, states.RUS.active_military, pairs.RUS-UKR, pairs.RUS-USA]
+replace: [reference, map.place_names, events, units, measures, expect, endings, threads, states.RUS.objectives, states.RUS.active_military, pairs.RUS-UKR, pairs.RUS-USA]
 remove:
   - states.ARM.objectives
   - states.KAZ.objectives
@@ -49,6 +49,7 @@ remove:
 include:
   - union.yaml
   - facts.yaml
+  - threads.yaml
   - leaders.yaml
   - founding.yaml
   - treaty.yaml

@@ -4,42 +4,52 @@
 endings:
   war-of-the-garrisons:
     title: "The War of the Garrisons"
+    narrative: "The rivalry between the Union and Russian presidents culminated in a war between units of the former Soviet Army."
     text: "Men in the same uniform killed each other over which president paid them. Whatever flag flies now, that is what the Union is remembered for."
     condition: "fired(garrison-war)"
   russia-divided:
     title: "Russia Divided"
+    narrative: "Russia's claim to sovereignty set a precedent for its own autonomous republics, and Tatarstan separated from it."
     text: "Russia claimed sovereignty from the Union, and Kazan used the same words on Russia. The train to Siberia now stops at two borders."
     condition: "present(TAT)"
   late-divorce:
     title: "A Late Divorce"
+    narrative: "The treaty of 1991 only postponed the break-up of the Union. A military alliance of former republics outlived it."
     text: "The Union outlived 1991, but not its own accounts. The republics parted, and kept the security treaty."
     condition: "flag(union-ended) and members(CSTO) > 3"
   separate-ways:
     title: "Separate Ways"
+    narrative: "The Union eventually broke up, and no broad alliance of its former republics took its place."
     text: "The Union is gone, and hardly anybody stayed for the alliance. The old internal borders have watchtowers."
     condition: "flag(union-ended)"
   marshals:
     title: "The Marshals"
+    narrative: "The dispute over the army's pay ended in military rule, and the Union is governed by a committee of marshals."
     text: "The army has settled the question of who pays it. The Union stands, and the evening news is read in uniform."
     condition: "flag(marshals)"
   greater-russia:
     title: "Greater Russia"
+    narrative: "Dual power in Moscow ended with the merger of the two presidencies. The Union keeps its name, but is run by the Russian government."
     text: "Moscow had one president too many. The Union keeps its name and its anthem, and is run from a department of the Russian government."
     condition: "flag(merged)"
   renewed-federation:
     title: "A Renewed Federation"
+    narrative: "The Union has since developed into a federation, with its own tax, a single army and a directly elected president."
     text: "One tax, one army and a president whom the voters chose. The treaty of 1991 has become a country."
     condition: "count(members(USS), population(it) > 1000000) >= 6 and variable(tax-clause) == 2 and variable(army-clause) == 2 and variable(presidency-clause) == 1"
   russias-six:
     title: "Russia's Six"
+    narrative: "The Union survives as a loose association, alongside a military alliance of Russia, Armenia, Belarus, Kazakhstan, Kyrgyzstan and Tajikistan."
     text: "The Union survives, loosely. What counts is the alliance: Russia, Armenia, Belarus, Kazakhstan, Kyrgyzstan and Tajikistan."
     condition: "members(CSTO) == 6 and member(RUS, CSTO) and member(ARM, CSTO) and member(BLR, CSTO) and member(KAZ, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO)"
   common-market:
     title: "A Common Market"
+    narrative: "The Union has become mainly an economic association, with a common currency but no single army."
     text: "Each republic has its own army, and pays it in the same roubles. Nobody would die for this Union, and few want to leave it."
     condition: "count(members(USS), population(it) > 1000000) >= 5 and variable(currency-clause) == 2 and variable(army-clause) < 2 and commands(RUS, russian-districts)"
   permanent-negotiation:
     title: "The Permanent Negotiation"
+    narrative: "The Union has endured without a final settlement of the division of powers between the centre and the republics."
     text: "Nothing has been settled, and the Union is still there. The presidents meet again in spring."
 
 states:

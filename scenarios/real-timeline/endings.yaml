@@ -18,6 +18,7 @@ endings:
     title: "The Inner Circle"
     games_from: 2024-01-01
     condition: "members(CSTO) <= 4"
+    narrative: "Successive departures have reduced the alliance to Russia and a few close allies."
     text: "Russia is left with two or three allies. The others have concluded that the treaty costs more than it gives."
   armenia-leaves:
     title: "Without Armenia"
@@ -38,4 +39,5 @@ endings:
   paper-alliance:
     title: "An Alliance on Paper"
     games_from: 2024-01-01
+    narrative: "The organisation continues to meet, but its guarantee of mutual defence is widely doubted."
     text: "The summits meet and the exercises are held. Few expect troops to come when a member calls."

@@ -7,6 +7,7 @@ premise: "The Soviet Union dissolved in December 1991, leaving its successor sta
 summary: "Six states sign at Tashkent, nine are in by 1994, three do not renew in 1999. What happened to them is scripted as fact; what they and their council made of it is not."
 include:
   - facts.yaml
+  - threads.yaml
   - states.yaml
   - towns.yaml
   - pairs.yaml

@@ -9,6 +9,7 @@ briefing: "In September 1983 a false alarm became a war. What was left of the So
 credit: "Adapted, with changes, from 1983: Doomsday by the Alternative History Wiki contributors (althistory.fandom.com), under CC BY-SA 3.0 (creativecommons.org/licenses/by-sa/3.0)."
 include:
   - facts.yaml
+  - threads.yaml
   - states.yaml
   - pairs.yaml
   - organisations.yaml

@@ -31,7 +31,7 @@ def scenario_digest(suite: Suite) -> str:
     firsts = {(case.scenario, case.bookmark): case for case in suite.cases[: len(suite.starts)]}
     games, digest = [case.start().game for case in firsts.values()], hashlib.sha256()
     for text in dict.fromkeys(game.beginning.scenario_text for game in games):
-        seen = {key: value for key, value in json.loads(text).items() if key != "portraits"}  # only the window shows them
+        seen = {key: value for key, value in json.loads(text).items() if key not in ("portraits", "threads")}  # no seat sees them
         digest.update(json.dumps(remove_translations(seen)).encode())
     for game in games:
         digest.update(game.digest().encode())

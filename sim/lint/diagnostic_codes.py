@@ -372,6 +372,12 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "spell the name as in `government.leader` or the `leader` effect",
     ),
     CodeInfo(
+        "unused-thread-entry",
+        "meaning",
+        "an id in a thread's `includes` matches no event, card or clause",
+        "correct the id or remove it",
+    ),
+    CodeInfo(
         "unguarded-leader",
         "meaning",
         "in living history, an event, a choice or a card names a leader, and nothing asks whether that leader is in office",

@@ -1,7 +1,9 @@
 """The article reads as history: a premise, causes before effects, the player's decisions, and true superlatives."""
 
 import re
+from dataclasses import replace
 from functools import cache
+from itertools import pairwise
 
 import pytest
 from article.test_article_claims import RUNS, paragraphs, section, timeline_of
@@ -89,3 +91,37 @@ def test_a_calendars_pledges_say_what_was_promised():
     cited = {claim.events[0]: claim.text for claim in claims(compose(timeline)) if claim.events}
     asks, pledges = [*timeline.scenario.calendar.asks.values()], [row for row in timeline.rows if row.kind == kinds.E_PLEDGED]
     assert pledges and all(asks[row.subject].narrative["en"] in cited[int(row.serial)] for row in pledges)
+
+
+@pytest.mark.parametrize(("world", "seed"), [*RUNS, ("siberia", 21), ("preserved-ussr", 22)])
+def test_each_period_has_a_title_and_no_fact_is_told_twice(world, seed):
+    article = article_of(world, seed)
+    assert all(": " in one.title for one in article.sections[0].sections if one.anchor.startswith("period-"))
+    text = " ".join(claim.text for claim in claims(article))
+    for fault in (
+        r"provide that a Cuban general", r"passed to Azerbaijan\. Azerbaijan took", r"let it go\. \w+ left the Union",
+        r"Tatarstan broke away", r"Costa Rica ratified the treaty", r"stalemate[^.]*\. [^.]*took Karabakh",
+        r"provid\w+ that [^.]* in \w+ \d{4}\.", r"(cut|raised) the subsidies to", r"the Confederation for a statement",
+        r"government of [^.]* fell[^.]*\. [^.]* was overthrown",
+    ):  # fmt: skip
+        assert not re.search(fault, text)
+    assert not [one for one in paragraphs(article) if one.heading and "Sudan" in one.heading.text]
+
+
+def test_a_proposal_is_followed_by_its_result():
+    texts = [claim.text for run in (*RUNS, ("preserved-ussr", 22)) for claim in claims(article_of(*run))]
+    results = [after for before, after in pairwise(texts) if "proposed a single Union bank" in before]
+    assert results and all(re.search("the proposal|a single bank took over", one) for one in results)
+
+
+def test_a_players_orders_of_one_kind_share_a_sentence():
+    timeline = timeline_of("preserved-ussr", 22)
+    cuts = {int(row.serial) for row in timeline.rows if row.kind == kinds.E_TRANSFER_CUT}
+    for period in (periods := compose(replace(timeline, players=("UNI",))).sections[0].sections):
+        assert sum(not cuts.isdisjoint(claim.events) for one in period.paragraphs for claim in one.claims) <= 1
+    assert any("cut the subsidies" in claim.text for period in periods for one in period.paragraphs for claim in one.claims)
+
+
+@pytest.mark.parametrize("world", ["siberia", "preserved-ussr"])
+def test_every_ending_of_a_campaign_has_a_narrative(world):
+    assert all(one.narrative for one in start_of(world, (), "scripted", False).scenario.endings.values())

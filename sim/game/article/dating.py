@@ -41,6 +41,10 @@ class Dater:
         """Make the next date a full one."""
         self.previous, self.relative = None, 0
 
+    def change_subject(self) -> None:
+        """Keep the next date from being counted from the last, which would suggest a connection."""
+        self.relative = MOST_RELATIVE
+
     def dated(self, clause: str, day: int, is_exact: bool, is_effect: bool, may_trail: bool) -> str:
         """Return a clause with its date.
 

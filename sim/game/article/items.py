@@ -38,6 +38,8 @@ class Item:
     echoes: list["Item"] = field(default_factory=list)
     """Later items that its sentence covers: other states' same decision, or the same appeal with the same result."""
     is_repeat: bool = False
+    covered: list[np.record] = field(default_factory=list)
+    """The rows of other items whose sentences would only repeat its own."""
 
     @property
     def first(self) -> np.record:

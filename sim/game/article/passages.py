@@ -4,9 +4,10 @@ from collections import Counter
 from dataclasses import dataclass, replace
 from datetime import date
 
-from sim.game.article.items import AUTHORED, Item
-from sim.game.article.stories import AFTERMATH, NEW_MAP, Stories, Story
-from sim.game.article.wording import ROUTINE_ORDERS
+from sim.game.article.crises import AFTERMATH, Story
+from sim.game.article.duplicates import without_duplicates
+from sim.game.article.items import AUTHORED, LEADER_CHANGES, Item
+from sim.game.article.stories import NEW_MAP, Stories
 from sim.report.matters import TOGETHER
 from sim.vocab import deals, kinds
 
@@ -23,6 +24,8 @@ WAVE = 400
 LATE_WITHDRAWAL = 200
 """Days after the rest of a crisis from which the end of its force is left to the table of operations."""
 MOST_TELLINGS = 2
+LASTING = frozenset({"propose_clause", "leave", "leader_exit", "crisis"})
+"""Effects whose results are told, so that their event is told each time too."""
 WINDING_UP = 90
 """Days after an organisation's end that still belong to its history."""
 NAMED_CONFLICT = 100.0
@@ -40,6 +43,7 @@ class Passage:
     is_closing: bool = False
     is_effect: bool = False
     """Whether the passage before it set it off."""
+    thread: str = ""
 
     @property
     def day(self) -> int:
@@ -57,9 +61,11 @@ def passages(stories: Stories) -> list[Passage]:
     """Return the whole history in the order of telling."""
     end = last_day_told(stories)
     loose = [item for item in stories.loose if item.day <= end or item.kind in NEW_MAP or stories.is_players(item)]
-    loose = _without_repeats(stories, _without_shuttling(loose))
+    loose = _without_repeats(stories, loose)
+    loose += _without_shuttling([one for one in stories.orders if stories.has_consequence(one, loose)])
+    loose.sort(key=lambda item: (item.day, item.serial))
     told = [story for story in stories.told if story.day <= end or story.dead >= NAMED_CONFLICT]
-    found = [*_of_loose_items(loose), *(one for story in told for one in _of_story(stories, story, loose))]
+    found = [*_of_loose_items(stories, loose), *(one for story in told for one in _of_story(stories, story, loose))]
     found.sort(key=lambda one: (one.day, one.items[0].serial))
     return _with_effects_moved_up(stories, found)
 
@@ -76,9 +82,7 @@ def _is_same_change(earlier: Item, item: Item) -> bool:
         is_for_troops = all(one.first["detail"] % deals.TERM_BASE == deals.TROOPS for one in (earlier, item))
         is_for_votes = earlier.is_bought_vote and item.is_bought_vote and item.day - earlier.day <= SOON
         return item.who == earlier.who and (is_for_votes or (is_for_troops and item.day == earlier.day))
-    shared = {kinds.E_GARRISON_CHANGED: ("whom", "who"), kinds.E_AMENDED: ("organisation",)} | dict.fromkeys(
-        ROUTINE_ORDERS, ("who",)
-    )
+    shared = {kinds.E_GARRISON_CHANGED: ("whom", "who"), kinds.E_AMENDED: ("organisation",)}
     sides = shared.get(item.kind, ())
     return item.day == earlier.day and any(all(row[side] == item.first[side] for row in earlier.rows) for side in sides)
 
@@ -94,17 +98,12 @@ def _merged(items: list[Item]) -> list[Item]:
     return found
 
 
-def _without_shuttling(items: list[Item]) -> list[Item]:
-    """Drop the orders that repeat a recent one. Convoys and money are moved back and forth from month to month."""
-    found, last_told = list[Item](), dict[tuple[int, int, int, bool], int]()
-    for item in items:
-        if item.kind in ROUTINE_ORDERS:
-            change = (item.kind, item.who, int(item.first["whom"]), bool(item.first["value"] > 0.0))
-            if change in last_told and item.day - last_told[change] <= ECHO:
-                continue
-            last_told[change] = item.day
-        found.append(item)
-    return found
+def _without_shuttling(orders: list[Item]) -> list[Item]:
+    """Drop the orders that are soon given again. Convoys and money are moved back and forth from month to month."""
+    return [
+        order for place, order in enumerate(orders)
+        if not any(one.kind == order.kind and one.day - order.day <= PRELUDE for one in orders[place + 1 :])
+    ]  # fmt: skip
 
 
 def _without_repeats(stories: Stories, items: list[Item]) -> list[Item]:
@@ -120,12 +119,24 @@ def _without_repeats(stories: Stories, items: list[Item]) -> list[Item]:
         is_echo = earlier is not None and item.day - earlier.day <= ECHO and times[key] == 1 and item.kind == kinds.E_CHOSEN
         later = (one for one in items[place + 1 :] if one.day - item.day <= PRELUDE and not times[one.narrative, one.who])
         is_cause = item.event >= 0 and any(item.event in stories.triggers(one) for one in later)
+        is_cause = is_cause or _is_needed(stories, item, found, items[place + 1 :])
         if earlier is not None and is_echo and not is_cause and not stories.is_players(item):
             earlier.echoes.append(item)
         elif times[key] == 1 or is_cause or (stories.is_players(item) and times[key] <= MOST_TELLINGS):
             last_told[item.narrative] = replace(item, echoes=[], is_repeat=times[key] > 1)
             found.append(last_told[item.narrative])
-    return _with_waves_joined(stories, _merged(found))
+    return _with_waves_joined(stories, _merged(without_duplicates(stories, found)))
+
+
+def _is_needed(stories: Stories, item: Item, told: list[Item], later: list[Item]) -> bool:
+    """Return whether an event has a lasting effect, sets the scene for one that has, or undoes a repeat that was told."""
+    script, own = stories.script, stories.script.links(item)
+    flags = own.writes & stories.timeline.scenario.flags.keys()
+    sequels = (one for one in later if one.day - item.day <= SOON and flags & script.links(one).reads)
+    if any(body.key in LASTING for one in (item, *sequels) for body in script.applied(one)):
+        return True
+    undone = next((one for one in reversed(told) if flags & own.reads & script.links(one).writes), None)
+    return undone is not None and undone.is_repeat and undone.event != item.event
 
 
 def _with_waves_joined(stories: Stories, items: list[Item]) -> list[Item]:
@@ -147,10 +158,21 @@ def _with_waves_joined(stories: Stories, items: list[Item]) -> list[Item]:
     return found
 
 
-def _of_loose_items(items: list[Item]) -> list[Passage]:
+def _is_unprompted(stories: Stories, before: Passage, item: Item) -> bool:
+    """Return whether garrisons change sides for a reason other than the passage before."""
+    effects = {body.key for one in before.items for body in stories.script.applied(one)}
+    return item.kind == kinds.E_GARRISON_CHANGED and stories.wording.is_defection(item) and not effects & {"garrison", "leave"}
+
+
+def _of_loose_items(stories: Stories, items: list[Item]) -> list[Passage]:
     found: list[Passage] = []
     for item in items:
-        if found and item.kind not in AUTHORED and found[-1].day == item.day:
+        if (
+            found
+            and item.kind not in (*AUTHORED, kinds.E_FAILED)
+            and not _is_unprompted(stories, found[-1], item)
+            and found[-1].day == item.day
+        ):
             found[-1].items.append(item)
         else:
             found.append(Passage([item]))
@@ -167,6 +189,8 @@ def _items_of_story(story: Story) -> list[Item]:
             same.echoes.append(item)
         elif item.kind == kinds.E_GONE and (not found or item.day - found[-1].day > LATE_WITHDRAWAL):
             continue
+        elif item.is_bought_vote and not any(one.kind == kinds.E_MOBILISED for one in story.items):
+            continue  # its row does not say which of the council's votes it was for
         elif item.kind != kinds.E_NO_APPEAL or (not is_asked and story.dead >= NAMED_CONFLICT):
             found.append(replace(item, echoes=[]))
     return found
@@ -185,13 +209,16 @@ def _of_story(stories: Stories, story: Story, loose: list[Item]) -> list[Passage
     """Split a crisis wherever an event outside it may have caused what comes next, so that this event is told first."""
     found = [Passage([story.opening], story, is_opening=True)]
     others = [*loose, *(one.opening for one in stories.told if one is not story)]
-    for item in _items_of_story(story):
+    elsewhere = (item for one in stories.told if one is not story for item in one.items)
+    upheavals = [item for item in elsewhere if item.kind in LEADER_CHANGES and item.who in story.fighters]
+    for item in without_duplicates(stories, _items_of_story(story)):
         last = found[-1].items[-1]
         between = [one for one in others if found[-1].items[0].serial < one.serial < item.serial]
         is_turn = item.kind in (*AUTHORED, kinds.E_APPEAL, kinds.E_OUTCOME)
         is_caused = any(one.event in stories.triggers(item) for one in between)
         is_decided = any(stories.is_players(one) and one.who in story.parties and one.serial > last.serial for one in between)
-        if is_caused or (is_decided and is_turn):
+        is_overtaken = item.kind == kinds.E_OUTCOME and any(last.serial < one.serial < item.serial for one in upheavals)
+        if is_caused or is_overtaken or (is_decided and is_turn):
             found.append(Passage([item], story))
         else:
             found[-1].items.append(item)

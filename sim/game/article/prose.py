@@ -1,20 +1,22 @@
 """Turn passages into paragraphs of connected sentences, in the past tense."""
 
 from collections.abc import Iterator
+from itertools import takewhile
 
+from sim.game.article.crises import Story
 from sim.game.article.dating import Dater
 from sim.game.article.document import Claim, Paragraph, serials
-from sim.game.article.items import AUTHORED, Item
+from sim.game.article.items import AUTHORED, LEADER_CHANGES, Item
 from sim.game.article.passages import NAMED_CONFLICT, Passage
-from sim.game.article.stories import Stories, Story
-from sim.game.article.wording import OF_A_CALENDAR, ROUTINE_ORDERS
+from sim.game.article.stories import Stories
+from sim.game.article.wording import OF_A_CALENDAR
 from sim.game.article.words import long_date, say, years
 from sim.report.facts import FOUGHT
 from sim.report.names import sentence_case
 from sim.utils.translation import list_names
 from sim.vocab import kinds
 
-FULL = 5
+FULL = 6
 """Sentences from which a paragraph ends at the next change of subject."""
 PAUSE = 400
 """Days without an event after which a new paragraph begins."""
@@ -23,6 +25,8 @@ UNDATED = (kinds.E_NO_APPEAL, kinds.E_MEDIATED)
 EXACT = (kinds.E_IN_FORCE, kinds.E_LEFT, kinds.E_DISSOLVED, kinds.E_SPLIT, kinds.E_MERGED)
 """Kinds that get the day of the month."""
 SAME_MONTH = 31
+OPEN_ENDED = (*AUTHORED, *OF_A_CALENDAR, kinds.E_AMENDED, kinds.E_FAILED, kinds.E_GARRISON_CHANGED)
+"""Kinds whose clause may end in a subordinate one, to which a trailing date would seem to belong."""
 
 
 def closed(text: str) -> str:
@@ -50,33 +54,48 @@ class Writer:
         self.wording.named_in_period = ""
         paragraphs: list[Paragraph] = []
         before: Passage | None = None
-        for passage in passages:
-            story = passage.story
+        for place, passage in enumerate(passages):
+            story, rest = passage.story, self._rest_of_thread(passages[place:])
             is_headed = story is not None and passage.is_opening and self._has_heading(story)
-            if is_headed or before is None or self._is_break(paragraphs[-1], before, passage):
+            if is_headed or before is None or self._is_break(paragraphs[-1], before, passage, rest):
                 self.dater.begin_paragraph()
                 paragraphs.append(self._headed(story) if story is not None and is_headed else Paragraph([]))
+            elif not passage.is_effect and (not passage.thread or passage.thread != before.thread):
+                self.dater.change_subject()
             if story is not None and passage.is_opening and not paragraphs[-1].anchor:
                 paragraphs[-1] = paragraphs[-1]._replace(anchor=story.anchor)
             paragraphs[-1].claims.extend(self._claims(passage))
             before = passage
         return paragraphs
 
+    def _rest_of_thread(self, passages: list[Passage]) -> int:
+        """Count the items up to the next heading or change of thread."""
+        run = takewhile(
+            lambda one: one.thread == passages[0].thread and not (one.story and self._has_heading(one.story)), passages
+        )
+        return sum(len(one.items) for one in run)
+
     @staticmethod
-    def _is_break(paragraph: Paragraph, before: Passage, passage: Passage) -> bool:
+    def _is_break(paragraph: Paragraph, before: Passage, passage: Passage, rest: int) -> bool:
+        """Return whether a passage begins a paragraph. `rest` is the number of items that this paragraph could have."""
         if passage.story is not None and passage.story is before.story:
             return False
         gap = passage.day - max(item.day for item in before.items)
         if any(one.story is not None and not one.is_opening for one in (before, passage)):  # a crisis that was interrupted
             return len(paragraph.claims) > 1 or paragraph.heading is not None
+        length, is_related = len(paragraph.claims), bool(passage.thread) and passage.thread == before.thread
         if paragraph.heading is not None or gap < -SAME_MONTH:
-            return not passage.is_effect or gap < 0
-        length = len(paragraph.claims)
-        is_long = length >= (2 * FULL if passage.is_effect else FULL - 2 if passage.is_opening else FULL)
-        return is_long or (gap > PAUSE and length > 1)
+            return gap < 0 or not (passage.is_effect or (is_related and (gap <= SAME_MONTH or rest == 1)))
+        if passage.thread != before.thread:
+            return length > 1 or gap < 0 or rest > FULL - 2
+        is_result = passage.is_effect or (is_related and passage.items[0].kind not in (*AUTHORED, *LEADER_CHANGES))
+        if is_result or (is_related and before.items[-1].kind in LEADER_CHANGES):
+            return length >= 2 * FULL
+        is_long = length >= (FULL - 2 if passage.is_opening else FULL)
+        return rest > 1 and (is_long or (gap > PAUSE and length > 2 and not is_related))
 
     def _has_heading(self, story: Story) -> bool:
-        return is_major(story) or bool(self._title(story))
+        return not story.is_peripheral and (is_major(story) or bool(self._title(story)))
 
     def _title(self, story: Story) -> str:
         """Return the title of the event that opened a crisis, if its author has written nothing else about it."""
@@ -103,25 +122,38 @@ class Writer:
             else:
                 clauses = self.wording.clauses(item)
             first, *more = clauses
-            may_recur = item.kind == kinds.E_FAILED or (
+            may_recur = (item.kind == kinds.E_FAILED and not self.wording.proposed) or (
                 is_opening and story is not None and story.opened["detail"] == kinds.DISASTER
             )
             is_repeat = item.is_repeat or (may_recur and first in self.wording.written)
             first = say(self.language, "again", text=first) if is_repeat else first
             if not (item.kind in UNDATED or item.matter.is_folded or item.is_bought_vote) or self.dater.previous is None:
-                is_exact = item.kind in EXACT or (story is not None and self._has_heading(story) and item.kind != kinds.E_GONE)
+                is_exact = item.kind in EXACT or (
+                    story is not None and self._has_heading(story) and item.day >= story.day and item.kind != kinds.E_GONE
+                )
                 if item.kind == kinds.E_SIGNED and item.rows[-1]["day"] != item.day:
                     first = self.dater.dated_by_month(first, item.day)
                 else:
-                    may_trail = item.kind not in (*AUTHORED, *OF_A_CALENDAR, *ROUTINE_ORDERS) and not item.matter.appeal
+                    may_trail = item.kind not in OPEN_ENDED and not item.matter.appeal
                     first = self.dater.dated(first, item.day, is_exact, is_effect, may_trail)
             if item.matter.appeal is not None:
                 self.dater.previous = max(item.day, item.matter.appeal.granted_on) if _is_same_year(item) else item.day
             self.wording.note(item, " ".join((first, *more)))
-            events = serials([*item.rows, *([story.opened] if story is not None and is_opening else ())])
+            self.wording.proposed = self.stories.script.proposals(item)
+            is_brief = story is not None and story.is_peripheral
+            untold = [row for one in item.echoes if is_brief for row in one.rows]
+            events = serials([*item.rows, *item.covered, *untold, *([story.opened] if story is not None and is_opening else ())])
             yield from (Claim(closed(text), events) for text in (first, *more))
-            yield from self._echoes(item)
-        if story is not None and passage.is_closing and story.ended is None and story.opened["detail"] in FOUGHT:
+            if item.echoes:  # the next date could seem to count from theirs
+                self.dater.change_subject()
+            yield from () if is_brief else self._echoes(item)
+        if (
+            story is not None
+            and passage.is_closing
+            and not story.is_peripheral
+            and story.ended is None
+            and story.opened["detail"] in FOUGHT
+        ):
             yield Claim(
                 say(self.language, "goes on", date=long_date(self.language, self.timeline.last_day)), serials([story.opened])
             )

@@ -15,7 +15,7 @@ from sim.report.appeals import ADOPTED, MANY, objectors
 from sim.report.deals import payment_words, term_words
 from sim.report.history_phrases import MOTIVES, OF_LIVING_HISTORY
 from sim.report.motions import AGAINST
-from sim.report.names import describe_clause
+from sim.report.names import FIRST_DECLARED, describe_clause
 from sim.report.narrator import strongest_motives
 from sim.report.script import ending_of
 from sim.utils.grammar import Person
@@ -63,6 +63,10 @@ WAR = 1000.0
 """Deaths from which a conflict is called a war."""
 FEW_DEAD = 10.0
 """Deaths below which a crisis has no toll in the text."""
+FOUNDING = 366
+"""Days after a treaty takes effect within which a signatory is said to ratify it rather than to join."""
+HANDOVER = 31
+"""Days after a war within which land that passes to the attacker is its result."""
 MOST_SENDERS = 5
 """The most contingents that a sentence names. The table has them all."""
 MOST_CLAUSES = 2
@@ -77,6 +81,8 @@ class Wording:
         self.timeline, self.roster, self.collector, self.language = timeline, roster, collector, timeline.language
         self.written = collector.narratives.premise
         self.named_in_period = ""
+        self.proposed: set[str] = set()
+        """The levels of clauses that the last sentence has proposed, as `clause/index`."""
         self.uses: Counter[int] = Counter()
         self.by_kind: dict[int, Callable[[Item], list[str]]] = {
             kinds.E_CRISIS_OPENED: lambda item: [self.outbreak(item.first)], kinds.E_OUTCOME: self._outcome,
@@ -102,7 +108,8 @@ class Wording:
             return []
         if item.kind in RATIFICATIONS and item.day in self.collector.ratification_days:
             key = RATIFICATIONS[item.kind]
-        if item.kind == kinds.E_JOINED and all(row["subject"] == kinds.SIGNATORY for row in item.rows):
+        is_founder = not item.covered and item.day - self.roster.in_force <= FOUNDING
+        if item.kind == kinds.E_JOINED and is_founder and all(row["subject"] == kinds.SIGNATORY for row in item.rows):
             key = "ratified treaty"
         return [self._say(key, item)]
 
@@ -139,8 +146,10 @@ class Wording:
         forms, words = self.timeline.inflections(name), name.split()
         if any(form in self.named_in_period for form in forms) and len(words) == 2:  # longer names do not end in the surname
             return self._person(words[1], name)
-        if any(form in self.written for form in forms) or state in self.roster.own_governments:
+        if any(form in self.written for form in forms):
             return name
+        if state in self.roster.own_governments:
+            return self._person(say(self.language, "own leader", name=name, whose=self.timeline.called(item.day)), name)
         return self._person(say(self.language, "leader of", name=name, state=of_state), name)
 
     def _person(self, text: str, name: str) -> Person:
@@ -230,12 +239,25 @@ class Wording:
         if key is None or (key == "passed" and row["value"] < 1.0):
             return []
         key = "lost" if key == "prevailed" and not is_between else key
+        if self._is_retold(item, key):
+            dead = format_number(row["value"], self.language)
+            return [say(self.language, "toll", dead=dead)] if row["value"] >= FEW_DEAD else []
         key += " between" if is_between and key in ("truce", "settled", "frozen", "lost") else ""
         text = say(self.language, f"end {key}", **self._parties(opened))
         if row["value"] >= FEW_DEAD:
             dead = format_number(row["value"], self.language)
             text = say(self.language, f"dead {self.uses[kinds.E_OUTCOME] % 3}", text=text, dead=dead)
         return [text]
+
+    def _is_retold(self, outcome: Item, ending: str) -> bool:
+        """Return whether other sentences say how a crisis ended: a leader's fall, or a gain of land that is no stalemate."""
+        opened = self.collector.crises[int(outcome.first["subject"])]
+        if ending == "fallen":
+            near = (one for one in self.collector.items if opened["day"] <= one.day <= outcome.day + 1)
+            told = (row for one in near if one.narrative or one.day == outcome.day for row in one.rows)
+            return any(row["kind"] in LEADER_CHANGES and row["who"] == opened["who"] for row in told)
+        gains = (row for row in self.timeline.rows if row["kind"] == kinds.E_LAND and row["who"] == opened["whom"])
+        return ending == "frozen" and any(opened["day"] <= row["day"] <= outcome.day + HANDOVER for row in gains)
 
     def _force(self, item: Item) -> list[str]:
         force = self.roster.forces[int(item.first["subject"])]
@@ -303,7 +325,10 @@ class Wording:
         if row.matter == kinds.RECOGNITION and what:
             key = "recognised" if is_adopted else "not recognised"
         elif row.matter == kinds.AMENDMENT:
-            key = "" if is_adopted else "amendment failed"
+            clause = self.timeline.names.clauses[row.subject - FIRST_DECLARED] if row.subject >= FIRST_DECLARED else ""
+            key = (
+                "" if is_adopted else "proposal failed" if {f"{clause}/{int(row.value)}"} == self.proposed else "amendment failed"
+            )
             what = describe_clause(int(row.subject), float(row.value), self.timeline.names, self.language, is_brief=True)
         elif row.matter == kinds.MEMBERSHIP:
             seats = {kinds.SUSPENDED: "was suspended", kinds.EXPELLED: "was expelled", kinds.OBSERVER: "observer"}
@@ -317,6 +342,8 @@ class Wording:
         against = objectors(one, self.timeline.names.on(item.day), self.language)
         if is_adopted or not 0 < len(against) <= MANY:
             return [text]
+        if row.matter == kinds.AMENDMENT:
+            return [say(self.language, f"{key} over", what=what, states=list_names(against, self.language))]
         return [say(self.language, "over objections", text=text, states=list_names(against, self.language))]
 
     def is_defection(self, item: Item) -> bool:

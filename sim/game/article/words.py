@@ -52,6 +52,7 @@ TEXTS = {
     "forces": "It deployed {count} {n:one=force|other=forces}; the largest, of {troops} troops, went to {state} in {year}.",
     "deadliest": "The deadliest conflict of the period was the {name} ({years}), with {dead} dead.",
     "deadliest ended": "Of the conflicts that had ended by {year}, the deadliest was the {name} ({years}), with {dead} dead.",
+    "deadliest near": "The deadliest fighting to concern it was the {name} ({years}), with {dead} dead.",
     "outcome": "This history ends as “{title}”.",
     "counts": "two three four five six seven eight nine ten eleven twelve",
     # The history
@@ -60,6 +61,7 @@ TEXTS = {
     "departures": "departures", "operation": "operation in {state}", "conflict": "conflict in {state}",
     "revolt": "revolt against {state}", "defence of": "defence of {state}",
     "war": "conflict between {other} and {state}", "reform": "changes of the charter",
+    "politics": "political developments", "two themes": "{first} and {second}",
     # The sources
     "simulated": (
         "This is an alternate history, simulated by Article 4 from the scenario “{title}” with seed {seed}. Every statement "

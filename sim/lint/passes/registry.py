@@ -41,7 +41,7 @@ from sim.lint.passes.place_names import unknown_dated_places
 from sim.lint.passes.presumptions import cards_with_empty_claims, undeclared_presumptions
 from sim.lint.passes.rulings import rulings_without_effect
 from sim.lint.passes.seizures import seizures_without_crisis
-from sim.lint.passes.texts import answers_that_read_the_same, texts_without_words, unknown_placeholders
+from sim.lint.passes.texts import answers_that_read_the_same, texts_without_words, threads_of_nothing, unknown_placeholders
 from sim.lint.passes.translations import missing_translations, unused_entries
 from sim.lint.passes.units import figures_in_another_unit
 from sim.scenario.errors import Diagnostic
@@ -91,6 +91,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     land_that_nobody_gets,
     texts_without_words,
     unknown_placeholders,
+    threads_of_nothing,
     answers_that_read_the_same,
     unused_entries,
     missing_translations,

@@ -1,9 +1,11 @@
 """Check display texts for empty strings, unknown placeholders and duplicate option titles."""
 
 import re
+from fnmatch import fnmatchcase
 
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN
+from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.short_text import PLACEHOLDERS, STORY_PLACEHOLDERS
 from sim.scenario.reader.document import KeyPath
@@ -25,6 +27,18 @@ def texts_without_words(view: LintContext) -> None:
     for path in view.gathered.blanks:
         if path[-1] in READ or path[-1] in LANGUAGE_CODES or path[0] == "words":
             view.tell("empty-text", path, "it is empty, so the player sees no text here", confidence=CERTAIN)
+
+
+def threads_of_nothing(view: LintContext) -> None:
+    """Report an id in a thread that matches nothing. A variant that drops events need not edit the threads that it inherits."""
+    scenario = view.scenario
+    known = [*scenario.events, *scenario.cards, *scenario.clauses]
+    for name, thread in scenario.threads.items():
+        path = ("threads", name, "includes")
+        for place, pattern in enumerate(thread.includes if (view.own or view.written).value(path) is not None else ()):
+            if not any(fnmatchcase(one, pattern) for one in known):
+                hint = did_you_mean(pattern, known) or "correct the id or remove it"
+                view.tell("unused-thread-entry", (*path, place), f"no event, card or clause matches {quote(pattern)}", hint)
 
 
 def unknown_placeholders(view: LintContext) -> None:

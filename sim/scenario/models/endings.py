@@ -14,7 +14,7 @@ class EndingEntry(Strict):
 
     title: Text
     text: Text | None = Field(None, description="what has become of the world, in a few sentences")
-    narrative: Text | None = Field(None, description="what the article says instead, if `text` addresses the player")
+    narrative: Text | None = Field(None, description="what the article says instead of `text`, in an encyclopedia's voice")
     condition: Expression | None = Field(
         None, description="when it applies; the last ending may omit it, to cover all other runs"
     )

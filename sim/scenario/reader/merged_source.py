@@ -40,6 +40,7 @@ MERGED = (
     "expect",
     "bookmarks",
     "portraits",
+    "threads",
     "cards",
 )
 """The sections whose entries may be spread over several files."""

@@ -1,5 +1,6 @@
 """The ending shows the history that the player made, and leads back to the decisions that made it."""
 
+import re
 import threading
 from datetime import date
 
@@ -75,7 +76,7 @@ def test_the_ending_writes_the_article_beside_the_saves(stage, tmp_path, monkeyp
     ending.wait()
     (page,) = (tmp_path / "saves").glob("*.html")
     assert ending.told == f"Saved as {page}" and not opened
-    assert "gave notice" in page.read_text(encoding="utf-8")
+    assert "Armenia gave notice of withdrawal from the CSTO" in re.sub(r"<[^>]+>", "", page.read_text(encoding="utf-8"))
     with monkeypatch.context() as windowed:
         windowed.setattr(stage.app, "headless", False)
         ending.open_article()
