@@ -31,7 +31,7 @@ threads:
     includes: [heir, russia-alone, union-ends, estate, "separate-ways-*"]
   separatism:
     title: "separatism"
-    includes: ["*-referendum", "*-secession", "*-walks-out", kazan, "chech*", northern-rising, exit-clause]
+    includes: ["*-referendum", "*-secession", "*-walks-out", kazan, "chech*", northern-rising]
   ukraine:
     title: "relations with Ukraine"
     includes: ["*warheads", "ukraine-*", "gas-*", "crimea*"]

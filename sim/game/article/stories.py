@@ -147,10 +147,14 @@ class Stories:
         return self.script.is_minor(item) and not self.is_players(item)
 
     def _is_peripheral(self, story: Story) -> bool:
-        """Return whether a crisis is minor to its author, and brought no force, player's decision or new leader of a member."""
+        """Return whether a crisis is minor or an outsider's, and brought no force, player's decision or member's new leader."""
         weighty = (kinds.E_MOBILISED, *(LEADER_CHANGES if story.parties & self.roster.circle else ()))
         is_eventful = any(one.kind in weighty or (self.is_players(one) and not one.is_bought_vote) for one in story.items)
-        return self.script.is_minor(story.opening) and not is_eventful
+        is_outside = story.parties.isdisjoint({*self.roster.circle, *self.roster.own_governments, *self.players})
+        is_asked = any(one.kind == kinds.E_APPEAL and one.first["organisation"] == self.timeline.focus for one in story.items)
+        return (
+            self.script.is_minor(story.opening) or (is_outside and is_asked and not self.script.thread(story.opening))
+        ) and not is_eventful
 
     def _is_headline(self, item: Item) -> bool:
         """Return whether a scripted event or choice without a narrative belongs in a table."""

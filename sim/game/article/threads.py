@@ -17,7 +17,7 @@ MILESTONES = (
 """Kinds that change the setting of every thread. Nothing later is told before them."""
 RESULTS = (*STATUS_CHANGES, kinds.E_IN_FORCE, kinds.E_AMENDED, kinds.E_PASSED, kinds.E_FAILED, kinds.E_INVITATION_DECLINED)
 """Kinds that may answer a proposal."""
-PROPOSALS = frozenset({"propose", "propose_amendment", "invite", "sign", "renewal", "recognise"})
+PROPOSALS = frozenset({"propose", "propose_amendment", "invite", "sign", "renewal", "recognition"})
 BACKGROUND = 450
 """Days within which a lone event of its thread is the background of a crisis."""
 DORMANT = 1100
@@ -108,13 +108,19 @@ def _runs(stories: Stories, passages: list[Passage]) -> list[list[Passage]]:
     return runs
 
 
-def _is_milestone(passage: Passage) -> bool:
+def _is_milestone(stories: Stories, passage: Passage) -> bool:
+    if any(body.key in ("leave", "dissolve") for item in passage.items for body in stories.script.applied(item)):
+        return True
     return any(row["kind"] in MILESTONES for item in passage.items for row in (*item.rows, *item.covered))
 
 
 def _must_follow(stories: Stories, passage: Passage, earlier: Passage) -> bool:
     """Return whether a passage would mislead if it were told before an earlier one."""
-    if _is_milestone(passage) or _is_milestone(earlier) or (passage.story is not None and not passage.is_opening):
+    if (
+        _is_milestone(stories, passage)
+        or _is_milestone(stories, earlier)
+        or (passage.story is not None and not passage.is_opening)
+    ):
         return True
     if passage.items[0].kind in RESULTS and not passage.thread:  # its cause is unknown
         return True

@@ -253,9 +253,9 @@ class Wording:
         """Return whether other sentences say how a crisis ended: a leader's fall, or a gain of land that is no stalemate."""
         opened = self.collector.crises[int(outcome.first["subject"])]
         if ending == "fallen":
-            near = (one for one in self.collector.items if opened["day"] <= one.day <= outcome.day + 1)
-            told = (row for one in near if one.narrative or one.day == outcome.day for row in one.rows)
-            return any(row["kind"] in LEADER_CHANGES and row["who"] == opened["who"] for row in told)
+            narrated = {one.day for one in self.collector.items if one.narrative and opened["day"] <= one.day <= outcome.day}
+            changes = (row for row in self.timeline.rows if row["kind"] in LEADER_CHANGES and row["who"] == opened["who"])
+            return any(int(row["day"]) in {outcome.day, *narrated} for row in changes)
         gains = (row for row in self.timeline.rows if row["kind"] == kinds.E_LAND and row["who"] == opened["whom"])
         return ending == "frozen" and any(opened["day"] <= row["day"] <= outcome.day + HANDOVER for row in gains)
 
