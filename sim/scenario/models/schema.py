@@ -398,7 +398,7 @@ class Scenario(Strict):
         default_factory=dict, description="by event, the option that its choice must take whenever that option is available"
     )
     endings: dict[Identifier, EndingEntry] = Field(default_factory=dict, description="named endings; the first match applies")
-    threads: dict[Identifier, ThreadEntry] = Field(default_factory=dict, description="subjects that the article tells together")
+    threads: dict[Identifier, ThreadEntry] = Field(default_factory=dict, description="subjects that the article groups together")
     indicators: dict[Identifier, IndicatorEntry] = Field(default_factory=dict, description="numbers that the game always shows")
     measures: dict[Identifier, MeasureEntry] = Field(default_factory=dict, description="columns of the results")
     expect: dict[Identifier, ExpectEntry] = Field(default_factory=dict, description="expected outcomes, tested over many seeds")

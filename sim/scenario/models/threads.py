@@ -8,11 +8,11 @@ from sim.scenario.models.common import Strict, Text
 
 
 class ThreadEntry(Strict):
-    """A subject whose events the article tells together."""
+    """A subject whose events the article groups together."""
 
     title: Text | None = Field(None, description="a noun phrase as it stands inside a sentence; it may name a period")
     includes: list[str] = Field(description="ids of events, cards and clauses; `*` stands for any characters")
-    minor: bool = Field(False, description="tell only what a player decided or the organisation was asked to help with")
+    minor: bool = Field(False, description="include only what a player decided or the organisation was asked to help with")
 
     def has(self, name: str) -> bool:
         """Return whether the id of an event, card or clause belongs to the thread."""
