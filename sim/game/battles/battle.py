@@ -314,7 +314,7 @@ class Battle:
     def sound(self, tried: list[tuple[Order, ...]]) -> list[tuple[Order, ...]]:
         """Return the acceptable plans: those that defend the threatened location, or clearly end better by abandoning it."""
         stands = [orders for orders in tried if not self.abandons(orders)]
-        least = max((self.in_the_end(orders) + CLEARLY for orders in stands), default=0.0)
+        least = max((self.in_the_end(orders) + CLEARLY for orders in stands), default=-np.inf)  # or none can defend it
         return [orders for orders in tried if orders in stands or self.in_the_end(orders) > least]
 
     def steadiest(self, is_left: bool) -> tuple[Order, ...]:

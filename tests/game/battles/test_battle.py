@@ -4,6 +4,7 @@ import os
 import subprocess
 from datetime import date
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from brief import python
@@ -211,3 +212,8 @@ def test_a_state_that_only_watches_leads_nothing():
     assert not led_by(game, "BLR")
     with pytest.raises(ValueError, match="no units in crisis"):
         Battle(game, 1, "BLR")
+
+
+def test_the_staff_keeps_a_plan_when_every_plan_loses_everything() -> None:
+    hopeless = Mock(abandons=lambda orders: True, in_the_end=lambda orders: 0.0)
+    assert Battle.sound(hopeless, [()]) == [()]
