@@ -329,13 +329,39 @@ events:
                 - shift: {grievance_with: [UZB, CSTO], by: 0.3}
                 - shift: {legitimacy: UZB, by: 0.04}
 
-  fergana-rising:
-    title: "The Fergana valley rises over unpaid pensions"
-    narrative: "the Fergana valley in Uzbekistan rose over unpaid pensions"
+  unpaid-pensions:
+    title: "Pensioners block the road to Andijan"
     hazard: {per_year: 0.07, times: "2.2 - 2.5 * legitimacy(UZB)"}
     when: "not member(UZB, USS) or transfer(UZB, union) <= 55"
     once: false
     cooldown: 3600
+    do:
+      - choice:
+          state: UZB
+          picture: market
+          title: "Five months without pensions"
+          text: "Moscow's money used to pay the valley's pensions. Now the old sit on the road, and their sons stand behind them. The police doubt that they could hold Andijan. The cotton barons have money, and you govern through them."
+          days: 14
+          recorded: barons
+          options:
+            barons:
+              title: "Make the cotton barons pay"
+              narrative: "{leader} made the cotton barons pay the Fergana valley's overdue pensions"
+              text: "The road clears. Your hold on the provinces weakens."
+              weight: "3 * (1 - stability(UZB))"
+              do: [{shift: {stability: UZB, by: -0.05}}]
+            police:
+              title: "Clear the road"
+              narrative: "{leader} sent the police against unpaid pensioners near Andijan"
+              text: "The valley will rise, and you may fall."
+              weight: "max(0.1, 4 * (stability(UZB) - 0.4))"
+              do: [{shift: {legitimacy: UZB, by: -0.03}}]
+  fergana-rising:
+    title: "The Fergana valley rises over unpaid pensions"
+    narrative: "the Fergana valley in Uzbekistan rose over unpaid pensions"
+    on: {what: option_chosen, crisis: unpaid-pensions}
+    requires: "chosen(unpaid-pensions) == 'police'"
+    once: false
     crisis: {kind: unrest, target: UZB, intensity: 0.6, external: 0.2, clarity: 0.4, decay: 0.3}
 
   # Karabakh

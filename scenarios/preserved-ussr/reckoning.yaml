@@ -12,6 +12,7 @@ events:
     requires: "present(UNI)"
     do:
       - message: {text: "The Union must find 1,500 million USD by August 1998. Economists expect a crash that summer, which would dry up transfers, pipeline loans and gas on credit."}
+      - message: {text: "After a crash, Russia's regions and the south would want their losses made good. That will take cash, popularity or favours."}
 
   crash:
     title: "The markets crash, and credit dries up from Kyiv to Tashkent"
@@ -169,6 +170,37 @@ events:
                 - shift: {legitimacy: KAZ, by: -0.15}
                 - shift: {stability: KAZ, by: -0.08}
 
+  sowing-plan:
+    title: "Uzbekistan plans its harvests as cotton prices slide"
+    at: 1997-02-17
+    do:
+      - choice:
+          state: UZB
+          picture: market
+          title: "Cotton or bread"
+          text: "You grow cotton and buy bread. If the markets crash next year, only full granaries or a trusted president will keep the Fergana valley quiet, and only dollars will keep the officers of an army of your own. The fields cannot provide both."
+          days: 14
+          recorded: wheat
+          options:
+            wheat:
+              title: "Sow wheat"
+              narrative: "Uzbekistan turned cotton fields over to wheat and began to fill its granaries"
+              text: "The granaries fill. Moscow pays less for less cotton."
+              weight: "12 * (1 - stability(UZB))"
+              do: [{shift: {transfer: [UZB, union], by: -20}}, {shift: {affinity: [UZB, RUS], by: -0.05}}]
+            cotton:
+              title: "Grow cotton for Moscow"
+              narrative: "Uzbekistan promised Moscow more cotton in return for larger transfers"
+              text: "Your transfers rise. The granaries stay empty."
+              condition: "present(UNI) and member(UZB, USS)"
+              weight: "2 * dependence(UZB, UNI)"
+              do: [{shift: {transfer: [UZB, union], by: 30}}]
+            export:
+              title: "Sell cotton for dollars"
+              narrative: "Uzbekistan sold its cotton abroad and put the dollars aside for its army"
+              text: "You can pay officers in a crash. The granaries stay empty."
+              weight: 0.4
+              do: [{shift: {grievance: [RUS, UZB], by: 0.1}}]
   hungry-valley:
     title: "The crash leaves the Fergana valley without wages"
     hazard: 3
@@ -180,8 +212,14 @@ events:
           title: "The hungry valley"
           text: "Cotton fetches half its price, and preachers feed more people in Namangan than you do. The police expect a rising. Moscow's help has a price."
           days: 14
-          recorded: stand
+          recorded: granaries
           options:
+            granaries:
+              title: "Open the granaries"
+              narrative: "Uzbekistan fed the Fergana valley through the crash from its own granaries"
+              text: "The valley eats the wheat that you sowed."
+              condition: "chosen(sowing-plan) == 'wheat'"
+              weight: 12
             talk:
               title: "Go to the valley yourself"
               narrative: "{leader} went to the hungry Fergana valley and persuaded it to wait for the harvest"
@@ -209,7 +247,7 @@ events:
               title: "Face the rising"
               narrative: "{leader} made no concession to the hungry Fergana valley"
               text: "You give up nothing, and may lose everything."
-              weight: "2 * stability(UZB)"
+              weight: "max(0.1, 4 * (stability(UZB) - 0.4))"   # only a government in firm control takes the risk
               do: [{shift: {legitimacy: UZB, by: -0.1}}, {shift: {stability: UZB, by: -0.05}}]
   valley-rises:
     title: "The Fergana valley rises and marches on Tashkent"

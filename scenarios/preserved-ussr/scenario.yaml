@@ -58,6 +58,7 @@ include:
   - republics.yaml
   - borderlands.yaml
   - reckoning.yaml
+  - aftermath.yaml
   - crises.yaml
   - powers.yaml
   - capabilities.yaml

@@ -53,10 +53,9 @@ def test_the_recorded_choices_keep_the_union_and_six_sign_its_alliance() -> None
 
 
 def test_garrisons_follow_the_money() -> None:
-    lives = forced("taxes=concede", "oath=one", "presidency=rotation", until="1994-01-01")
-    taxed = [life for life in lives if life.holds("variable(tax-clause) == 2")]  # the council can refuse Russia's offer
-    assert len(taxed) >= len(lives) / 2
-    for life in taxed:
+    # The tax is given, because the council can refuse Russia's offer of one.
+    taxed = build(load(UNION, ["variables.tax-clause=2", "choices.taxes=concede", "choices.oath=one"]))
+    for life in (finished(UNION, Run(taxed, seed), "1994-01-01") for seed in range(1, 9)):
         assert life.holds("commands(UNI, black-sea-fleet) and most_back_pay(UNI) == 0")
     deficit = ("taxes=contribute", "budget-day=pay", "oath=one", "rouble=credit", "rouble-panic=expel", "warheads=disarm")
     choices = (f"choices.{one}" for one in (*deficit, "empty-till=wait", "second-putsch=sign", "presidency=rotation"))

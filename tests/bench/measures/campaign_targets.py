@@ -5,6 +5,7 @@ The facts of each source are under `source` in `scenario_pages.yaml`. They are r
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from itertools import chain
 from random import Random
 from statistics import fmean
 from typing import Any
@@ -24,6 +25,8 @@ BEST_THIRD, MOST_LUCKY = 67, 0.2
 
 Course = tuple[bool, ...]
 """Whether each of a source's facts holds in a run."""
+Scores = list[list[float]]
+"""A seat's final scores, in games of an hour and of an evening."""
 
 
 def verdict(is_met: bool) -> str:
@@ -77,21 +80,34 @@ def random_score(world: str, bookmark: str, seat: str, length: str, seed: int) -
     return game.score(seat)
 
 
+def random_play_cells(seats: Iterable[Scores]) -> tuple[str, ...]:
+    """Return the mean scores, the shares in the best third and the verdict for the games of some seats together."""
+    samples = [list(chain(*length)) for length in zip(*seats, strict=True)]
+    shares = [fmean(round(score) >= BEST_THIRD for score in sample) for sample in samples]
+    return (*(f"{fmean(sample):.0f}" for sample in samples), *map(percent, shares), verdict(max(shares) < MOST_LUCKY))
+
+
 def measure_random_play(scale: float) -> dict[str, Figure]:
-    """Measure how often random answers reach the best third of the scale, for each suggested seat and both usual lengths."""
+    """Measure how often random answers reach the best third of the scale in both usual lengths, by seat and for all together."""
     games, figures = scaled(40, scale), {}
     seeds = range(FIRST_SEED, FIRST_SEED + games)
-    for name, campaign, _ in campaigns():
-        rows = []
-        for bookmark, entry in campaign.start.scenario.bookmarks.items():
-            for seat in entry.seats:
-                scores = [[random_score(name, bookmark, seat, length, seed) for seed in seeds] for length in (HOUR, EVENING)]
-                shares = [fmean(round(score) >= BEST_THIRD for score in sample) for sample in scores]
-                means = (f"{fmean(sample):.0f}" for sample in scores)
-                rows.append(
-                    (entry.title["en"], name_of(campaign, seat), *means, *map(percent, shares), verdict(max(shares) < MOST_LUCKY))
-                )
-        head = ("Start", "Seat", "Mean, an hour", "Mean, an evening", "Best third, an hour", "Best third, an evening", "Target")
-        method = f"{games} games of each seat and length; a share of 20 % has a standard error of {40 / games**0.5:.0f} points."
+    played = {
+        name: {
+            (entry.title["en"], name_of(campaign, seat)): [
+                [random_score(name, bookmark, seat, length, seed) for seed in seeds] for length in (HOUR, EVENING)
+            ]
+            for bookmark, entry in campaign.start.scenario.bookmarks.items()
+            for seat in entry.seats
+        }
+        for name, campaign, _ in campaigns()
+    }
+    overall = random_play_cells(scores for seats in played.values() for scores in seats.values())
+    head = ("Start", "Seat", "Mean, an hour", "Mean, an evening", "Best third, an hour", "Best third, an evening", "Target")
+    method = (
+        f"{games} games of each seat and length; a seat's share of 20 % has a standard error of {40 / games**0.5:.0f} points."
+    )
+    for name, seats in played.items():
+        rows = [(*labels, *random_play_cells([scores])) for labels, scores in seats.items()]
+        rows += [("This campaign", "All seats", *random_play_cells(seats.values())), ("All campaigns", "All seats", *overall)]
         figures[f"{name}-random-play"] = Figure(table(head, rows), method)
     return figures
