@@ -44,6 +44,7 @@ events:
       - choice:
           state: RUS
           title: "The Union tax"
+          presumes: "fact(union)"
           text: "The treaty lets the Union tax your citizens. Your deputies never ratified that clause, and the tax offices are in Russian buildings."
           days: 14
           recorded: concede

@@ -164,7 +164,7 @@ events:
             austerity:
               title: "Freeze wages and pensions"
               narrative: "Kazakhstan froze wages and pensions to finish its pipeline to China"
-              text: "The pipe is yours. An unpopular government may not survive it."
+              text: "The pipe is yours. An unpopular government may not survive."
               weight: "2 * legitimacy(KAZ)"
               do:
                 - shift: {legitimacy: KAZ, by: -0.15}

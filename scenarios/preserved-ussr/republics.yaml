@@ -59,6 +59,7 @@ templates:
           - choice:
               state: it
               title: "Mutiny"
+              presumes: "fact(union)"
               text: "The Union garrison is selling its fuel, and the officers' wives are sitting on the rails. Its commander has come to you, not to Moscow, to ask for the wages."
               days: 14
               options:
@@ -135,6 +136,7 @@ templates:
           - choice:
               state: it
               title: "A vote on leaving?"
+              presumes: "fact(union)"
               text: "Fewer than two in five still want the Union. A referendum would be won. What Moscow does on the morning after is another matter."
               days: 14
               recorded: refuse
@@ -217,6 +219,7 @@ templates:
           - choice:
               state: RUS
               title: "{it} votes to leave"
+              presumes: "fact(union)"
               text: "The Union is yours now, and so is the bill for keeping it together."
               days: 14
               recorded: buy

@@ -13,6 +13,7 @@ events:
       - choice:
           state: RUS
           title: "Who pays for the Union?"
+          presumes: "fact(presidency)"
           text: "Russia collects the taxes and forwards three fifths of the Union's income. The Kremlin asks for a tax of its own. Your deputies ask why you pay at all."
           days: 14
           recorded: contribute
@@ -53,6 +54,7 @@ events:
       - choice:
           state: RUS
           title: "The cheque for the Kremlin"
+          presumes: "fact(presidency)"
           text: "Miners in the Kuzbass have not been paid, and the transfer to the Union is due on Friday. The deputies want the money kept at home."
           days: 14
           recorded: pay
@@ -82,6 +84,7 @@ events:
       - choice:
           state: RUS
           title: "Oil for a tax"
+          presumes: "fact(union)"
           text: "The Union would give up every claim to Siberia's wells, and collect its own income from your citizens."
           days: 14
           options:
@@ -174,6 +177,7 @@ events:
       - choice:
           state: RUS
           title: "Tanks at the White House"
+          presumes: "fact(union)"
           text: "The Union demands your tax offices by morning. Its officers have not all been paid, and some have sent word that they would rather obey you."
           days: 14
           recorded: submit
@@ -298,6 +302,7 @@ events:
       - choice:
           state: RUS
           title: "Whose rouble?"
+          presumes: "fact(union)"
           text: "Any republic can write itself a credit and spend it in Russian shops. You can put all the banks under the Union, print faster than the others, or issue a rouble of your own."
           days: 14
           recorded: credit
@@ -468,7 +473,7 @@ events:
             reformer:
               title: "Govern with the reformers"
               narrative: "Russia's new president formed a government of reformers, and the West began to lend again"
-              text: "The West lends again. Reformers count what the other republics cost."
+              text: "The West lends again. Reformers count the republics' cost."
               weight: "0.8 + affinity(RUS, USA)"
               do:
                 - set: {variable: nationalists, to: 0}
@@ -507,6 +512,7 @@ events:
       - choice:
           state: RUS
           title: "Whose oil?"
+          presumes: "fact(presidency)"
           text: "Siberian oil now earns more in a month than the Union spends in a year. The Kremlin asks for a share. Your finance minister says that Russia could afford to do without the Union."
           days: 14
           recorded: keep
@@ -621,6 +627,7 @@ events:
           state: RUS
           picture: masts
           title: "Does Russia need the Union?"
+          presumes: "fact(union)"
           text: "Most Russians now say that they feed the other republics and get nothing back. One decree would end the Union. Another would put you in charge of it."
           days: 14
           recorded: stay

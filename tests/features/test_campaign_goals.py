@@ -10,7 +10,6 @@ from sim.game.turns.questions import PASS, Move
 from sim.game.turns.table import Table
 
 SIBERIA, UNION = ("siberia", "an-ocean-away"), ("preserved-ussr", "the-union-that-stayed")
-SEEDS, WINS = range(1, 13), 4
 PLANS = {
     "SIB": (SIBERIA, "thrift manchuria", """terms:allow-trade guarantee:everywhere oil-clause:grant sugar-clause:grant
         rebel-clause:grant command:cuban railway-funding:fund world-prices:boilers the-songhua-line:fortify
@@ -60,10 +59,12 @@ def goals_won(seat: str, seed: int) -> set[str]:
     return {goal.name for goal in table.game.goals(seat) if goal.is_won}
 
 
-@pytest.mark.parametrize("seat", [seat if seat in HARDEST else pytest.param(seat, marks=pytest.mark.release) for seat in PLANS])
-def test_a_plan_wins_its_two_goals_in_a_third_of_the_games(seat: str) -> None:
-    wins = (seed for seed in SEEDS if goals_won(seat, seed).issuperset(PLANS[seat][1].split()))
-    assert len(list(islice(wins, WINS))) == WINS
+@pytest.mark.parametrize(
+    ("seat", "least"), [*((seat, 1) for seat in HARDEST), *(pytest.param(seat, 4, marks=pytest.mark.release) for seat in PLANS)]
+)
+def test_a_plan_wins_its_two_goals_in_enough_of_twelve_games(seat: str, least: int) -> None:
+    wins = (seed for seed in range(1, 13) if goals_won(seat, seed).issuperset(PLANS[seat][1].split()))
+    assert len(list(islice(wins, least))) == least
 
 
 def test_a_computer_government_of_uzbekistan_mostly_survives() -> None:
