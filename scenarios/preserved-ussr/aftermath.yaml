@@ -128,7 +128,7 @@ events:
               text: "The south is repaid. Your own route is gone."
               condition: "flag(kazakh-oil)"
               weight: "opinion(KAZ, USS)"
-              do: [{set: {flag: kazakh-oil, to: false}}]
+              do: [{set: {flag: kazakh-oil, to: false}}, {shift: {opinion: [RUS, USS], by: 0.05}}]
             turn:
               title: "Give up the rotation"
               narrative: "Kazakhstan agreed to end the rotating presidency, which was Russia's price for repaying the south"
