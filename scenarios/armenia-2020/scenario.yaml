@@ -111,6 +111,7 @@ endings:
     title: "With Our Own Hands"
     condition: 'security(ARM) >= 50 and granted(armenia_sept_2022) < "peacekeepers"'
     text: "The border has held, and no ally stood on it. Nobody in Yerevan expects that to work twice."
+    narrative: "Armenia held its border without allied troops."
   oath-covers-syunik:
     title: "The Oath Covers Syunik"
     condition: "security(ARM) >= 50 and office(ARM) >= 50 and independence(ARM) >= 50"
@@ -120,6 +121,7 @@ endings:
     title: "A Well-Guarded Province"
     condition: "security(ARM) >= 50 and independence(ARM) < 50"
     text: "The border has held. Those who guard it do not take their orders from Yerevan."
+    narrative: "Armenia held its border, at the cost of much of its independence."
   thankless:
     title: "A Thankless Victory"
     condition: "security(ARM) >= 50"
@@ -129,6 +131,7 @@ endings:
     title: "Too Little, Too Late"
     condition: 'granted(armenia_sept_2022) >= "peacekeepers"'
     text: "The council voted troops, and they did not save the south."
+    narrative: "The council voted troops for Armenia, but they failed to save its south."
   alone:
     title: "The Oath Stops Short"
     condition: "flag(appealed)"

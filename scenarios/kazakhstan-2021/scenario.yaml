@@ -126,6 +126,7 @@ endings:
     title: "Guards for the Ashes"
     condition: 'granted(kazakhstan_2022) >= "peacekeepers"'
     text: "The council voted troops, and the cities burned all the same."
+    narrative: "The council voted troops for Kazakhstan, but they failed to restore the president's control."
   old-guard-returns:
     title: "The Old Guard Returns"
     condition: "flag(appealed)"

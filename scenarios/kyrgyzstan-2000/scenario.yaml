@@ -96,10 +96,12 @@ endings:
     title: "This Time They Came"
     condition: 'security(KGZ) >= 50 and granted(batken_2000) >= "peacekeepers"'
     text: "The council voted troops, and Batken has held."
+    narrative: "The council voted troops for Kyrgyzstan, which held Batken."
   too-late:
     title: "Too Little, Too Late"
     condition: 'granted(batken_2000) >= "peacekeepers"'
     text: "The council voted troops, and they did not save the valley."
+    narrative: "The council voted troops for Kyrgyzstan, but they failed to save Batken."
   own-strength:
     title: "By Your Own Strength"
     condition: "security(KGZ) >= 70"
@@ -108,6 +110,7 @@ endings:
   alone:
     title: "An Internal Matter"
     text: "No ally came. The council follows events in Batken with concern."
+    narrative: "No ally sent troops to help Kyrgyzstan in Batken."
 
 measures:
   troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(batken_2000) >= "peacekeepers"'}

@@ -164,6 +164,7 @@ endings:
     title: "The Bill Comes Home"
     condition: 'granted(valuyki_2022) >= "peacekeepers" and security(RUS) >= 50'
     text: "Kyiv has been stopped. At home they are adding up what the allies were paid for it."
+    narrative: "Russia halted the Ukrainian offensive, but the price of its allies' help weakened its government at home."
   reprieve:
     title: "A Reprieve"
     condition: "security(RUS) >= 50"
@@ -173,6 +174,7 @@ endings:
     title: "A Shared Defeat"
     condition: 'granted(valuyki_2022) >= "peacekeepers"'
     text: "The council voted troops, and they did not save the line. Nobody will vote them twice."
+    narrative: "The council voted troops for Russia, but they failed to hold the front."
   first-among-nobody:
     title: "First Among Nobody"
     condition: "flag(appealed)"

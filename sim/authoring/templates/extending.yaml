@@ -21,7 +21,7 @@ events:
     at: DAY
     do:
       - session: {organisation: FOCUS}
-      - message: {text: The council of FOCUS meets out of turn.}
+      - message: {text: An extraordinary session is called.}
 
 expect:
   NAME-happens: {title: The council meets out of turn, share: fired(NAME-turning-point), at_least: 1, runs: 20}
