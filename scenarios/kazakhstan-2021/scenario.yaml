@@ -21,7 +21,7 @@ parameters:
   calendar_linkage: 0.5
   calendar_plot: 1.5
   calendar_pledge: 3.2
-  calendar_rival: 0.9
+  calendar_rival: 1.2
   calendar_phone: 1.2
   calendar_warning: 0.3
   calendar_resolve: 40

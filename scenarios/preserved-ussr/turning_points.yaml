@@ -219,6 +219,7 @@ events:
     crisis:
       kind: insurgency
       target: RUS
+      aggressor: UNI   # a quarrel between members, so the Union cannot vote troops against its own
       aim: power
       intensity: 0.8
       clarity: 0.3
