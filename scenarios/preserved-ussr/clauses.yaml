@@ -258,14 +258,14 @@ events:
   pensions-rise:
     title: "The Union's parliament raises pensions, at 30 million USD a month"
     narrative: "the Union's parliament spent a surplus on higher pensions"
-    hazard: {per_year: 0.6, times: "max(0, income(union) - outlays(union) + 10) / 30"}
+    hazard: {per_year: 0.6, times: "min(20, max(0, income(union) - outlays(union) + 10) / 30)"}
     when: "present(UNI) and year >= 1992"
     once: false
     do: [{shift: {spending: union, by: 30}}, {shift: {variable: goodwill, by: 0.01}}]
   arms-orders:
     title: "The generals win new arms orders, at 30 million USD a month"
     narrative: "the generals won new orders for arms"
-    hazard: {per_year: 0.4, times: "max(0, income(union) - outlays(union) + 10) / 30"}
+    hazard: {per_year: 0.4, times: "min(20, max(0, income(union) - outlays(union) + 10) / 30)"}
     when: "present(UNI) and year >= 1992 and commands(UNI, rocket-forces)"
     once: false
     do: [{shift: {spending: union, by: 30}}]

@@ -7,7 +7,7 @@ events:
   tajik-war:
     title: "Civil war in Tajikistan"
     narrative: "civil war broke out in Tajikistan, whose rebels were supplied from Afghanistan"
-    hazard: {per_year: 0.2, times: "1 + back_pay(dushanbe-division) + 3 * variable(inflation)"}
+    hazard: {per_year: 0.2, times: "min(20, 1 + back_pay(dushanbe-division) + 3 * variable(inflation))"}
     when: "year < 2000 and stability(TJK) < 0.6 and (not commands(UNI, dushanbe-division) or funded(union) < 0.95)"
     crisis: {kind: insurgency, target: TJK, aggressor: AFG, intensity: 0.5, external: 0.4, clarity: 0.5, men: 4000, decay: 0.02}
 

@@ -128,7 +128,11 @@ templates:
 
       referendum:
         title: "{it} faces crowds that demand a vote on independence"
-        hazard: {per_year: 0.4, times: "(1 + 0.5 * variable(forced-secessions)) * (1.2 - clause(USS, exit_months) / 80) * (1 + max(0, 500 - days_since(crash)) / 100)"}
+        hazard:
+          per_year: 0.4
+          times: >-
+            min(15, (1 + 0.5 * variable(forced-secessions)) * (1.2 - clause(USS, exit_months) / 80)
+            * (1 + max(0, 500 - days_since(crash)) / 100))
         when: "member(it, USS) and (opinion(it, USS) + variable(goodwill)) < 0.40 and not flag(marshals)"
         once: false
         cooldown: 1100

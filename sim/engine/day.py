@@ -23,7 +23,7 @@ from sim.script import triggers as script
 from sim.script.clauses import review_clauses, take_clause_initiatives
 from sim.script.office_risks import review_office_risks
 from sim.script.recorded_events import weigh_recorded
-from sim.script.resources import review_resources
+from sim.script.resources import review_quiet_week, review_resources
 from sim.summits.schedule import advance_calendar, close_if_decided
 from sim.theatre.commands import obey
 from sim.theatre.lifecycle import advance_theatres
@@ -156,8 +156,10 @@ def simulate_day(world, setting):
     if has_resources and is_month:
         settle_budgets(world, setting)
         manage_finances(world, setting)
-    if has_resources and (is_busy or is_week or is_month):
+    if has_resources and (is_busy or is_month or (is_week and now.heard < now.chronicle_written)):
         review_resources(world, setting)
+    elif has_resources and is_week:
+        review_quiet_week(world, setting)
     if (is_busy or is_month) and world.office_risks[0].state >= 0:
         review_office_risks(world, setting)
     statistics.note(world)

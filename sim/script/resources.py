@@ -81,6 +81,23 @@ def review_resources(world: WorldRows, setting: SettingRows) -> None:
 
 @rarely_called
 @rule
+def review_quiet_week(world: WorldRows, setting: SettingRows) -> None:
+    """Do `review_resources` for a Monday without events. Sums of payments cannot have changed, unless withholding has ended."""
+    counts = setting.resource_counts[0]
+    if counts.stocks + counts.routes + counts.supplies > 0:
+        review_resources(world, setting)
+        return
+    for budget in range(counts.budgets):
+        record = world.budgets[budget]
+        could_withhold = record.may_withhold
+        review_terms(world, setting, budget)
+        record.balance = world.states[setting.budget_definitions[budget].payer].treasury
+        if record.may_withhold != could_withhold:
+            review_resources(world, setting)
+
+
+@rarely_called
+@rule
 def change_garrison(world: WorldRows, setting: SettingRows, line: int) -> None:
     """Apply `garrison`: give a garrison another strength, location, commander or payer."""
     step, location = setting.instructions[line], setting.instructions[line + 1].a

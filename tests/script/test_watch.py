@@ -38,6 +38,7 @@ amount = st.one_of(
     quantity,
     st.builds("({} + {})".format, quantity, quantity),
     st.builds("-{}".format, quantity),
+    st.builds("({} if flag(alarm) else {})".format, number, number),
     st.builds("max({}, {})".format, quantity, number),
     st.sampled_from(["sum(members(PACT), opinion(it, PACT))", "most(states, stability(it))"]),
 )

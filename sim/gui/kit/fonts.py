@@ -102,6 +102,7 @@ def can_draw(letter: str) -> bool:
 
 def runs(text: str) -> list[tuple[str, bool]]:
     """Split text into (run, uses the main font) pairs. Consecutive right-to-left words stay in one run."""
+    text = text.replace("\N{NO-BREAK SPACE}", " ")  # as `clean_line` does; every percentage has one
     if text and ((text.isascii() and text.isprintable()) or (SINGLE.fullmatch(text) and all(map(has_glyph, {*text} - {" "})))):
         return [(text, True)]
     parts: list[tuple[str, bool]] = []

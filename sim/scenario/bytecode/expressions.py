@@ -339,6 +339,8 @@ class _Compiler(Quantifiers):
         jump = self.hole()
         self.need(sort, node.body, register, depth)
         self.fill(jump, opcodes.SKIP_IF_FALSE, register + 1)
+        if sort == A_NUMBER:  # a last row that is a number would be taken for the whole value, as in `watches.levels_of`
+            self.rows += [Instruction(opcodes.NUMBER, c=register + 1), Instruction(opcodes.ADD, c=register)]
         return ExpressionType(sort)
 
     def prefix(self, node: ast.UnaryOp, register: int, depth: int) -> ExpressionType:

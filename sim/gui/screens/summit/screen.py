@@ -206,11 +206,12 @@ class SummitScreen:
             board = board._replace(drifts=drift_notes(board, self.last_seen))
         selected = (report.answer if is_revealing and report.votes else None) if report else board.answer(self.selected)
         votes = report.shown_votes() if report is not None else {}
-        state = (view.past(), text_languages(), board.kind, self.selected, self.member, report and report.revealed, view.running)
+        state = (view.past(), text_languages(), self.selected, self.member, report and report.revealed)
+        phase = (board.kind, view.running)  # when time stops, the question appears at once and the other blocks in turn
 
         def stay(id: str, box: Box, draw: Callable[[], None], key: Hashable = None) -> None:
             is_patient = view.settles or f"summit.{id}" not in ui.layers.blocks
-            ui.layers.retain(f"summit.{id}", canvas.logical(box), (state, key), draw, view.tick(), is_patient)
+            ui.layers.retain(f"summit.{id}", canvas.logical(box), (state, key), draw, (view.tick(), phase), is_patient)
 
         page = canvas.page.inset(MARGIN, 0)
         high = min(HIGHEST_CARD, page.h - HEADER - TIMELINE - HEADING - TILES - FOOT)
@@ -224,7 +225,7 @@ class SummitScreen:
         boxes = cards._replace(x=page.x + (page.w - cards.w) / 2).columns(len(board.members), GAP)
         for member, box in zip(board.members, boxes, strict=True):
             stay(member, box, partial(self.draw_card, canvas, board, member, box, selected, votes.get(member, "")))
-        stay("question", lower, partial(self.draw_question, canvas, board, lower), tuple(one.text for one in view.messages))
+        stay("question", lower, partial(self.draw_question, canvas, board, lower), (phase, *(one.text for one in view.messages)))
 
     def draw_card(self, canvas: Canvas, board: Board, member: str, box: Box, selected: Answer | None, vote: str) -> None:
         """Draw a member's card. Pressing it selects the pledge or the telephone call, if there is one."""
