@@ -15,7 +15,7 @@ Money: "Your treasury for foreign policy. Cards count it in months of income. Ea
 Deal: "An exchange between two states: money, aid or a promise for a vote, troops, a base or membership. Each offer uses one of a few visits, which return slowly. Cash moves only a member that is indifferent."
 Lobbying: "Spending influence on one vote. It uses a visit, as do offers, and aid or pressure for a voter. Without a calendar you have {visits} visits, and one returns every {visit_days} days."
 Promise: "A state's word, usually for {promise_months} months. It weighs more if more was paid, and less in a grave crisis. Every member resents a breach."
-Convoys: "The ships that carry supplies and troops. An order for a supply line stands for one voyage, and an ally resents getting less than it was promised. Ministers assign the lines that you leave to them."
+Convoys: "The ships that carry supplies and troops. An order for a supply line binds you for a voyage, and an ally resents getting less than it was promised. Ministers assign the lines that you leave to them."
 Ledger: "Tables of all states and organisations as they are today. Click a column to sort by it. Where there are budgets and garrisons, click a row for its orders."
 Odds: "How often an outcome occurs in many simulations from the same day. Only the chances of goals allow for the scenario's coming events."
 Council: "The members' decision-making body. It authorises troops in the name of the alliance; each member then decides what it sends."

@@ -209,7 +209,7 @@ class Wars(Subject):
         decision, calendar = self.appeal(), Calendar(self.game, self.seat)
         if decision is None or decision.subject != crisis:
             return ()
-        troops = Message("Troops have a vote of their own. If the allies differ, only the ayes send any.")
+        troops = Message("Troops have a vote of their own. If it passes, allies that abstained send none.")
         if not self.voting_rule().spares_abstainers:
             troops = Message("Troops have a vote of their own, and each ally then decides what to send.")
         if self._is_barred(crisis, calendar.entry.crisis.measure):

@@ -51,7 +51,7 @@ def headline_of(game: Game, result: CalendarResult) -> tuple[str, str]:
     ending = game.named_ending
     words = [scenario_text(ending.text)] if ending is not None and ending.text else []
     if result.has_fallen:
-        words.append(translate("Your government fell in the crisis: office counts 0, and the other two as they stand."))
+        words.append(translate("Your government fell in the crisis: office counts 0. The other two still count."))
     return scenario_text(ending.title) if ending is not None else translate("The history you made"), " ".join(words)
 
 

@@ -84,8 +84,8 @@ LESSONS: dict[str, Lesson] = {
     "ruling": Lesson(
         lambda: translate("The ruling"),
         lambda: translate(
-            "The council first rules on the attack. If it agrees with you, it votes on troops; if the allies differ, only the "
-            "ayes send any. Your pledges set the odds; the rest is chance."
+            "The council first rules on the attack. If it agrees with you, it votes on troops; "
+            "allies that abstain on those send none. Your pledges set the odds; the rest is chance."
         ),
     ),
 }  # fmt: skip

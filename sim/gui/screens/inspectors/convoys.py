@@ -81,9 +81,9 @@ def _stakes(ui: Ui, board: Board, flow: Flow) -> None:
             )
             flow.words(translate(advice), 13, c.text)
     elif not board.plan:
-        flow.words(translate("Change a number to see what it would do. A new order stands for one voyage."), 13, c.text)
+        flow.words(translate("Change a number to see what it would do. A new order binds you for a voyage."), 13, c.text)
     flow.rule()
     shipped = sum(line.shipped for line in fleet.lines if not line.is_fixed)
-    flow.fact(translate("average of the past year"), board.number(shipped))
+    flow.fact(translate("convoys, mean of the past year"), board.number(shipped))
     for indicator in fleet.indicators:
         flow.words(localise(names, indicator.entry.text), 13)
