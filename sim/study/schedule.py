@@ -29,7 +29,9 @@ WHEN = {
     "is_busy or is_troubled": "after any of the above, and while a crisis is open",
     "has_resources and is_week": "on Mondays, if the scenario has lift, stocks, budgets or garrisons",
     "has_resources and is_month": "on the first of a month, in such a scenario",
-    "has_resources and (is_busy or is_week or is_month)": "after any of the above, in such a scenario",
+    "has_resources and (is_busy or is_month or (is_week and now.heard < now.chronicle_written))": (
+        "after any of the above, in such a scenario, except in a week in which nothing happened"
+    ),
 }
 """A description of each scheduling condition, keyed by its source text."""
 

@@ -37,7 +37,7 @@ MISTAKES = [
     (CHOICE + "expect: {e: {share: ended(DDR), at_most: 1, set: [choices.fork=eest]}}",
      "unknown-name", 'no option "eest"', "east"),
     (CHOICE + "expect: {e: {share: ended(DDR), at_most: 1, set: [choices.frok=east]}}", "unknown-event", '"frok"', "fork"),
-    ("measures: {m: {title: M, unit: '1', expression: 1 + flag(round-table)}}", "wrong-sort", "is a boolean", "`variable`"),
+    ("measures: {m: {title: M, unit: '1', expression: 1 + flag(round-table)}}", "wrong-sort", "is a boolean", "`(1 if flag(round-table) else 0)`"),
 ]  # fmt: skip
 
 

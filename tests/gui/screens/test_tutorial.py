@@ -65,12 +65,13 @@ def wait_for_advice(stage: Stage, screen: GameScreen) -> None:
 
 def check_strip(stage: Stage) -> bool:
     """Check that no text is cut, and that the advice covers no other control and quotes only numbers that the game shows."""
+    stage.step(count=8)  # the members' cards are redrawn one in each frame
     strip, notes = stage.ui.place_of("tutorial"), stage.ui.notes
     covered = [one.id for one in stage.ui.targets if shared(one.box, strip) > strip.w and not one.id.startswith("tutorial")]
     page = stage.ui.screen if stage.ui.place_of("top.pause") is None else strip  # the map's bar shortens long names
     assert not covered and not [note.text for note in notes if note.state == CUT and shared(note.box, page) > 0]
     shown = set(re.findall(r"\d+", " ".join(note.text for note in notes if note.box.y < strip.y)))
-    assert set(re.findall(r"\d+", stage.app.top.tutorial.advice.words)) <= shown
+    assert set(re.findall(r"\d+", stage.app.top.tutorial.advice.words)) <= shown, stage.ui.dump()
     return False
 
 

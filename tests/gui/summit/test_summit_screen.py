@@ -52,7 +52,7 @@ def run_to_decision(stage: Stage) -> str:
         assert view.running
         view.go(min(view.game.day + 90, view.seen.calendar.steps()[-1].day.toordinal() + 1))
         stage.frame()
-    stage.step(count=2)
+    stage.step(count=10)  # the members' cards are redrawn one in each frame
     stage.past_the_scenes()  # a fight may have ended on the way
     return screen.summit.board.kind if screen.summit.is_shown else ""
 
