@@ -18,7 +18,7 @@ calendar:
   abroad:
     to: CHN
     title: "Fly to Beijing"
-    text: "An advance on a pipeline to the east. It pays the 40th Army for a month."
+    text: "Talk of a pipeline. Your first visit earns a month's pay for the 40th Army."
   last_night: >-
     The harvest is in, and the grain lorries are coming back from Omsk riding low. In Petropavl somebody has set the station
     clock to Moscow time. It will be tomorrow. You have time for two telephone calls.
@@ -92,7 +92,7 @@ calendar:
         paid: "To keep your north, you begin by giving away some of your south."
         favour: "Tashkent enjoys being needed. It mentions the winter's gas to Bishkek."
     KGZ:
-      lean: -1.5
+      lean: -1.0
       scene: lake
       sways: UZB
       line: "We have Russians too, and they mend our power stations. Please do not upset them."

@@ -43,7 +43,7 @@ parameters:
   calendar_plot: 1.5
   calendar_pledge: 3.2
   calendar_rival: 1.0
-  calendar_outbid: 2.5
+  calendar_outbid: 1.8
   calendar_phone: 1.2
   calendar_warning: 0.3
   calendar_resolve: 40
@@ -54,7 +54,6 @@ parameters:
   occasion_days: 30  # no government reconsiders its membership in these months
   finance_rate: 0  # other governments touch the budget and the garrisons only through the calendar
   garrison_rate: 0
-  garrison_open_after: 12  # Kazakhstan has no spare cash for the 40th Army; a card lets it raid the pensions
 
 flags: {appealed: false}  # in the announced crisis
 

@@ -45,7 +45,7 @@ indicators:
     states: [KAZ]
     text: >-
       The back pay of the 40th Army, most of which guards the Chinese border. Each month leaves fewer of its 4,500 men in the
-      north willing to fight, and from the fourth costs 2 office.
+      north willing to fight, and from the fourth costs 2 office. From the second, you can pay it yourself in the ledger.
   deficit:
     label: "Union deficit"
     expression: "outlays(union) - income(union)"
@@ -75,8 +75,26 @@ events:
     title: "Beijing's advance on a pipeline pays the 40th Army for a month"
     narrative: "Kazakhstan paid the 40th Army for a month with a Chinese advance on a pipeline"
     on: {what: went_abroad, state: KAZ}
-    once: false
     do: [{shift: {back_pay: steppe-army, by: -1}}]
+
+  # Kazakhstan has no spare cash, so both orders of the ledger are paid for at home.
+  pay-advanced:
+    title: "The teachers' wages go to the 40th Army, and the Kremlin is grateful"
+    narrative: "Kazakhstan cleared the 40th Army's back pay with its teachers' wages"
+    when: "debt(UNI, KAZ) > 0.1 and back_pay(steppe-army) == 0"
+    once: false
+    do:
+      - set: {debt: [UNI, KAZ], to: 0}  # the favour is returned as stance
+      - shift: {stance: [UNI, KAZ], by: 0.6}
+      - shift: {office: KAZ, by: -8}
+  army-bought:
+    title: "Kazakhstan puts the 40th Army on its own payroll"
+    narrative: "Kazakhstan put the 40th Army on its own payroll, to the Kremlin's anger"
+    when: "pays(KAZ, steppe-army)"
+    do:
+      - shift: {stance: [UNI, KAZ], by: -1.5}
+      - shift: {office: KAZ, by: -16}
+      - shift: {independence: KAZ, by: 6}
 
   # From the fourth, each month of back pay costs the president office, once.
   unpaid-4:

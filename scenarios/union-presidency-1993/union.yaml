@@ -48,7 +48,8 @@ indicators:
     text: >-
       The back pay of the garrisons in Russia. Some regiments will mutiny in October, long before a whole garrison defects, and
       no garrison will fight them. Each month leaves you fewer of your 1,250 guards, and from the fourth costs 2 office. The
-      ledger can put other garrisons last, but losing one costs independence.
+      ledger can put other garrisons last. After two months unpaid their hosts turn against you, and losing one costs
+      independence.
   deficit:
     label: "Deficit"
     expression: "outlays(union) - income(union)"
@@ -127,6 +128,12 @@ events:
   dushanbe-lost: {like: garrison-lost, with: {troops: dushanbe-division, points: -7, pledged: "pledge_kept(division)"}}
   turkestan-lost: {like: garrison-lost, with: {troops: turkestan-district, points: -11, pledged: "pledge_kept(turkestan)"}}
 
+  belarus-unpaid: {like: host-burdened, with: {troops: belarus-district, republic: BLR}}
+  steppe-unpaid: {like: host-burdened, with: {troops: steppe-army, republic: KAZ}}
+  mountain-unpaid: {like: host-burdened, with: {troops: mountain-division, republic: KGZ}}
+  dushanbe-unpaid: {like: host-burdened, with: {troops: dushanbe-division, republic: TJK}}
+  turkestan-unpaid: {like: host-burdened, with: {troops: turkestan-district, republic: UZB}}
+
   # A transfer can be changed once in the ledger. It is compared with what is due: the first day's, or more after a kept pledge.
   belarus-cut: {like: transfer-cut, with: {republic: BLR, first: 0, promised: 40, pledged: "pledge_kept(tractors)"}}
   kazakh-cut: {like: transfer-cut, with: {republic: KAZ, first: 40, promised: 40, pledged: false}}
@@ -155,3 +162,8 @@ templates:
     in_article: false
     when: "not commands(UNI, troops) and not pledged"
     do: [{shift: {independence: UNI, by: points}}]
+  host-burdened:
+    title: "An unpaid garrison lives off its host, which blames the Kremlin"
+    in_article: false
+    when: "pays(UNI, troops) and back_pay(troops) >= 2"
+    do: [{shift: {stance: [republic, UNI], by: -0.8}}]

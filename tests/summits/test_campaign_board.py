@@ -46,3 +46,26 @@ def test_a_cut_transfer_costs_the_chance_that_the_ledger_shows():
     cut = Order("UNI", "finance", "cut_transfer", 0, whom="UZB")
     first = Finances(game, "UNI").preview(cut)[0]
     assert first.text.startswith("chance of the ruling") and first.sign == -1
+
+
+def test_paying_russia_first_shows_its_gain_and_turns_the_other_hosts():
+    tables = [Table.start(*PRESIDENCY, ask=("decision",)) for _ in range(2)]
+    game, idle = (table.game for table in tables)
+    order = Order("UNI", "garrison", "pay_first", game.names.garrisons.index("russian-districts"))
+    assert {effect.sign for effect in Finances(game, "UNI").preview(order)} >= {1, -1}
+    assert game.try_order(order) is None
+    event = game.names.events.index("turkestan-unpaid")
+    for table in tables:
+        while table.game.today.month < 6:
+            table.play("pass")
+    assert game.space.world.events["fired"][event] > idle.space.world.events["fired"][event]
+
+
+@pytest.mark.parametrize(("option", "bill", "kremlin"), [("advance_pay", 8, 1), ("take_pay", 16, -1)])
+def test_kazakhstan_can_pay_the_unions_army_at_the_price_that_the_ledger_shows(option, bill, kremlin):
+    overrides = ("events.last-on-the-payroll.do=[{set: {back_pay: steppe-army, to: 3}}]",)
+    game = Table.start("union-kazakhstan-1995", "KAZ", "the-north", overrides=overrides).game
+    order = Order("KAZ", "garrison", option, game.names.garrisons.index("steppe-army"))
+    ruling, office, *_ = Finances(game, "KAZ").preview(order)
+    assert (ruling.sign, office.text) == (kremlin, f"office \N{MINUS SIGN}{bill}")
+    assert game.try_order(order) is None

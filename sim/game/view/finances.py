@@ -255,7 +255,10 @@ class Finances(Subject):
         was, now = (project_turnings(space, self.game.setting) for space in (before, after))
         moved = [one for one in {**was, **now} if was.get(one) != now.get(one) and old["commander"][one] == new["commander"][one]]
         moved.sort(key=lambda one: (old["payer"][one] == new["payer"][one], min(was.get(one, NEVER), now.get(one, NEVER))))
-        for garrison in moved[:NAMED]:
+        # What the order gains must not be crowded out by its losses.
+        relieved = [one for one in moved[NAMED:] if now.get(one, NEVER) > was.get(one, NEVER)]
+        named = relieved[:1] + moved[:NAMED]
+        for garrison in named:
             (month, to), name = now.get(garrison, NEVER), names.text("garrisons", garrison)
             is_later, is_own = month > was.get(garrison, NEVER)[0], old["commander"][garrison] == state
             sign = 1 if to == state else (1 if is_later else -1) if is_own else 0
@@ -263,3 +266,5 @@ class Finances(Subject):
                 yield Effect(Message("{}: goes over to {} in month {}", name, names.text("states", to), month), sign)
             else:
                 yield Effect(Message("{}: stays loyal", name), sign)
+        if len(moved) > len(named):
+            yield Effect(Message("other garrisons whose loyalty changes: {}", len(moved) - len(named)))
