@@ -5,7 +5,6 @@ way in which Python or a library happens to print a signature or a help text.
 """
 
 import ast
-import enum
 import importlib
 import inspect
 import posixpath
@@ -15,7 +14,7 @@ import textwrap
 from collections.abc import Callable, Iterable, Iterator
 from functools import cached_property
 from pathlib import Path
-from typing import Any, Literal, get_args, get_origin, get_type_hints
+from typing import Any
 
 ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT))  # document this checkout, not an installed copy
@@ -42,65 +41,25 @@ def table(head: Iterable[str], rows: Iterable[Iterable[str]]) -> str:
 
 def cli() -> Iterator[str]:
     """Yield a list of the commands, then the description, arguments and options of each, as its function declares them."""
-    from typer.models import ArgumentInfo
+    from sim.cli.app import GROUPS, LISTED, SHOW, TOPICS
+    from sim.cli.layout.help_pages import parameters_of, usage_of
 
-    from sim.cli.app import COMMANDS
-
-    yield table(("Command", "Purpose"), ((f"[`{entry.name}`](#{entry.name})", entry.help) for entry in COMMANDS))
-    for entry in COMMANDS:
+    for heading, group in GROUPS.items():
+        entries = [entry for one in group for entry in (TOPICS if one is SHOW else (one,))]
+        yield table((heading, "Purpose"), ((f"[`{one.name}`](#{one.name.replace(' ', '-')})", one.help) for one in entries))
+    for entry in LISTED:
         command = importlib.import_module(f"sim.cli.{entry.module}").command
-        hints = get_type_hints(command, include_extras=True)
-        words, rows = ["article4", entry.name], []
-        for name, parameter in inspect.signature(command).parameters.items():
-            kind, declared = get_args(hints[name])
-            if isinstance(declared, ArgumentInfo):
-                usage = argument_usage(parameter, kind, declared)
-                words.append(usage)
-            else:
-                usage = option_usage(name, kind, declared)
-            if not declared.hidden:
-                rows.append((f"`{usage}`", default_of(parameter), as_markdown(declared.help or "")))
-        yield f"## {entry.name}\n\n```text\n{' '.join(words)} [OPTIONS]\n```\n"
+        rows = [
+            (
+                f"`{one.usage}`",
+                "required" if one.is_required else one.default and f"`{one.default}`",
+                as_markdown(one.help) + (one.limits and f" Range: {one.limits}."),
+            )
+            for one in parameters_of(command)
+        ]
+        yield f"## {entry.name}\n\n```text\narticle4 {entry.name} {' '.join(usage_of(command))}\n```\n"
         yield f"{as_markdown(inspect.cleandoc(command.__doc__))}\n"
         yield table(("Argument", "Default", "Meaning"), rows)
-
-
-def types_in(annotation: Any) -> list[Any]:
-    """Return an annotation and everything that is nested in it, as `str` is in `list[str] | None`."""
-    return [annotation, *(inner for part in get_args(annotation) for inner in types_in(part))]
-
-
-def argument_usage(parameter: inspect.Parameter, kind: Any, declared: Any) -> str:
-    """Return a positional argument as a usage line shows it."""
-    is_list = any(get_origin(one) is list for one in types_in(kind))
-    name = (declared.metavar or parameter.name.upper()).strip("[].") + ("..." if is_list else "")
-    return name if parameter.default is parameter.empty else f"[{name}]"
-
-
-def option_usage(name: str, kind: Any, declared: Any) -> str:
-    """Return an option as it is typed, with the choices or the range of its value."""
-    # Inside `Annotated`, Typer keeps the first spelling of an option in `default`.
-    spellings = [one for one in (declared.default, *(declared.param_decls or ())) if isinstance(one, str)]
-    flags = ", ".join(spellings) or f"--{name.replace('_', '-')}"
-    kinds = types_in(kind)
-    choices = [one.value for each in kinds if isinstance(each, enum.EnumType) for one in each]
-    choices += [one for each in kinds if get_origin(each) is Literal for one in get_args(each)]
-    if bool in kinds:
-        return flags if spellings else f"{flags}/--no-{flags[2:]}"
-    if declared.metavar or choices:
-        return f"{flags} {declared.metavar or '{' + ','.join(choices) + '}'}"
-    if declared.min is not None:
-        is_open = declared.max is None or declared.max > 2**32  # a seed has no limit in practice
-        return f"{flags} {declared.min}..{'' if is_open else declared.max}"
-    return f"{flags} {flags.rpartition('--')[2].upper()}"
-
-
-def default_of(parameter: inspect.Parameter) -> str:
-    """Return the table cell for a parameter's default value."""
-    if parameter.default is parameter.empty:
-        return "required"
-    value = getattr(parameter.default, "value", parameter.default)
-    return "" if value is None or value is False or value == "" else f"`{value.as_posix() if isinstance(value, Path) else value}`"
 
 
 def as_markdown(text: str) -> str:

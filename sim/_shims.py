@@ -18,6 +18,9 @@ from sim.vocab.theatre import HOLDER
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
+FRAMED = 3
+"""The padding per column of the framed tables that version 0.2.0 printed."""
+
 
 class OrderEffect(NamedTuple):
     """An order and its effect on a score, as version 0.1.0 reported it. Use `sim.game.review.alternatives`."""

@@ -12,13 +12,15 @@ from pathlib import Path
 import pytest
 
 from sim.cli import main
-from sim.cli.app import Commands
+from sim.cli.app import LISTED, Commands
 from sim.lint.diagnostic_codes import ENTRIES, link_to
 from sim.scenario.reader.discovery import shipped
 
 ROOT = Path(__file__).resolve().parents[1]
 DOCS = ROOT / "docs"
-CALL = re.compile(r"article4 (?!needs |saved game)([a-z][a-z-]*)([^`\n]*)")  # except an error message and a file signature
+CALL = re.compile(
+    r"article4 (?!needs |saved game)((?:show )?[a-z][a-z-]*)([^`\n]*)"
+)  # except an error message and a file signature
 PAGES = [ROOT / "README.md", *sorted(DOCS.rglob("*.md"))]
 EXAMPLES = [page for page in PAGES if page.parent.name in ("tutorials", "how-to", "explanation") and page.name != "install.md"]
 """The pages whose code blocks are run. `test_readme.py` covers installation."""
@@ -82,7 +84,7 @@ def test_the_site_builds_with_its_generated_reference(tmp_path):
     def html(name):
         return (tmp_path / "reference" / f"{name}.html").read_text(encoding="utf-8")
 
-    assert all(f"article4 {name} " in html("cli") for name in Commands())
+    assert all(f"article4 {one.name} " in html("cli") for one in LISTED)
     assert "AllianceModel.step()" in html("python-api") and 'id="hindcast"' in html("python-api")
     assert "offer_peacekeepers" in html("scenario-format") and "days_in_place" in html("result-files")
     for entry in ENTRIES:

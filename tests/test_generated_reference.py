@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from sim.cli.app import Commands
+from sim.cli.app import LISTED, Commands
 from sim.lint.diagnostic_codes import ENTRIES, link_to
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -49,9 +49,9 @@ def test_the_link_in_every_diagnostic_works_in_a_clone():
 def test_every_visible_option_is_listed_under_its_command():
     sections = GENERATOR["page_of"]("cli").read_text(encoding="utf-8").split("\n## ")[1:]
     listed = {
-        section.split()[0]: set(re.findall(r"--[a-z-]+", " ".join(re.findall(r"(?m)^\| `(.*?)`", section))))
+        section.splitlines()[0]: set(re.findall(r"--[a-z-]+", " ".join(re.findall(r"(?m)^\| `(.*?)`", section))))
         for section in sections
     }
-    for name, command in Commands().items():
-        options = [one for one in command.params if not one.hidden]
+    for name, *_ in LISTED:
+        options = [one for one in Commands()[name].params if not one.hidden]
         assert listed[name] == {flag for one in options for flag in (*one.opts, *one.secondary_opts) if flag.startswith("--")}

@@ -163,6 +163,13 @@ def _against(first: Path, second: Path, names: tuple[str, str], derived: Derived
         if derived.values.keys() >= set(names)
     ]
     found = {"statistics": rows, "measures": measures, "members": members, "endings": endings, "crises": crises}
+    unpaired = [
+        {"scenario": names[side], **entry}
+        for side, own in ((1, second_summary), (0, summary))
+        for entry in own.get("measures", ())
+        if COLUMN + entry["name"] not in columns[1 - side]
+    ]
+    found |= {"unpaired": unpaired} if unpaired else {}
     return {"scenario": names[1], "runs": int(sound.sum()), **found}
 
 

@@ -256,7 +256,32 @@ def comparison_blocks(comparison: Data) -> list[Block]:
         rows += [(f"ending: {entry['meaning']}", *_compared(entry), "") for entry in other.get("endings", ())]
         head = ("statistic", comparison["first"], other["scenario"], "difference", "variance", "unit")
         made.append(Block(title, note, head, rows, texts=(0, 5)))
+        made += unpaired_blocks(other)
     return made
+
+
+def unpaired_blocks(other: Data, most: int | None = None) -> list[Block]:
+    """Return a table for each of two compared scenarios that has measures which the other lacks.
+
+    Args:
+        other: An item of `others` in a comparison.
+        most: The most rows in a table, or None for all.
+    """
+    rows: dict[str, list[tuple[str, ...]]] = {}
+    for entry in other.get("unpaired", ()):
+        title = (entry["meaning"] or entry["name"]) + (f", given {entry['given']}" if entry.get("given") else "")
+        rows.setdefault(entry["scenario"], []).append((title, _valued(entry), entry["unit"]))
+    note = "Not compared. To compare a measure, declare it in both scenarios."
+    return [
+        Block(
+            f"Measured only in {name}" + (f" ({most} of {len(own)})" if own[:most] != own else ""),
+            note,
+            ("measure", "value", "unit"),
+            own[:most],
+            texts=(0, 2),
+        )
+        for name, own in rows.items()
+    ]
 
 
 def rules_warning(comparison: Data, name: str) -> str:

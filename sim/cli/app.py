@@ -4,17 +4,21 @@ Imports are lazy because `--help` and usage errors must be instant, while numba,
 """
 
 import importlib
+import io
 import sys
 from collections.abc import Iterator, Mapping, Sequence
+from difflib import get_close_matches
+from types import MappingProxyType
 from typing import Annotated, Any, NamedTuple
 
 import typer
-from typer.core import TyperGroup
+from typer.core import TyperCommand, TyperGroup
 
 from sim import __version__
 from sim.cli.common import DONE, report_failure, telling
+from sim.cli.layout.help_pages import HELP, command_page, page, usage_of
 from sim.cli.old_forms import modernise
-from sim.cli.output import print_notice, show
+from sim.cli.output import page_width, print_notice, show
 from sim.utils.deprecation import report_deprecations
 
 PROGRAM = "article4"
@@ -28,77 +32,157 @@ class CommandEntry(NamedTuple):
     help: str
 
 
-COMMANDS: tuple[CommandEntry, ...] = (
-    CommandEntry("scenarios", "scenarios", "List the shipped and installed scenarios."),
-    CommandEntry("run", "run", "Run one simulation and print its chronicle."),
-    CommandEntry("batch", "batch", "Run many simulations and summarise them with confidence intervals."),
-    CommandEntry("merge", "merge", "Merge the partitions of a batch that was run as an array job."),
-    CommandEntry("compare", "compare", "Run scenarios with the same seeds; report differences and first divergence."),
-    CommandEntry("sweep", "sweep", "Vary model parameters and report which ones affect the outcomes."),
-    CommandEntry("report", "report", "Write an HTML report with charts, tables and the command to reproduce it."),
-    CommandEntry("pack", "pack", "Create a replication archive of results and their scenarios."),
-    CommandEntry("unpack", "unpack", "Extract a replication archive; with --verify, rerun it and compare."),
-    CommandEntry("explain", "explain", "Explain a council decision: votes, motives, article, what would flip it."),
-    CommandEntry("play", "play", "Play, watch or replay a scenario in a window."),
-    CommandEntry("seat", "programs.seat", "Let a program or a language model play, over JSON lines or MCP."),
-    CommandEntry("replay", "replay", "Replay a saved game and verify that it reaches the saved state."),
-    CommandEntry("bench", "programs.bench", "Score a game-playing program on a fixed suite of games, against baselines."),
-    CommandEntry("article", "article", "Write the history of a saved game or a run as an encyclopedia article."),
-    CommandEntry("shot", "shot", "Render a game screen as an image or as text, without a window."),
-    CommandEntry("check", "check", "Validate a scenario and report each error with its location."),
-    CommandEntry("test", "test", "Test a scenario's expectations over many seeds."),
-    CommandEntry("hindcast", "hindcast", "Forecast historical crises from the day before each began, and score them."),
-    CommandEntry("forecast", "forecast", "Project the years after the record: dated probabilities with their uncertainty."),
-    CommandEntry("calibrate", "calibrate", "Fit the decision weights to the historical record."),
-    CommandEntry("reference", "reference", "Measure the chances on which a scenario's living history is conditioned."),
-    CommandEntry("why-not", "why_not", "Explain why an event did not happen: which condition was false, and when."),
-    CommandEntry("new", "new", "Create a scenario: a small working example, or a variant of another."),
-    CommandEntry("pack-world", "pack_world", "Pack a scenario into one file that play, run, check and batch can open."),
-    CommandEntry("resolve", "resolve", "Print a fully resolved scenario, or trace where a value came from."),
-    CommandEntry("upgrade", "upgrade", "Upgrade scenario files to the current format, preserving comments."),
-    CommandEntry("translate", "authoring.translate", "Write or update the catalogue that translates a scenario."),
-    CommandEntry("rules", "rules", "Print the rule book: the articles, their sources, and what is not modelled."),
-    CommandEntry("describe", "describe", "Describe a scenario for a paper: ODD protocol and data dictionary."),
-    CommandEntry("power", "power", "Compute each member's voting power under its council's rules."),
-    CommandEntry("schema", "schema", "Print the JSON Schema of scenario files."),
+SHOW = CommandEntry("show", "", "Print rules, voting power, a merged scenario or the schema.")
+"""It has no module of its own, only `TOPICS`."""
+TOPICS = (
+    CommandEntry("show rules", "rules", "An organisation's law, the CSTO's articles, or the parameters."),
+    CommandEntry("show power", "power", "Each member's voting power under its council's rules."),
+    CommandEntry("show scenario", "resolve", "A scenario merged with its parents, or the origin of a value."),
+    CommandEntry("show description", "describe", "A scenario described for a paper, following the ODD protocol."),
+    CommandEntry("show schema", "schema", "The JSON Schema of scenario files, for editors."),
 )
+GROUPS: dict[str, tuple[CommandEntry, ...]] = {
+    "Play": (
+        CommandEntry("play", "play", "Play, watch or replay a scenario in a window."),
+        CommandEntry("scenarios", "scenarios", "List the shipped and installed scenarios."),
+        CommandEntry("article", "article", "Write a saved game or a run as an encyclopedia article."),
+        CommandEntry("replay", "replay", "Replay a saved game and verify that it reaches the saved state."),
+        CommandEntry("seat", "programs.seat", "Let a program or a language model play, over JSON lines or MCP."),
+    ),
+    "Simulate": (
+        CommandEntry("run", "run", "Run one simulation and print its chronicle."),
+        CommandEntry("batch", "batch", "Run many simulations and summarise them."),
+        CommandEntry("compare", "compare", "Run scenarios with the same seeds: what differs, and why."),
+        CommandEntry("explain", "explain", "Explain a council's decision, or why an event did not happen."),
+        CommandEntry("report", "report", "Write an HTML report of results, with charts and tables."),
+    ),
+    "Write": (
+        CommandEntry("new", "new", "Create a scenario: an example, a variant, or one from tables."),
+        CommandEntry("check", "check", "Find a scenario's errors, or test its expectations."),
+        SHOW,
+        CommandEntry("pack", "pack", "Pack a scenario, or results for replication, into one file."),
+        CommandEntry("translate", "authoring.translate", "Write or update the catalogue that translates a scenario."),
+        CommandEntry("upgrade", "upgrade", "Rewrite scenario files in the current format."),
+        CommandEntry("shot", "shot", "Render a game screen as an image or as text, without a window."),
+        CommandEntry("reference", "reference", "Measure the chances on which living history is conditioned."),
+    ),
+    "Research": (
+        CommandEntry("sweep", "sweep", "Vary parameters and report which ones affect the outcomes."),
+        CommandEntry("hindcast", "hindcast", "Forecast past crises from the day before, and score the model."),
+        CommandEntry("forecast", "forecast", "Give dated probabilities for the years after the record."),
+        CommandEntry("calibrate", "calibrate", "Fit the decision weights to the historical record."),
+        CommandEntry("unpack", "unpack", "Extract a replication archive, and optionally verify it."),
+        CommandEntry("merge", "merge", "Merge the partitions of a batch that was run as an array job."),
+        CommandEntry("bench", "programs.bench", "Score a game-playing program on a fixed suite of games."),
+    ),
+}
+"""The commands of `--help` by heading, the main ones first."""
+ALIASES = (
+    CommandEntry("why-not", "why_not", "An older name of `article4 explain --conditions`."),
+    CommandEntry("test", "test", "An older name of `article4 check --expect`."),
+    CommandEntry("pack-world", "pack_world", "An older name of `article4 pack`."),
+    *(CommandEntry(topic.module, topic.module, f"An older name of `article4 {topic.name}`.") for topic in TOPICS),
+)
+"""Released names, which work as before but are not listed."""
+LISTED = tuple(entry for group in GROUPS.values() for one in group for entry in (TOPICS if one is SHOW else (one,)))
+"""What the manual describes."""
+COMMANDS: tuple[CommandEntry, ...] = (*LISTED, *ALIASES)
+"""Every command that has a module. The name of a topic of `show` has two words."""
+WIDEST_HELP = 80
+VERSION = ("--version", "Print the version and exit.")
 
 
 class Commands(Mapping[str, Any]):
-    """A mapping from names to commands, each built on first access."""
+    """A mapping from names to commands, each built on access. With a `prefix`, only those that have it, named without it."""
+
+    def __init__(self, prefix: str = "") -> None:
+        self._entries = {one.name.removeprefix(prefix): one for one in (*COMMANDS, SHOW) if one.name.startswith(prefix)}
 
     def __getitem__(self, name: str) -> Any:
-        for entry in COMMANDS:
-            if entry.name == name:
-                return _built(entry)
-        raise KeyError(name)
+        entry = self._entries[name]
+        if entry is SHOW:
+            return ShowGroup(name=name, help=entry.help, no_args_is_help=True, rich_markup_mode=None)
+        return _built(entry)
 
     def __iter__(self) -> Iterator[str]:
-        return iter(entry.name for entry in COMMANDS)
+        return iter(self._entries)
 
     def __len__(self) -> int:
-        return len(COMMANDS)
+        return len(self._entries)
+
+
+def _help_width() -> int:
+    return min(WIDEST_HELP, page_width())
 
 
 def _built(entry: CommandEntry) -> Any:
     """A command with its options."""
-    module = importlib.import_module(f"sim.cli.{entry.module}")
+    function = importlib.import_module(f"sim.cli.{entry.module}").command
+
+    class Command(TyperCommand):
+        def collect_usage_pieces(self, ctx: Any) -> list[str]:
+            return usage_of(function)
+
+        def format_help(self, ctx: Any, formatter: Any) -> None:
+            formatter.write(command_page(ctx.command_path, function, _help_width()))
+            if entry in ALIASES:
+                formatter.write(f"\n{entry.help}\n")
+
     alone = typer.Typer(add_completion=False, pretty_exceptions_enable=False, rich_markup_mode=None)
-    alone.command(entry.name)(telling(module.command))
+    alone.command(entry.name, cls=Command)(telling(function))
     return typer.main.get_command(alone)
 
 
 class LazyGroup(TyperGroup):
     """A group of commands that lists them without importing them."""
 
+    prefix = ""
+    groups: Mapping[str, Sequence[CommandEntry]] = GROUPS
+    options: Sequence[tuple[str, str]] = (VERSION, HELP)
+
     def __init__(self, **settings: Any) -> None:
         super().__init__(**settings)
-        self.commands = Commands()  # type: ignore[assignment]
+        self.commands = Commands(self.prefix)  # type: ignore[assignment]
 
-    def format_commands(self, ctx: Any, formatter: Any) -> None:
-        """Write the list of commands for `--help`."""
-        with formatter.section("Commands"):
-            formatter.write_dl([(entry.name, entry.help) for entry in COMMANDS])
+    def collect_usage_pieces(self, ctx: Any) -> list[str]:
+        """Return the words after the group's name in its usage line."""
+        return ["COMMAND", "[ARGUMENTS]"]
+
+    def format_help(self, ctx: Any, formatter: Any) -> None:
+        """Write the commands under their headings."""
+        sections = {
+            heading: [(entry.name.removeprefix(self.prefix), entry.help) for entry in entries]
+            for heading, entries in self.groups.items()
+        }
+        usage = " ".join([ctx.command_path, *self.collect_usage_pieces(ctx)])
+        description = f"{self.help} `{ctx.command_path} COMMAND --help` describes a command."
+        formatter.write(page(usage, description, {**sections, "Options": self.options}, _help_width()))
+
+    def resolve_command(self, ctx: Any, args: list[str]) -> Any:
+        """Find the command. For an unknown one, suggest only names that `--help` lists."""
+        if args[0] not in set(self.commands) and not args[0].startswith("-"):
+            names = {one.name.split()[-1]: one.name for one in (*LISTED, SHOW) if one.name.startswith(self.prefix)}
+            hints = [f" Did you mean '{names[word]}'?" for word in get_close_matches(args[0], names, 1)]
+            ctx.fail(f"No such command {args[0]!r}.{''.join(hints)}")
+        return super().resolve_command(ctx, args)
+
+    def invoke(self, ctx: Any) -> Any:
+        """Run the command. A bad value is reported here, because Typer would not wrap the message."""
+        try:
+            return super().invoke(ctx)
+        except typer.BadParameter as error:
+            message = io.StringIO()
+            error.show(message)
+            print_notice(message.getvalue().rstrip())
+            raise typer.Exit(error.exit_code) from None
+
+
+class ShowGroup(LazyGroup):
+    """`article4 show`."""
+
+    prefix = f"{SHOW.name} "
+    groups = MappingProxyType({"Commands": TOPICS})
+    options = (HELP,)
 
 
 app = typer.Typer(
@@ -115,9 +199,7 @@ def _tell_version(asked: bool) -> None:
 
 @app.callback()
 def article4(
-    _version: Annotated[
-        bool, typer.Option("--version", help="Print the version and exit.", is_eager=True, callback=_tell_version)
-    ] = False,
+    _version: Annotated[bool, typer.Option("--version", help=VERSION[1], is_eager=True, callback=_tell_version)] = False,
 ) -> None:
     """An agent-based simulation and strategy game about collective security treaties."""
 

@@ -16,11 +16,11 @@ from sim.batch.render import blocks, comparison_blocks, headline, measures_of
 from sim.batch.request import sampled_inputs
 from sim.cli.common import Wishes, wishes
 from sim.cli.options import compile_first
-from sim.cli.output import TableOutput, console, print_notice, show_progress, write_json
+from sim.cli.output import TableOutput, console, print_notice, show_command, show_progress, write_json
 from sim.engine.compiling import NOTICE
 from sim.experiments.display import Display
 from sim.presentation.tables import Block
-from sim.study.batch_overview import overview_lines
+from sim.study.batch_overview import WIDTH, overview_lines
 
 PHASES = {
     "compiling": NOTICE,
@@ -117,13 +117,18 @@ class Screen(Display):
                 paper.line()
             if not tables:
                 paper.line(f"Intervals and all tables: {out}{'/*' if len(summaries) > 1 else ''}/summary.md, or --tables.")
-                paper.line(f"For a report with charts, run: article4 report {shlex.quote(str(out))}")
+                show_command("For a report with charts, run", ["article4", "report", str(out)])
 
 
 def _answer(paper: TableOutput, summary: dict[str, Any]) -> None:
     """Print the main findings and, if parameters were sampled, how far the measures depend on them."""
-    for line in overview_lines(summary, paper.width):
-        paper.line(line.text, "bold" if line.is_heading else "")
+    screen = TableOutput()
+    screen.width = min(screen.width, WIDTH)
+    for line in overview_lines(summary):
+        if isinstance(line, Block):
+            screen.table(line.head, line.rows, [*filter(line.is_number, range(len(line.head)))])
+        else:
+            screen.line(line.text, "bold" if line.is_heading else "")
     if "parameters" in sampled_inputs(summary) and summary["measures"]:
         print_blocks(paper, "Sensitivity to parameter uncertainty", [measures_of(summary)])
     paper.line()
@@ -135,18 +140,7 @@ def print_blocks(paper: TableOutput, title: str, made: list[Block], note: str = 
     paper.line(title, style="bold")
     if note:
         paper.line(note)
-    for block in made:
-        framed = block.fits(paper.width)
-        parts = [block] if framed else block.parts(paper.width)
-        for part in parts:
-            paper.line()
-            if part is parts[0] and not framed:
-                paper.line(block.title, style="bold")
-            right = [place for place in range(len(part.head)) if part.is_number(place)]
-            title_and_note = (part.title, part.note) if framed else ("", "")
-            paper.table(part.head, part.rows, right, *title_and_note, framed=framed, overflow="fold")
-        if not framed:
-            paper.line(block.note, style="italic")
+    paper.blocks(made)
 
 
 class Watching:

@@ -10,7 +10,7 @@ from sim.batch.limits import LARGEST_SEED
 from sim.cli.batch import MOST_JOBS, usable_cores
 from sim.cli.common import DONE
 from sim.cli.options import QuietOption, ScenarioArgument, SetOption, compile_first
-from sim.cli.output import print_notice, show_progress
+from sim.cli.output import TableOutput, print_notice, show_progress
 
 
 def command(
@@ -52,7 +52,6 @@ def command(
     from sim.calibration.membership_target import MembershipSubject
     from sim.calibration.output import REPORT, blocks, write
     from sim.calibration.runner import FEWEST, calibrate
-    from sim.cli.hindcast import print_blocks
     from sim.hindcast.cases import read_cases
     from sim.hindcast.questions import ALLIANCES, FURTHER, record_of, world_with
     from sim.history.recorded_decisions import read_occasions
@@ -80,7 +79,7 @@ def command(
         seats = calibrate(states, own, answers.row(parameters), kept, options, progress)
     weights = write(answers, seats, out, date.today())
     if not quiet:
-        print_blocks(blocks(answers, seats))
+        TableOutput().blocks(blocks(answers, seats))
     if seats is None:
         print_notice(f"{file} has too little data on who joined and left: the membership weights are not fitted")
     for subject, found in ((crises, answers), (states, seats)):

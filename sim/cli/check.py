@@ -17,7 +17,7 @@ GLANCE = 0.4
 
 
 def command(
-    files: Annotated[list[str], typer.Argument(help="Scenario ids, files or folders.")],
+    files: Annotated[list[str], typer.Argument(metavar="SCENARIO...", help="Scenario ids, files or folders.")],
     overrides: Annotated[
         list[str] | None, typer.Option("--set", metavar="PATH=VALUE", help="Override a value before checking. Repeatable.")
     ] = None,
@@ -26,14 +26,27 @@ def command(
         typer.Option("--runs", min=0, max=100_000, help="Also simulate this many runs and report what never or always happens."),
     ] = 0,
     seed: Annotated[int, typer.Option("--seed", min=0, max=2**63, help="Seed of the first of these runs.")] = 1,
+    expect: Annotated[
+        bool,
+        typer.Option("--expect", help="Test the `expect:` block over many seeds instead. --runs then overrides their number."),
+    ] = False,
     strict: Annotated[bool, typer.Option("--strict", help="Exit code 1 for warnings too.")] = False,
     watch: Annotated[bool, typer.Option("--watch", help="Check again whenever a file changes, until Ctrl-C.")] = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print one JSON object per finding.")] = False,
     quiet: Annotated[bool, typer.Option("--quiet", help="Print findings and nothing else.")] = False,
 ) -> int:
-    """Validate scenario files: syntax, schema, semantics and, with --runs, behaviour. Exit code 1 if there is an error."""
+    """Validate scenario files: syntax, schema, semantics and, with --runs, behaviour.
+
+    The exit code is 1 if there is an error or, with --expect, if an expectation fails.
+    """
     from sim.scenario.watched_files import WatchedFiles
 
+    if expect:
+        from sim.cli import test
+
+        if strict or watch:
+            raise typer.BadParameter("--strict and --watch are for a check without --expect", param_hint="'--expect'")
+        return test.command(files, runs or None, seed, overrides, as_json, quiet)
     trial = trial_of(runs, seed, quiet) if runs else None
     while True:
         watched = WatchedFiles(files) if watch else None

@@ -1,6 +1,5 @@
 """`article4 compare`: run scenarios with common random numbers; report their differences and first divergence."""
 
-import textwrap
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -87,7 +86,7 @@ def command(
     """Run several scenarios with the same seeds; report their differences and first divergence.
 
     Run i uses the same random numbers in every scenario, so any difference is caused by the change. A scenario may be named
-    twice, with an override for one copy: compare real-timeline real-timeline --set B:parameters.vote_habit=0.6
+    twice, with an override for one copy: `compare real-timeline real-timeline --set B:parameters.vote_habit=0.6`
     """
     from sim.cli.batch_screen import Screen
     from sim.experiments import comparisons
@@ -117,7 +116,7 @@ def print_outcomes(outcomes: "list[NamedOutcome]", as_json: bool) -> None:
         write_json([{"name": one.name, "kind": one.kind, "meaning": one.title, "given": one.given} for one in outcomes], indent=2)
     else:
         block = outcomes_block(outcomes)
-        TableOutput().table(block.head, block.rows, note=block.note, overflow="fold")
+        TableOutput().table(block.head, block.rows, note=block.note)
 
 
 def print_comparison(result: "ComparisonResult", out: Path) -> None:
@@ -127,11 +126,6 @@ def print_comparison(result: "ComparisonResult", out: Path) -> None:
     paper = TableOutput()
     for part in comparison_text(out, result.comparison):
         if isinstance(part, Text):
-            margin = " " * part.indent
-            lines = textwrap.wrap(part.text, paper.width - part.indent, break_long_words=False, break_on_hyphens=False)
-            for line in lines or [""]:
-                paper.line(margin + line, style="bold" if part.is_heading else "")
+            paper.line(" " * part.indent + part.text, "bold" if part.is_heading else "", hanging=min(part.indent, 2))
         else:
-            paper.line()
-            right = [index for index in range(len(part.head)) if part.is_number(index)]
-            paper.table(part.head, part.rows, right, part.title, part.note, framed=True, overflow="fold")
+            paper.blocks([part])

@@ -1,4 +1,4 @@
-"""`article4 describe`: describe a scenario for journals and archives."""
+"""`article4 show description`: describe a scenario for journals and archives."""
 
 from pathlib import Path
 from typing import Annotated

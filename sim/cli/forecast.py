@@ -1,7 +1,5 @@
 """`article4 forecast`: dated probabilities for the years after a scenario's record."""
 
-import shlex
-import textwrap
 from typing import Annotated
 
 import typer
@@ -9,9 +7,9 @@ import typer
 from sim.batch.limits import LARGEST_SEED
 from sim.cli.batch import MOST_JOBS
 from sim.cli.common import DONE, FAULT
-from sim.cli.hindcast import MOST_RUNS, print_blocks
+from sim.cli.hindcast import MOST_RUNS
 from sim.cli.options import QuietOption, ScenarioArgument, SetOption, UncertainOption, compile_first
-from sim.cli.output import print_notice, show, show_line, show_progress, write_json
+from sim.cli.output import TableOutput, print_notice, show_command, show_progress, write_json
 from sim.experiments.options import as_date, uncertainty, usable_cores
 
 TEXT_WIDTH = 80
@@ -65,12 +63,14 @@ def command(
         legend += "`parameters` is the central 90 % range of the last percentage over the sampled parameters."
     else:
         legend += "For parameter uncertainty, use `--uncertain parameters` with at least 200 runs."
-    show(textwrap.fill(legend, TEXT_WIDTH))
-    print_blocks(forecast_blocks(result))
-    show(f"\n{textwrap.fill(CAVEAT, TEXT_WIDTH)}\n")
+    prose = TableOutput(TEXT_WIDTH)
+    prose.line(legend)
+    TableOutput().blocks(forecast_blocks(result))
+    for paragraph in ("", CAVEAT, ""):
+        prose.line(paragraph)
     words = ["article4", "run", scenario, "--seed", str(seed), "--until", str(last)]
     words += ["--from", str(result.first_day), "--as-recorded"] if result.first_day > span.first else []
     words += [word for override in (*(overrides or ()), f"span.to={span.last}") for word in ("--set", override)]
     words += ["--uncertain", uncertain] if uncertain else []
-    show_line(f"To read one run: {shlex.join(words)}")
+    show_command("To read one run", words)
     return DONE

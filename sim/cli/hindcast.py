@@ -162,13 +162,4 @@ def print_results(
     if as_json:
         write_json(values, indent=2)
         return
-    print_blocks(blocks)
-
-
-def print_blocks(blocks: "Iterable[Block]") -> None:
-    """Print tables, each with its title and what its numbers mean."""
-    paper = TableOutput()
-    for block in blocks:
-        right = [place for place in range(len(block.head)) if block.is_number(place)]
-        paper.line()
-        paper.table(block.head, block.rows, right, block.title, block.note)
+    TableOutput().blocks(blocks)

@@ -13,7 +13,8 @@ def command(
         Path, typer.Argument(metavar="FOLDER", help="The --out folder of the partitions, containing shard-1-of-16 and so on.")
     ],
     world: Annotated[
-        str | None, typer.Option("--world", help="A batch's scenario, instead of the copy that its partitions hold.")
+        str | None,
+        typer.Option("--world", metavar="SCENARIO", help="A batch's scenario, instead of the copy that its partitions hold."),
     ] = None,
     out: Annotated[Path | None, typer.Option(help="Output folder; by default, the folder of the partitions.")] = None,
     tables: Annotated[bool, typer.Option("--tables", help="Print every table of the summary.")] = False,

@@ -1,13 +1,12 @@
 """`article4 new`: create a small working scenario to edit."""
 
-import shlex
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
 from sim.cli.common import DONE
-from sim.cli.output import print_notice, show
+from sim.cli.output import print_notice, show, show_command
 
 
 def command(
@@ -51,6 +50,7 @@ def command(
         print_notice(line)
     for file in begun.files:
         show(f"written: {file}")
-    folder = shlex.quote(str(begun.folder))
-    show(f"next: article4 check {folder}   then: article4 run {folder}   the guide: docs/tutorials/first-scenario.md")
+    show_command("next", ["article4", "check", str(begun.folder)])
+    show_command("then", ["article4", "run", str(begun.folder)])
+    show("the guide: docs/tutorials/first-scenario.md")
     return DONE

@@ -22,7 +22,9 @@ class Crises(enum.StrEnum):
     both = "both"
 
 
-ScenarioArgument = Annotated[str, typer.Argument(help="Id of a shipped or installed scenario, a folder or a file.")]
+ScenarioArgument = Annotated[
+    str, typer.Argument(metavar="SCENARIO", help="Id of a shipped or installed scenario, a folder or a file.")
+]
 SeedOption = Annotated[int, typer.Option("--seed", min=0, max=2**64 - 1, help="Random seed of the run.")]
 SetOption = Annotated[
     list[str] | None, typer.Option("--set", metavar="PATH=VALUE", help="Override a scenario value. Repeatable.")

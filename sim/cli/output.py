@@ -4,23 +4,26 @@ There are three kinds of output: notices (`print_notice`, on standard error), re
 results for programs (`write_json`, `write_text`). The last is always UTF-8 when redirected, whatever the console's encoding.
 """
 
-import shutil
+import os
+import shlex
 import sys
-import textwrap
 from collections.abc import Container, Iterable, Sequence
-from typing import TYPE_CHECKING, Any, Literal, TextIO
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any, TextIO
 
 import typer
 
+from sim.cli.layout.wrapping import columns, refill, wrap, wrap_message
 from sim.utils.escaping import as_json, for_terminal, single_line
 
 if TYPE_CHECKING:
     from rich.console import Console
 
+    from sim.presentation.tables import Block
+
 WIDE = 160
 """Line width in characters when there is no terminal."""
-GAP = 2
-"""Spaces between the columns of a borderless table."""
+NARROWEST = 40
 
 
 def is_terminal(stream: TextIO | None) -> bool:
@@ -28,29 +31,55 @@ def is_terminal(stream: TextIO | None) -> bool:
     return stream is not None and stream.isatty()
 
 
+def page_width(default: int = WIDE, stream: TextIO | None = None) -> int:
+    """Return the columns of a stream (standard output if None): `COLUMNS`, else those of its terminal, else `default`."""
+    stream, width = stream or sys.stdout, 0
+    with suppress(ValueError):
+        width = int(os.environ.get("COLUMNS", ""))
+    if width <= 0 and is_terminal(stream):
+        with suppress(OSError, ValueError):
+            width = os.get_terminal_size(stream.fileno()).columns
+    return max(NARROWEST, width if width > 0 else default)
+
+
+def _fitted(text: str, stream: TextIO | None) -> str:
+    """Escape a text, and wrap it for a terminal. In a file or a pipe each line stays whole, for `grep` and for editors."""
+    text = for_terminal(text)
+    return wrap_message(text, page_width(stream=stream)) if is_terminal(stream) else text
+
+
 def print_notice(text: str) -> None:
     """Print a notice on standard error."""
-    print(for_terminal(text), file=sys.stderr, flush=True)
+    print(_fitted(text, sys.stderr), file=sys.stderr, flush=True)
 
 
 def show(text: str, newline: bool = True) -> None:
     """Print a result for a person."""
-    typer.echo(for_terminal(text), nl=newline)
+    typer.echo(_fitted(text, sys.stdout), nl=newline)
 
 
 def show_line(text: str) -> None:
-    """Print a result on exactly one line, even if its text contains line breaks."""
+    """Print a result as one line, even if its text contains line breaks."""
     show(single_line(text))
 
 
-def show_folded(text: str, indent: int) -> None:
-    """Print a one-line result, wrapped with a hanging indent on a narrow terminal."""
-    if is_terminal(sys.stdout):
-        width = max(shutil.get_terminal_size().columns, 2 * indent)
-        text = single_line(text)
-        show("\n".join(textwrap.wrap(text, width, subsequent_indent=" " * indent, break_on_hyphens=False)) or text)
-    else:
-        show_line(text)
+def show_prose(text: str) -> None:
+    """Print a text that has line breaks of its own. For a terminal, its paragraphs and numbered clauses are filled again."""
+    show(refill(for_terminal(text), page_width()) if is_terminal(sys.stdout) else text)
+
+
+def show_command(label: str, words: Sequence[str]) -> None:
+    """Print a command to copy. On a terminal, a long one gets lines of its own, continued as a POSIX shell continues them."""
+    quoted, width = [_escaped_line(shlex.quote(word)) for word in words], page_width()
+    text = " ".join([f"{label}:", *quoted])
+    if is_terminal(sys.stdout) and columns(text) > width:
+        lines = [" "]
+        for word in quoted:
+            if columns(f"{lines[-1]} {word} \\") > width and sys.platform != "win32":
+                lines.append("   ")
+            lines[-1] += f" {word}"
+        text = f"{label}:\n" + " \\\n".join(lines)
+    typer.echo(text)
 
 
 def write_text(text: str) -> None:
@@ -84,40 +113,43 @@ def console(errors: bool = False, width: int = WIDE) -> "Console":
 
 
 class TableOutput:
-    """The output target for tables: the terminal, or a page `width` characters wide."""
+    """A page of headings, paragraphs and tables. It is `width` columns wide unless `page_width` knows better."""
 
     def __init__(self, width: int = WIDE) -> None:
         """Create an empty page."""
-        self._console = console(width=width)
+        self.width = page_width(width)
 
-    @property
-    def width(self) -> int:
-        """Return the line width in characters."""
-        return self._console.width
-
-    def line(self, text: str = "", style: str = "") -> None:
-        """Print a line, such as a heading."""
-        self._console.print(for_terminal(single_line(text)), style=style)
+    def line(self, text: str = "", style: str = "", hanging: int = 0) -> None:
+        """Print a paragraph, whose later lines get its indent and `hanging` more spaces. A heading has the style "bold"."""
+        text = _escaped_line(text)
+        for line in wrap(text, self.width, len(text) - len(text.lstrip(" ")) + hanging):
+            typer.echo(typer.style(line, bold=True) if style == "bold" and _takes_styles() else line)
 
     def table(
-        self,
-        head: Sequence[str],
-        rows: Iterable[Sequence[str]],
-        right: Container[int] = (),
-        title: str = "",
-        note: str = "",
-        framed: bool = False,
-        overflow: Literal["fold", "ellipsis"] = "ellipsis",
+        self, head: Sequence[str], rows: Iterable[Sequence[str]], right: Container[int] = (), title: str = "", note: str = ""
     ) -> None:
-        """Print a table. `right` holds the indices of the right-aligned columns."""
-        from rich.table import Table
+        """Print a table between its title and its note. `right` holds the indices of the numeric columns."""
+        from sim.cli.layout.tables import table_lines
+        from sim.presentation.tables import Block
 
-        table = Table(title_justify="left", caption_justify="left")
-        if not framed:
-            table = Table(title_justify="left", caption_justify="left", box=None, pad_edge=False, padding=(0, GAP, 0, 0))
-        table.title, table.caption = for_terminal(title) or None, for_terminal(note) or None
-        for place, heading in enumerate(head):
-            table.add_column(for_terminal(heading), justify="right" if place in right else "left", overflow=overflow)
-        for row in rows:
-            table.add_row(*(for_terminal(single_line(cell)) for cell in row))
-        self._console.print(table)
+        if title:
+            self.line(title, "bold")
+        first, *rest = (tuple(map(_escaped_line, row)) for row in (head, *rows))
+        texts = tuple(index for index in range(len(head)) if index not in right)
+        typer.echo("\n".join(table_lines(Block(title, note, first, rest, texts), self.width)))
+        if note:
+            self.line(note)
+
+    def blocks(self, blocks: "Iterable[Block]") -> None:
+        """Print tables, each after a blank line."""
+        for block in blocks:
+            self.line()
+            self.table(block.head, block.rows, [*filter(block.is_number, range(len(block.head)))], block.title, block.note)
+
+
+def _escaped_line(text: str) -> str:
+    return for_terminal(single_line(text))
+
+
+def _takes_styles() -> bool:
+    return is_terminal(sys.stdout) and os.environ.get("TERM") != "dumb"

@@ -1,4 +1,4 @@
-"""`article4 pack-world`: pack a scenario into one file for sharing."""
+"""`article4 pack SCENARIO`: pack a scenario into one file for sharing."""
 
 import shlex
 from pathlib import Path
@@ -19,5 +19,5 @@ def command(
 
     packed = pack_world(world, out)
     count = "one file" if len(packed.files) == 1 else f"{len(packed.files)} files"
-    print_notice(f"{packed.file}: {packed.title}, {count}; article4 play {shlex.quote(str(packed.file))} opens it")
+    print_notice(f"{packed.file}: {packed.title}, {count}; `article4 play {shlex.quote(str(packed.file))}` opens it")
     return DONE

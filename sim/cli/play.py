@@ -12,7 +12,10 @@ from sim.cli.output import print_notice
 
 def command(
     what: Annotated[
-        str | None, typer.Argument(help="A scenario (id, folder or file) or a saved game. Opens the start screen if omitted.")
+        str | None,
+        typer.Argument(
+            metavar="SCENARIO|SAVE", help="A scenario (id, folder or file) or a saved game. Opens the start screen if omitted."
+        ),
     ] = None,
     full_screen: Annotated[bool, typer.Option("--full-screen", help="Use full screen for this launch.")] = False,
     watch: Annotated[bool, typer.Option("--watch", help="Reload the scenario whenever its files change.")] = False,

@@ -1,4 +1,4 @@
-"""`article4 power`: how much each member's vote counts in a council."""
+"""`article4 show power`: how much each member's vote counts in a council."""
 
 from datetime import date
 from typing import Annotated
@@ -13,21 +13,24 @@ from sim.cli.output import TableOutput, print_notice, write_json
 def command(
     world: ScenarioArgument,
     organisation: Annotated[
-        str | None, typer.Argument(help="organisation to analyse; by default the scenario's main one")
+        str | None, typer.Argument(help="Organisation to analyse; by default the scenario's main one.")
     ] = None,
     since: FromOption = None,
     as_recorded: AsRecordedOption = False,
     overrides: SetOption = None,
-    as_json: Annotated[bool, typer.Option("--json", help="as JSON")] = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
 ) -> int:
     """Compute each member's voting power under its council's rules, on the first day or on the --from date.
 
+    If nobody votes on the first day, the first 1 January with the treaty in force is used.
     Reports the Shapley-Shubik and Banzhaf indices; each sums to 100 % over the members.
     """
     from sim.cli.batch_screen import print_blocks
+    from sim.experiments.batches import yearly_states
+    from sim.hindcast.questions import record_beside
     from sim.presentation.numbers import humanise
     from sim.presentation.tables import Block
-    from sim.study.power import councils
+    from sim.study.power import councils, is_at_work
 
     start = pinned(beginning(world, overrides, Crises.scripted, None, quiet=True), world, since, as_recorded)
     whose = organisation or start.scenario.focus
@@ -35,12 +38,19 @@ def command(
         said = f"there is no {whose}; there are {', '.join(start.names.organisations)}"
         raise typer.BadParameter(said, param_hint="'ORGANISATION'")
     found = councils(start, whose)
+    if not found and since is None:
+        first = start.scenario.span.first
+        start = next((later for later in yearly_states(start, world) if is_at_work(later, whose)), start)
+        if found := councils(start, whose):
+            course = "as recorded; `--from DATE --as-recorded` selects another day" if record_beside(world) else "in one run"
+            print_notice(f"nobody votes in {whose} on {first}, so this is its first 1 January in force, {course}")
+    day = date.fromordinal(int(start.space.world.now["day"][0]))
     if as_json:
-        write_json([{"matters": one.matters, "members": [member._asdict() for member in one.members]} for one in found], indent=2)
+        rows = [{"matters": one.matters, "members": [member._asdict() for member in one.members]} for one in found]
+        write_json([row | {"on": str(day)} for row in rows], indent=2)
         return DONE
     if not found:
-        day = date.fromordinal(int(start.space.world.now["day"][0]))
-        print_notice(f"nobody votes in {whose} on {day}; --from DATE --as-recorded selects a later date")
+        print_notice(f"nobody votes in {whose} on {day}{'' if since else ', and no later year begins with its treaty in force'}")
         return FAULT
     head = ("member", "Shapley-Shubik", "Banzhaf", "blocks alone")
     blocks = [
@@ -53,5 +63,5 @@ def command(
         )
         for one in found
     ]
-    print_blocks(TableOutput(), f"Voting power in {whose}", blocks, "")
+    print_blocks(TableOutput(), f"Voting power in {whose} on {day}", blocks, "")
     return DONE

@@ -1,4 +1,4 @@
-"""`article4 resolve`: print a scenario after `extends`, `include` and overrides, or trace one value."""
+"""`article4 show scenario`: print a scenario after `extends`, `include` and overrides, or trace one value."""
 
 from typing import Annotated
 

@@ -1,4 +1,4 @@
-"""`article4 rules`: print an organisation's law, the CSTO's articles or the model parameters."""
+"""`article4 show rules`: print an organisation's law, the CSTO's articles or the model parameters."""
 
 from datetime import date
 from typing import Annotated
@@ -6,19 +6,21 @@ from typing import Annotated
 import typer
 
 from sim.cli.common import DONE, FAULT
-from sim.cli.output import print_notice, show, write_json
+from sim.cli.output import print_notice, show, show_prose, write_json
 
 
 def command(
-    world: Annotated[str | None, typer.Argument(help="a scenario, or an article of the CSTO such as 'Treaty 4'")] = None,
-    organisation: Annotated[str | None, typer.Argument(help="organisation to show; by default the scenario's main one")] = None,
+    world: Annotated[
+        str | None, typer.Argument(metavar="SCENARIO", help="A scenario, or an article of the CSTO such as 'Treaty 4'.")
+    ] = None,
+    organisation: Annotated[str | None, typer.Argument(help="Organisation to show; by default the scenario's main one.")] = None,
     on: Annotated[
-        str | None, typer.Option("--on", metavar="DATE", help="show the law as amended by dated events up to this date")
+        str | None, typer.Option("--on", metavar="DATE", help="Show the law as amended by dated events up to this date.")
     ] = None,
     numbers: Annotated[
-        bool, typer.Option("--numbers", help="list the model parameters with unit, range and source instead")
+        bool, typer.Option("--numbers", help="List the model parameters with unit, range and source instead.")
     ] = False,
-    as_json: Annotated[bool, typer.Option("--json", help="as JSON")] = False,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
 ) -> int:
     """Print an organisation's law, generated from its charter. Without a scenario, print the CSTO's articles clause by clause."""
     if numbers:
@@ -34,7 +36,7 @@ def command(
         return DONE
     for entry in chosen:
         show(f"{entry.label}: {entry.title}\n")
-        show(text_of(entry).strip() + "\n")
+        show_prose(text_of(entry).strip() + "\n")
     if world is None:
         show(other_articles())
     return DONE

@@ -22,7 +22,7 @@ from sim.cli.options import (
     first_day,
     with_own_agents,
 )
-from sim.cli.output import print_notice, show_folded, show_line, write_json
+from sim.cli.output import print_notice, show_line, write_json
 from sim.experiments.options import day_within, recorded_until
 from sim.utils.translation import languages, names_in, translate
 
@@ -31,8 +31,6 @@ if TYPE_CHECKING:
     from sim.scenario.build import Start
     from sim.scenario.models.name_index import Names
 
-INDENT = 12
-"""Width of the date column, used as the indent of wrapped lines."""
 STEP = 365
 """Days simulated between two printouts."""
 
@@ -55,7 +53,7 @@ def command(
         ),
     ] = False,
     until: Annotated[
-        str | None, typer.Option(help="Last day to simulate, YYYY-MM-DD; by default the end of the scenario.")
+        str | None, typer.Option(metavar="DATE", help="Last day to simulate, YYYY-MM-DD; by default the end of the scenario.")
     ] = None,
     overrides: SetOption = None,
     crises: CrisesOption = Crises.scripted,
@@ -142,7 +140,7 @@ def show_ending(start: "Start", name: str, language: str) -> None:
     """Print a named ending as the last line of the chronicle."""
     title, text = (start.names.words(sort, name, language) for sort in ("endings", "ending_texts"))
     ending = translate("Ending: {title}", language, title=f"{title}. {text}" if text else title)
-    show_folded(f"{start.scenario.span.last}  {ending}", INDENT)
+    show_line(f"{start.scenario.span.last}  {ending}")
 
 
 def translated_names(start: "Start", language: str) -> "Names":
@@ -157,9 +155,9 @@ def show_chronicle(parts: "Iterable[Drained]", start: "Start", seed: int, last_d
     chronicler = ShortChronicler(start, translated_names(start, language), language, seed, last_day)
     for part in parts:
         for line in chronicler.tell(part.events, part.rulings):
-            show_folded(str(line), INDENT)
+            show_line(str(line))
     for line in chronicler.rest():
-        show_folded(str(line), INDENT)
+        show_line(str(line))
 
 
 def show_steps(parts: "Iterable[Drained]", start: "Start", seed: int, as_json: bool, everything: bool, language: str) -> None:

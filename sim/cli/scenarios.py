@@ -1,13 +1,12 @@
 """`article4 scenarios`: list the shipped and installed scenarios."""
 
 from contextlib import suppress
-from shutil import get_terminal_size
-from textwrap import indent, wrap
+from textwrap import indent
 from typing import TYPE_CHECKING, Annotated, NamedTuple
 
 import typer
 
-from sim.cli.output import WIDE, print_notice, show, write_json
+from sim.cli.output import TableOutput, print_notice, show, write_json
 from sim.scenario.errors import ScenarioError
 from sim.scenario.reader.discovery import path_named, shipped
 from sim.scenario.reader.installed import Installed, installed
@@ -17,10 +16,11 @@ if TYPE_CHECKING:
     from sim.scenario.models.schema import Scenario
 
 INDENT = " " * 4
-NARROWEST = 40
+MAIN = ("real-timeline", "preserved-ussr", "siberia", "present", "nato", "ecowas", "fourteen-votes", "tutorial")
+"""The scenarios that lead the list. The short games and what-ifs that extend them follow by id."""
 
 
-def command(as_json: Annotated[bool, typer.Option("--json", help="as JSON")] = False) -> None:
+def command(as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False) -> None:
     """List the shipped and installed scenarios with their span and story."""
     found, faults = rows(), []
     for one in installed():
@@ -40,12 +40,11 @@ def command(as_json: Annotated[bool, typer.Option("--json", help="as JSON")] = F
         for fault in faults:
             print_notice(fault)
         return
-    width = max(NARROWEST, get_terminal_size((WIDE, 0)).columns)
+    page = TableOutput()
     for scenario in found:
-        show(f"{scenario.id}  {scenario.first} to {scenario.last}, {len(scenario.states)} states")
-        for text in (scenario.title, scenario.summary, scenario.note):
-            for line in wrap(" ".join(text.split()), width - len(INDENT)):
-                show(INDENT + line)
+        page.line(f"{scenario.id}  {scenario.first} to {scenario.last}, {len(scenario.states)} states", "bold")
+        for text in filter(None, (scenario.title, scenario.summary, scenario.note)):
+            page.line(INDENT + " ".join(text.split()))
         if scenario.path:
             show(f"{INDENT}installed: {scenario.path}")
     for fault in faults:
@@ -67,10 +66,11 @@ class ScenarioRow(NamedTuple):
 
 
 def rows() -> list[ScenarioRow]:
-    """Return an entry for each shipped scenario."""
+    """Return an entry for each shipped scenario, the main ones first."""
     from sim.scenario.load import outlines
 
-    return [_row(outline) for outline in outlines(shipped())]
+    names = sorted(shipped(), key=lambda name: MAIN.index(name) if name in MAIN else len(MAIN))
+    return [_row(outline) for outline in outlines(names)]
 
 
 def _row(scenario: "Outline | Scenario") -> ScenarioRow:

@@ -1,4 +1,4 @@
-"""`article4 schema`: the JSON Schema of scenario files and records, for editors."""
+"""`article4 show schema`: the JSON Schema of scenario files and records, for editors."""
 
 import enum
 from pathlib import Path
@@ -27,7 +27,7 @@ def command(
 ) -> int:
     """Print the JSON Schema of scenario files, which gives editors key completion and validation.
 
-    Refer to it in a file's first line: # yaml-language-server: $schema=scenario.schema.json
+    Refer to it in a file's first line: `# yaml-language-server: $schema=scenario.schema.json`
     """
     from sim.authoring.json_schema import schema_text
 

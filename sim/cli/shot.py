@@ -13,8 +13,12 @@ from sim.cli.output import print_notice, show
 def command(
     scenario: ScenarioArgument,
     seed: SeedOption = 1,
-    day: Annotated[str | None, typer.Option("--day", help="Date to show, YYYY-MM-DD; by default the first day.")] = None,
-    seat: Annotated[str | None, typer.Option("--as", help="The state to play as; by default, the observer's view.")] = None,
+    day: Annotated[
+        str | None, typer.Option("--day", metavar="DATE", help="Date to show, YYYY-MM-DD; by default the first day.")
+    ] = None,
+    seat: Annotated[
+        str | None, typer.Option("--as", metavar="STATE", help="The state to play as; by default, the observer's view.")
+    ] = None,
     panel: Annotated[str, typer.Option("--panel", help="Panel, dialog or screen; 'help' lists them.")] = "",
     size: Annotated[str, typer.Option("--size", help="Size in pixels, WIDTHxHEIGHT.")] = "1920x1080",
     scale: Annotated[float, typer.Option("--scale", min=0.5, max=3.0, help="Interface scale.")] = 1.0,

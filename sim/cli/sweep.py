@@ -49,10 +49,13 @@ def command(
         int, typer.Option(min=1, max=100_000, help="Runs per scenario at each point, with the same seeds everywhere.")
     ] = 10,
     seed: Annotated[int, typer.Option(min=0, max=2**32, help="Seed of the first run, and of the design.")] = 1,
-    until: Annotated[str | None, typer.Option(help="Last day to simulate, YYYY-MM-DD.")] = None,
+    until: Annotated[str | None, typer.Option(metavar="DATE", help="Last day to simulate, YYYY-MM-DD.")] = None,
     outcome: Annotated[
         list[str] | None,
-        typer.Option(help="A statistic, measure, ending or crisis to report; by default all measures and endings. Repeatable."),
+        typer.Option(
+            metavar="NAME",
+            help="A statistic, measure, ending or crisis to report; by default all measures and endings. Repeatable.",
+        ),
     ] = None,
     list_outcomes: ListOutcomesOption = False,
     overrides: SetOption = None,

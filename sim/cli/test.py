@@ -1,4 +1,4 @@
-"""`article4 test`: check a scenario's `expect:` block over many seeds."""
+"""`article4 check --expect`: check a scenario's `expect:` block over many seeds."""
 
 import math
 from typing import TYPE_CHECKING, Annotated
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 def command(
-    files: Annotated[list[str], typer.Argument(help="Scenario ids, files or folders.")],
+    files: Annotated[list[str], typer.Argument(metavar="SCENARIO...", help="Scenario ids, files or folders.")],
     runs: Annotated[
         int | None, typer.Option("--runs", min=1, max=100_000, help="Runs per scenario, overriding the number in its file.")
     ] = None,

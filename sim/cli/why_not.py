@@ -1,4 +1,4 @@
-"""`article4 why-not`: show when each condition of an event was true or false."""
+"""`article4 explain --conditions`: show when each condition of an event was true or false."""
 
 import math
 from datetime import date
@@ -25,6 +25,7 @@ from sim.vocab.number_format import percent
 
 if TYPE_CHECKING:
     from sim.lint.why_not import ClauseTrace, EventTrace
+    from sim.scenario.build import Start
 
 PERIODS = 8
 """Number of periods shown per clause; the rest are only counted."""
@@ -41,10 +42,14 @@ def command(
     quiet: QuietOption = False,
 ) -> int:
     """Explain why an event did not happen in a run: when each clause of its conditions held, and how close it came."""
+    return show_conditions(beginning(scenario, overrides, crises, uncertain, quiet), event, seed, as_json, quiet)
+
+
+def show_conditions(start: "Start", event: str, seed: int, as_json: bool, quiet: bool) -> int:
+    """Print when each clause of an event held in the run with `seed`. Return the exit code, which is 1 for an unknown event."""
     from sim.lint.why_not import trace_event
     from sim.scenario.errors import did_you_mean
 
-    start = beginning(scenario, overrides, crises, uncertain, quiet)
     if event not in start.scenario.events:
         hint = did_you_mean(event, start.scenario.events)
         print_notice(f"error: {start.scenario.id} has no event {event!r}" + (f"; {hint}" if hint else ""))

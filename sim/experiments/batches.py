@@ -81,6 +81,14 @@ def replay_record(start: Start, world: str, since: str | None, record: Path | No
     return replay_until(start, occasions, day, diverges)
 
 
+def yearly_states(start: Start, world: str) -> Iterator[Start]:
+    """Yield the state on each later 1 January, following the scenario's record if it has one. Raises RecordError if invalid."""
+    record, span = record_beside(world), start.scenario.span
+    occasions = () if record is None else history_with(world, read_occasions(record))
+    for year in range(span.first.year + 1, span.last.year + 1):
+        yield replay_until(start, occasions, date(year, 1, 1), start.scenario.diverges)[0]
+
+
 def plan(world: str, overrides: Iterable[str], options: RunOptions, display: Display, agents: Agents = None) -> PlannedBatch:
     """Return the batch of a scenario, given by id or path. Raises ScenarioError, and as `follow_record` and `with_agents` do."""
     loaded = load_scenario(world, overrides, display)

@@ -133,7 +133,7 @@ def _diagnostic(root: RecordSource, issue: Mapping[str, Any]) -> Diagnostic:
     if kind == "record":
         return source.fault(issue["ctx"]["code"], issue["ctx"]["cause"], issue["ctx"]["remedy"])
     if kind == "missing":
-        remedy = "add it; `article4 schema --of record` and `--of alliances` describe the keys"
+        remedy = "add it; `article4 show schema --of record` and `--of alliances` describe the keys"
         return source.fault("missing-key", f"lacks the key {quote(issue['loc'][-1])}", remedy, at_key=True)
     if kind.endswith("too_short"):
         return source.fault("wrong-length", "is empty", "fill it in")

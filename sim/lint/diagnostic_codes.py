@@ -231,7 +231,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("unknown-variable", "meaning", "there is no such variable", "declare it under `variables` with its first value"),
     CodeInfo("retired-entry", "meaning", "the extended scenario no longer has this entry", "adapt or remove its uses"),
     CodeInfo("retired-parameter", "meaning", "an earlier release had this parameter; it has no effect now", "remove it"),
-    CodeInfo("unknown-parameter", "meaning", "there is no such parameter", "`article4 rules --numbers` lists them"),
+    CodeInfo("unknown-parameter", "meaning", "there is no such parameter", "`article4 show rules --numbers` lists them"),
     CodeInfo("unknown-function", "meaning", "conditions have no such function", "the reference lists the functions"),
     CodeInfo("unknown-word", "meaning", "a condition uses an undefined name", "a function needs its brackets"),
     CodeInfo(
@@ -470,7 +470,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "never-fires",
         "dynamic",
         "the event happened in none of the runs",
-        "`article4 why-not EVENT` shows which clause was false",
+        "`article4 explain --conditions EVENT` shows which clause was false",
     ),
     CodeInfo(
         "always-fires",

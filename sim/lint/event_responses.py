@@ -35,9 +35,9 @@ def answers(start: Start, name: str, seed: int) -> list[str]:
     """Return lines that explain the responses to an event's last occurrence in a run, or none if it requires no decision."""
     place = start.names.event(name)
     told, _ = Run(start, seed).finish()
-    day = _last_day(start, seed, place)
+    day = last_occurrence(start, seed, place)
     if day is None:
-        return [f"{name} did not happen in seed {seed}: article4 why-not shows why"]
+        return [f"{name} did not happen in seed {seed}: article4 explain --conditions shows why"]
     run = Run(start, seed)
     _live(run, day + 1)
     lines = [*_of_motions(start, run, name), *_of_crises(start, run, place, day, told)]
@@ -46,7 +46,7 @@ def answers(start: Start, name: str, seed: int) -> list[str]:
     return [f"{name} happened on {date.fromordinal(day)}", *(f"  {line}" for line in lines)] if lines else []
 
 
-def _last_day(start: Start, seed: int, place: int) -> int | None:
+def last_occurrence(start: Start, seed: int, place: int) -> int | None:
     """Return the day on which an event last happened, or None."""
     run = Run(start, seed)
     _live(run, run.last_day + 1)

@@ -114,7 +114,7 @@ def with_parameters(opening: Opening, values: Mapping[str, Any]) -> Opening:
     for name, value in values.items():
         if name not in BY_NAME:
             near = get_close_matches(name, BY_NAME, 1)
-            hint = f"did you mean {near[0]!r}?" if near else "`article4 describe` lists the parameters"
+            hint = f"did you mean {near[0]!r}?" if near else "`article4 show description` lists the parameters"
             raise TypeError(f"{name!r} is neither an argument of the model nor a parameter; {hint}")
         parameter = BY_NAME[name]
         if isinstance(value, str):  # from a text field

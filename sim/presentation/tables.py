@@ -17,10 +17,6 @@ IN_LATEX = {
 FORMULA = r"^\s*[=+@-]"
 """The start of a cell that a spreadsheet would evaluate."""
 NUMBER = re.compile(r"[+-]?[0-9]+(,[0-9]{3})*(\.[0-9]+)?([eE][+-]?[0-9]+)?( ?%)?")
-FRAMED, UNFRAMED = 3, 2
-"""Padding per column, in characters, with and without a table frame."""
-TOLD_LEAST = 22
-"""The minimum width of a text column that follows the numbers."""
 
 
 class Block(NamedTuple):
@@ -35,43 +31,6 @@ class Block(NamedTuple):
     def is_number(self, place: int) -> bool:
         """Return whether a column is numeric, and so right-aligned."""
         return place not in self.texts
-
-    def fits(self, room: int) -> bool:
-        """Return whether the framed table fits in `room` characters without wrapping a number."""
-        return self._least(range(len(self.head)), FRAMED) + 1 <= room
-
-    def parts(self, room: int) -> "list[Block]":
-        """Split the table by columns into unframed tables of at most `room` characters, each repeating the text columns.
-
-        Numbers are never wrapped; trailing text may wrap between words. The table is returned unsplit if even one numeric column
-        does not fit next to the text columns.
-        """
-        numbers = [place for place in range(len(self.head)) if self.is_number(place)]
-        words = [place for place in range(len(self.head)) if not self.is_number(place)]
-        groups: list[list[int]] = [[]]
-        for place in numbers:
-            if groups[-1] and self._least([*words, *groups[-1], place], UNFRAMED) > room:
-                groups.append([])
-            groups[-1].append(place)
-        if any(self._least([*words, *group], UNFRAMED) > room for group in groups):
-            return [self]
-        return [self._of(sorted([*words, *group])) for group in groups]
-
-    def _least(self, places: Iterable[int], gap: int) -> int:
-        """Return the minimum width of some columns. Only text columns after the first number may shrink."""
-        first = next((place for place in range(len(self.head)) if self.is_number(place)), len(self.head))
-        needed = 0
-        for place in places:
-            width = max(len(self.head[place]), *(len(row[place]) for row in self.rows))
-            told = place > first and not self.is_number(place)
-            needed += gap + (min(width, TOLD_LEAST) if told else width)
-        return needed
-
-    def _of(self, places: Sequence[int]) -> "Block":
-        """Return the table restricted to some columns."""
-        rows = [tuple(row[place] for place in places) for row in self.rows]
-        texts = tuple(new for new, place in enumerate(places) if place in self.texts)
-        return Block(self.title, self.note, tuple(self.head[place] for place in places), rows, texts)
 
 
 def as_markdown(made: Iterable[Block], title: str) -> str:

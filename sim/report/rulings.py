@@ -134,7 +134,8 @@ def headline(ruling: Ruling, names: Names, article_label: str, motion: str = "")
         verdict = verdict_words(kinds.VERDICTS[int(r.verdict)], bool(r.claim))
         end = f"{verdict} ({r.yes} yes, {r.no} no, {r.abstain} abstain, {r.absent} absent)"
     where = names.organisations[int(r.organisation)]
-    return f"{date_text(r.day)}  {where}  {event}{motion or describe_motion(r, names.on(r.day))} - {end} [{article_label}]"
+    article = f" [{article_label}]" if article_label else ""
+    return f"{date_text(r.day)}  {where}  {event}{motion or describe_motion(r, names.on(r.day))} - {end}{article}"
 
 
 def as_values(ruling: Ruling, names: Names, article_label: str) -> dict[str, object]:

@@ -113,6 +113,11 @@ def batches_in(folder: Path) -> dict[str, dict[str, Any]]:
     return cards
 
 
+def holds_results(folder: Path) -> bool:
+    """Return whether a folder or one of its subfolders has the metadata of a batch or a sweep."""
+    return any(any(folder.glob(f"{level}{name}")) for level in ("", "*/") for name in (CARD, sweep.CARD))
+
+
 def sweeps_in(folder: Path) -> dict[str, dict[str, Any]]:
     """Like `batches_in`, for finished sweeps. There may be none."""
     folders = [path.parent for path in sorted([*folder.glob(sweep.CARD), *folder.glob(f"*/{sweep.CARD}")])]

@@ -3,6 +3,9 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from pydantic import BaseModel
+from pydantic_core import to_jsonable_python
+
 from sim.presentation.numbers import humanise
 from sim.report.event_labels import label_untitled_event
 from sim.scenario.models.effects import bodies
@@ -38,6 +41,7 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
         _simulated(remove_translations(one.model_dump(mode="json", by_alias=True, exclude_defaults=True, exclude=NOT_SIMULATED)))
         for one in (first, second)
     )
+    has_other_reference = before.pop("reference", None) != after.pop("reference", None)
     old_events, new_events = before.pop("events", {}), after.pop("events", {})
     added = [name for name in new_events if name not in old_events]
     changes = [_whole_event("Added", second, name, new_events[name]) for name in added]
@@ -45,14 +49,16 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     changes += [Change(f"Cancelled: {_event_title(second, name)}", f"events.{name}") for name in cancelled if name in old_events]
     changes += [_whole_event("Removed", first, name, old_events[name]) for name in old_events if name not in new_events]
     for name in filter(new_events.__contains__, old_events):
-        for path, old, new in _different_leaves(old_events[name], new_events[name], ()):
+        for path, old, new in _differences(old_events[name], new_events[name], (first.events[name], second.events[name])):
             text = f"Changed: {_event_title(second, name)} ({_from_to('.'.join(path) + ':', old, new)})"
             changes.append(Change(text, ".".join(("events", name, *path))))
     for side, other in ((before, after), (after, before)):
         for name in KNOWN_PARAMETERS.keys() & other.get("parameters", {}).keys():
             side.setdefault("parameters", {}).setdefault(name, KNOWN_PARAMETERS[name].default)
-    for path, old, new in _different_leaves(before, after, ()):
+    for path, old, new in _differences(before, after, (first, second)):
         changes.append(Change(_from_to(_setting_title(second, path), old, new), ".".join(path)))
+    if has_other_reference:  # thousands of computed numbers, which nobody wrote
+        changes.append(Change("Living history is conditioned on another reference", "reference"))
     return changes
 
 
@@ -91,6 +97,34 @@ def _annotations_removed(data: Any) -> Any:
         return data
     kept = {key: _annotations_removed(value) for key, value in data.items() if key not in ANNOTATIONS}
     return kept["value"] if kept.keys() == {"value"} else kept
+
+
+def _differences(old: Any, new: Any, models: tuple[BaseModel, BaseModel]) -> Iterator[tuple[tuple[str, ...], Any, Any]]:
+    """Yield the path and both values of each difference between two dumps. An omitted key has its value in `models`."""
+    for path, *values in _different_leaves(old, new, ()):
+        was, now = (_default_at(model, path) if one is None else one for one, model in zip(values, models, strict=True))
+        if None in values and isinstance(was, dict) and isinstance(now, dict):
+            inner = _differences(was, now, (_value_at(models[0], path), _value_at(models[1], path)))
+            yield from (((*path, *rest), one, other) for rest, one, other in inner)
+        elif was != now:
+            yield path, was, now
+
+
+def _value_at(value: Any, path: tuple[str, ...]) -> Any:
+    """Return the part of a model at a path of file keys, or None."""
+    for key in path:
+        if isinstance(value, BaseModel):
+            value = {field.serialization_alias or name: getattr(value, name) for name, field in type(value).model_fields.items()}
+        value = value.get(key) if isinstance(value, dict) else None
+    return value
+
+
+def _default_at(model: BaseModel, path: tuple[str, ...]) -> Any:
+    """Return the value of a key that a dump omits because it is the default, as a dump would have it."""
+    value = _value_at(model, path)
+    if isinstance(value, BaseModel):
+        value = value.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+    return _annotations_removed(to_jsonable_python(value, by_alias=True))
 
 
 def _different_leaves(old: Any, new: Any, path: tuple[str, ...]) -> Iterator[tuple[tuple[str, ...], Any, Any]]:
@@ -132,11 +166,15 @@ def _from_to(what: str, old: Any, new: Any) -> str:
         values = [one.get("value", one) if isinstance(one, dict) else one for one in (old, new)]
         old, new = values if values[0] != values[1] else (old, new)
     old, new = (_shortened(_compact(one)) for one in (old, new))
+    if {old, new} == {UNSET, "{}"}:  # an entry that has only defaults
+        return f"{what} {'added' if old == UNSET else 'removed'}"
+    if new == UNSET:
+        return f"{what} removed (was {old})"
     return f"{what} set to {new}" if old == UNSET else f"{what} from {old} to {new}"
 
 
 def _shortened(text: str) -> str:
-    return text if len(text) <= LONGEST_VALUE else f"{text[: LONGEST_VALUE - 1]}…"
+    return text if len(text) <= LONGEST_VALUE else f"{text[: LONGEST_VALUE - 1].rsplit(' ', 1)[0]}…"
 
 
 def _compact(value: Any) -> str:

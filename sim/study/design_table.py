@@ -36,7 +36,7 @@ def read_design(path: Path, notify: Callable[[str], None] | None = None) -> tupl
         table = read_table(
             path,
             names,
-            example="vote_habit (`article4 rules --numbers` lists them)",
+            example="vote_habit (`article4 show rules --numbers` lists them)",
             max_rows=MOST_POINTS,
             max_bytes=MAX_TABLE_BYTES,
         )

@@ -51,7 +51,7 @@ def scenario_ranges(scenarios: Iterable[Scenario]) -> dict[str, tuple[float, flo
 def parse_factors(wanted: Iterable[str], ranges: Mapping[str, tuple[float, float]] | None = None) -> list[Factor]:
     """Parse factor specifications of the form `NAME`, `PATTERN` or `PATTERN=LOW..HIGH`.
 
-    `*` matches any characters. The default range is that of `ranges`, or else the limits that `article4 rules --numbers` lists.
+    `*` matches any characters. The default range is that of `ranges`, or else the limits in `article4 show rules --numbers`.
     If a parameter is named twice, the later range applies. The range of an integer parameter is narrowed to the integers in it.
     A name may be written as a path (`parameters.NAME`). A retired parameter is left out with a warning.
 
@@ -68,7 +68,7 @@ def parse_factors(wanted: Iterable[str], ranges: Mapping[str, tuple[float, float
         named = [parameter for parameter in PARAMETERS if fnmatchcase(parameter.name, pattern) and parameter.source != RETIRED]
         if not named:
             near = difflib.get_close_matches(pattern, [parameter.name for parameter in PARAMETERS], 3)
-            hint = f"did you mean {' or '.join(near)}?" if near else "article4 rules --numbers lists them all"
+            hint = f"did you mean {' or '.join(near)}?" if near else "article4 show rules --numbers lists them all"
             raise ValueError(f"no parameter is called {pattern}; {hint}")
         for parameter in named:
             low, high = _span(span, text) if span else _default_span(parameter, ranges or {})
@@ -81,7 +81,9 @@ def parse_factors(wanted: Iterable[str], ranges: Mapping[str, tuple[float, float
                     raise ValueError(f"{parameter.name} takes integers: {span} must include at least two")
             found[parameter.name] = Factor(parameter.name, low, high)
     if retired and not found:
-        raise ValueError(f"the parameter {retired[0]} is retired and has no effect; article4 rules --numbers lists the others")
+        raise ValueError(
+            f"the parameter {retired[0]} is retired and has no effect; article4 show rules --numbers lists the others"
+        )
     for name in retired:
         warn_deprecated(f"The parameter `{name}`", "it has no effect, and is not varied")
     return list(found.values())

@@ -55,6 +55,13 @@ def councils(start: Start, organisation: str) -> list[Council]:
     return [Council(tuple(matters), members) for members, matters in found.items()]
 
 
+def is_at_work(start: Start, organisation: str) -> bool:
+    """Return whether an organisation's treaty is in force, and some member can vote, on the first day of `start`."""
+    world = start.space.world
+    since = world.organisations["in_force"][start.names.organisation(organisation)]
+    return bool(since <= world.now["day"][0] and councils(start, organisation))
+
+
 def voting_power(start: Start, organisation: str, matter: int) -> list[Power]:
     """Return each member's power on one of `kinds.MATTERS`, strongest first; empty if no state can vote."""
     space = start.world(1)

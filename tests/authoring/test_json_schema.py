@@ -65,7 +65,7 @@ def test_it_is_a_schema_of_its_dialect_and_small_enough_for_an_editor():
 
 def test_the_shipped_schema_is_current():
     assert (SCENARIOS / SCHEMA_FILE).read_text(encoding="utf-8") == schema_text(), (
-        f"article4 schema --out scenarios/{SCHEMA_FILE}"
+        f"article4 show schema --out scenarios/{SCHEMA_FILE}"
     )
 
 

@@ -83,7 +83,7 @@ def test_a_new_world_may_be_named_by_a_path_whose_last_part_is_its_id(tmp_path, 
     ):
         assert main(["new", *arguments]) == 0
         assert load(tmp_path / folder).scenario.id == Path(folder).name
-    assert f"article4 check '{tmp_path / 'some where' / 'far'}' " in capsys.readouterr().out
+    assert f"article4 check '{tmp_path / 'some where' / 'far'}'\n" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ import sys
 import pytest
 from batch_world import MINIMAL, command, digests, surroundings, table
 
-from sim.cli.app import COMMANDS
+from sim.cli.app import GROUPS
 
 HEAVY = ("numpy", "numba", "polars", "mesa", "yaml", "sim.scenario", "sim.vocab")
 
@@ -44,7 +44,7 @@ def test_help_lists_every_command_with_its_line():
     told = command("--help")
     assert told.returncode == 0
     words = " ".join(told.stdout.split())
-    for entry in COMMANDS:
+    for entry in (entry for group in GROUPS.values() for entry in group):
         assert f"{entry.name} {entry.help}" in words
 
 

@@ -1,4 +1,4 @@
-"""`article4 rules`: the law of any organisation in sentences, each with the article by which it is cited."""
+"""`article4 show rules`: the law of any organisation in sentences, each with the article by which it is cited."""
 
 import json
 import re

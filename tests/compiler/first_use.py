@@ -49,20 +49,20 @@ DAY_OF_A_FIGHT = "2000-11-15"
 SMALL = "--quiet --jobs 1 --runs"
 COMMAND_LINES = f"""
 scenarios
-schema
+show schema
 new mod --from tutorial
 check mod
-resolve mod
+show scenario mod
 upgrade mod/scenario.yaml --dry-run
 translate de mod
-pack-world mod
-rules tutorial
-describe tutorial
-power tutorial
+pack mod
+show rules tutorial
+show description tutorial
+show power tutorial
 run tutorial --uncertain parameters --agents grudge.py:Grudge
 explain tutorial
-why-not tutorial no-examination
-test tutorial --runs 100
+explain tutorial no-examination --conditions
+check tutorial --expect --runs 100
 batch tutorial {SMALL} 4 --series --shard 1/1 --out batch
 merge batch
 report batch
@@ -243,7 +243,7 @@ def run_commands() -> None:
         for line in COMMAND_LINES.strip().splitlines():
             with redirect_stdout(io.TextIOWrapper(io.BytesIO())):
                 assert main(line.split()) == 0, line
-            USED["commands"].add(line.split()[0])
+            USED["commands"].add(" ".join(line.split()[: 1 + line.startswith("show ")]))
 
 
 def record_drawing(table: dict) -> None:

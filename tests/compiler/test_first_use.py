@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from compiler.current import current_program
 
-from sim.cli.app import COMMANDS
+from sim.cli.app import LISTED
 from sim.compiler import PLAIN
 from sim.compiler.program import SHIPPED, path_here, read_program
 from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS
@@ -30,7 +30,7 @@ raise ImportError("Numba must not be needed")
 """
 """Takes Numba's place, also in child processes. The file shows an import whose error a thread or a screen has caught."""
 EVERYTHING = {
-    "commands": {command.name for command in COMMANDS},
+    "commands": {command.name for command in LISTED},
     "questions": set(KINDS),
     "moves": {*ALLIANCE, PASS, CARD, DECISION, FIGHT},
     "orders": {DECISION_KINDS[kind] for kind in OPTIONS},

@@ -100,7 +100,7 @@ def test_the_options_of_a_choice_are_told(start):
 
 
 def test_what_did_not_happen_and_what_asks_nobody(start):
-    assert answers(start, "never", 1) == ["never did not happen in seed 1: article4 why-not shows why"]
+    assert answers(start, "never", 1) == ["never did not happen in seed 1: article4 explain --conditions shows why"]
     assert answers(start, "quiet", 1) == []
 
 

@@ -1,4 +1,4 @@
-"""`article4 test`: expectations over seeds, with intervals and margins; and `why-not`: clauses over time."""
+"""`article4 check --expect`: expectations over seeds, with intervals and margins; and `why-not`: clauses over time."""
 
 import json
 from datetime import date

@@ -116,7 +116,7 @@ def _print_summary(summary: "Summary", out: Path) -> None:
     title = f"Suite {header.suite}{', masked' * header.masked}: {summary.agent.games} of {summary.suite_games} games"
     page.line(title, style="bold")
     head = ("player", "games", "score", "agent's lead", "falls", "illegal", "characters")
-    page.table(head, map(_row, (summary.agent, *summary.against)), right=range(1, len(head)), overflow="fold")
+    page.table(head, map(_row, (summary.agent, *summary.against)), right=range(1, len(head)))
     page.line("Scores are out of 100, with 95 % intervals. The lead is paired by game. Characters are those read in a game.")
     digests = {"Rules": [header.rules], "scenario": [header.scenario], "agent": summary.sources}
     page.line(", ".join(f"{name} {' and '.join(one[:SHOWN_DIGITS] for one in all)}" for name, all in digests.items() if all))

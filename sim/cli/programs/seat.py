@@ -24,7 +24,9 @@ FOLDER = "program-saves"
 
 
 def command(
-    world: Annotated[str, typer.Argument(help="A scenario (id, folder or file), or a saved game to resume.")],
+    world: Annotated[
+        str, typer.Argument(metavar="SCENARIO|SAVE", help="A scenario (id, folder or file), or a saved game to resume.")
+    ],
     jsonl: Annotated[bool, typer.Option("--jsonl", help="Read one JSON request a line, and answer each with one line.")] = False,
     mcp: Annotated[bool, typer.Option("--mcp", help="Serve the Model Context Protocol, for a language model's client.")] = False,
     seats: Annotated[

@@ -63,7 +63,7 @@ def changes_of_nothing(base: MergedSource, own: MergedSource) -> dict[KeyPath, D
         if 2 * len(lacking) >= len(REQUIRED[kind]):
             message = f"this changes the {kind} {quote(path[-1])}, but no such {kind} is inherited"
             new = f"a new {kind} also needs {', '.join(lacking)}"
-            hint = f"{did_you_mean(path[-1], siblings) or '`article4 resolve PARENT` shows the ids'} ({new})"
+            hint = f"{did_you_mean(path[-1], siblings) or '`article4 show scenario PARENT` shows the ids'} ({new})"
             faults[path] = own.fault("nothing-to-change", path, message, hint, at_key=True)
     return faults
 

@@ -1,6 +1,6 @@
 """Flatten a scenario after `extends`, `include` and overrides, and trace the origin of each value.
 
-This implements `article4 resolve FILE [--why path]`.
+This implements `article4 show scenario FILE [--why path]`.
 """
 
 import os

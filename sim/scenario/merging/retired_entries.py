@@ -44,7 +44,7 @@ def ignore_entries(own: MergedSource, left_out: dict[KeyPath, str]) -> None:
     for path, reason in left_out.items():
         if own.value(path) is not None:
             message = f"{quote('.'.join(map(str, path)))} is ignored: {reason}"
-            hint = "adapt or remove it; `article4 resolve PARENT` shows the present ids"
+            hint = "adapt or remove it; `article4 show scenario PARENT` shows the present ids"
             own.warnings += (own.fault("retired-entry", path, message, hint, at_key=True, severity="warning"),)
             own.drop(path)
 

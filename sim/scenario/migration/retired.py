@@ -27,7 +27,7 @@ def drop_retired_parameters(written: MergedSource) -> list[Diagnostic]:
             message = f"this value of {name} is on the scale of an earlier release and has no effect: the default is used"
         else:
             continue
-        hint = "remove it; `article4 rules --numbers` lists the current parameters and their ranges"
+        hint = "remove it; `article4 show rules --numbers` lists the current parameters and their ranges"
         warnings.append(written.fault("retired-parameter", ("parameters", name), message, hint, at_key=True, severity="warning"))
         written.drop(("parameters", name))
     return warnings

@@ -1,4 +1,4 @@
-"""Packed scenarios: ZIP archives of a scenario's files, as written by `article4 pack-world`.
+"""Packed scenarios: ZIP archives of a scenario's files, as written by `article4 pack`.
 
 Archives are untrusted. Only scenario files are extracted, into their own folder in the user's cache, and within size
 limits. Their content is then read as strictly as any other scenario.
@@ -78,7 +78,7 @@ def unpacked(path: Path) -> Path:
     _tidy(home)
     mains = main_files(folder)
     if not mains:
-        raise _refused(path, f"contains no {MAIN_FILE}", "article4 pack-world SCENARIO creates such a file")
+        raise _refused(path, f"contains no {MAIN_FILE}", "article4 pack SCENARIO creates such a file")
     if len(mains) > 1:
         raise _refused(path, f"contains {len(mains)} scenarios", "unzip it, and use them one by one")
     return mains[0]

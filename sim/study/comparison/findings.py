@@ -50,6 +50,7 @@ class Findings:
         self.name: str = other["scenario"]
         self.first: str = comparison["first"]
         self.runs: int = other["runs"]
+        self.compared = other
         self.warning = rules_warning(comparison, self.name)
         self.explained: Data = explanation["others"][self.name]
         self.outcomes = ranked_outcomes(other, explanation["titles"])

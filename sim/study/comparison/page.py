@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from html import escape
 from typing import Any
 
+from sim.batch.render import unpaired_blocks
 from sim.presentation.charts import IntervalRow, Panel, forest_panels
 from sim.presentation.tables import Block
 from sim.study.comparison.findings import Entry, Findings, Statement, all_findings, first_difference, largest, titled_effects
@@ -45,7 +46,8 @@ def comparison_sections(comparison: dict[str, Any], explanation: Data, stories: 
         parts.append(f"<section><h2>Effect of each change</h2>{effects}</section>")
     for one in findings:
         prefix = f"{one.title}: " if len(findings) > 1 else ""
-        parts.append(_section(prefix, "outcomes before and after", _outcomes(one, render_table)))
+        unpaired = "".join(map(render_table, unpaired_blocks(one.compared)))
+        parts.append(_section(prefix, "outcomes before and after", _outcomes(one, render_table) + unpaired))
         heading = "chain of consequences" if "paths" in one.explained else "events before and after"
         parts.append(_section(prefix, heading, _chain(one, render_table)))
         parting = stories.get("others", {}).get(one.name)

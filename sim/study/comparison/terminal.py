@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from sim.batch.compare import COMPARISON_TABLES, STORIES_DATA
 from sim.batch.metadata_reader import read_json
+from sim.batch.render import unpaired_blocks
 from sim.presentation.tables import Block
 from sim.study.comparison.explanation import read_explanation
 from sim.study.comparison.findings import Findings, Statement, all_findings, first_difference, titled_effects
@@ -56,6 +57,7 @@ def _details(findings: Findings, parting: dict[str, Any] | None) -> Iterator[Tex
     if clear:
         part = f"The {MOST_OUTCOMES} largest of {len(clear)} clear" if len(clear) > MOST_OUTCOMES else "Clear"
         yield findings.outcome_block(f"{part} differences", clear[:MOST_OUTCOMES])
+    yield from unpaired_blocks(findings.compared, MOST_OUTCOMES)
     for heading, chain in findings.chain_groups():
         yield findings.chain_block(heading, chain, MOST_CONSEQUENCES)
         yield from _statements(findings.path_statements(chain, MOST_CONSEQUENCES))

@@ -1,0 +1,1 @@
+"""Arranging text, tables and help pages for a given width. Nothing here prints."""
