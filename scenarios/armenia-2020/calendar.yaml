@@ -25,7 +25,7 @@ calendar:
   allies:
     RUS:
       lean: 0.3
-      scene: blocks
+      picture: blocks
       sways: TJK
       line: "We have two partners in the Caucasus. Do not make us count to one."
       hopeful: "We have your promise on file. We keep excellent files."
@@ -42,7 +42,7 @@ calendar:
         favour: "Moscow remembers what you signed. It also wakes Dushanbe, which lives on its remittances."
     BLR:
       lean: 0.2
-      scene: pipes
+      picture: pipes
       sways: RUS
       line: "I sell tractors to Baku, and Baku pays on time. What do you buy?"
       hopeful: "You promised! I have already told the whole country, on television."
@@ -59,7 +59,7 @@ calendar:
         favour: "He shouts that he never forgets a friend, then rings Moscow and shouts it again."
     KAZ:
       lean: 0.2
-      scene: steppe
+      picture: steppe
       sways: KGZ
       line: "Our oil goes west through Baku. We favour dialogue in all its forms."
       hopeful: "We have taken note of your assurance, with cautious satisfaction."
@@ -76,7 +76,7 @@ calendar:
         favour: "For once the answer has no subordinate clause. Bishkek gets a call as well."
     KGZ:
       lean: 0.2
-      scene: lake
+      picture: lake
       sways: KAZ
       line: "We have an unmarked border too. Nobody ever came for ours."
       hopeful: "Everybody promises us things. We shall see which kind you are."
@@ -93,7 +93,7 @@ calendar:
         favour: "Bishkek says yes before you have finished, and goes to work on its Kazakh cousins."
     TJK:
       lean: 0.2
-      scene: column
+      picture: column
       sways: BLR
       line: "The Taliban are across the river. Your mountains are a long way off."
       hopeful: "Your promise has been entered in the annals. Ours go back a long way."
@@ -240,7 +240,7 @@ calendar:
         You signed for a road to Nakhchivan. Somebody must stand on it whom both sides fear. Our border guards are already in
         the district, and need only your checkpoints.
       bill: {independence: 20}
-      calls:
+      occasions:
         - day: 2021-11-15
           text: >-
             A colonel of the border service has arrived in Meghri with a list of your checkpoints and a box of new padlocks.
@@ -262,9 +262,9 @@ calendar:
         A day may come when many hands are raised against us in New York. We shall not count those. We shall count the ones
         that stay down, and look for yours.
       bill: {office: 3, independence: 10}
-      calls:
+      occasions:
         - day: 2022-04-07
-          when: "fired(ukraine_2022)"
+          if: "fired(ukraine_2022)"
           text: >-
             After Bucha, the General Assembly votes on suspending Russia from the Human Rights Council. Moscow's note says
             that an abstention will be taken as an unfriendly act.
@@ -280,7 +280,7 @@ calendar:
         You sent doctors and sappers to Aleppo, and we were touched. A coalition looks better with infantry in it. Yours
         would guard a few roads.
       bill: {office: 6, independence: 7}
-      calls:
+      occasions:
         - day: 2021-04-20
           text: >-
             Two Ilyushins stand at Erebuni with their ramps down. Your chief of staff points out that the brigade is the only
@@ -300,7 +300,7 @@ calendar:
         Gyumri faces Turkey. Your trouble faces the other way. Give us the airfield at Sisian for forty-nine years, and we
         shall be near when you need us.
       bill: {independence: 14}
-      calls:
+      occasions:
         - day: 2022-01-24
           text: >-
             The lease for Sisian has come back from Moscow's lawyers. It now includes the airfield, the hill above it, and
@@ -322,7 +322,7 @@ calendar:
         They call me a dictator and you a democrat. Good! Then they will listen when you tell them to leave my potash alone.
         You have one speech in you. Save it for me.
       bill: {office: 4, independence: 4}
-      calls:
+      occasions:
         - day: 2021-11-15
           text: >-
             Migrants are camped at the Polish wire, and Brussels is drafting new sanctions. Minsk has sent you a speech to
@@ -343,7 +343,7 @@ calendar:
         Your man left that office early, under a cloud, and you say you are owed the rest of his term. Forget it. Give your
         claim to my man, and I shall forget the quarrel.
       bill: {office: 7}
-      calls:
+      occasions:
         - day: 2022-09-01
           text: >-
             The next secretary general is being agreed this week. Minsk wants your letter withdrawing Armenia's claim. The
@@ -360,7 +360,7 @@ calendar:
         Some of my citizens have taken a long holiday in Yerevan. They write a lot. We have a convention on extradition, you
         and I. I may send a list.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-05-25
           text: >-
             The list from Minsk has eleven names. One is a nurse who bandaged protesters. Students are already standing
@@ -381,9 +381,9 @@ calendar:
         Our country is entirely stable. Should that ever change, it would be valuable to have among the first arrivals a
         leader who was himself brought in by a crowd.
       bill: {office: 13}
-      calls:
+      occasions:
         - day: 2022-01-06
-          when: "crisis_open(kazakhstan_2022)"
+          if: "crisis_open(kazakhstan_2022)"
           text: >-
             Almaty's city hall is burning. You are asked to send soldiers against a crowd, and to say that it is run from
             abroad. Four years ago the same was said of yours.
@@ -400,7 +400,7 @@ calendar:
         for Russia. Your road, without anybody's guards, would do.
       bill: {office: 7}
       offends: RUS
-      calls:
+      occasions:
         - day: 2021-11-22
           text: >-
             The first Kazakh lorries are waiting, with Azerbaijani drivers. The mayors of Syunik threaten to lie down in the
@@ -421,7 +421,7 @@ calendar:
         We have a distinguished statesman who would be happier in Moscow than at home. Armenia has an old claim to the
         secretariat. It would be gracious to let it lapse.
       bill: {office: 7}
-      calls:
+      occasions:
         - day: 2022-09-02
           text: >-
             The distinguished statesman has already chosen a flat in Moscow. All that is missing is Armenia's signature under
@@ -439,9 +439,9 @@ calendar:
         Tajikistan out loud.
       bill: {office: 1}
       offends: TJK
-      calls:
+      occasions:
         - day: 2021-04-30
-          when: "fired(kyrgyz_tajik_2021)"
+          if: "fired(kyrgyz_tajik_2021)"
           text: >-
             A quarrel over a camera on a water gate has become a war, and villages in Batken are burning. Bishkek wants one
             ally to name the attacker. Dushanbe is listening.
@@ -461,7 +461,7 @@ calendar:
         All these years in this alliance, and we get the exercises and the dust. Give us your claim to the top job. We have a
         general who needs to be out of town.
       bill: {office: 7}
-      calls:
+      occasions:
         - day: 2022-08-31
           text: >-
             Bishkek has announced that Armenia backs its general for the secretariat. It would now like Armenia to announce
@@ -478,9 +478,9 @@ calendar:
         We need somebody to stand between us and the Tajiks who is not Russian and not a cousin of either. Your men know
         mountains. They would hardly have to shoot.
       bill: {office: 10}
-      calls:
+      occasions:
         - day: 2021-05-03
-          when: "fired(kyrgyz_tajik_2021)"
+          if: "fired(kyrgyz_tajik_2021)"
           text: >-
             The truce at Batken needs a buffer by the weekend. The mothers of your conscripts have buried enough sons
             already, and have come to tell you so.
@@ -501,9 +501,9 @@ calendar:
         something, a friend would remember those maps.
       bill: {office: 1}
       offends: KGZ
-      calls:
+      occasions:
         - day: 2021-05-01
-          when: "fired(kyrgyz_tajik_2021)"
+          if: "fired(kyrgyz_tajik_2021)"
           text: >-
             There are dead on both sides of the Isfara, most of them Kyrgyz. Dushanbe expects you to say that it was
             provoked. It has sent the maps again.
@@ -523,9 +523,9 @@ calendar:
         I guard thirteen hundred kilometres of river for all of you. In 2013 this alliance promised me help, and I am still
         being sent resolutions. Send me soldiers.
       bill: {office: 10}
-      calls:
+      occasions:
         - day: 2021-10-18
-          when: "fired(taliban_2021)"
+          if: "fired(taliban_2021)"
           text: >-
             The Taliban hold the far bank of the Panj. Dushanbe has marked a sector for your brigade, and says that it will
             be needed for a year or two.
@@ -545,7 +545,7 @@ calendar:
         Certain Pamiris have found that Yerevan needs no visa. They call themselves journalists. A stable country, like a
         good family, settles such things at home.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-04-12
           text: >-
             Dushanbe asks for three men who run a channel from Yerevan. The last one who was sent back from anywhere got
@@ -564,7 +564,7 @@ calendar:
       text: >-
         You have a lovely alphabet. Our duty officer cannot read it. Think how that might delay an appeal for help.
       bill: {office: 6, independence: 9}
-      calls:
+      occasions:
         - day: 2021-09-01
           text: >-
             Term has begun, and Moscow has sent the textbooks. Your language law is in the top box.
@@ -582,7 +582,7 @@ calendar:
       text: >-
         You have a mountain of gold with ecologists sitting on it. We have experience of both.
       bill: {office: 4, independence: 10}
-      calls:
+      occasions:
         - day: 2021-10-04
           text: >-
             A Russian firm wants the Amulsar licence. It has been in mining since Tuesday.
@@ -600,7 +600,7 @@ calendar:
       text: >-
         Certain of our families wish to keep their savings abroad, ideally under a mountain. You have one at Amulsar.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-10-11
           text: >-
             Kazakh bulldozers have reached the pickets at Amulsar. The pickets all voted for you.
@@ -619,7 +619,7 @@ calendar:
         common border.
       bill: {office: 4}
       offends: RUS
-      calls:
+      occasions:
         - day: 2021-10-25
           text: >-
             Moscow proposes a Eurasian parliament. The Kazakh delegate passes you the microphone.
@@ -636,7 +636,7 @@ calendar:
       text: >-
         Eastern Partnership! Six partners, and they count the spoons only after me. If I do not dine there, neither do you.
       bill: {office: 3, independence: 7}
-      calls:
+      occasions:
         - day: 2021-12-13
           text: >-
             Brussels expects you this week, with billions on the table. Minsk has sent you a sick note.
@@ -656,7 +656,7 @@ calendar:
         found him.
       bill: {office: 3}
       offends: KGZ
-      calls:
+      occasions:
         - day: 2021-08-23
           text: >-
             Minsk's lodger has packed his fishing rods. Bishkek reminds you of his sentence.
@@ -675,7 +675,7 @@ calendar:
         We collect former presidents, and Minsk has one of the set. If he ever lands in Yerevan, lock the door.
       bill: {office: 3}
       offends: BLR
-      calls:
+      occasions:
         - day: 2021-08-30
           text: >-
             The fugitive's jet is refuelling in Yerevan. Bishkek asks you to mislay the hose.
@@ -693,7 +693,7 @@ calendar:
         At Kumtor, Canada got the gold and we got the hole. When the lawyers come, we need a democrat to say that taking it
         back is reform.
       bill: {office: 3, independence: 6}
-      calls:
+      occasions:
         - day: 2021-09-20
           text: >-
             Bishkek has seized Kumtor and is being sued. You are its character witness.
@@ -711,7 +711,7 @@ calendar:
         I searched the whole nation for a mayor and a speaker of the senate. Both proved to be my son. Receive him as what he
         may next prove to be.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-11-01
           text: >-
             The son lands tomorrow. Dushanbe has sent the length of the carpet.
@@ -730,7 +730,7 @@ calendar:
         Virgin Islands.
       bill: {office: 4}
       offends: RUS
-      calls:
+      occasions:
         - day: 2021-12-06
           text: >-
             The Tajik ingots have come. Somebody must tell the mill's Russian owners.

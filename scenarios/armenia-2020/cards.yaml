@@ -7,8 +7,8 @@ cards:
   black-lake:
     bookmark: ceasefire
     seats: [ARM]
-    comes: 2021-05-20
-    when: "fired(syunik_2021)"
+    at: 2021-05-20
+    if: "fired(syunik_2021)"
     presumes: "fact(allies)"
     place: capital
     speaker: {office: foreign minister}
@@ -40,8 +40,8 @@ cards:
   almaty-burns:
     bookmark: ceasefire
     seats: [ARM]
-    comes: 2022-01-10
-    when: "fired(kazakhstan_2022) and not overthrown(KAZ)"
+    at: 2022-01-10
+    if: "fired(kazakhstan_2022) and not overthrown(KAZ)"
     place: capital
     speaker: {office: foreign minister}
     title: "Almaty has burned"
@@ -68,8 +68,8 @@ cards:
   the-invasion:
     bookmark: ceasefire
     seats: [ARM]
-    comes: 2022-02-25
-    when: "fired(ukraine_2022)"
+    at: 2022-02-25
+    if: "fired(ukraine_2022)"
     place: capital
     speaker: {office: foreign minister}
     title: "Russia invades Ukraine"
@@ -97,8 +97,7 @@ cards:
     seats: [ARM]
     since: 2021-03-01
     rate: 0.25
-    once: true
-    when: "today < '2021-03-15'"
+    if: "today < '2021-03-15'"
     place: capital
     speaker: {office: minister}
     title: "The generals want you out"
@@ -126,8 +125,7 @@ cards:
     seats: [ARM]
     since: 2022-05-01
     rate: 0.07
-    once: true
-    when: "fired(ukraine_2022) and today < '2022-08-15'"
+    if: "fired(ukraine_2022) and today < '2022-08-15'"
     place: capital
     speaker: {office: foreign minister}
     title: "A boom in washing machines"
@@ -145,7 +143,8 @@ cards:
       inspect:
         title: "Open the lorries"
         works:
-          says: &washing-machines "The boom ends, and the traders blame you. The West notes that you have a policy of your own. So does Moscow."
+          says: &washing-machines >-
+            The boom ends, and the traders blame you. The West notes that you have a policy of your own. So does Moscow.
           narrative: "Armenia stopped the flow of sanctioned goods to Russia"
           do: [shift: {independence: me, by: 5}, shift: {office: me, by: -4}, shift: {stance: [RUS, me], by: -0.3}]
     leave: {answer: inspect, says: *washing-machines}
@@ -154,8 +153,7 @@ cards:
     bookmark: ceasefire
     seats: [ARM]
     rate: 0.07
-    once: true
-    when: "pledge_kept(belarusian-exiles) or pledge_kept(tajik-exiles) or pledge_kept(almaty) or pledge_kept(sanctions)"
+    if: "pledge_kept(belarusian-exiles) or pledge_kept(tajik-exiles) or pledge_kept(almaty) or pledge_kept(sanctions)"
     place: capital
     speaker: {office: minister}
     title: "The square remembers"
@@ -164,11 +162,11 @@ cards:
       you defend Minsk, and ask which of its methods you admire most.
     stake: "Your old friends, or your new ones?"
     variants:
-      - when: "pledge_kept(almaty)"
+      - if: "pledge_kept(almaty)"
         text: >-
           The people who carried you to power are back in the square. You sent soldiers against a crowd in Almaty, and they
           would like to know whom you will invite against this one.
-      - when: "pledge_kept(belarusian-exiles) or pledge_kept(tajik-exiles)"
+      - if: "pledge_kept(belarusian-exiles) or pledge_kept(tajik-exiles)"
         text: >-
           The people who carried you to power are back in the square. They hold up photographs of the exiles whom you put on
           the plane, and read out the names, and then begin again.
@@ -199,8 +197,7 @@ cards:
     bookmark: ceasefire
     seats: [ARM]
     rate: 0.06
-    once: true
-    when: >-
+    if: >-
       pledge_kept(road-guards) or pledge_kept(second-base) or pledge_kept(gold-for-moscow) or pledge_kept(russian-schools) or
       pledge_kept(syria) or pledge_kept(un-vote)
     place: capital
@@ -229,8 +226,7 @@ cards:
     bookmark: ceasefire
     seats: [ARM]
     rate: 0.2
-    once: true
-    when: >-
+    if: >-
       pledge_broken(road-guards) or pledge_broken(second-base) or pledge_broken(gold-for-moscow) or
       pledge_broken(russian-schools) or pledge_broken(syria) or pledge_broken(un-vote)
     place: capital
@@ -259,8 +255,7 @@ cards:
     bookmark: ceasefire
     seats: [ARM]
     rate: 0.2
-    once: true
-    when: >-
+    if: >-
       pledge_broken(sanctions) or pledge_broken(post-for-minsk) or pledge_broken(minsk-guest) or pledge_broken(empty-chair)
       or pledge_broken(belarusian-exiles)
     place: capital
@@ -290,8 +285,7 @@ cards:
     bookmark: ceasefire
     seats: [ARM]
     rate: 0.02
-    once: true
-    when: >-
+    if: >-
       pledge_owed(road-guards) or pledge_owed(second-base) or pledge_owed(gold-for-moscow) or pledge_owed(russian-schools) or
       pledge_owed(syria) or pledge_owed(un-vote)
     place: capital
@@ -326,8 +320,7 @@ cards:
     seats: [ARM]
     since: 2021-04-01
     rate: 0.04
-    once: true
-    when: "stance(RUS, me) < 1"
+    if: "stance(RUS, me) < 1"
     place: capital
     speaker: {office: minister of energy}
     title: "Ten more years for Metsamor"
@@ -355,8 +348,7 @@ cards:
     seats: [ARM]
     since: 2021-05-01
     rate: 0.025
-    once: true
-    when: "stance(KAZ, me) < -1 or stance(KGZ, me) < -1 or stance(TJK, me) < -1"
+    if: "stance(KAZ, me) < -1 or stance(KGZ, me) < -1 or stance(TJK, me) < -1"
     place: capital
     speaker: {office: foreign minister}
     title: "A week in Central Asia"
@@ -391,8 +383,7 @@ cards:
     bookmark: ceasefire
     seats: [ARM]
     rate: 0.012
-    once: true
-    when: "motion_passed(observers)"
+    if: "motion_passed(observers)"
     presumes: "fact(allies)"
     place: capital
     speaker: {office: chief of staff}
@@ -428,8 +419,7 @@ cards:
     bookmark: ceasefire
     seats: [ARM]
     rate: 0.1
-    once: true
-    when: "office(me) < 64"
+    if: "office(me) < 64"
     place: capital
     speaker: {office: minister}
     title: "A rich friend calls"

@@ -72,69 +72,69 @@ bookmarks:
     day: 2020-11-16
     until: 2023-01-31
     title: "After the Ceasefire"
-    line: "What will you pledge, so that they come?"
-    story: >-
+    summary: "What will you pledge, so that they come?"
+    briefing: >-
       The war for Karabakh is lost, and Azerbaijan now wants a corridor through Syunik, your southern province. Baku will
       attack by the autumn of 2022. Alone you cannot hold the border. Five allies can send troops, and each of them can veto.
-    scene: drones
-    heat: 2
-    more: false
+    picture: drones
+    difficulty: middling
+    generic_cards: false
     seats:
       ARM:
-        line: "Six visits, three summits, one vote that counts."
+        summary: "Six visits, three summits, one vote that counts."
         office: minister
-        aims:
+        goals:
           security:
             title: "Security"
             text: "How little land and life the attack costs."
             score: "security(ARM) / 100"
-            day: 2023-01-31
+            at: 2023-01-31
             won: "Baku has not got the border that it came for."
             lost: "The south has paid more than the country could afford."
           office:
             title: "Office"
             text: "What is left of your standing at home."
             score: "office(ARM) / 100"
-            day: 2023-01-31
+            at: 2023-01-31
             won: "The square grumbles, and goes home."
             lost: "The square has not forgiven you."
           independence:
             title: "Independence"
             text: "How little you have signed away."
             score: "independence(ARM) / 100"
-            day: 2023-01-31
+            at: 2023-01-31
             won: "Armenia's decisions are still made in Yerevan."
             lost: "Too much is now decided in other capitals."
 
 endings:
   own-hands:
     title: "With Our Own Hands"
-    condition: 'security(ARM) >= 50 and granted(armenia_sept_2022) < "peacekeepers"'
+    if: 'security(ARM) >= 50 and granted(armenia_sept_2022) < "peacekeepers"'
     text: "The border has held, and no ally stood on it. Nobody in Yerevan expects that to work twice."
     narrative: "Armenia held its border without allied troops."
   oath-covers-syunik:
     title: "The Oath Covers Syunik"
-    condition: "security(ARM) >= 50 and office(ARM) >= 50 and independence(ARM) >= 50"
+    if: "security(ARM) >= 50 and office(ARM) >= 50 and independence(ARM) >= 50"
     text: "The border has held. You are still in office, and Armenia still signs for itself."
     narrative: "The border held, and Armenia kept both its government and its independence."
   protectorate:
     title: "A Well-Guarded Province"
-    condition: "security(ARM) >= 50 and independence(ARM) < 50"
+    if: "security(ARM) >= 50 and independence(ARM) < 50"
     text: "The border has held. Those who guard it do not take their orders from Yerevan."
     narrative: "Armenia held its border, at the cost of much of its independence."
   thankless:
     title: "A Thankless Victory"
-    condition: "security(ARM) >= 50"
+    if: "security(ARM) >= 50"
     text: "The border has held. The square remembers only what you gave away for it."
     narrative: "The border held, but Armenians remembered only what their government had given away for it."
   too-late:
     title: "Too Little, Too Late"
-    condition: 'granted(armenia_sept_2022) >= "peacekeepers"'
+    if: 'granted(armenia_sept_2022) >= "peacekeepers"'
     text: "The council voted troops, and they did not save the south."
     narrative: "The council voted troops for Armenia, but they failed to save its south."
   alone:
     title: "The Oath Stops Short"
-    condition: "flag(appealed)"
+    if: "flag(appealed)"
     text: "No ally sent troops. Your border will be defended as soon as somebody has drawn it."
     narrative: "When Armenia was attacked, no ally sent troops to a border that nobody had drawn."
   private-war:
@@ -150,5 +150,5 @@ measures:
 
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
-  troops_matter: {mean: "security(ARM)", given: 'granted(armenia_sept_2022) >= "peacekeepers"', at_least: 55}
-  alone_is_costly: {mean: "security(ARM)", given: 'granted(armenia_sept_2022) < "peacekeepers"', at_most: 40}
+  troops_matter: {mean: "security(ARM)", if: 'granted(armenia_sept_2022) >= "peacekeepers"', at_least: 55}
+  alone_is_costly: {mean: "security(ARM)", if: 'granted(armenia_sept_2022) < "peacekeepers"', at_most: 40}

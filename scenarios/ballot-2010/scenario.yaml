@@ -1,22 +1,25 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: the amendments of December 2010 are in force a month before Osh, and the council counts votes.
-format: 2
+format: 4
 id: ballot-2010
 title: "June 2010 under a ballot"
-summary: "The law of December 2010 comes in May, and with the ballot that one source reports in place of consensus. Then Osh burns."
+summary: >-
+  The law of December 2010 comes in May, and with the ballot that one source reports in place of consensus. Then Osh burns.
 extends: real-timeline
 diverges: 2010-05-08
 remove: [events.amendments_2010]
 replace: [expect]
 
-briefing: "As the real timeline until the spring of 2010. Then the presidents, with Bishkek's April before their eyes, open the treaty to threats from within and agree that two thirds are enough. Five weeks later a member asks."
+briefing: >-
+  As the real timeline until the spring of 2010. Then the presidents, with Bishkek's April before their eyes, open the treaty to
+  threats from within and agree that two thirds are enough. Five weeks later a member asks.
 events:
-  new_law_2012: {requires: "fired(ballot_2010)"}  # this law has to be ratified too, on the same day
+  new_law_2012: {if: "fired(ballot_2010)"}  # this law has to be ratified too, on the same day
   ballot_2010:
     title: "Amended in May 2010: threats to stability, and a ballot of two thirds"
     narrative: "the members amended the charter to allow troops against threats to stability, by a vote of two thirds"
     at: 2010-05-08
-    requires: "in_force(CSTO)"
+    if: "in_force(CSTO)"
     do:
       - amend:
           organisation: CSTO
@@ -29,12 +32,22 @@ events:
             days: 1
             session_month: 12
       - shift: {grievance_with: [UZB, CSTO], by: 0.10}
-    source: "GlobalSecurity.org reports a ballot among members in place of consensus for December 2010; the Secretariat (2024) says consensus. Date: the informal meeting in Moscow of 8 May 2010 (background); two thirds is a judgement"
+    source: >-
+      GlobalSecurity.org reports a ballot among members in place of consensus for December 2010; the Secretariat (2024) says
+      consensus. Date: the informal meeting in Moscow of 8 May 2010 (background); two thirds is a judgement
 measures:
-  osh_troops: {title: "Troops of the alliance for Osh", unit: share, expression: "granted(kyrgyz_june_2010, CSTO) >= \"peacekeepers\"", given: "fired(kyrgyz_june_2010)"}
-  uzbekistan_2013: {title: "Uzbekistan a member at the end of 2013", unit: share, expression: "member(UZB, CSTO)", when: 2013-12-31}
-  kyrgyz_bitterness_2011: {title: "Kyrgyzstan's disappointment at the end of 2011", unit: index, expression: "grievance_with(KGZ, CSTO)", when: 2011-12-31}
-  credibility_2011: {title: "Credibility at the end of 2011", unit: index, expression: "credibility(CSTO)", when: 2011-12-31}
+  osh_troops:
+    title: "Troops of the alliance for Osh"
+    unit: share
+    expression: "granted(kyrgyz_june_2010, CSTO) >= \"peacekeepers\""
+    if: "fired(kyrgyz_june_2010)"
+  uzbekistan_2013: {title: "Uzbekistan a member at the end of 2013", unit: share, expression: "member(UZB, CSTO)", at: 2013-12-31}
+  kyrgyz_bitterness_2011:
+    title: "Kyrgyzstan's disappointment at the end of 2011"
+    unit: index
+    expression: "grievance_with(KGZ, CSTO)"
+    at: 2011-12-31
+  credibility_2011: {title: "Credibility at the end of 2011", unit: index, expression: "credibility(CSTO)", at: 2011-12-31}
 
 # Found in 1,000 runs: real timeline in brackets.
 expect:
@@ -42,7 +55,9 @@ expect:
   kyrgyzstan_less_bitter: {measure: kyrgyz_bitterness_2011, at_most: 0.25}                              # 0.00 (0.09)
   believed_after_osh: {measure: credibility_2011, at_least: 0.52}                                      # 0.60 (0.55)
   tashkent_goes_as_before: {measure: uzbekistan_2013, at_most: 0.10}          # 0.08 (0.06): it does not ratify
-  almaty_surer: {measure: troops_to_almaty, at_least: 0.70}                                            # 0.78 (0.77): Kazakhstan does not always ask for troops
-  no_money_for_armenia: {share: "granted(armenia_sept_2022) >= \"material_aid\"", at_most: 0.10}          # 0 (0): not even under a ballot
-  no_troops_for_armenia: {share: "granted(armenia_sept_2022) >= \"peacekeepers\"", at_most: 0.02}     # 0: most members are unwilling
+  # 0.78 (0.77): Kazakhstan does not always ask for troops
+  almaty_surer: {measure: troops_to_almaty, at_least: 0.70}
+  no_money_for_armenia: {share: "granted(armenia_sept_2022) >= \"aid\"", at_most: 0.10}          # 0 (0): not even under a ballot
+  # 0: most members are unwilling
+  no_troops_for_armenia: {share: "granted(armenia_sept_2022) >= \"peacekeepers\"", at_most: 0.02}
   armenia_cools_all_the_same: {share: "status(ARM, CSTO) != \"member\"", at_least: 0.45}              # 0.76 (0.71)

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# "A Telephone in Conakry": Sierra Leone, May 1997 to May 1999, governed from a hotel. Occasions are from the history of these months (background);
+# "A Telephone in Conakry": Sierra Leone, May 1997 to May 1999, governed from a hotel. Occasions are from the history of these
+# months (background);
 # people, words and numbers on the cards are invented. Meter changes are estimates.
 
 bookmarks:
@@ -7,10 +8,13 @@ bookmarks:
     day: 1997-05-26
     until: 1999-04-30
     title: "A Telephone in Conakry"
-    line: "Your army has your capital. You have a hotel room."
-    story: "They opened the prison first and the bank second. You left with a suitcase and a radio. The neighbours have a treaty about tariffs, with soldiers on its last page. The one who has the soldiers is a dictator, and would love to restore your democracy."
-    scene: night
-    heat: 3
+    summary: "Your army has your capital. You have a hotel room."
+    briefing: >-
+      They opened the prison first and the bank second. You left with a suitcase and a radio. The neighbours have a treaty about
+      tariffs, with soldiers on its last page. The one who has the soldiers is a dictator, and would love to restore your
+      democracy.
+    picture: night
+    difficulty: hard
     places:
       Lungi: [-13.2, 8.62]
       Kono: [-10.97, 8.64]
@@ -18,9 +22,9 @@ bookmarks:
       Conakry: [-13.71, 9.51]
     seats:
       SLE:
-        line: "You were elected. It says so on the letter paper."
+        summary: "You were elected. It says so on the letter paper."
         office: president
-        aims:
+        goals:
           state-house:
             title: "You sleep in State House"
             text: "The junta is defeated, or agrees to a settlement."
@@ -41,7 +45,7 @@ bookmarks:
             title: "The treaty forbids the next coup"
             text: "The treaty allows troops against a coup."
             condition: 'troops_allowed(ECOWAS, coup)'
-            day: 1999-04-30
+            at: 1999-04-30
             won: "The next major will have to read the treaty first."
             lost: "A coup is still an internal affair."
 
@@ -49,32 +53,33 @@ cards:
   the-last-page:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: threat
+    meter: threat
     until: 1997-06-30
-    when: 'crisis_open(freetown-1997)'
+    if: 'crisis_open(freetown-1997)'
     opens: true
-    once: true
     presumes: "fact(community)"
     place: Lungi
-    speaker: {office: commander, called: "Commander, Lungi airport", line: "We hold half of the runway. It is the better half."}
+    speaker: {office: commander, title: "Commander, Lungi airport", line: "We hold half of the runway. It is the better half."}
     title: "A letter from exile"
-    text: "Soldiers have overthrown you and invited the rebels into Freetown. You are in Guinea. Nigeria holds the airport and wants to fight; Ghana and Ivory Coast prefer talks. The Community is waiting to hear what you ask for."
+    text: >-
+      Soldiers have overthrown you and invited the rebels into Freetown. You are in Guinea. Nigeria holds the airport and wants to
+      fight; Ghana and Ivory Coast prefer talks. The Community is waiting to hear what you ask for.
     stake: "Whether anybody fights for you"
     answers:
       force:
         title: "Ask the Community for troops"
-        act: appeal
+        icon: appeal
         costs: {}
         days: 0
         chance: judged
-        order: {kind: appeal, option: "rapid_reaction_force"}
+        order: {kind: appeal, option: "force"}
         works:
           says: "The council has voted for your request."
         fails:
           says: "The council has not granted the troops."
       envoys:
         title: "Ask for no troops, and try talks"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -87,7 +92,7 @@ cards:
             - shift: {grievance: [NGA, SLE], by: 0.1}
       hunters:
         title: "Rely on the hunters' militias"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -100,19 +105,20 @@ cards:
   radio-in-a-tent:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: home
+    meter: home
     until: 1998-02-28
-    when: 'crisis_open(freetown-1997)'
-    once: true
+    if: 'crisis_open(freetown-1997)'
     place: Lungi
-    speaker: {office: minister, called: "Minister of Information", line: "We have a mast, a tent, and one cassette."}
+    speaker: {office: minister, title: "Minister of Information", line: "We have a mast, a tent, and one cassette."}
     title: "A radio station in a tent"
-    text: "Britain has given you a transmitter at Lungi airport, and all Freetown listens in secret. You can call on people to rise, and the junta will take revenge on them. Or you can promise its soldiers an amnesty."
+    text: >-
+      Britain has given you a transmitter at Lungi airport, and all Freetown listens in secret. You can call on people to rise,
+      and the junta will take revenge on them. Or you can promise its soldiers an amnesty.
     stake: "Your supporters' lives"
     answers:
       rise:
         title: "Call for a rising"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -123,7 +129,7 @@ cards:
             - intensify: {of: freetown-1997, by: 0.08}
       amnesty:
         title: "Promise an amnesty"
-        act: pledge
+        icon: pledge
         costs: {}
         days: 0
         works:
@@ -137,20 +143,21 @@ cards:
   a-ship-from-freetown:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: trust
+    meter: trust
     since: 1997-07-01
     until: 1998-01-31
-    when: 'crisis_open(freetown-1997)'
-    once: true
+    if: 'crisis_open(freetown-1997)'
     place: Conakry
     speaker: {office: ambassador, line: "They say: an embargo. I say: that is my cousin's rice."}
     title: "A blockade of your own country"
-    text: "Nigeria wants to blockade Freetown until the junta runs out of fuel. The rice would stop too, and your voters would starve first. Ghana asks you to insist that food gets through."
+    text: >-
+      Nigeria wants to blockade Freetown until the junta runs out of fuel. The rice would stop too, and your voters would starve
+      first. Ghana asks you to insist that food gets through.
     stake: "The junta's fuel, and your people's rice"
     answers:
       total:
         title: "Back a total blockade"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -162,7 +169,7 @@ cards:
             - shift: {debt: [NGA, SLE], by: 0.2}
       rice:
         title: "Insist that food gets through"
-        act: aid
+        icon: aid
         costs: {}
         days: 0
         works:
@@ -177,20 +184,21 @@ cards:
   colonel-from-london:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: threat
+    meter: threat
     since: 1997-09-01
     until: 1998-02-28
-    when: 'crisis_open(freetown-1997)'
-    once: true
+    if: 'crisis_open(freetown-1997)'
     place: Conakry
-    speaker: {office: envoy, called: "A retired colonel", line: "Thirty-five tons. I can do Thursday."}
+    speaker: {office: envoy, title: "A retired colonel", line: "Thirty-five tons. I can do Thursday."}
     title: "Rifles from a London firm"
-    text: "A retired British colonel offers thirty tons of rifles for your militias, to be paid for in diamond concessions. A UN embargo forbids arms for either side. If the story gets out, it will embarrass London, your best friend."
+    text: >-
+      A retired British colonel offers thirty tons of rifles for your militias, to be paid for in diamond concessions. A UN
+      embargo forbids arms for either side. If the story gets out, it will embarrass London, your best friend.
     stake: "Weapons now, or Britain's help later"
     answers:
       buy:
         title: "Buy the rifles"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -202,7 +210,7 @@ cards:
             - shift: {affinity: [SLE, GBR], by: -0.15, lasting: true}
       refuse:
         title: "Respect the embargo"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -217,19 +225,20 @@ cards:
   bill-from-abuja:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: trust
+    meter: trust
     since: 1997-08-01
     until: 1998-05-31
-    once: true
     place: Abuja
-    speaker: {office: president, of: NGA, called: "A general in sunglasses", line: "I am very fond of democracy. Abroad."}
+    speaker: {office: president, of: NGA, title: "A general in sunglasses", line: "I am very fond of democracy. Abroad."}
     title: "Nigeria names its price"
-    text: "Nigeria's military ruler has hanged a writer and jailed the winner of an election. His army is your best hope. He wants you to praise him at the Commonwealth summit, where Britain wants him condemned."
+    text: >-
+      Nigeria's military ruler has hanged a writer and jailed the winner of an election. His army is your best hope. He wants you
+      to praise him at the Commonwealth summit, where Britain wants him condemned.
     stake: "Nigeria's soldiers, or Britain's respect"
     answers:
       praise:
         title: "Praise him"
-        act: pledge
+        icon: pledge
         costs: {}
         days: 0
         works:
@@ -242,7 +251,7 @@ cards:
             - shift: {affinity: [SLE, USA], by: -0.1, lasting: true}
       silent:
         title: "Be ill on the day"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -256,19 +265,20 @@ cards:
   four-hundred-thousand:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: trust
+    meter: trust
     since: 1997-07-01
     until: 1999-04-30
-    once: true
     place: Conakry
-    speaker: {office: envoy, called: "Doctor in a camp", line: "They ask when. I say: soon. Since June."}
+    speaker: {office: envoy, title: "Doctor in a camp", line: "They ask when. I say: soon. Since June."}
     title: "Refugees in Guinea"
-    text: "Hundreds of thousands of your people live in camps in Guinea, which is running out of patience and firewood. Your commanders want to recruit there. Guinea fears that this will bring the war across its border."
+    text: >-
+      Hundreds of thousands of your people live in camps in Guinea, which is running out of patience and firewood. Your commanders
+      want to recruit there. Guinea fears that this will bring the war across its border.
     stake: "Recruits, or your host's goodwill"
     answers:
       pay:
         title: "Pay towards the camps"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         days: 0
         works:
@@ -280,7 +290,7 @@ cards:
             - shift: {debt: [GIN, SLE], by: 0.3}
       recruit:
         title: "Recruit in the camps"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -292,7 +302,7 @@ cards:
             - shift: {grievance: [GIN, SLE], by: 0.2}
       thank:
         title: "Thank Guinea warmly"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -305,21 +315,22 @@ cards:
   man-from-antwerp:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: home
+    meter: home
     since: 1997-10-01
     until: 1999-04-30
-    when: 'crisis_open(sierra-leone-1991)'
-    once: true
+    if: 'crisis_open(sierra-leone-1991)'
     presumes: "fact(community)"
     place: Kono
-    speaker: {office: envoy, called: "A man from Antwerp", line: "I pay today. You may dig when you are back."}
+    speaker: {office: envoy, title: "A man from Antwerp", line: "I pay today. You may dig when you are back."}
     title: "Diamonds through Liberia"
-    text: "The rebels pay for their war with your diamonds, sold through Liberia with help from Burkina Faso. You can accuse both governments before the Community, where both have votes. A dealer from Antwerp offers cash for the same mines."
+    text: >-
+      The rebels pay for their war with your diamonds, sold through Liberia with help from Burkina Faso. You can accuse both
+      governments before the Community, where both have votes. A dealer from Antwerp offers cash for the same mines.
     stake: "The rebels' income, or two votes"
     answers:
       accuse:
         title: "Ask the council to name Liberia"
-        act: appeal
+        icon: appeal
         costs: {influence: 2}
         days: 0
         works:
@@ -332,7 +343,7 @@ cards:
             - shift: {grievance: [BFA, SLE], by: 0.2}
       sell:
         title: "Sell the concession"
-        act: money
+        icon: money
         costs: {treasury: -3}
         days: 0
         works:
@@ -343,7 +354,7 @@ cards:
             - intensify: {of: sierra-leone-1991, by: 0.08}
       quiet:
         title: "Complain in private"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -357,21 +368,22 @@ cards:
   paymaster:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: threat
+    meter: threat
     since: 1997-09-01
     until: 1999-04-30
-    when: 'outcome(freetown-1997) == "government_fallen"'
+    if: 'outcome(freetown-1997) == "government_fallen"'
     opens: true
-    once: true
     place: Freetown
     speaker: {office: chief of staff, line: "We pay fourteen thousand soldiers. I have met three."}
     title: "What to do with the army"
-    text: "You are back in Freetown. The army that overthrew you expects to be paid as before. Nigeria offers to build you a new one, slowly. Dismissed soldiers know the way to the rebels' camps."
+    text: >-
+      You are back in Freetown. The army that overthrew you expects to be paid as before. Nigeria offers to build you a new one,
+      slowly. Dismissed soldiers know the way to the rebels' camps.
     stake: "The next coup, or the next offensive"
     answers:
       disband:
         title: "Disband it"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -384,7 +396,7 @@ cards:
             - shift: {readiness: SLE, by: -0.12}
       retrain:
         title: "Vet it and retrain it"
-        act: arms
+        icon: arms
         costs: {treasury: 3}
         days: 0
         works:
@@ -395,7 +407,7 @@ cards:
             - shift: {stability: SLE, by: 0.03}
       keep:
         title: "Pay it and hope"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -409,20 +421,21 @@ cards:
   corporal-in-a-cell:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: threat
+    meter: threat
     since: 1998-07-01
     until: 1999-04-30
-    when: 'crisis_open(sierra-leone-1991) and not crisis_open(freetown-1997)'
-    once: true
+    if: 'crisis_open(sierra-leone-1991) and not crisis_open(freetown-1997)'
     place: Freetown
-    speaker: {office: minister, called: "Attorney General", line: "He asks for a lawyer, a camera and a ministry."}
+    speaker: {office: minister, title: "Attorney General", line: "He asks for a lawyer, a camera and a ministry."}
     title: "The rebel leader in your prison"
-    text: "The corporal who began the war is your prisoner, and the crowds want him hanged. His commanders offer peace if he gets a pardon, a place in the government and the diamond mines. Otherwise they will come for him."
+    text: >-
+      The corporal who began the war is your prisoner, and the crowds want him hanged. His commanders offer peace if he gets a
+      pardon, a place in the government and the diamond mines. Otherwise they will come for him.
     stake: "Justice, or an end to the war"
     answers:
       pardon:
         title: "Pardon him and share power"
-        act: pledge
+        icon: pledge
         costs: {influence: 3, treasury: 2}
         days: 0
         works:
@@ -435,7 +448,7 @@ cards:
             - shift: {stability: SLE, by: -0.04}
       hang:
         title: "Sentence him to death"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -447,7 +460,7 @@ cards:
             - intensify: {of: sierra-leone-1991, by: 0.15}
       hold:
         title: "Keep him as a hostage"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -461,20 +474,21 @@ cards:
   three-hundred-dollars:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: home
+    meter: home
     since: 1998-04-01
     until: 1999-04-30
-    when: 'crisis_open(sierra-leone-1991) and not crisis_open(freetown-1997)'
-    once: true
+    if: 'crisis_open(sierra-leone-1991) and not crisis_open(freetown-1997)'
     place: Kenema
-    speaker: {office: minister, called: "Head of the camp", line: "He is eleven. He has been a major."}
+    speaker: {office: minister, title: "Head of the camp", line: "He is eleven. He has been a major."}
     title: "Three hundred dollars a gun"
-    text: "Donors propose paying each rebel who hands in a gun, with a course in carpentry. You must pay a share. The people whom those rebels mutilated get nothing, and your hunters' militias want the money for ammunition."
+    text: >-
+      Donors propose paying each rebel who hands in a gun, with a course in carpentry. You must pay a share. The people whom those
+      rebels mutilated get nothing, and your hunters' militias want the money for ammunition.
     stake: "Buying peace, or fighting for it"
     answers:
       buy:
         title: "Pay for the guns"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -486,7 +500,7 @@ cards:
             - shift: {stability: SLE, by: 0.04}
       hunters:
         title: "Arm the hunters instead"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -500,20 +514,21 @@ cards:
   a-rule-for-the-next-coup:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: trust
+    meter: trust
     since: 1998-05-01
     until: 1999-04-30
-    when: 'member(SLE, ECOWAS) and not fired(mechanism-1999)'
-    once: true
+    if: 'member(SLE, ECOWAS) and not fired(mechanism-1999)'
     place: Abuja
     speaker: {office: foreign minister}
     title: "A rule for the next coup"
-    text: "Ministers are drafting a new security treaty for West Africa. You can propose that the Community may send troops whenever soldiers overthrow a government. The French-speaking states fear that this means Nigerian troops."
+    text: >-
+      Ministers are drafting a new security treaty for West Africa. You can propose that the Community may send troops whenever
+      soldiers overthrow a government. The French-speaking states fear that this means Nigerian troops.
     stake: "What happens after the next coup"
     answers:
       coups:
         title: "Propose troops against coups"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -526,7 +541,7 @@ cards:
             - shift: {grievance: [BFA, SLE], by: 0.12}
       wait:
         title: "Side with the cautious"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -541,20 +556,21 @@ cards:
   lights-in-the-hills:
     bookmark: telephone-in-conakry
     seats: [SLE]
-    calls: threat
+    meter: threat
     since: 1998-11-01
     until: 1999-02-28
-    when: 'crisis_open(sierra-leone-1991) and not crisis_open(freetown-1997)'
-    once: true
+    if: 'crisis_open(sierra-leone-1991) and not crisis_open(freetown-1997)'
     place: Freetown
-    speaker: {office: commander, called: "Commander of the force", line: "Those lights were not there on Monday."}
+    speaker: {office: commander, title: "Commander of the force", line: "Those lights were not there on Monday."}
     title: "Fires above Freetown"
-    text: "Refugees say that the rebels are gathering in the hills above the capital. Nigeria's new government is tired of paying for your war. It will send another brigade only if you meet the cost. Otherwise you can arm the townspeople."
+    text: >-
+      Refugees say that the rebels are gathering in the hills above the capital. Nigeria's new government is tired of paying for
+      your war. It will send another brigade only if you meet the cost. Otherwise you can arm the townspeople.
     stake: "The defence of the capital"
     answers:
       brigade:
         title: "Pay for a Nigerian brigade"
-        act: arms
+        icon: arms
         costs: {treasury: 3}
         days: 0
         promise: {to: NGA, give: support, months: 12}
@@ -566,7 +582,7 @@ cards:
             - shift: {debt: [SLE, NGA], by: 0.15}
       town:
         title: "Arm the townspeople"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Living history (docs/explanation/living-history.md): the governments of January 1990, and which recorded events depend on their causes.
-# Leaders, regimes, calendars and the lists under `explains` are model-labelled. There are no patrons: the region's states did not choose between two.
+# Living history (docs/explanation/living-history.md): the governments of January 1990, and which recorded events depend on their
+# causes.
+# Leaders, regimes, calendars and the lists under `explains` are model-labelled. There are no patrons: the region's states did not
+# choose between two.
 # After a change of the crises, disputes or series, run the command at the top of reference.yaml.
 
 states:
@@ -20,8 +22,10 @@ states:
   SEN: {government: {regime: party, born: 1935, leader: Abdou Diouf, elections: {years: 5}}}
   SLE: {government: {regime: party, born: 1937, leader: Joseph Momoh, elections: {years: 5}}}
   TGO: {government: {regime: personal, born: 1935, leader: Gnassingbé Eyadéma, elections: {years: 5}}}
-  FRA: {government: {regime: democracy, born: 1916, leader: François Mitterrand, elections: {years: 5, term: 2, next: 1995-05-17}}}
-  GBR: {government: {regime: democracy, born: 1925, leader: Margaret Thatcher, elections: {years: 5, term_limit: 0, next: 1992-04-10}}}
+  FRA:
+    government: {regime: democracy, born: 1916, leader: François Mitterrand, elections: {years: 5, term: 2, next: 1995-05-17}}
+  GBR:
+    government: {regime: democracy, born: 1925, leader: Margaret Thatcher, elections: {years: 5, term_limit: 0, next: 1992-04-10}}
   USA: {government: {regime: democracy, born: 1924, leader: George H. W. Bush, elections: {next: 1993-01-20}}}
   RUS: {government: {regime: party, born: 1931, leader: Mikhail Gorbachev}}
   LBY: {government: {regime: personal, born: 1942, leader: Muammar Gaddafi}}

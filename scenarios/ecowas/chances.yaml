@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Random crises (--crises drawn, or both). Rates are judgements: some twenty wars and risings in sixteen states in thirty-four years.
+# Random crises (--crises drawn, or both). Rates are judgements: some twenty wars and risings in sixteen states in thirty-four
+# years.
 
 hazards:
   rising: {kind: unrest, rate: 0.03, range: [0.015, 0.06], intensity: 0.5, source: "judgement"}

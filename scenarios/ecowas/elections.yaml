@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Elections that were lost, and a president in his own cellar. The winner asks the neighbours for help, and is the state as far as they are
+# Elections that were lost, and a president in his own cellar. The winner asks the neighbours for help, and is the state as far as
+# they are
 # concerned; the incumbent holds the locations. So help goes against the palace.
 
 events:
@@ -13,14 +14,23 @@ events:
           title: "You have lost. Do you go?"
           text: "So says the commission. The constitutional council says that you have won. It is chaired by a friend."
           options:
-            go: {title: "Concede", narrative: "the incumbent in Abidjan conceded a disputed presidential election", weight: "0.3 + stability(CIV)", do: [{shift: {legitimacy: CIV, by: 0.15}}]}
-            stay: {title: "Be sworn in all the same", narrative: "the incumbent in Abidjan had himself sworn in, although the electoral commission had declared him the loser", weight: 4, do: [{shift: {legitimacy: CIV, by: -0.25}}]}
+            go:
+              title: "Concede"
+              narrative: "the incumbent in Abidjan conceded a disputed presidential election"
+              weight: "0.3 + stability(CIV)"
+              do: [{shift: {legitimacy: CIV, by: 0.15}}]
+            stay:
+              title: "Be sworn in all the same"
+              narrative: >-
+                the incumbent in Abidjan had himself sworn in, although the electoral commission had declared him the loser
+              weight: 4
+              do: [{shift: {legitimacy: CIV, by: -0.25}}]
     source: "alliances.yaml cote_divoire_2010"
   abidjan-siege:
     title: "One president in the palace, the other in the Golf Hotel"
     narrative: "the loser of an election in Côte d'Ivoire refused to leave, and besieged the winner in a hotel"
     on: {what: option_chosen, state: CIV, crisis: abidjan-2010}
-    requires: "chosen(abidjan-2010) == 'stay'"
+    if: "chosen(abidjan-2010) == 'stay'"
     crisis:
       kind: unrest
       target: CIV
@@ -41,7 +51,9 @@ events:
         television: {kind: television, name: "Television in Cocody", at: [-3.99, 5.36]}
         abobo: {kind: town, name: "Abobo", at: [-4.02, 5.42], status: contested, inhabitants: 1000000}
         duekoue: {kind: town, name: "Duékoué", at: [-7.35, 6.74], status: contested, inhabitants: 70000}
-    source: "alliances.yaml cote_divoire_2010: suspended after 4 days, force threatened on 24 December and never sent; French and United Nations helicopters ended it"
+    source: >-
+      alliances.yaml cote_divoire_2010: suspended after 4 days, force threatened on 24 December and never sent; French and United
+      Nations helicopters ended it
   abidjan-siege-chair:
     title: "The palace in Abidjan loses its chair"
     in_article: false
@@ -53,7 +65,7 @@ events:
     title: "The winner moves in"
     narrative: "the winner of the election took office in Abidjan"
     at: 2011-05-21
-    requires: "status(CIV, ECOWAS) == 'suspended'"
+    if: "status(CIV, ECOWAS) == 'suspended'"
     do: [return: {organisation: ECOWAS, state: CIV}]
     source: "background"
 
@@ -66,16 +78,26 @@ events:
       - choice:
           state: GMB
           title: "Did you mean it?"
-          text: "You have congratulated the winner. The army salutes whoever stands in the palace. The winner has gone to Dakar, to be on the safe side."
+          text: >-
+            You have congratulated the winner. The army salutes whoever stands in the palace. The winner has gone to Dakar, to be
+            on the safe side.
           options:
-            go: {title: "Go, and farm", narrative: "Yahya Jammeh kept his word and stepped down after losing the Gambian election", weight: 0.6, do: [{shift: {legitimacy: GMB, by: 0.15}}]}
-            stay: {title: "Annul the election", narrative: "Yahya Jammeh annulled the Gambian election that he had already conceded", weight: 4, do: [{shift: {legitimacy: GMB, by: -0.25}}]}
+            go:
+              title: "Go, and farm"
+              narrative: "Yahya Jammeh kept his word and stepped down after losing the Gambian election"
+              weight: 0.6
+              do: [{shift: {legitimacy: GMB, by: 0.15}}]
+            stay:
+              title: "Annul the election"
+              narrative: "Yahya Jammeh annulled the Gambian election that he had already conceded"
+              weight: 4
+              do: [{shift: {legitimacy: GMB, by: -0.25}}]
     source: "alliances.yaml gambia_2016"
   banjul-siege:
     title: "A president is sworn in at his embassy"
     narrative: "the Gambia's elected president was sworn in abroad, because the loser refused to leave"
     on: {what: option_chosen, state: GMB, crisis: banjul-2016}
-    requires: "chosen(banjul-2016) == 'stay'"
+    if: "chosen(banjul-2016) == 'stay'"
     crisis:
       kind: unrest
       target: GMB
@@ -96,24 +118,26 @@ events:
     title: "The loser keeps State House, and the winner gets three ministries"
     narrative: "the loser of the Gambian election stayed in power"
     on: {what: crisis_settled, state: GMB, crisis: banjul-siege}
-    requires: "granted(banjul-siege) < 'peacekeepers'"
+    if: "granted(banjul-siege) < 'peacekeepers'"
     do: [shift: {affinity: [GMB, SEN], by: -0.1}]
     source: "judgement: as in Nairobi and Harare in 2008"
   jammeh-leaves:   # he went by a deal, with troops in the country: to stay, even in his village, was refused him
     title: "The loser flies out, and his cars follow"
     narrative: "the loser of the Gambian election flew into exile"
     on: {what: crisis_decided, state: GMB, crisis: banjul-siege}
-    requires: "not fired(jammeh-stays) and outcome(banjul-siege) != 'held'"
+    if: "not fired(jammeh-stays) and outcome(banjul-siege) != 'held'"
     do:
       - shift: {affinity: [GMB, SEN], by: 0.3}
       - shift: {credibility: ECOWAS, by: 0.05}
-    source: "http://www.younewsng.com/2017/01/21/drama-tension-as-jammeh-agrees-to-step-down/ and http://www.sanews.gov.za/world/former-president-jammeh-agrees-step-down: two days of talks, 21 January 2017"
+    source: >-
+      http://www.younewsng.com/2017/01/21/drama-tension-as-jammeh-agrees-to-step-down/ and
+      http://www.sanews.gov.za/world/former-president-jammeh-agrees-step-down: two days of talks, 21 January 2017
 
   niger-2023:
     title: "The guard locks the president of Niger into his own cellar"
     narrative: "Niger's presidential guard imprisoned the president and seized power"
     at: 2023-07-26
-    requires: "stability(NER) < 0.65"
+    if: "stability(NER) < 0.65"
     crisis:
       kind: unrest
       target: NER
@@ -140,7 +164,7 @@ events:
     narrative: "Mali and Burkina Faso warned that they would defend Niger's junta"
     after: niger-2023
     delay: 5
-    requires: "flag(soldiers-in-bamako) and flag(soldiers-in-ouagadougou)"
+    if: "flag(soldiers-in-bamako) and flag(soldiers-in-ouagadougou)"
     do:
       - shift: {affinity: [MLI, NER], by: 0.3}
       - shift: {affinity: [BFA, NER], by: 0.3}
@@ -152,7 +176,7 @@ events:
     in_article: false
     after: niger-2023
     delay: 27
-    requires: "flag(soldiers-in-niamey)"
+    if: "flag(soldiers-in-niamey)"
     do: [propose: {organisation: ECOWAS, by: NGA, measure: suspension, about: NER}]
     source: "background"
   bazoum-freed:

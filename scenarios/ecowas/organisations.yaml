@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The Community with the law of its first day; law.yaml changes it as it was changed. The alliance of those who left, and the council in New York.
+# The Community with the law of its first day; law.yaml changes it as it was changed. The alliance of those who left, and the
+# council in New York.
 
 groups: {west-africa: [BEN, BFA, CPV, CIV, GMB, GHA, GIN, GNB, LBR, MLI, MRT, NER, NGA, SEN, SLE, TGO]}
 
@@ -47,7 +48,8 @@ organisations:
         exit: Treaty of 1993 91
       ladder: [consultation, statement, mediation, travel_ban, trade_ban, suspension, mission, peacekeepers, force]
       in_case_of: {attack: force, meddling: force, revolt: peacekeepers, quarrel: mission, otherwise: statement}
-      contestable: [revolt]   # background: the protocol of 1981 covers a revolt supported from outside, and in 1990 the members disputed that
+      # background: the protocol of 1981 covers a revolt supported from outside, and in 1990 the members disputed that
+      contestable: [revolt]
       needs: request
       arbiter: UN
       votes: {default: majority, accession: consensus}   # judgement: in 1990 a committee of five acted for all, and most let it

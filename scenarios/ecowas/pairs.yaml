@@ -81,7 +81,8 @@ pairs:
   SEN-TGO: {affinity: 0.35}
 
   # The Mano River and the Senegambia
-  CIV-LBR: {affinity: {1990: -0.3, 1997: 0.3, 2003: -0.1, 2012: 0.4}, grievance: 0.6}   # Doe had killed the old man's son-in-law in 1980
+  # Doe had killed the old man's son-in-law in 1980
+  CIV-LBR: {affinity: {1990: -0.3, 1997: 0.3, 2003: -0.1, 2012: 0.4}, grievance: 0.6}
   BFA-LBR: {affinity: {1990: -0.4, 1997: 0.5, 2003: 0.3, 2006: 0.2}, grievance: 0.5}   # and had tied himself to that family
   GIN-LBR: {affinity: {1990: 0.35, 1997: -0.4, 2003: -0.4, 2006: 0.4}}
   GIN-SLE: {affinity: 0.45}

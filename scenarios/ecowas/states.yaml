@@ -6,7 +6,7 @@ states:
 
   BEN:
     name: Benin
-    capital: {name: Porto-Novo, latitude: 6.50, longitude: 2.61}
+    capital: {name: Porto-Novo, at: [2.61, 6.5]}
     towns:
       cotonou: {name: Cotonou, at: [2.42, 6.37]}
       parakou: {name: Parakou, at: [2.62, 9.34]}
@@ -18,7 +18,7 @@ states:
     stability: {1990: 0.45, 1995: 0.65, 2024: 0.6}
   BFA:
     name: Burkina Faso
-    capital: {name: Ouagadougou, latitude: 12.37, longitude: -1.52}
+    capital: {name: Ouagadougou, at: [-1.52, 12.37]}
     towns:
       bobo: {name: Bobo-Dioulasso, at: [-4.3, 11.18]}
       djibo: {name: Djibo, at: [-1.63, 14.1], restive: true}
@@ -31,7 +31,7 @@ states:
     stability: {1990: 0.6, 2013: 0.55, 2016: 0.5, 2021: 0.3, 2024: 0.3}
   CPV:
     name: Cape Verde
-    capital: {name: Praia, latitude: 14.93, longitude: -23.51}
+    capital: {name: Praia, at: [-23.51, 14.93]}
     population: {1990: 0.34e6, 2000: 0.43e6, 2024: 0.52e6}
     gdp: {1990: 0.3e9, 2000: 0.54e9, 2010: 1.7e9, 2024: 2.7e9}
     active_military: 1200
@@ -40,7 +40,7 @@ states:
   # article4: ignore[borrowed-land] Côte d'Ivoire is Ivory Coast
   CIV:
     name: Côte d'Ivoire
-    capital: {name: Yamoussoukro, latitude: 6.82, longitude: -5.28}
+    capital: {name: Yamoussoukro, at: [-5.28, 6.82]}
     towns:
       abidjan-town: {name: Abidjan, at: [-4.01, 5.32]}
       bouake-town: {name: Bouaké, at: [-5.03, 7.69]}
@@ -53,7 +53,7 @@ states:
     stability: {1990: 0.7, 1999: 0.5, 2002: 0.35, 2010: 0.35, 2013: 0.55, 2024: 0.65}
   GMB:
     name: The Gambia
-    capital: {name: Banjul, latitude: 13.45, longitude: -16.58}
+    capital: {name: Banjul, at: [-16.58, 13.45]}
     towns:
       serekunda: {name: Serekunda, at: [-16.68, 13.44]}
       basse: {name: Basse, at: [-14.22, 13.31]}
@@ -65,7 +65,7 @@ states:
     stability: {1990: 0.55, 1995: 0.6, 2016: 0.5, 2024: 0.6}
   GHA:
     name: Ghana
-    capital: {name: Accra, latitude: 5.56, longitude: -0.20}
+    capital: {name: Accra, at: [-0.2, 5.56]}
     towns:
       kumasi: {name: Kumasi, at: [-1.62, 6.69]}
       tamale: {name: Tamale, at: [-0.84, 9.4]}
@@ -77,7 +77,7 @@ states:
     stability: {1990: 0.6, 2001: 0.75, 2024: 0.75}
   GIN:
     name: Guinea
-    capital: {name: Conakry, latitude: 9.51, longitude: -13.71}
+    capital: {name: Conakry, at: [-13.71, 9.51]}
     towns:
       nzerekore: {name: Nzérékoré, at: [-8.82, 7.76]}
       gueckedou: {name: Guéckédou, at: [-10.13, 8.57]}
@@ -90,7 +90,7 @@ states:
     stability: {1990: 0.6, 2007: 0.4, 2009: 0.35, 2012: 0.5, 2021: 0.45, 2024: 0.5}
   GNB:
     name: Guinea-Bissau
-    capital: {name: Bissau, latitude: 11.86, longitude: -15.60}
+    capital: {name: Bissau, at: [-15.6, 11.86]}
     towns:
       bafata-town: {name: Bafatá, at: [-14.66, 12.17]}
       gabu: {name: Gabú, at: [-14.22, 12.28]}
@@ -102,7 +102,7 @@ states:
     stability: {1990: 0.5, 1998: 0.3, 2012: 0.3, 2024: 0.4}
   LBR:
     name: Liberia
-    capital: {name: Monrovia, latitude: 6.30, longitude: -10.80}
+    capital: {name: Monrovia, at: [-10.8, 6.3]}
     towns:
       gbarnga-town: {name: Gbarnga, at: [-9.47, 7.0]}
       buchanan-town: {name: Buchanan, at: [-10.05, 5.88]}
@@ -115,7 +115,7 @@ states:
     stability: {1990: 0.15, 1997: 0.4, 2003: 0.2, 2006: 0.5, 2024: 0.65}
   MLI:
     name: Mali
-    capital: {name: Bamako, latitude: 12.64, longitude: -8.00}
+    capital: {name: Bamako, at: [-8.0, 12.64]}
     towns:
       segou: {name: Ségou, at: [-6.26, 13.43]}
       mopti: {name: Mopti, at: [-4.19, 14.49], restive: true}
@@ -128,7 +128,7 @@ states:
     stability: {1990: 0.4, 1996: 0.6, 2011: 0.5, 2013: 0.3, 2024: 0.3}
   MRT:
     name: Mauritania
-    capital: {name: Nouakchott, latitude: 18.08, longitude: -15.98}
+    capital: {name: Nouakchott, at: [-15.98, 18.08]}
     towns:
       nouadhibou: {name: Nouadhibou, at: [-17.04, 20.93]}
       nema: {name: Néma, at: [-7.26, 16.62]}
@@ -140,7 +140,7 @@ states:
     stability: {1990: 0.5, 2024: 0.6}
   NER:
     name: Niger
-    capital: {name: Niamey, latitude: 13.51, longitude: 2.11}
+    capital: {name: Niamey, at: [2.11, 13.51]}
     towns:
       zinder: {name: Zinder, at: [8.99, 13.81]}
       tahoua: {name: Tahoua, at: [5.27, 14.89]}
@@ -153,7 +153,7 @@ states:
     stability: {1990: 0.45, 1999: 0.35, 2004: 0.5, 2023: 0.45}
   NGA:
     name: Nigeria
-    capital: {name: Abuja, latitude: 9.06, longitude: 7.49}
+    capital: {name: Abuja, at: [7.49, 9.06]}
     towns:
       lagos: {name: Lagos, at: [3.39, 6.52]}
       kano: {name: Kano, at: [8.52, 12.0]}
@@ -166,7 +166,7 @@ states:
     stability: {1990: 0.55, 1994: 0.5, 1999: 0.55, 2014: 0.45, 2024: 0.45}
   SEN:
     name: Senegal
-    capital: {name: Dakar, latitude: 14.69, longitude: -17.45}
+    capital: {name: Dakar, at: [-17.45, 14.69]}
     towns:
       ziguinchor: {name: Ziguinchor, at: [-16.27, 12.57]}
       kaolack: {name: Kaolack, at: [-16.07, 14.15]}
@@ -178,7 +178,7 @@ states:
     stability: 0.75
   SLE:
     name: Sierra Leone
-    capital: {name: Freetown, latitude: 8.48, longitude: -13.23}
+    capital: {name: Freetown, at: [-13.23, 8.48]}
     towns:
       bo-town: {name: Bo, at: [-11.74, 7.96]}
       makeni: {name: Makeni, at: [-12.04, 8.89]}
@@ -190,7 +190,7 @@ states:
     stability: {1990: 0.4, 1995: 0.2, 2000: 0.25, 2005: 0.55, 2024: 0.6}
   TGO:
     name: Togo
-    capital: {name: Lomé, latitude: 6.13, longitude: 1.22}
+    capital: {name: Lomé, at: [1.22, 6.13]}
     towns:
       kara: {name: Kara, at: [1.19, 9.55]}
       sokode: {name: Sokodé, at: [1.13, 8.98]}
@@ -203,7 +203,7 @@ states:
 
   FRA:
     name: France
-    capital: {name: Paris, latitude: 48.86, longitude: 2.35}
+    capital: {name: Paris, at: [2.35, 48.86]}
     population: {1990: 58e6, 2024: 68e6}
     gdp: {1990: 1270e9, 2000: 1360e9, 2010: 2640e9, 2024: 3160e9}
     active_military: {1990: 460000, 2002: 260000, 2024: 200000}
@@ -213,7 +213,7 @@ states:
     great_power: true
   GBR:
     name: United Kingdom
-    capital: {name: London, latitude: 51.51, longitude: -0.13}
+    capital: {name: London, at: [-0.13, 51.51]}
     population: {1990: 57e6, 2024: 68e6}
     gdp: {1990: 1090e9, 2010: 2490e9, 2024: 3600e9}
     active_military: {1990: 306000, 2024: 140000}
@@ -222,7 +222,7 @@ states:
     great_power: true
   USA:
     name: United States
-    capital: {name: Washington, latitude: 38.9, longitude: -77.04}
+    capital: {name: Washington, at: [-77.04, 38.9]}
     population: {1990: 250e6, 2024: 340e6}
     gdp: {1990: 5960e9, 2010: 15000e9, 2024: 29000e9}
     active_military: {1990: 2100000, 2024: 1300000}
@@ -231,7 +231,7 @@ states:
     great_power: true
   RUS:
     name: Russia
-    capital: {name: Moscow, latitude: 55.75, longitude: 37.62}
+    capital: {name: Moscow, at: [37.62, 55.75]}
     population: {1990: 148e6, 2024: 144e6}
     gdp: {1990: 517e9, 2000: 260e9, 2010: 1520e9, 2024: 2170e9}
     active_military: {1990: 3000000, 2000: 1000000, 2024: 1200000}
@@ -240,7 +240,7 @@ states:
     great_power: true
   LBY:
     name: Libya
-    capital: {name: Tripoli, latitude: 32.89, longitude: 13.19}
+    capital: {name: Tripoli, at: [13.19, 32.89]}
     neighbours: [NER, DZA]
     population: {1990: 4.4e6, 2024: 7.3e6}
     gdp: {1990: 29e9, 2010: 75e9, 2012: 90e9, 2024: 45e9}
@@ -249,7 +249,7 @@ states:
     stability: {1990: 0.75, 2010: 0.7, 2011: 0.15, 2024: 0.25}
   DZA:
     name: Algeria
-    capital: {name: Algiers, latitude: 36.75, longitude: 3.06}
+    capital: {name: Algiers, at: [3.06, 36.75]}
     neighbours: [LBY, MAR, MLI, MRT, NER]
     population: {1990: 26e6, 2024: 46e6}
     gdp: {1990: 62e9, 2010: 177e9, 2024: 260e9}
@@ -258,7 +258,7 @@ states:
     stability: {1990: 0.5, 1994: 0.35, 2002: 0.6}
   MAR:
     name: Morocco
-    capital: {name: Rabat, latitude: 34.02, longitude: -6.84}
+    capital: {name: Rabat, at: [-6.84, 34.02]}
     neighbours: [DZA]
     population: {1990: 25e6, 2024: 38e6}
     gdp: {1990: 30e9, 2010: 93e9, 2024: 154e9}

@@ -1,16 +1,44 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Who did what to whom, and where. Who asks, who agrees and who goes is decided in the run. Men, places and how they stood on the first
+# Who did what to whom, and where. Who asks, who agrees and who goes is decided in the run. Men, places and how they stood on the
+# first
 # day are rounded background; where a war has a documented end, it keeps it as long as the answer was that of history.
 
 actors:
-  NPFL: {name: "National Patriotic Front", sponsor: LBY, men: 9000, troops: militia, cause: 0.7, source: "alliances.yaml liberia_1990; some hundred men at Christmas 1989, a multiple by summer (background)"}
-  RUF: {name: "Revolutionary United Front", sponsor: LBY, men: 4000, troops: militia, cause: 0.6, source: "alliances.yaml sierra_leone_1991"}
-  BISSAU-ARMY: {name: "Army of Brigadier Mané", men: 5000, troops: conscripts, cause: 0.7, source: "alliances.yaml guinea_bissau_1998"}
+  NPFL:
+    name: "National Patriotic Front"
+    sponsor: LBY
+    men: 9000
+    troops: militia
+    cause: 0.7
+    source: "alliances.yaml liberia_1990; some hundred men at Christmas 1989, a multiple by summer (background)"
+  RUF:
+    name: "Revolutionary United Front"
+    sponsor: LBY
+    men: 4000
+    troops: militia
+    cause: 0.6
+    source: "alliances.yaml sierra_leone_1991"
+  BISSAU-ARMY:
+    name: "Army of Brigadier Mané"
+    men: 5000
+    troops: conscripts
+    cause: 0.7
+    source: "alliances.yaml guinea_bissau_1998"
   NEW-FORCES: {name: "Forces Nouvelles", men: 7000, troops: militia, cause: 0.65, source: "background"}
   LURD: {name: "Liberians United", men: 4000, troops: militia, cause: 0.7, source: "alliances.yaml liberia_2003"}
   BOKO-HARAM: {name: "Boko Haram", men: 7000, troops: militia, cause: 0.85, source: "background"}
-  DESERT: {name: "Fighters of the north", men: 4000, troops: militia, cause: 0.75, source: "alliances.yaml mali_2012_north: three groups, counted as one"}
-  JNIM: {name: "Jihadists of the Sahel", men: 6000, troops: militia, cause: 0.85, source: "background: several groups, counted as one"}
+  DESERT:
+    name: "Fighters of the north"
+    men: 4000
+    troops: militia
+    cause: 0.75
+    source: "alliances.yaml mali_2012_north: three groups, counted as one"
+  JNIM:
+    name: "Jihadists of the Sahel"
+    men: 6000
+    troops: militia
+    cause: 0.85
+    source: "background: several groups, counted as one"
 
 events:
 
@@ -37,11 +65,12 @@ events:
         robertsfield: {kind: airport, name: "Robertsfield", at: [-10.36, 6.23], status: lost}
         buchanan: {kind: port, name: Buchanan, at: [-10.05, 5.88], status: lost, inhabitants: 25000}
         gbarnga: {kind: town, name: Gbarnga, at: [-9.47, 7.0], status: lost, inhabitants: 30000}
-    source: "alliances.yaml liberia_1990: the letter of 14 July; decided on 7 August; 3,500 men. Elections of 19 July 1997 (background)"
+    source: >-
+      alliances.yaml liberia_1990: the letter of 14 July; decided on 7 August; 3,500 men. Elections of 19 July 1997 (background)
   liberia-1990-doe:
     title: "The president is caught at the port"
     at: 1990-09-09
-    requires: "crisis_open(liberia-1990)"
+    if: "crisis_open(liberia-1990)"
     do:
       - leader_exit: {state: LBR, how: ousted, stability: -0.03}
       - message: {text: "He had driven to the port to complain. The other side had been told."}
@@ -83,7 +112,7 @@ events:
     title: "Freetown falls to its own army; the president telephones from Conakry"
     narrative: "Sierra Leone's army seized Freetown, and the president fled to Guinea"
     at: 1997-05-25
-    requires: "stability(SLE) < 0.5"
+    if: "stability(SLE) < 0.5"
     crisis:
       kind: insurgency
       target: SLE
@@ -118,7 +147,7 @@ events:
     title: "A brigadier is dismissed, and takes the army with him"
     narrative: "a dismissed brigadier led the army of Guinea-Bissau into revolt"
     at: 1998-06-07
-    requires: "stability(GNB) < 0.6"
+    if: "stability(GNB) < 0.6"
     crisis:
       kind: insurgency
       target: GNB
@@ -129,14 +158,16 @@ events:
       clarity: 0.7
       until: 1999-05-07
       ends: government_fallen
-      unless: "granted(bissau-1998) >= 'rapid_reaction_force'"
+      unless: "granted(bissau-1998) >= 'force'"
       holders: 1500
       places:
         bissau: {kind: capital, name: Bissau, status: contested, inhabitants: 250000}
         bra: {kind: barracks, name: "Barracks of Brá", at: [-15.64, 11.88], status: lost}
         bissalanca: {kind: airport, name: "Bissalanca", at: [-15.65, 11.89], status: lost}
         bafata: {kind: town, name: Bafatá, at: [-14.66, 12.17], inhabitants: 20000}
-    source: "alliances.yaml guinea_bissau_1998: 600 men after 147 days, while Senegal and Guinea fought for the president; he fell all the same"
+    source: >-
+      alliances.yaml guinea_bissau_1998: 600 men after 147 days, while Senegal and Guinea fought for the president; he fell all
+      the same
 
   guinea-2000:
     title: "Raids from two wars next door reach Guinea"
@@ -149,7 +180,7 @@ events:
     title: "A mutiny at breakfast, and half a country by the weekend"
     narrative: "mutineers seized the north of Côte d'Ivoire"
     at: 2002-09-19
-    requires: "stability(CIV) < 0.6"
+    if: "stability(CIV) < 0.6"
     crisis:
       kind: insurgency
       target: CIV
@@ -173,7 +204,7 @@ events:
     title: "Mortars on Monrovia, and a president with an arrest warrant"
     narrative: "rebels began to shell Monrovia"
     at: 2003-06-05
-    requires: "stability(LBR) < 0.5"
+    if: "stability(LBR) < 0.5"
     crisis:
       kind: insurgency
       target: LBR
@@ -197,7 +228,7 @@ events:
     presumes: "fired(taylor-1997) and recorded_leader(LBR)"
     plain_title: "The president of Liberia boards a Nigerian aeroplane"
     on: {what: deployment_arrived, state: NGA, other: LBR}
-    requires: 'days_since(monrovia-2003) < 400 and (crisis_open(monrovia-2003) or outcome(monrovia-2003) == "settled")'
+    if: 'days_since(monrovia-2003) < 400 and (crisis_open(monrovia-2003) or outcome(monrovia-2003) == "settled")'
     do:
       - leader_exit: {state: LBR, how: resigned}
       - message: {text: "'God willing, I will be back.' He came back once, in handcuffs."}
@@ -223,13 +254,15 @@ events:
         gwoza: {kind: town, name: "Gwoza", at: [13.69, 11.08], status: contested, inhabitants: 40000}
         sambisa: {kind: valley, name: "Sambisa forest", at: [13.4, 11.2], status: lost}
     do: [war_effort: {state: NGA, engaged: 0.35}]
-    source: "background: state of emergency of 14 May 2013; the camp in the forest fell on 24 December 2016, the war went on in smaller pieces"
+    source: >-
+      background: state of emergency of 14 May 2013; the camp in the forest fell on 24 December 2016, the war went on in smaller
+      pieces
 
   mali-north:
     title: "Two thirds of Mali fall in three days"
     narrative: "Islamist rebels held the north of Mali, and threatened the rest"
     at: 2012-09-01
-    requires: "stability(MLI) < 0.6"
+    if: "stability(MLI) < 0.6"
     crisis:
       kind: insurgency
       target: MLI
@@ -246,12 +279,14 @@ events:
         kidal: {kind: town, name: "Kidal", at: [1.41, 18.44], status: lost, inhabitants: 25000}
         konna: {kind: road, name: "Road through Konna", at: [-3.89, 14.94], status: contested}
         bamako: {kind: capital, name: Bamako, kept: true, behind: konna, inhabitants: 2000000}
-    source: "alliances.yaml mali_2012_north: dated by the request of 1 September; the towns had fallen in April; 6,300 men. Peace of 20 June 2015 (background)"
+    source: >-
+      alliances.yaml mali_2012_north: dated by the request of 1 September; the towns had fallen in April; 6,300 men. Peace of 20
+      June 2015 (background)
   serval-2013:
     title: "France is there before breakfast"
     narrative: "France intervened in Mali on its own"
     at: 2013-01-11
-    requires: "crisis_open(mali-north) and affinity(MLI, FRA) > 0.1"
+    if: "crisis_open(mali-north) and affinity(MLI, FRA) > 0.1"
     do:
       - shift: {credibility: ECOWAS, by: -0.05}
       - shift: {affinity: [MLI, FRA], by: 0.1}

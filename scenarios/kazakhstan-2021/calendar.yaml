@@ -25,7 +25,7 @@ calendar:
   allies:
     RUS:
       lean: 2.0
-      scene: blocks
+      picture: blocks
       sways: TJK
       line: "We have known your predecessor for thirty years. You, we are still reading."
       hopeful: "A promising first chapter. We shall read on."
@@ -42,7 +42,7 @@ calendar:
         favour: "Moscow has finished reading you, and approves. It tells Dushanbe which of you is the leader."
     BLR:
       lean: 1.8
-      scene: pipes
+      picture: pipes
       sways: RUS
       line: "I had a square full of them too. I took a rifle and flew over it. Did I call you?"
       hopeful: "A diplomat has promised me something! I shall frame it."
@@ -59,7 +59,7 @@ calendar:
         favour: "He gives you an hour of advice on riot police, then gives Moscow another."
     ARM:
       lean: 3.5
-      scene: market
+      picture: market
       sways: KGZ
       line: "A crowd brought me to power. And when we were at war, this alliance consulted its map."
       hopeful: "We have heard fine words from this alliance before. Yours were finer."
@@ -76,7 +76,7 @@ calendar:
         favour: "He sighs, and agrees. He will explain it to Bishkek, as one man of the street to another."
     KGZ:
       lean: 1.0
-      scene: lake
+      picture: lake
       sways: ARM
       line: "We have thrown out three presidents, and nobody sent a soldier. You get used to it."
       hopeful: "The elder brother has promised. The younger has heard that before."
@@ -93,7 +93,7 @@ calendar:
         favour: "Bishkek will come, and tells Yerevan that a revolutionary may do so with a clear conscience."
     TJK:
       lean: 0.7
-      scene: column
+      picture: column
       sways: BLR
       line: "A country should have one Leader of the Nation. Kindly tell me which of you it is."
       hopeful: "A promise from the younger leader. We shall see whether it is his to give."
@@ -239,7 +239,7 @@ calendar:
         You dig two fifths of the world's uranium, and sit in the dark. Let us build you a reactor. We supply the loan, the fuel
         and the engineers. It is only for sixty years.
       bill: {independence: 20}
-      calls:
+      occasions:
         - day: 2021-09-03
           text: >-
             The grid is groaning under the bitcoin miners, and Rosatom has brought a model of the plant, with little trees. The
@@ -260,7 +260,7 @@ calendar:
         Three and a half million Russians live with you, mostly near us. We should hate them to feel abroad. Our deputies are
         excitable people, and some of them own old maps.
       bill: {office: 15, independence: 4}
-      calls:
+      occasions:
         - day: 2021-08-16
           text: >-
             Young men are filming shop girls who cannot serve them in Kazakh, and Russian television shows it every hour. Moscow
@@ -281,7 +281,7 @@ calendar:
         You once said that you would not call it an annexation. That was a sentence with a hole in it. We should like to hear
         what you would call it.
       bill: {office: 4, independence: 15}
-      calls:
+      occasions:
         - day: 2021-08-23
           text: >-
             Forty-six delegations are meeting in Kyiv about Crimea. Moscow would like one ally to speak in Yalta on the same day.
@@ -301,7 +301,7 @@ calendar:
         The Pentagon has built you a house for plague in Almaty. We are sure that it is for the marmots. We would be surer with
         a desk there, and a key.
       bill: {independence: 16}
-      calls:
+      occasions:
         - day: 2021-05-17
           text: >-
             Six Russian army doctors have landed in Almaty with a great deal of luggage. The American ambassador mentions, as if
@@ -323,7 +323,7 @@ calendar:
         so that he sees it go by in his own pipe.
       bill: {office: 4}
       offends: RUS
-      calls:
+      occasions:
         - day: 2021-05-10
           text: >-
             Russian firms are cutting off the Naftan refinery for fear of American sanctions. Minsk wants your oil now. It would
@@ -344,7 +344,7 @@ calendar:
         You were a big man at the United Nations, you know which fork to use. So go and tell them that I am a legitimate
         president! From you it will sound like a foreign language.
       bill: {independence: 8}
-      calls:
+      occasions:
         - day: 2021-05-28
           text: >-
             Belarus has forced down an airliner to arrest one passenger, and Europe has closed its skies. Minsk wants you to say
@@ -365,7 +365,7 @@ calendar:
         NATO is clanking its tracks under my window. Send me your paratroops, and let the Poles see some new faces. I shall feed
         them. They will come home fat!
       bill: {office: 4, troops: 0.2}
-      calls:
+      occasions:
         - day: 2021-09-09
           text: >-
             The Zapad exercise begins tomorrow. You had thought of a platoon. Minsk has built barracks for a brigade, with stoves
@@ -387,9 +387,9 @@ calendar:
         on our land, will you say whose land it is?
       bill: {independence: 7}
       offends: BLR
-      calls:
+      occasions:
         - day: 2021-05-19
-          when: "fired(syunik_2021)"
+          if: "fired(syunik_2021)"
           text: >-
             Azerbaijani soldiers have pitched tents at a lake in Syunik. Yerevan is collecting signatures for the word incursion.
             Your tankers unload in Baku, and Minsk has rockets to sell there.
@@ -408,7 +408,7 @@ calendar:
         We buried four thousand boys, and our ally sent the winner congratulations. I do not ask you to weep. When the Turkic
         presidents raise their glasses, leave yours on the table.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-03-31
           text: >-
             The Turkic Council meets today, with your predecessor as its honorary chairman. The draft hails the liberation of
@@ -429,7 +429,7 @@ calendar:
         Our road to Iran now runs through their checkpoints. You have a brigade with blue helmets and good English. Baku might
         fire on us, but would it fire on a brother?
       bill: {office: 4, troops: 0.2}
-      calls:
+      occasions:
         - day: 2021-08-26
           text: >-
             Azerbaijani troops have closed the road from Goris to Kapan, and three villages have no bread. Yerevan asks how soon
@@ -451,9 +451,9 @@ calendar:
         not hold both coats.
       bill: {independence: 4}
       offends: TJK
-      calls:
+      occasions:
         - day: 2021-04-30
-          when: "fired(kyrgyz_tajik_2021)"
+          if: "fired(kyrgyz_tajik_2021)"
           text: >-
             Villages in Batken are burning, and Almaty's students are collecting blankets for the Kyrgyz. Bishkek wants a
             sentence with Tajikistan as its subject. You are due in Dushanbe next month.
@@ -473,7 +473,7 @@ calendar:
         The Toktogul reservoir is so low that you can see the old village. When Bishkek gets cold, it changes presidents. Lend
         us fuel. You do not want that habit to spread.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-09-27
           text: >-
             Bishkek wants its fuel before the frost. Your own farmers are queuing for diesel in the middle of the harvest, and
@@ -493,7 +493,7 @@ calendar:
         We joined a customs union with you, and the queue got longer. Our apricots turn to jam at your border. Somebody there is
         getting very rich. Is it you? No? Then open it.
       bill: {office: 8}
-      calls:
+      occasions:
         - day: 2021-04-19
           text: >-
             Three hundred Kyrgyz lorries are standing at Ak-Tilek. You can clear them with one order. The men who lose by it were
@@ -515,9 +515,9 @@ calendar:
         show me that this is an alliance and not a family.
       bill: {office: 4}
       offends: KGZ
-      calls:
+      occasions:
         - day: 2021-05-19
-          when: "fired(kyrgyz_tajik_2021)"
+          if: "fired(kyrgyz_tajik_2021)"
           text: >-
             You are in Dushanbe, three weeks after the fighting at Batken. Ten thousand children have been lined up to wave. The
             joint statement, which you are shown in the car, speaks of Kyrgyz aggression.
@@ -537,14 +537,14 @@ calendar:
         In the nineties a Kazakh battalion stood on my river, and seventeen of its sons fell in one gorge. I have not forgotten.
         The Americans will not guard it. I have kept your place for you.
       bill: {office: 4, troops: 0.2}
-      calls:
+      occasions:
         - day: 2021-08-24
-          when: "fired(taliban_2021)"
+          if: "fired(taliban_2021)"
           text: >-
             Kabul has fallen, and white flags fly on the bridges of the Panj. Dushanbe asks for your mountain brigade. Its
             barracks are three hours from Almaty, which is why you like it there.
         - day: 2021-12-01
-          when: "fired(taliban_2021)"
+          if: "fired(taliban_2021)"
           text: >-
             The Taliban have moved a battalion of suicide bombers to the river, or say so. Dushanbe wants your brigade before the
             passes close. They open again in April.
@@ -559,14 +559,14 @@ calendar:
         Everybody is preparing to have tea with the Taliban. I alone have not forgotten what they are. They will eat your bread.
         When the day comes, let them ask my pardon for it first.
       bill: {office: 7, independence: 4}
-      calls:
+      occasions:
         - day: 2021-09-28
-          when: "fired(taliban_2021)"
+          if: "fired(taliban_2021)"
           text: >-
             Your ambassador has been received in Kabul, and the Taliban will pay cash for flour. Dushanbe reminds you of your
             word. Afghanistan buys more of your flour than the rest of the world together.
         - day: 2021-12-21
-          when: "fired(taliban_2021)"
+          if: "fired(taliban_2021)"
           text: >-
             A Taliban trade mission wants to come and sign for the winter's wheat. The millers of Kostanay have booked the
             restaurant. Dushanbe asks whether you will be issuing the visas.
@@ -580,7 +580,7 @@ calendar:
       text: >-
         We hear that you are talking to Pfizer. Allies should have compatible antibodies.
       bill: {office: 7, independence: 11}
-      calls:
+      occasions:
         - day: 2021-08-02
           text: >-
             Moscow wants its monopoly signed. The second doses will follow, some time.
@@ -598,7 +598,7 @@ calendar:
       text: >-
         Our savings bank could run your whole government online. You would be given a password.
       bill: {office: 4, independence: 15}
-      calls:
+      occasions:
         - day: 2021-09-13
           text: >-
             The bank's contract is ready. The form already has your details.
@@ -617,7 +617,7 @@ calendar:
         I have the best programmers in the world, and some are still in the country! Give them work. I know exactly where
         they are.
       bill: {office: 5, independence: 4}
-      calls:
+      occasions:
         - day: 2021-08-09
           text: >-
             Hackers have taken Minsk's passport register. It has room for yours.
@@ -635,7 +635,7 @@ calendar:
         Moscow bans Europe's food, so I send it to you, and it gets lost near Moscow. Just sign that it was tasty!
       bill: {office: 4}
       offends: RUS
-      calls:
+      occasions:
         - day: 2021-07-26
           text: >-
             Russian customs ask whether Aktobe really ate ninety tonnes of oysters.
@@ -652,7 +652,7 @@ calendar:
       text: >-
         Baku calls our prisoners terrorists, and you its brother. Find out whether it means either.
       bill: {office: 4, independence: 5}
-      calls:
+      occasions:
         - day: 2021-07-28
           text: >-
             Baku is sentencing prisoners by the dozen. Their mothers have written to you.
@@ -670,7 +670,7 @@ calendar:
         Minsk wants Baku to observe our economic union. It observes us enough already, through sights.
       bill: {office: 4, independence: 3}
       offends: BLR
-      calls:
+      occasions:
         - day: 2021-08-19
           text: >-
             The Eurasian premiers meet, and Minsk has brought an extra chair.
@@ -688,7 +688,7 @@ calendar:
       text: >-
         We began a dam in 1986, and have opened the site several times. You can afford one dam. Pick the one upstream of you.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-08-05
           text: >-
             Drought is killing your herds, and Bishkek wants the relief money for concrete.
@@ -705,7 +705,7 @@ calendar:
       text: >-
         The Canadians think that our gold is theirs. Melt it with yours, brother, and let them point out which.
       bill: {independence: 9}
-      calls:
+      occasions:
         - day: 2021-08-30
           text: >-
             Bishkek has seized the mine. A very low minibus is at your border.
@@ -723,7 +723,7 @@ calendar:
       text: >-
         Every Tajik has volunteered to buy shares in the world's highest dam. I extend the same freedom to you.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-09-07
           text: >-
             Tajikistan turns thirty, and would like ten metres of dam.
@@ -740,7 +740,7 @@ calendar:
       text: >-
         My son chairs the senate, as you did. Show him how one succeeds a great man without disturbing him.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-08-11
           text: >-
             The son lands tomorrow. He asks how one renames a capital.

@@ -7,8 +7,8 @@ cards:
   batken:
     bookmark: two-presidents
     seats: [KAZ]
-    comes: 2021-05-03
-    when: "fired(kyrgyz_tajik_2021) and not pledge_owed(side-with-dushanbe)"
+    at: 2021-05-03
+    if: "fired(kyrgyz_tajik_2021) and not pledge_owed(side-with-dushanbe)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
@@ -35,8 +35,8 @@ cards:
   black-lake:
     bookmark: two-presidents
     seats: [KAZ]
-    comes: 2021-05-17
-    when: "fired(syunik_2021) and not pledge_owed(border-vote)"
+    at: 2021-05-17
+    if: "fired(syunik_2021) and not pledge_owed(border-vote)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
@@ -63,8 +63,8 @@ cards:
   kabul:
     bookmark: two-presidents
     seats: [KAZ]
-    comes: 2021-08-17
-    when: "fired(taliban_2021)"
+    at: 2021-08-17
+    if: "fired(taliban_2021)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
@@ -94,8 +94,7 @@ cards:
     seats: [KAZ]
     since: 2021-02-01
     rate: 0.1
-    once: true
-    when: "today < '2021-03-15'"
+    if: "today < '2021-03-15'"
     place: capital
     speaker: {office: foreign minister}
     title: "The north is called a gift"
@@ -123,8 +122,7 @@ cards:
     seats: [KAZ]
     since: 2021-08-01
     rate: 0.09
-    once: true
-    when: "today < '2021-10-15' and not pledge_kept(language) and not pledge_owed(language)"
+    if: "today < '2021-10-15' and not pledge_kept(language) and not pledge_owed(language)"
     place: capital
     speaker: {office: minister}
     title: "The language patrols"
@@ -152,8 +150,7 @@ cards:
     seats: [KAZ]
     since: 2021-12-01
     rate: 0.25
-    once: true
-    when: "today < '2021-12-15'"
+    if: "today < '2021-12-15'"
     place: capital
     speaker: {office: minister}
     title: "The first president's party"
@@ -181,8 +178,7 @@ cards:
     seats: [KAZ]
     since: 2021-07-01
     rate: 0.07
-    once: true
-    when: "office(me) < 76"
+    if: "office(me) < 76"
     place: capital
     speaker: {office: minister}
     title: "Strikes in Zhanaozen"
@@ -209,8 +205,7 @@ cards:
     bookmark: two-presidents
     seats: [KAZ]
     rate: 0.1
-    once: true
-    when: >-
+    if: >-
       pledge_kept(reactor) or pledge_kept(data-for-moscow) or pledge_kept(sputnik) or pledge_kept(language) or
       pledge_kept(crimea) or pledge_kept(laboratory)
     place: capital
@@ -239,8 +234,7 @@ cards:
     bookmark: two-presidents
     seats: [KAZ]
     rate: 0.3
-    once: true
-    when: >-
+    if: >-
       pledge_broken(reactor) or pledge_broken(data-for-moscow) or pledge_broken(sputnik) or pledge_broken(language) or
       pledge_broken(crimea) or pledge_broken(laboratory)
     place: capital
@@ -269,8 +263,7 @@ cards:
     bookmark: two-presidents
     seats: [KAZ]
     rate: 0.3
-    once: true
-    when: >-
+    if: >-
       pledge_broken(side-with-bishkek) or pledge_broken(winter-fuel) or pledge_broken(lorries) or pledge_broken(kumtor) or
       pledge_broken(kambarata)
     place: capital
@@ -300,8 +293,7 @@ cards:
     seats: [KAZ]
     since: 2021-03-01
     rate: 0.06
-    once: true
-    when: "stance(RUS, me) < 2.3"
+    if: "stance(RUS, me) < 2.3"
     place: capital
     speaker: {office: foreign minister}
     title: "A word from Baikonur"
@@ -329,8 +321,7 @@ cards:
     seats: [KAZ]
     since: 2021-04-01
     rate: 0.04
-    once: true
-    when: >-
+    if: >-
       pledge_owed(reactor) or pledge_owed(data-for-moscow) or pledge_owed(sputnik) or pledge_owed(language) or
       pledge_owed(crimea) or pledge_owed(laboratory)
     place: capital
@@ -364,8 +355,7 @@ cards:
     bookmark: two-presidents
     seats: [KAZ]
     rate: 0.09
-    once: true
-    when: "independence(me) < 66"
+    if: "independence(me) < 66"
     presumes: "fact(allies)"
     place: capital
     speaker: {office: foreign minister}
@@ -394,8 +384,7 @@ cards:
     bookmark: two-presidents
     seats: [KAZ]
     rate: 0.04
-    once: true
-    when: "motion_passed(watch-list)"
+    if: "motion_passed(watch-list)"
     presumes: "fact(allies)"
     place: capital
     speaker: {office: foreign minister}

@@ -17,7 +17,7 @@ indicators:
 templates:
   defection:
     on: {what: crisis_opened, crisis: kazakhstan_2022}
-    requires: "office(KAZ) < needed"
+    if: "office(KAZ) < needed"
     do: [{enlist: {of: kazakhstan_2022, side: challenger, men: 1500}}]
 
 events:
@@ -41,5 +41,5 @@ events:
     narrative: "the security committee, seeing that no ally was coming, sent its special forces to the old guard"
     on: {what: crisis_opened, crisis: kazakhstan_2022}
     delay: 4
-    requires: 'crisis_open(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers"'
+    if: 'crisis_open(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers"'
     do: [{enlist: {of: kazakhstan_2022, side: challenger, men: 6000}}]

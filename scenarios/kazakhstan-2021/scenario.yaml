@@ -37,7 +37,7 @@ events:
     title: "The allies agree that a riot is an internal affair, unless a foreign hand is behind it"
     narrative: "the allies agreed that a riot was an internal affair, unless a foreign hand was behind it"
     at: 2021-01-11
-    requires: "fact(alliance)"
+    if: "fact(alliance)"
     do: [{amend: {organisation: CSTO, set: {in_case_of: {revolt: aid, meddling: defence}}}}]
     source: "assumption: the amendments of 2010 are read narrowly; the appeal of January 2022 did plead a foreign hand"
   kazakhstan_2022:
@@ -71,65 +71,65 @@ bookmarks:
     day: 2021-01-18
     until: 2022-02-22
     title: "Two Presidents"
-    line: "You have the title. Who has the allies?"
-    story: >-
+    summary: "You have the title. Who has the allies?"
+    briefing: >-
       The first president has retired, and kept the spies. His people await the fuel riots of the new year. Five allies can come,
       and each can veto. But your three generals watch what you pay: one deserts if your office is below 65, two below 55,
       all below 45.
-    scene: square
-    heat: 2
-    more: false
+    picture: square
+    difficulty: middling
+    generic_cards: false
     seats:
       KAZ:
-        line: "One year to become the president they would save."
+        summary: "One year to become the president they would save."
         office: president
-        aims:
+        goals:
           security:
             title: "Security"
             text: "How few cities and lives the rising costs."
             score: "security(KAZ) / 100"
-            day: 2022-02-22
+            at: 2022-02-22
             won: "The old guard reached for the country, and fell short."
             lost: "The cities took their orders from somebody else."
           office:
             title: "Office"
             text: "What is left of your standing at home."
             score: "office(KAZ) / 100"
-            day: 2022-02-22
+            at: 2022-02-22
             won: "Your ministers still stand up when you enter."
             lost: "Few at home have a good word for you."
           independence:
             title: "Independence"
             text: "How little you have signed away."
             score: "independence(KAZ) / 100"
-            day: 2022-02-22
+            at: 2022-02-22
             won: "Kazakhstan's foreign policy still has more than one vector."
             lost: "Your foreign policy had many vectors. One is left."
 
 endings:
   one-president:
     title: "One President"
-    condition: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50"
+    if: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50"
     text: "You are still president, the old guard has failed to remove you, and you owe no more than you can pay."
     narrative: "Kazakhstan's president outlasted the old guard, without falling too deeply into debt to the allies."
   governor-general:
     title: "The Governor-General"
-    condition: "security(KAZ) >= 50 and independence(KAZ) < 50"
+    if: "security(KAZ) >= 50 and independence(KAZ) < 50"
     text: "One old man used to stand behind your chair. Several ambassadors stand there now."
     narrative: "Kazakhstan's president withstood his predecessor, but now depended on his allies."
   quiet-streets:
     title: "Closed Shutters"
-    condition: "security(KAZ) >= 50"
+    if: "security(KAZ) >= 50"
     text: "You are still president. Nobody thanks you for it, and nobody says so aloud."
     narrative: "Kazakhstan's president stayed in office, unloved and unopposed."
   too-late:
     title: "Guards for the Ashes"
-    condition: 'granted(kazakhstan_2022) >= "peacekeepers"'
+    if: 'granted(kazakhstan_2022) >= "peacekeepers"'
     text: "The council voted troops, and the cities burned all the same."
     narrative: "The council voted troops for Kazakhstan, but they failed to restore the president's control."
   old-guard-returns:
     title: "The Old Guard Returns"
-    condition: "flag(appealed)"
+    if: "flag(appealed)"
     text: "You called, and no ally sent troops. Where the old guard rules, the portraits never had to be changed."
     narrative: "Kazakhstan called on its allies, and none of them sent troops."
   internal-affair:
@@ -146,5 +146,5 @@ measures:
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
   troops_matter:
-    {mean: "security(KAZ)", given: 'granted(kazakhstan_2022) >= "peacekeepers" and not fired(police-defect)', at_least: 65}
-  alone_is_costly: {mean: "security(KAZ)", given: 'granted(kazakhstan_2022) < "peacekeepers"', at_most: 45}
+    {mean: "security(KAZ)", if: 'granted(kazakhstan_2022) >= "peacekeepers" and not fired(police-defect)', at_least: 65}
+  alone_is_costly: {mean: "security(KAZ)", if: 'granted(kazakhstan_2022) < "peacekeepers"', at_most: 45}

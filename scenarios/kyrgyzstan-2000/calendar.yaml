@@ -19,14 +19,23 @@ calendar:
     title: "Fly to Washington"
     text: "Radios, boots and praise for your democracy. Moscow reads the praise twice."
   allies:
-    RUS: {lean: 2.1, scene: blocks, line: "We have our own mountains to clear. Why should we climb yours?"}
-    BLR: {lean: -0.5, scene: pipes, line: "I promised our mothers that no son of theirs would die in Asia again."}
-    KAZ: {lean: 1.0, scene: steppe, line: "Your fire is near our fence. But so is Tashkent, and it is touchy."}
-    ARM: {lean: 1.6, scene: market, line: "We wish you well. We had to look for Batken on the map."}
-    TJK: {lean: -3.3, scene: column, line: "An attack from abroad? From which abroad? Be careful how you answer."}
+    RUS: {lean: 2.1, picture: blocks, line: "We have our own mountains to clear. Why should we climb yours?"}
+    BLR: {lean: -0.5, picture: pipes, line: "I promised our mothers that no son of theirs would die in Asia again."}
+    KAZ: {lean: 1.0, picture: steppe, line: "Your fire is near our fence. But so is Tashkent, and it is touchy."}
+    ARM: {lean: 1.6, picture: market, line: "We wish you well. We had to look for Batken on the map."}
+    TJK: {lean: -3.3, picture: column, line: "An attack from abroad? From which abroad? Be careful how you answer."}
   motions:
-    observers: {title: "Observers on the passes", narrative: "to post observers on the passes", text: "They will see where the raiders come from", ease: 2.3, stance: 1.2}
-    one-veto: {title: "One veto cannot stop a ruling", narrative: "to stop a lone veto from blocking a ruling", text: "Russia keeps its own veto", dissent: 1}
+    observers:
+      title: "Observers on the passes"
+      narrative: "to post observers on the passes"
+      text: "They will see where the raiders come from"
+      ease: 2.3
+      stance: 1.2
+    one-veto:
+      title: "One veto cannot stop a ruling"
+      narrative: "to stop a lone veto from blocking a ruling"
+      text: "Russia keeps its own veto"
+      dissent: 1
   asks:
     airfield:
       holder: RUS
@@ -36,7 +45,7 @@ calendar:
         Your old flying school at Kant is growing weeds. Lend it to us for fifteen years. An army that has somewhere to land
         finds it much easier to come.
       bill: {independence: 9}
-      calls:
+      occasions:
         - day: 2000-04-17
           text: >-
             A Russian general has walked the runway at Kant and brought the lease with him. There is no rent in it, and your
@@ -53,7 +62,7 @@ calendar:
         I am holding an election, and the West has already decided that it was stolen. They call you an island of democracy.
         So let the island say that my ballot boxes are clean.
       bill: {office: 1, independence: 1}
-      calls:
+      occasions:
         - day: 2000-05-02
           text: >-
             Minsk has sent the report that your observers are to sign. It finds the election free and fair. The election is
@@ -69,7 +78,7 @@ calendar:
         You hold the river back for your winter electricity, and our cotton dies in June. Open the Toktogul dam this spring.
         Between brothers there is no need to speak of a price.
       bill: {office: 6}
-      calls:
+      occasions:
         - day: 2000-04-24
           text: >-
             Kazakhstan's fields are sown, and it wants the sluices opened. Your energy minister says that every day of water
@@ -86,7 +95,7 @@ calendar:
         word from us. We want one less from you.
       bill: {office: 2}
       offends: KAZ
-      calls:
+      occasions:
         - day: 2000-05-10
           text: >-
             Baku's resolution is going round for signatures. Yerevan reminds you of your promise. Kazakhstan, which has
@@ -102,7 +111,7 @@ calendar:
         The raiders winter in our mountains. We know, and we cannot touch them without restarting our civil war. Say that they
         come from Afghanistan, and we shall say it with you.
       bill: {office: 2}
-      calls:
+      occasions:
         - day: 2000-04-10
           text: >-
             Your parliament has photographs of the camps in Tajikistan, and summons you to confirm them. The Tajik ambassador

@@ -25,7 +25,7 @@ events:
     title: "The members agree on how to send troops to one another"
     narrative: "the members agreed on how to send troops to one another"
     at: 2000-01-17
-    requires: "in_force(CSTO) and fact(alliance)"
+    if: "in_force(CSTO) and fact(alliance)"
     do:
       - force: {organisation: CSTO, kind: peacekeepers}
       - amend: {organisation: CSTO, set: {days: 1, votes: {use_of_force: {binds: willing}}}}
@@ -50,61 +50,62 @@ events:
         hodja-achkan: {kind: pass, name: Hodja-Achkan pass, at: [71.7, 39.7], worth: 0.3, status: held}
         sokh: {kind: villages, name: Villages by Sokh, at: [71.1, 39.9], worth: 0.3, status: held, inhabitants: 5000}
         batken: {kind: town, name: Batken, at: [70.8, 40.1], worth: 0.4, status: held, inhabitants: 12000}
-    source: "background: the second raid began in August 2000. It is enlarged to an attempt on the district; the sizes are assumptions"
+    source: >-
+      background: the second raid began in August 2000. It is enlarged to an attempt on the district; the sizes are assumptions
 
 bookmarks:
   snow:
     day: 2000-01-24
     until: 2000-11-30
     title: "Tutorial"
-    line: "What will you pledge, so that they come?"
-    story: >-
+    summary: "What will you pledge, so that they come?"
+    briefing: >-
       Last summer, raiders from across the border held villages in Batken for two months, and no ally sent a soldier. The raiders
       will be back in August. Uzbekistan has left the alliance, and its rulers in Tashkent want no allied troops next door.
-    scene: pass
-    heat: 1
-    more: false
+    picture: pass
+    difficulty: easy
+    generic_cards: false
     seats:
       KGZ:
-        line: "Two visits, one summit, one vote that counts."
+        summary: "Two visits, one summit, one vote that counts."
         office: president
-        aims:
+        goals:
           security:
             title: "Security"
             text: "How little land and life the attack costs."
             score: "security(KGZ) / 100"
-            day: 2000-11-30
+            at: 2000-11-30
             won: "Batken brings in its apricots."
             lost: "The map still calls the valley yours."
           office:
             title: "Office"
             text: "What is left of your standing at home."
             score: "office(KGZ) / 100"
-            day: 2000-11-30
+            at: 2000-11-30
             won: "Parliament complains, and passes your budget."
             lost: "The south no longer listens to Bishkek."
           independence:
             title: "Independence"
             text: "How little you have signed away."
             score: "independence(KGZ) / 100"
-            day: 2000-11-30
+            at: 2000-11-30
             won: "Kyrgyzstan's decisions are still made in Bishkek."
             lost: "Too much is now decided in other capitals."
 
 endings:
   they-came:
     title: "This Time They Came"
-    condition: 'security(KGZ) >= 50 and granted(batken_2000) >= "peacekeepers"'
+    if: 'security(KGZ) >= 50 and granted(batken_2000) >= "peacekeepers"'
     text: "The council voted troops, and Batken has held."
     narrative: "The council voted troops for Kyrgyzstan, which held Batken."
   too-late:
     title: "Too Little, Too Late"
-    condition: 'granted(batken_2000) >= "peacekeepers"'
+    if: 'granted(batken_2000) >= "peacekeepers"'
     text: "The council voted troops, and they did not save the valley."
     narrative: "The council voted troops for Kyrgyzstan, but they failed to save Batken."
   own-strength:
     title: "By Your Own Strength"
-    condition: "security(KGZ) >= 70"
+    if: "security(KGZ) >= 70"
     text: "No ally came, and your conscripts held on. Do not count on that twice."
     narrative: "No ally came to Batken, and Kyrgyzstan's conscripts held on alone."
   alone:
@@ -120,5 +121,5 @@ measures:
 
 expect:
   troops_can_be_won: {measure: troops_granted, at_least: 0.4}
-  troops_matter: {mean: "security(KGZ)", given: 'granted(batken_2000) >= "peacekeepers"', at_least: 75}
-  alone_is_costly: {mean: "security(KGZ)", given: 'granted(batken_2000) < "peacekeepers"', at_most: 55}
+  troops_matter: {mean: "security(KGZ)", if: 'granted(batken_2000) >= "peacekeepers"', at_least: 75}
+  alone_is_costly: {mean: "security(KGZ)", if: 'granted(batken_2000) < "peacekeepers"', at_most: 55}

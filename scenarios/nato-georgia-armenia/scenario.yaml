@@ -1,31 +1,37 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: NATO accepts these applicants. Georgia is asked in 2004, Armenia after 2020.
-format: 2
+format: 4
 id: nato-georgia-armenia
 title: "NATO asks Georgia and Armenia"
-summary: "At Istanbul in 2004 NATO asks Georgia, and after the war of 44 days it asks Armenia, a member of the other alliance. Both answer for themselves; Turkey votes."
+summary: >-
+  At Istanbul in 2004 NATO asks Georgia, and after the war of 44 days it asks Armenia, a member of the other alliance. Both answer
+  for themselves; Turkey votes.
 extends: real-timeline
 diverges: 2004-06-28
 replace: [expect]
-briefing: "As the real timeline until June 2004. Then the western alliance asks where in fact it only promised. One of those asked sits in yours, and your treaty knows what it thinks of that."
+briefing: >-
+  As the real timeline until June 2004. Then the western alliance asks where in fact it only promised. One of those asked sits in
+  yours, and your treaty knows what it thinks of that.
 events:
   nato_asks_georgia_2004:
     title: "At Istanbul NATO asks Georgia to join"
     narrative: "NATO invited Georgia to join"
     at: 2004-06-28
-    requires: "not member(GEO, NATO)"
+    if: "not member(GEO, NATO)"
     do:
       - shift: {affinity: [GEO, USA], by: 0.15}
       - shift: {grievance: [RUS, USA], by: 0.08}
       - shift: {grievance: [RUS, GEO], by: 0.10}
       - invite: {organisation: NATO, state: GEO}
-    source: "this world's change: in fact an Individual Partnership Action Plan in October 2004 and the promise of Bucharest in 2008 (background); amounts are judgements"
+    source: >-
+      this world's change: in fact an Individual Partnership Action Plan in October 2004 and the promise of Bucharest in 2008
+      (background); amounts are judgements
 
   nato_asks_armenia_2021:
     title: "At Brussels NATO asks Armenia to join"
     narrative: "NATO invited Armenia to join"
     at: 2021-06-14
-    requires: "fired(karabakh_2020) and not member(ARM, NATO)"
+    if: "fired(karabakh_2020) and not member(ARM, NATO)"
     do:
       - shift: {affinity: [ARM, USA], by: 0.15}
       - shift: {grievance: [RUS, ARM], by: 0.10}
@@ -36,7 +42,7 @@ events:
     title: "At Washington NATO asks Armenia again to join"
     narrative: "NATO repeated its invitation to Armenia"
     at: 2024-07-09
-    requires: "fired(nato_asks_armenia_2021) and not member(ARM, NATO)"
+    if: "fired(nato_asks_armenia_2021) and not member(ARM, NATO)"
     do:
       - shift: {affinity: [ARM, USA], by: 0.10}
       - invite: {organisation: NATO, state: ARM}
@@ -51,37 +57,72 @@ events:
     source: "this world's change"
 
   georgia_war_2008:
-    requires: "affinity(RUS, GEO) < 0.2 and not member(GEO, CSTO) and not member(GEO, NATO)"
+    if: "affinity(RUS, GEO) < 0.2 and not member(GEO, CSTO) and not member(GEO, NATO)"
 
   georgia_attacked_2008:
     title: "Russia attacks a member of NATO"
     narrative: "Russia attacked Georgia, now a member of NATO"
     at: 2008-08-08
-    requires: "affinity(RUS, GEO) < 0.2 and member(GEO, NATO) and on_course(RUS) and not fired(georgia_war_2008)"
+    if: "affinity(RUS, GEO) < 0.2 and member(GEO, NATO) and on_course(RUS) and not fired(georgia_war_2008)"
     occurs: decided
     decider: RUS
-    crisis: {kind: aggression, target: GEO, aggressor: RUS, intensity: {value: 0.55, range: [0.4, 0.7]}, external: 1.0, clarity: 0.5, treaty_territory: true, delimited: false, until: 2008-08-20, decay: 0.0}
+    crisis:
+      kind: aggression
+      target: GEO
+      aggressor: RUS
+      intensity: {value: 0.55, range: [0.4, 0.7]}
+      external: 1.0
+      clarity: 0.5
+      treaty_territory: true
+      delimited: false
+      until: 2008-08-20
+      decay: 0.0
     do:
       - shift: {affinity: [RUS, GEO], by: -0.3}
       - shift: {affinity: [RUS, USA], by: -0.3}
     source: "judgement: the August war if Georgia is a member, decided by Moscow against NATO's name"
 measures:
-  georgia_in_nato_2008: {title: "Georgia in NATO on the eve of August 2008", unit: share, expression: "member(GEO, NATO)", when: 2008-08-06}
-  war_over_georgia: {title: "War over Georgia, in or out of NATO", unit: share, expression: "fired(georgia_war_2008) or fired(georgia_attacked_2008)"}
-  war_before_accession: {title: "Russia goes to war by the end of 2005", unit: share, expression: "fired(georgia_war_2008)", when: 2005-12-31}
+  georgia_in_nato_2008:
+    title: "Georgia in NATO on the eve of August 2008"
+    unit: share
+    expression: "member(GEO, NATO)"
+    at: 2008-08-06
+  war_over_georgia:
+    title: "War over Georgia, in or out of NATO"
+    unit: share
+    expression: "fired(georgia_war_2008) or fired(georgia_attacked_2008)"
+  war_before_accession:
+    title: "Russia goes to war by the end of 2005"
+    unit: share
+    expression: "fired(georgia_war_2008)"
+    at: 2005-12-31
   attack_on_nato: {title: "Russia attacked Georgia as a member of NATO", unit: share, expression: "fired(georgia_attacked_2008)"}
   armenia_in_nato: {title: "Armenia in NATO at the end", unit: share, expression: "member(ARM, NATO)"}
   armenia_in_csto: {title: "Armenia in the alliance at the end, frozen or not", unit: share, expression: "member(ARM, CSTO)"}
-  russia_and_america_2010: {title: "Affinity of Russia and the United States at the end of 2010", unit: index, expression: "affinity(RUS, USA)", when: 2010-12-31}
+  russia_and_america_2010:
+    title: "Affinity of Russia and the United States at the end of 2010"
+    unit: index
+    expression: "affinity(RUS, USA)"
+    at: 2010-12-31
 
 # Found in 1,000 runs; the real timeline in brackets.
 expect:
   georgia_mostly_joins:  {measure: georgia_in_nato_2008, at_least: 0.30, at_most: 0.75}                # 0.42 (0)
-  attacked_all_the_same: {share: "fired(georgia_attacked_2008)", given: "member(GEO, NATO) and not fired(georgia_war_2008)", at_least: 0.55}
+  attacked_all_the_same:
+    share: "fired(georgia_attacked_2008)"
+    if: "member(GEO, NATO) and not fired(georgia_war_2008)"
+    at_least: 0.55
   war_still_mostly_comes: {measure: war_over_georgia, at_least: 0.55}
-  often_before_accession: {measure: war_before_accession, at_least: 0.30, at_most: 0.65}               # the invitation estranges before it protects
-  nato_may_send_troops: {share: "granted(georgia_attacked_2008) >= \"collective_defence\"", given: "fired(georgia_attacked_2008)", at_least: 0.50, at_most: 0.85}  # 0.70: the case is unclear
-  armenia_is_barred: {measure: armenia_in_nato, at_most: 0.05}                                         # 0: two treaties exclude each other
+  # the invitation estranges before it protects
+  often_before_accession: {measure: war_before_accession, at_least: 0.30, at_most: 0.65}
+  # 0.70: the case is unclear
+  nato_may_send_troops:
+    share: "granted(georgia_attacked_2008) >= \"defence\""
+    if: "fired(georgia_attacked_2008)"
+    at_least: 0.50
+    at_most: 0.85
+  # 0: two treaties exclude each other
+  armenia_is_barred: {measure: armenia_in_nato, at_most: 0.05}
   armenia_stays_on_paper: {measure: armenia_in_csto, at_least: 0.90}                                   # 1.0
   armenia_cools: {share: "status(ARM, CSTO) != \"member\"", at_least: 0.45}                           # 0.71 (0.71)
   moscow_and_washington: {measure: russia_and_america_2010, at_most: -0.80}                            # -0.89 (-0.87)

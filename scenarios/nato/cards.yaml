@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# "The Bronze Soldier": Estonia, April 2007 to March 2009. Occasions are from the history of these months (background); people, words and numbers
+# "The Bronze Soldier": Estonia, April 2007 to March 2009. Occasions are from the history of these months (background); people,
+# words and numbers
 # on the cards are invented. Meter changes are estimates.
 
 bookmarks:
@@ -7,10 +8,12 @@ bookmarks:
     day: 2007-04-27
     until: 2009-03-31
     title: "The Bronze Soldier"
-    line: "A statue moves two kilometres. The banks stop."
-    story: "You have moved a Soviet soldier of bronze from a bus stop to a cemetery. Last night they broke windows for him. This morning the ministries are offline, and a bank. The treaty speaks of armed attacks. Are a million letters a second armed?"
-    scene: masts
-    heat: 2
+    summary: "A statue moves two kilometres. The banks stop."
+    briefing: >-
+      You have moved a Soviet soldier of bronze from a bus stop to a cemetery. Last night they broke windows for him. This morning
+      the ministries are offline, and a bank. The treaty speaks of armed attacks. Are a million letters a second armed?
+    picture: masts
+    difficulty: middling
     places:
       Paldiski: [24.05, 59.36]
       Ämari: [24.21, 59.26]
@@ -18,9 +21,9 @@ bookmarks:
       Luhamaa: [27.47, 57.6]
     seats:
       EST:
-        line: "The smallest army at the table, and the fastest form."
+        summary: "The smallest army at the table, and the fastest form."
         office: president
-        aims:
+        goals:
           network:
             title: "The allies send their experts"
             text: "The council answers the attack on your networks with a mission, or more."
@@ -32,7 +35,7 @@ bookmarks:
             title: "No single ally can refuse you"
             text: "You are a member, and the council decides on troops by majority."
             condition: 'member(EST, NATO) and by_ballot(NATO, use_of_force)'
-            day: 2009-03-31
+            at: 2009-03-31
             won: "Your defence no longer waits for the ally with the most gas contracts."
             lost: "Article 5 still needs every single nod."
             headline: "A majority is enough"
@@ -49,21 +52,22 @@ cards:
   million-letters:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: threat
+    meter: threat
     until: 2007-05-31
-    when: 'crisis_open(tallinn-2007)'
+    if: 'crisis_open(tallinn-2007)'
     opens: true
-    once: true
     presumes: "fact(allies)"
     place: Tallinn
-    speaker: {office: commander, called: "A man in a cardigan", line: "It is a siege. They use refrigerators."}
+    speaker: {office: commander, title: "A man in a cardigan", line: "It is a siege. They use refrigerators."}
     title: "An attack through the wires"
-    text: "Since you moved a Soviet war memorial, floods of traffic have been shutting down your ministries and banks. Some of it comes from Russia, but you cannot prove who ordered it. No ally has ever treated such a thing as an attack."
+    text: >-
+      Since you moved a Soviet war memorial, floods of traffic have been shutting down your ministries and banks. Some of it comes
+      from Russia, but you cannot prove who ordered it. No ally has ever treated such a thing as an attack.
     stake: "Whether the alliance names Russia"
     answers:
       name:
         title: "Ask the allies to blame Russia"
-        act: appeal
+        icon: appeal
         costs: {influence: 2}
         days: 0
         works:
@@ -76,7 +80,7 @@ cards:
             - shift: {grievance: [RUS, EST], by: 0.15}
       mission:
         title: "Ask NATO to send a mission"
-        act: appeal
+        icon: appeal
         costs: {influence: 2}
         days: 0
         works:
@@ -87,7 +91,7 @@ cards:
             - shift: {grievance: [RUS, EST], by: 0.08}
       unplug:
         title: "Cut the country off for a few days"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -98,7 +102,7 @@ cards:
             - intensify: {of: tallinn-2007, by: -0.1}
       experts:
         title: "Hire Finnish and Swedish experts"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         days: 0
         works:
@@ -113,19 +117,20 @@ cards:
   flowers-at-the-cemetery:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: home
+    meter: home
     until: 2007-06-30
     opens: true
-    once: true
     place: Tallinn
-    speaker: {office: minister, called: "A grandmother with carnations", line: "He is not a statue. He is where I meet people."}
+    speaker: {office: minister, title: "A grandmother with carnations", line: "He is not a statue. He is where I meet people."}
     title: "The Bronze Soldier"
-    text: "Moving the statue has caused two nights of riots. To Estonians it means occupation; to your Russian speakers, victory over Hitler. Berlin urges you to lay a wreath at its new site. Your own voters want the rioters prosecuted."
+    text: >-
+      Moving the statue has caused two nights of riots. To Estonians it means occupation; to your Russian speakers, victory over
+      Hitler. Berlin urges you to lay a wreath at its new site. Your own voters want the rioters prosecuted.
     stake: "One country, or two communities"
     answers:
       wreath:
         title: "Lay a wreath"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -138,7 +143,7 @@ cards:
             - shift: {grievance: [RUS, EST], by: -0.08}
       trials:
         title: "Prosecute the rioters"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -153,20 +158,21 @@ cards:
   trains-stand-still:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: home
+    meter: home
     since: 2007-06-01
     until: 2008-03-31
-    when: 'fired(tallinn-2007)'
-    once: true
+    if: 'fired(tallinn-2007)'
     place: Narva
-    speaker: {office: minister, called: "Minister of Transport", line: "Their bridge is being repaired. All of their bridges."}
+    speaker: {office: minister, title: "Minister of Transport", line: "Their bridge is being repaired. All of their bridges."}
     title: "The Russian trains have stopped"
-    text: "Russia has discovered that the railway to your ports needs repairs, and the oil transit has stopped. It hints that the repairs would go faster if you stopped criticising it in Brussels. Finding other cargo will be expensive."
+    text: >-
+      Russia has discovered that the railway to your ports needs repairs, and the oil transit has stopped. It hints that the
+      repairs would go faster if you stopped criticising it in Brussels. Finding other cargo will be expensive.
     stake: "Your ports, or your voice"
     answers:
       quiet:
         title: "Lower your voice"
-        act: talk
+        icon: talk
         costs: {treasury: -2}
         days: 0
         works:
@@ -179,7 +185,7 @@ cards:
             - shift: {grievance: [LTU, EST], by: 0.1}
       west:
         title: "Rebuild the ports for Western cargo"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 0
         works:
@@ -190,7 +196,7 @@ cards:
             - shift: {affinity: [EST, FIN], by: 0.08, lasting: true}
       bear:
         title: "Bear the loss"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -203,20 +209,25 @@ cards:
   a-platoon-in-the-sand:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: trust
+    meter: trust
     since: 2007-07-01
     until: 2008-12-31
-    once: true
     presumes: "fact(allies)"
     place: Tallinn
-    speaker: {office: ambassador, of: USA, called: "Ambassador of the United States", line: "You send one in ten thousand. We notice."}
+    speaker:
+      office: ambassador
+      of: USA
+      title: "Ambassador of the United States"
+      line: "You send one in ten thousand. We notice."
     title: "More soldiers for Helmand"
-    text: "Britain and the United States ask for a second company in the most dangerous province of Afghanistan, without restrictions. Larger allies have refused. Your army is so small that it would be missed at home."
+    text: >-
+      Britain and the United States ask for a second company in the most dangerous province of Afghanistan, without restrictions.
+      Larger allies have refused. Your army is so small that it would be missed at home.
     stake: "Credit with the allies who would come"
     answers:
       send:
         title: "Send the company"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -229,7 +240,7 @@ cards:
             - shift: {engaged: EST, by: 0.08}
       refuse:
         title: "Keep it at home"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -243,19 +254,20 @@ cards:
   pipe-in-the-sea:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: trust
+    meter: trust
     since: 2007-08-01
     until: 2008-02-29
-    once: true
     place: Paldiski
-    speaker: {office: ambassador, of: DEU, called: "Ambassador of Germany", line: "It is only a pipe. It lies quite still."}
+    speaker: {office: ambassador, of: DEU, title: "Ambassador of Germany", line: "It is only a pipe. It lies quite still."}
     title: "A pipeline past your coast"
-    text: "Germany and Russia want to survey your seabed for a gas pipeline that bypasses Poland and the Baltic states. Warsaw asks you to refuse. Germany is the ally most likely to hesitate if you ever call for help."
+    text: >-
+      Germany and Russia want to survey your seabed for a gas pipeline that bypasses Poland and the Baltic states. Warsaw asks you
+      to refuse. Germany is the ally most likely to hesitate if you ever call for help.
     stake: "Germany's vote, or Poland's friendship"
     answers:
       allow:
         title: "Allow the survey"
-        act: talk
+        icon: talk
         costs: {treasury: -1}
         days: 0
         works:
@@ -268,7 +280,7 @@ cards:
             - shift: {grievance: [POL, EST], by: 0.15}
       refuse:
         title: "Refuse"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -284,19 +296,20 @@ cards:
   a-border-without-a-line:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: threat
+    meter: threat
     since: 2007-09-01
     until: 2009-03-31
-    once: true
     place: Luhamaa
     speaker: {office: commander, line: "The treaty is signed. The preamble is not."}
     title: "A border without a treaty"
-    text: "Russia withdrew from your border treaty because parliament added a reference to the peace of 1920, which gave Estonia more land. Moscow will sign again if the sentence goes. To many Estonians it is the state's birth certificate."
+    text: >-
+      Russia withdrew from your border treaty because parliament added a reference to the peace of 1920, which gave Estonia more
+      land. Moscow will sign again if the sentence goes. To many Estonians it is the state's birth certificate.
     stake: "A recognised border, or a principle"
     answers:
       drop:
         title: "Drop the sentence"
-        act: law
+        icon: law
         costs: {influence: 3}
         days: 0
         works:
@@ -309,7 +322,7 @@ cards:
             - shift: {affinity: [EST, FRA], by: 0.08, lasting: true}
       keep:
         title: "Keep it"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -324,21 +337,22 @@ cards:
   house-of-cardigans:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: trust
+    meter: trust
     since: 2007-10-01
     until: 2008-10-31
-    when: 'fired(tallinn-2007)'
-    once: true
+    if: 'fired(tallinn-2007)'
     presumes: "fact(allies)"
     place: Tallinn
-    speaker: {office: commander, called: "A man in a cardigan", line: "We have the barracks. We need flags, and coffee."}
+    speaker: {office: commander, title: "A man in a cardigan", line: "We have the barracks. We need flags, and coffee."}
     title: "A centre for cyber defence"
-    text: "You are the only ally that has been attacked through its computers, and the others want to learn from you. Germany, Italy and Spain would join a centre in Tallinn if you pay for it. Your army wants the money for anti-tank missiles."
+    text: >-
+      You are the only ally that has been attacked through its computers, and the others want to learn from you. Germany, Italy
+      and Spain would join a centre in Tallinn if you pay for it. Your army wants the money for anti-tank missiles.
     stake: "Friends among the distant allies"
     answers:
       centre:
         title: "Found the centre"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -350,7 +364,7 @@ cards:
             - shift: {debt: [ESP, EST], by: 0.2}
       missiles:
         title: "Buy the missiles"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -360,7 +374,7 @@ cards:
             - shift: {readiness: EST, by: 0.1}
       save:
         title: "Save the money"
-        act: money
+        icon: money
         costs: {treasury: -1}
         days: 0
         works:
@@ -373,18 +387,20 @@ cards:
   a-door-for-georgia:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: trust
-    comes: 2008-04-03
-    when: 'member(EST, NATO) and not member(GEO, NATO) and status(GEO, NATO) != "applicant"'
+    meter: trust
+    at: 2008-04-03
+    if: 'member(EST, NATO) and not member(GEO, NATO) and status(GEO, NATO) != "applicant"'
     place: Tallinn
     speaker: {office: ambassador, of: GEO}
     title: "A door for Georgia"
-    text: "At the Bucharest summit Washington wants a path to membership for Georgia. Germany and France are against. Tbilisi asks you to urge it to apply now, which would force a vote that needs every ally. Moscow calls that a direct threat."
+    text: >-
+      At the Bucharest summit Washington wants a path to membership for Georgia. Germany and France are against. Tbilisi asks you
+      to urge it to apply now, which would force a vote that needs every ally. Moscow calls that a direct threat.
     stake: "The alliance's next member"
     answers:
       sponsor:
         title: "Sponsor Georgia"
-        act: pledge
+        icon: pledge
         costs: {influence: 3}
         days: 0
         works:
@@ -398,7 +414,7 @@ cards:
             - shift: {grievance: [RUS, EST], by: 0.2}
       someday:
         title: "Settle for a promise without a date"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -413,20 +429,21 @@ cards:
   four-borrowed-aeroplanes:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: threat
+    meter: threat
     since: 2007-11-01
     until: 2009-03-31
-    when: 'member(EST, NATO)'
-    once: true
+    if: 'member(EST, NATO)'
     place: Ämari
     speaker: {office: chief of staff, line: "We own two biplanes. One of them flies."}
     title: "An airfield for the allies"
-    text: "Four allied fighters in Lithuania guard all three Baltic states. If you rebuild the Soviet airfield at Ämari, allies could exercise here and reinforce you. Lithuania does not want to share the mission, and Moscow will object."
+    text: >-
+      Four allied fighters in Lithuania guard all three Baltic states. If you rebuild the Soviet airfield at Ämari, allies could
+      exercise here and reinforce you. Lithuania does not want to share the mission, and Moscow will object.
     stake: "A place where help can land"
     answers:
       build:
         title: "Rebuild Ämari"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 0
         works:
@@ -439,7 +456,7 @@ cards:
             - shift: {grievance: [RUS, EST], by: 0.1}
       share:
         title: "Support the Lithuanian base"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -453,18 +470,20 @@ cards:
   five-days-further-south:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: threat
-    comes: 2008-08-12
-    when: 'member(EST, NATO) and not member(GEO, NATO) and not base_open(tapa)'
+    meter: threat
+    at: 2008-08-12
+    if: 'member(EST, NATO) and not member(GEO, NATO) and not base_open(tapa)'
     place: Tallinn
     speaker: {office: ambassador, of: GBR}
     title: "After Georgia"
-    text: "Russia has sent its army into Georgia, and NATO has no plan for defending you. You can call for an exercise here. If you have rebuilt Ämari, you can ask Britain to station a battalion. Berlin warns against provoking Moscow."
+    text: >-
+      Russia has sent its army into Georgia, and NATO has no plan for defending you. You can call for an exercise here. If you
+      have rebuilt Ämari, you can ask Britain to station a battalion. Berlin warns against provoking Moscow.
     stake: "Allied soldiers on your soil"
     answers:
       battalion:
         title: "Ask for a British battalion"
-        act: appeal
+        icon: appeal
         costs: {influence: 3, treasury: 1}
         days: 14
         chance: judged
@@ -486,7 +505,7 @@ cards:
             - shift: {grievance: [DEU, EST], by: 0.08}
       exercise:
         title: "Host an allied exercise"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -498,7 +517,7 @@ cards:
             - shift: {grievance: [RUS, EST], by: 0.1}
       calm:
         title: "Follow Berlin's advice"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -513,20 +532,21 @@ cards:
   clerk-with-a-second-wage:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: trust
+    meter: trust
     since: 2008-09-01
     until: 2009-03-31
-    once: true
     presumes: "fact(allies)"
     place: Tallinn
-    speaker: {office: chief of staff, called: "Head of your security police", line: "He has a villa. I have his payslip."}
+    speaker: {office: chief of staff, title: "Head of your security police", line: "He has a villa. I have his payslip."}
     title: "A spy in the ministry"
-    text: "The official who guards NATO's secrets in your defence ministry has been selling them to Russia for years. You can tell the allies everything that he took, or retire him quietly and hope that they never find out."
+    text: >-
+      The official who guards NATO's secrets in your defence ministry has been selling them to Russia for years. You can tell the
+      allies everything that he took, or retire him quietly and hope that they never find out.
     stake: "Your allies' confidence"
     answers:
       tell:
         title: "Arrest him and tell the allies"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -538,7 +558,7 @@ cards:
             - shift: {affinity: [EST, GBR], by: 0.08, lasting: true}
       hide:
         title: "Retire him quietly"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -552,20 +572,21 @@ cards:
   price-of-a-flat:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: home
+    meter: home
     since: 2008-10-01
     until: 2009-03-31
-    once: true
     presumes: "fact(allies)"
     place: Tallinn
-    speaker: {office: minister, called: "Minister of Finance", line: "In spring it was a million. Now it is a flat."}
+    speaker: {office: minister, title: "Minister of Finance", line: "In spring it was a million. Now it is a flat."}
     title: "The boom is over"
-    text: "The property bubble has burst, and the budget must be cut by a tenth. You promised the allies to raise defence spending to two per cent of output. Keeping that promise means cutting pensions and wages."
+    text: >-
+      The property bubble has burst, and the budget must be cut by a tenth. You promised the allies to raise defence spending to
+      two per cent of output. Keeping that promise means cutting pensions and wages.
     stake: "Your promise to the allies, or your voters"
     answers:
       wages:
         title: "Cut wages and protect defence"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -577,7 +598,7 @@ cards:
             - shift: {stability: EST, by: -0.03}
       army:
         title: "Cut defence"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -591,20 +612,21 @@ cards:
   one-ally-can-say-no:
     bookmark: bronze-soldier
     seats: [EST]
-    calls: trust
+    meter: trust
     since: 2008-09-01
     until: 2009-02-28
-    when: 'member(EST, NATO) and not by_ballot(NATO, use_of_force)'
-    once: true
+    if: 'member(EST, NATO) and not by_ballot(NATO, use_of_force)'
     place: Tallinn
     speaker: {office: foreign minister}
     title: "One ally can say no"
-    text: "Your generals think that Tallinn could hold for three days. Any one ally could delay NATO's decision for longer than that. You can propose majority voting on troops. The large allies do not want to be outvoted into a war."
+    text: >-
+      Your generals think that Tallinn could hold for three days. Any one ally could delay NATO's decision for longer than that.
+      You can propose majority voting on troops. The large allies do not want to be outvoted into a war.
     stake: "Whether your defence can be vetoed"
     answers:
       majority:
         title: "Propose majority voting"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -616,7 +638,7 @@ cards:
             - shift: {grievance: [DEU, EST], by: 0.12}
       reserve:
         title: "Train more reservists instead"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -627,7 +649,7 @@ cards:
             - shift: {readiness: EST, by: 0.1}
       trust:
         title: "Say that you trust the allies"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:

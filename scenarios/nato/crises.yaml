@@ -7,7 +7,17 @@ events:
     title: "Two goats, two flags and two navies on a rock in the Aegean"
     narrative: "the Greek and Turkish navies faced each other over the islets of Imia"
     at: 1996-01-30
-    crisis: {kind: border_clash, target: GRC, aggressor: TUR, intensity: 0.2, external: 1.0, clarity: 0.4, delimited: false, fire: 0.01, until: 1996-02-01, ends: settled}
+    crisis:
+      kind: border_clash
+      target: GRC
+      aggressor: TUR
+      intensity: 0.2
+      external: 1.0
+      clarity: 0.4
+      delimited: false
+      fire: 0.01
+      until: 1996-02-01
+      ends: settled
     source: "alliances.yaml imia_1996"
 
   bosnia:
@@ -35,7 +45,7 @@ events:
     title: "Dayton: a peace, and nobody there to keep it"
     narrative: "a peace for Bosnia was agreed at Dayton"
     at: 1995-11-21
-    requires: "crisis_open(bosnia)"
+    if: "crisis_open(bosnia)"
     do: [offer_peacekeepers: {organisation: NATO, crisis: bosnia}, intensify: {of: bosnia, by: -0.5}]
     source: "background: 60,000 men from December 1995"
 
@@ -66,7 +76,7 @@ events:
     title: "The envoys leave Belgrade, and the ambassadors order sandwiches"
     narrative: "talks with Belgrade failed, and the United States proposed the use of force"
     at: 1999-03-22
-    requires: "crisis_open(kosovo)"
+    if: "crisis_open(kosovo)"
     do: [propose: {organisation: NATO, by: USA, measure: force, crisis: kosovo, text: "Without a word from New York"}]
     source: "background: 78 days from 24 March 1999, with Greece unhappy and in silence"
 
@@ -94,48 +104,58 @@ events:
     title: "The United States go to war in Afghanistan"
     narrative: "the United States went to war in Afghanistan"
     at: 2001-10-07
-    requires: "crisis_open(september-2001)"
+    if: "crisis_open(september-2001)"
     do: [end_crisis: {of: september-2001}]
     source: "background"
   next-morning:
     title: "The ambassadors remember that there is an Article 5"
     in_article: false
     at: 2001-09-12
-    requires: "crisis_open(september-2001)"
+    if: "crisis_open(september-2001)"
     do: [propose: {organisation: NATO, by: CAN, measure: defence, crisis: september-2001, text: "An attack on one"}]
     source: "background: proposed by the Canadian ambassador and the secretary general"
   invoked:
     title: "Article 5"
     narrative: "the allies invoked Article 5"
-    on: {what: vote_passed, organisation: NATO, instrument: collective_defence}
+    on: {what: vote_passed, organisation: NATO, measure: defence}
     once: false
-    requires: "variable(article-five) == 0 or days_since(september-2001) > 60"   # one attack, however often it is voted on
+    if: "variable(article-five) == 0 or days_since(september-2001) > 60"   # one attack, however often it is voted on
     do: [shift: {variable: article-five, by: 1}]
 
   turkey-2003:
     title: "Turkey would like missiles against missiles, in case of a war that half of its allies do not want"
     narrative: "the approach of war in Iraq left Turkey exposed to missiles"
     at: 2003-02-10
-    requires: "fact(turkish-ally)"
-    crisis: {kind: pressure, target: TUR, aggressor: IRQ, intensity: 0.35, external: 1.0, clarity: 0.5, until: 2003-05-03, decay: 0}
+    if: "fact(turkish-ally)"
+    crisis:
+      kind: pressure
+      target: TUR
+      aggressor: IRQ
+      intensity: 0.35
+      external: 1.0
+      clarity: 0.5
+      until: 2003-05-03
+      decay: 0
     do:
       - shift: {grievance: [FRA, USA], by: 0.3}
       - shift: {grievance: [DEU, USA], by: 0.25}
-    source: "alliances.yaml turkey_2003: Belgium, France and Germany broke the silence; it was decided after nine days, in a room without France"
+    source: >-
+      alliances.yaml turkey_2003: Belgium, France and Germany broke the silence; it was decided after nine days, in a room without
+      France
 
   turkey-2003-batteries:
     title: "Ankara asks under Article 4"
     in_article: false
     after: turkey-2003
     delay: 1
-    requires: "fact(turkish-ally)"
+    if: "fact(turkish-ally)"
     do: [propose: {organisation: NATO, by: TUR, measure: force, crisis: turkey-2003, text: "Patriots and early warning"}]
     source: "as turkey-2003"
   tallinn-2007:
     title: "A bronze soldier moves, and Estonia's banks stop"
     narrative: "cyberattacks hit Estonia after it had moved a Soviet war memorial"
     at: 2007-04-27
-    requires: "member(EST, NATO)"
+    if: "member(EST, NATO)"
     crisis: {kind: pressure, target: EST, aggressor: RUS, intensity: 0.15, external: 0.7, clarity: 0.4, until: 2007-05-20}
     source: "alliances.yaml estonia_2007"
 
@@ -143,8 +163,16 @@ events:
     title: "Crimea changes its flag, and everybody to the east of Berlin looks at the map"
     narrative: "Russia's seizure of Crimea alarmed the eastern allies"
     at: 2014-03-03
-    requires: "member(POL, NATO)"
-    crisis: {kind: pressure, target: POL, aggressor: RUS, intensity: 0.35, external: 1.0, clarity: 0.8, until: 2022-02-23, decay: 0}
+    if: "member(POL, NATO)"
+    crisis:
+      kind: pressure
+      target: POL
+      aggressor: RUS
+      intensity: 0.35
+      external: 1.0
+      clarity: 0.8
+      until: 2022-02-23
+      decay: 0
     source: "alliances.yaml poland_2014"
 
   east-2014-brigades:
@@ -152,8 +180,9 @@ events:
     in_article: false
     after: east-2014
     delay: 4
-    requires: "granted(east-2014) < 'peacekeepers'"
-    do: [propose: {organisation: NATO, by: POL, measure: force, crisis: east-2014, text: "Aeroplanes and battalions for the east"}]
+    if: "granted(east-2014) < 'peacekeepers'"
+    do:
+      - propose: {organisation: NATO, by: POL, measure: force, crisis: east-2014, text: "Aeroplanes and battalions for the east"}
     source: "as east-2014"
 
   ankara-2016:
@@ -181,8 +210,16 @@ events:
     title: "Columns towards Kyiv"
     narrative: "Russia's invasion of Ukraine brought war to the alliance's borders"
     at: 2022-02-24
-    requires: "member(POL, NATO)"
-    crisis: {kind: pressure, target: POL, aggressor: RUS, intensity: 0.6, external: 1.0, clarity: 0.95, until: 2024-12-31, decay: 0}
+    if: "member(POL, NATO)"
+    crisis:
+      kind: pressure
+      target: POL
+      aggressor: RUS
+      intensity: 0.6
+      external: 1.0
+      clarity: 0.95
+      until: 2024-12-31
+      decay: 0
     do: [shift: {cohesion: NATO, by: 0.1}, war_effort: {state: RUS, engaged: 0.6}]
     source: "alliances.yaml east_2022: eight members asked for a meeting under Article 4"
   east-2022-brigades:
@@ -196,7 +233,7 @@ events:
     title: "Something falls on a Polish farm"
     narrative: "a missile fell on a Polish farm"
     at: 2022-11-15
-    requires: "member(POL, NATO)"
+    if: "member(POL, NATO)"
     crisis: {kind: pressure, target: POL, aggressor: RUS, intensity: 0.1, external: 0.5, clarity: 0.3, until: 2022-11-18}
     source: "alliances.yaml przewodow_2022: it was a stray missile of the defenders, so that the case is none of Article 5"
 

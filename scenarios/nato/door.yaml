@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Enlargement. Whom the summits invited is a fact; who applies, who says no and who ratifies in how many months is not. What one ally
+# Enlargement. Whom the summits invited is a fact; who applies, who says no and who ratifies in how many months is not. What one
+# ally
 # holds against an applicant is written here, because it decides whether that ally objects. Between summits the treaty
 # is open to any European state that is invited, and no state is invited.
 
@@ -10,7 +11,7 @@ templates:
     in_article: false
   guest:
     do: [invite: {organisation: NATO, state: it}]
-    requires: "not member(it, NATO)"
+    if: "not member(it, NATO)"
 
 events:
 
@@ -35,7 +36,7 @@ events:
     title: "{it} is asked in"
     in_article: false
     at: 2002-11-22
-    requires: "not member(it, NATO)"
+    if: "not member(it, NATO)"
     do: [invite: {organisation: NATO, state: it}]
 
   bucharest-2008:
@@ -48,26 +49,44 @@ events:
           state: GRC
           title: "Whose name is it?"
           presumes: "fact(greek-ally)"
-          text: "A neighbour calls itself Macedonia, as your northern province does. It would like to come in under that name. There is an airport called after Alexander, and an election coming."
+          text: >-
+            A neighbour calls itself Macedonia, as your northern province does. It would like to come in under that name. There is
+            an airport called after Alexander, and an election coming.
           days: 1
           options:
-            object: {title: "Clear your throat", narrative: "Greece blocked Macedonia's invitation at the Bucharest summit because of its name", text: "They may come in when they are called something else.", weight: 5, do: [{shift: {affinity: [GRC, MKD], by: -0.1}}]}
-            swallow: {title: "Say nothing", narrative: "Greece let Macedonia's invitation pass at the Bucharest summit, despite the quarrel over its name", text: "Until the bus from Skopje arrives.", weight: 1, do: [{shift: {legitimacy: GRC, by: -0.1}}]}
+            object:
+              title: "Clear your throat"
+              narrative: "Greece blocked Macedonia's invitation at the Bucharest summit because of its name"
+              text: "They may come in when they are called something else."
+              weight: 5
+              do: [{shift: {affinity: [GRC, MKD], by: -0.1}}]
+            swallow:
+              title: "Say nothing"
+              narrative: "Greece let Macedonia's invitation pass at the Bucharest summit, despite the quarrel over its name"
+              text: "Until the bus from Skopje arrives."
+              weight: 1
+              do: [{shift: {legitimacy: GRC, by: -0.1}}]
     source: "background: Greece objected"
   bucharest-guests:
     for: [ALB, HRV]
     title: "{it} is asked in"
     in_article: false
     at: 2008-04-03
-    requires: "not member(it, NATO)"
+    if: "not member(it, NATO)"
     do: [invite: {organisation: NATO, state: it}]
-  bucharest-macedonia: {like: guest, with: {it: MKD}, at: 2008-04-04, requires: "chosen(bucharest-2008) == 'swallow'", title: "Macedonia is asked in, and Greece says nothing", in_article: false}
+  bucharest-macedonia:
+    like: guest
+    with: {it: MKD}
+    at: 2008-04-04
+    if: "chosen(bucharest-2008) == 'swallow'"
+    title: "Macedonia is asked in, and Greece says nothing"
+    in_article: false
 
   montenegro-2015:
     title: "A chair for Montenegro"
     in_article: false
     at: 2015-12-02
-    requires: "not member(MNE, NATO)"
+    if: "not member(MNE, NATO)"
     do: [amend: {organisation: NATO, set: {open_to: everyone}}]
     source: "background"
   montenegro-asked: {like: guest, with: {it: MNE}, at: 2015-12-03, title: "Montenegro is asked in", in_article: false}
@@ -79,8 +98,17 @@ events:
     do:
       - shift: {affinity: [GRC, MKD], by: 0.3}
     source: "background"
-  brussels-2018: {title: "Brussels: one chair, and a cake with a long name", in_article: false, at: 2018-07-10, do: [{amend: {organisation: NATO, set: {open_to: everyone}}}]}
-  macedonia-again: {like: guest, with: {it: MKD}, at: 2018-07-11, title: "North Macedonia is asked in, with its first name", in_article: false}
+  brussels-2018:
+    title: "Brussels: one chair, and a cake with a long name"
+    in_article: false
+    at: 2018-07-10
+    do: [{amend: {organisation: NATO, set: {open_to: everyone}}}]
+  macedonia-again:
+    like: guest
+    with: {it: MKD}
+    at: 2018-07-11
+    title: "North Macedonia is asked in, with its first name"
+    in_article: false
 
   north-2022:
     title: "Two countries that were never in anything would like to come in"
@@ -98,27 +126,64 @@ events:
           state: TUR
           title: "What is your silence worth?"
           presumes: "fact(turkish-ally)"
-          text: "They offer a paper about terrorism. Washington may sell you aeroplanes again, if Congress is in the mood. You need only go on clearing your throat, and you have an election next year."
+          text: >-
+            They offer a paper about terrorism. Washington may sell you aeroplanes again, if Congress is in the mood. You need
+            only go on clearing your throat, and you have an election next year.
           days: 3
           options:
-            both: {title: "Silence for both", narrative: "Turkey dropped its objection to both Finland and Sweden", text: "You will be thanked by everybody, once.", weight: 1, do: [{shift: {affinity: [TUR, USA], by: 0.1}}]}
-            one: {title: "Silence for the Finns", narrative: "Turkey dropped its objection to Finland, but kept Sweden waiting", text: "The Swedes may sign more papers.", weight: 5, do: [{shift: {affinity: [TUR, USA], by: 0.02}}]}
-            none: {title: "Clear your throat again", narrative: "Turkey went on blocking both Finland and Sweden", text: "It is good for the polls.", weight: 1, do: [{shift: {affinity: [TUR, USA], by: -0.1}}]}
+            both:
+              title: "Silence for both"
+              narrative: "Turkey dropped its objection to both Finland and Sweden"
+              text: "You will be thanked by everybody, once."
+              weight: 1
+              do: [{shift: {affinity: [TUR, USA], by: 0.1}}]
+            one:
+              title: "Silence for the Finns"
+              narrative: "Turkey dropped its objection to Finland, but kept Sweden waiting"
+              text: "The Swedes may sign more papers."
+              weight: 5
+              do: [{shift: {affinity: [TUR, USA], by: 0.02}}]
+            none:
+              title: "Clear your throat again"
+              narrative: "Turkey went on blocking both Finland and Sweden"
+              text: "It is good for the polls."
+              weight: 1
+              do: [{shift: {affinity: [TUR, USA], by: -0.1}}]
     source: "background: Finland was in on 4 April 2023, Sweden on 7 March 2024"
-  july-2022: {title: "The door is open for a week", in_article: false, at: 2022-07-04, do: [{amend: {organisation: NATO, set: {open_to: everyone}}}]}
+  july-2022:
+    title: "The door is open for a week"
+    in_article: false
+    at: 2022-07-04
+    do: [{amend: {organisation: NATO, set: {open_to: everyone}}}]
   july-2022-over: {like: shut, at: 2022-07-12}
-  finland-asked: {like: guest, with: {it: FIN}, at: 2022-07-05, requires: "chosen(madrid-2022) != 'none' and not member(it, NATO)", title: "Finland is asked in", in_article: false}
-  sweden-asked: {like: guest, with: {it: SWE}, at: 2022-07-05, requires: "chosen(madrid-2022) == 'both' and not member(it, NATO)", title: "Sweden is asked in", in_article: false}
+  finland-asked:
+    like: guest
+    with: {it: FIN}
+    at: 2022-07-05
+    if: "chosen(madrid-2022) != 'none' and not member(it, NATO)"
+    title: "Finland is asked in"
+    in_article: false
+  sweden-asked:
+    like: guest
+    with: {it: SWE}
+    at: 2022-07-05
+    if: "chosen(madrid-2022) == 'both' and not member(it, NATO)"
+    title: "Sweden is asked in"
+    in_article: false
   vilnius-2023:
     title: "Vilnius: Ankara finds its pen"
     narrative: "Turkey dropped its objections at a summit in Vilnius"
     at: 2023-07-10
-    requires: "not member(SWE, NATO) and fact(turkish-ally)"
+    if: "not member(SWE, NATO) and fact(turkish-ally)"
     do:
       - shift: {affinity: [TUR, SWE], by: 0.2}
       - shift: {affinity: [TUR, USA], by: 0.1}
     source: "background"
-  july-2023: {title: "The door is open for a week", in_article: false, at: 2023-07-19, do: [{amend: {organisation: NATO, set: {open_to: everyone}}}]}
+  july-2023:
+    title: "The door is open for a week"
+    in_article: false
+    at: 2023-07-19
+    do: [{amend: {organisation: NATO, set: {open_to: everyone}}}]
   july-2023-over: {like: shut, at: 2023-07-27}
   sweden-at-last: {like: guest, with: {it: SWE}, at: 2023-07-20, title: "Sweden is asked in, at last", in_article: false}
   finland-at-last: {like: guest, with: {it: FIN}, at: 2023-07-20, title: "Finland is asked in, at last", in_article: false}

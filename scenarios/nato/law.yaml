@@ -64,13 +64,31 @@ organisations:
       session_month: 6
 
 units:
-  spearhead: {organisation: NATO, owner: USA, name: "American brigades in Europe", force: rapid_reaction_force, personnel: 20000, readiness: 0.8}
-  british-battlegroup: {organisation: NATO, owner: GBR, name: "British battlegroups", force: rapid_reaction_force, personnel: 6000, readiness: 0.7}
-  german-battlegroup: {organisation: NATO, owner: DEU, name: "German battlegroups", force: rapid_reaction_force, personnel: 5000, readiness: 0.5}
-  french-battlegroup: {organisation: NATO, owner: FRA, name: "French battlegroups", force: rapid_reaction_force, personnel: 5000, readiness: 0.7}
-  canadian-battlegroup: {organisation: NATO, owner: CAN, name: "Canadian battlegroup", force: rapid_reaction_force, personnel: 1500, readiness: 0.6}
-  dutch-patriots: {organisation: NATO, owner: NLD, name: "Dutch Patriot batteries", force: rapid_reaction_force, personnel: 400, readiness: 0.8}
-  american-blue: {organisation: NATO, owner: USA, name: "First Armoured Division", force: peacekeepers, personnel: 18000, readiness: 0.8}
+  spearhead: {organisation: NATO, owner: USA, name: "American brigades in Europe", force: force, personnel: 20000, readiness: 0.8}
+  british-battlegroup:
+    organisation: NATO
+    owner: GBR
+    name: "British battlegroups"
+    force: force
+    personnel: 6000
+    readiness: 0.7
+  german-battlegroup: {organisation: NATO, owner: DEU, name: "German battlegroups", force: force, personnel: 5000, readiness: 0.5}
+  french-battlegroup: {organisation: NATO, owner: FRA, name: "French battlegroups", force: force, personnel: 5000, readiness: 0.7}
+  canadian-battlegroup:
+    organisation: NATO
+    owner: CAN
+    name: "Canadian battlegroup"
+    force: force
+    personnel: 1500
+    readiness: 0.6
+  dutch-patriots: {organisation: NATO, owner: NLD, name: "Dutch Patriot batteries", force: force, personnel: 400, readiness: 0.8}
+  american-blue:
+    organisation: NATO
+    owner: USA
+    name: "First Armoured Division"
+    force: peacekeepers
+    personnel: 18000
+    readiness: 0.8
   british-blue: {organisation: NATO, owner: GBR, name: "British division", force: peacekeepers, personnel: 12000, readiness: 0.8}
   french-blue: {organisation: NATO, owner: FRA, name: "French division", force: peacekeepers, personnel: 8000, readiness: 0.7}
   german-blue: {organisation: NATO, owner: DEU, name: "German contingent", force: peacekeepers, personnel: 4000, readiness: 0.5}

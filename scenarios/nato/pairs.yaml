@@ -1,9 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Places on a scale, all judgements: 0.7 close, 0.5 allies, 0.2 polite, 0 nothing, -0.3 a quarrel, -0.9 war. `dependence` is arms, protection and
+# Places on a scale, all judgements: 0.7 close, 0.5 allies, 0.2 polite, 0 nothing, -0.3 a quarrel, -0.9 war. `dependence` is arms,
+# protection and
 # trade of the first on the second. The two of whom nothing is written are as close as the West is among itself.
 
 groups:
-  west: [USA, CAN, GBR, FRA, DEU, ITA, ESP, PRT, NLD, BEL, LUX, DNK, NOR, ISL, GRC, TUR, POL, CZE, HUN, SVK, ROU, BGR, EST, LVA, LTU, SVN, HRV, ALB, MKD, MNE, FIN, SWE]
+  west:
+    [USA, CAN, GBR, FRA, DEU, ITA, ESP, PRT, NLD, BEL, LUX, DNK, NOR, ISL, GRC, TUR, POL, CZE, HUN, SVK, ROU, BGR, EST, LVA, LTU,
+     SVN, HRV, ALB, MKD, MNE, FIN, SWE]
 
 pairs:
   west: {affinity: {1990: 0.4, 2004: 0.5}}

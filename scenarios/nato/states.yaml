@@ -1,13 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The thirty-two members of 2024 and whom they had to do with. Population, product and armies are rounded background, with a straight line
-# between 1990, 2005 and 2024; democracy and stability are judgements on the scales of the guide. Kosovo is a state of this scenario from the
+# The thirty-two members of 2024 and whom they had to do with. Population, product and armies are rounded background, with a
+# straight line
+# between 1990, 2005 and 2024; democracy and stability are judgements on the scales of the guide. Kosovo is a state of this
+# scenario from the
 # day on which its war began, since somebody has to be attacked.
 
 states:
 
   USA:
     name: United States
-    capital: {name: Washington, latitude: 38.9, longitude: -77.04}
+    capital: {name: Washington, at: [-77.04, 38.9]}
     neighbours: [CAN]
     towns:
       new-york: {name: New York, at: [-74.0, 40.7]}
@@ -20,7 +22,7 @@ states:
     great_power: true
   CAN:
     name: Canada
-    capital: {name: Ottawa, latitude: 45.42, longitude: -75.7}
+    capital: {name: Ottawa, at: [-75.7, 45.42]}
     neighbours: [USA]
     population: {1990: 28000000, 2005: 32000000, 2024: 41000000}
     gdp: {1990: 594000000000, 2005: 1173000000000, 2024: 2240000000000}
@@ -29,7 +31,7 @@ states:
     stability: 0.85
   GBR:
     name: United Kingdom
-    capital: {name: London, latitude: 51.51, longitude: -0.13}
+    capital: {name: London, at: [-0.13, 51.51]}
     towns:
       salisbury: {name: Salisbury, at: [-1.79, 51.07]}
     population: {1990: 57000000, 2005: 60000000, 2024: 69000000}
@@ -41,7 +43,7 @@ states:
     great_power: true
   FRA:
     name: France
-    capital: {name: Paris, latitude: 48.86, longitude: 2.35}
+    capital: {name: Paris, at: [2.35, 48.86]}
     neighbours: [BEL, LUX, DEU, ITA, ESP]
     population: {1990: 58000000, 2005: 63000000, 2024: 68000000}
     gdp: {1990: 1270000000000, 2005: 2196000000000, 2024: 3160000000000}
@@ -52,7 +54,7 @@ states:
     great_power: true
   DEU:
     name: Germany
-    capital: {name: Berlin, latitude: 52.52, longitude: 13.4}
+    capital: {name: Berlin, at: [13.4, 52.52]}
     neighbours: [DNK, POL, CZE, LUX, BEL, NLD, FRA]
     population: {1990: 79000000, 2005: 82000000, 2024: 84000000}
     gdp: {1990: 1772000000000, 2005: 2846000000000, 2024: 4660000000000}
@@ -61,7 +63,7 @@ states:
     stability: 0.85
   ITA:
     name: Italy
-    capital: {name: Rome, latitude: 41.9, longitude: 12.48}
+    capital: {name: Rome, at: [12.48, 41.9]}
     neighbours: [FRA, SVN]
     population: {1990: 57000000, 2005: 58000000, 2024: 59000000}
     gdp: {1990: 1181000000000, 2005: 1858000000000, 2024: 2370000000000}
@@ -70,7 +72,7 @@ states:
     stability: 0.7
   ESP:
     name: Spain
-    capital: {name: Madrid, latitude: 40.42, longitude: -3.7}
+    capital: {name: Madrid, at: [-3.7, 40.42]}
     neighbours: [FRA, PRT]
     population: {1990: 39000000, 2005: 44000000, 2024: 48000000}
     gdp: {1990: 535000000000, 2005: 1154000000000, 2024: 1720000000000}
@@ -79,7 +81,7 @@ states:
     stability: 0.75
   PRT:
     name: Portugal
-    capital: {name: Lisbon, latitude: 38.72, longitude: -9.14}
+    capital: {name: Lisbon, at: [-9.14, 38.72]}
     neighbours: [ESP]
     population: {1990: 10000000, 2005: 10500000, 2024: 10600000}
     gdp: {1990: 79000000000, 2005: 197000000000, 2024: 308000000000}
@@ -88,7 +90,7 @@ states:
     stability: 0.8
   NLD:
     name: Netherlands
-    capital: {name: The Hague, latitude: 52.08, longitude: 4.31}
+    capital: {name: The Hague, at: [4.31, 52.08]}
     neighbours: [BEL, DEU]
     population: {1990: 15000000, 2005: 16300000, 2024: 17900000}
     gdp: {1990: 318000000000, 2005: 685000000000, 2024: 1220000000000}
@@ -97,7 +99,7 @@ states:
     stability: 0.85
   BEL:
     name: Belgium
-    capital: {name: Brussels, latitude: 50.85, longitude: 4.35}
+    capital: {name: Brussels, at: [4.35, 50.85]}
     neighbours: [NLD, DEU, LUX, FRA]
     population: {1990: 10000000, 2005: 10500000, 2024: 11800000}
     gdp: {1990: 206000000000, 2005: 386000000000, 2024: 665000000000}
@@ -106,7 +108,7 @@ states:
     stability: 0.75
   LUX:
     name: Luxembourg
-    capital: {name: Luxembourg, latitude: 49.61, longitude: 6.13}
+    capital: {name: Luxembourg, at: [6.13, 49.61]}
     neighbours: [BEL, DEU, FRA]
     population: {1990: 380000, 2005: 470000, 2024: 670000}
     gdp: {1990: 13000000000, 2005: 37000000000, 2024: 93000000000}
@@ -115,7 +117,7 @@ states:
     stability: 0.9
   DNK:
     name: Denmark
-    capital: {name: Copenhagen, latitude: 55.68, longitude: 12.57}
+    capital: {name: Copenhagen, at: [12.57, 55.68]}
     neighbours: [DEU]
     population: {1990: 5100000, 2005: 5400000, 2024: 5900000}
     gdp: {1990: 138000000000, 2005: 264000000000, 2024: 430000000000}
@@ -124,7 +126,7 @@ states:
     stability: 0.9
   NOR:
     name: Norway
-    capital: {name: Oslo, latitude: 59.91, longitude: 10.75}
+    capital: {name: Oslo, at: [10.75, 59.91]}
     neighbours: [SWE, FIN, RUS]
     population: {1990: 4200000, 2005: 4600000, 2024: 5500000}
     gdp: {1990: 120000000000, 2005: 309000000000, 2024: 484000000000}
@@ -133,7 +135,7 @@ states:
     stability: 0.9
   ISL:
     name: Iceland
-    capital: {name: Reykjavik, latitude: 64.15, longitude: -21.94}
+    capital: {name: Reykjavik, at: [-21.94, 64.15]}
     population: {1990: 250000, 2005: 300000, 2024: 380000}
     gdp: {1990: 6500000000, 2005: 16800000000, 2024: 33000000000}
     active_military: {1990: 100, 2005: 100, 2024: 100}
@@ -141,7 +143,7 @@ states:
     stability: 0.9
   GRC:
     name: Greece
-    capital: {name: Athens, latitude: 37.98, longitude: 23.73}
+    capital: {name: Athens, at: [23.73, 37.98]}
     neighbours: [ALB, MKD, BGR, TUR]
     towns:
       alexandroupoli: {name: Alexandroupoli, at: [25.87, 40.85]}
@@ -152,7 +154,7 @@ states:
     stability: 0.7
   TUR:
     name: Turkey
-    capital: {name: Ankara, latitude: 39.93, longitude: 32.86}
+    capital: {name: Ankara, at: [32.86, 39.93]}
     neighbours: [GRC, BGR, GEO, IRQ, SYR]
     towns:
       gaziantep: {name: Gaziantep, at: [37.38, 37.06]}
@@ -164,7 +166,7 @@ states:
     stability: {1990: 0.6, 2005: 0.65, 2024: 0.55}
   POL:
     name: Poland
-    capital: {name: Warsaw, latitude: 52.23, longitude: 21.01}
+    capital: {name: Warsaw, at: [21.01, 52.23]}
     neighbours: [DEU, CZE, SVK, UKR, LTU, RUS]
     towns:
       rzeszow: {name: Rzeszów, at: [22.0, 50.04]}
@@ -176,7 +178,7 @@ states:
     stability: 0.75
   CZE:
     name: Czech Republic
-    capital: {name: Prague, latitude: 50.08, longitude: 14.44}
+    capital: {name: Prague, at: [14.44, 50.08]}
     neighbours: [DEU, POL, SVK]
     appears: 1993-01-01
     population: {1990: 10300000, 2005: 10200000, 2024: 10900000}
@@ -186,7 +188,7 @@ states:
     stability: 0.8
   HUN:
     name: Hungary
-    capital: {name: Budapest, latitude: 47.5, longitude: 19.04}
+    capital: {name: Budapest, at: [19.04, 47.5]}
     neighbours: [SVK, UKR, ROU, SRB, HRV, SVN]
     population: {1990: 10400000, 2005: 10100000, 2024: 9600000}
     gdp: {1990: 33000000000, 2005: 113000000000, 2024: 223000000000}
@@ -195,7 +197,7 @@ states:
     stability: 0.75
   SVK:
     name: Slovakia
-    capital: {name: Bratislava, latitude: 48.15, longitude: 17.11}
+    capital: {name: Bratislava, at: [17.11, 48.15]}
     neighbours: [CZE, POL, UKR, HUN]
     appears: 1993-01-01
     population: {1990: 5300000, 2005: 5400000, 2024: 5400000}
@@ -205,7 +207,7 @@ states:
     stability: 0.72
   ROU:
     name: Romania
-    capital: {name: Bucharest, latitude: 44.43, longitude: 26.1}
+    capital: {name: Bucharest, at: [26.1, 44.43]}
     neighbours: [UKR, HUN, SRB, BGR]
     population: {1990: 23000000, 2005: 21300000, 2024: 19000000}
     gdp: {1990: 39000000000, 2005: 99000000000, 2024: 383000000000}
@@ -214,7 +216,7 @@ states:
     stability: 0.65
   BGR:
     name: Bulgaria
-    capital: {name: Sofia, latitude: 42.7, longitude: 23.32}
+    capital: {name: Sofia, at: [23.32, 42.7]}
     neighbours: [ROU, SRB, MKD, GRC, TUR]
     population: {1990: 8700000, 2005: 7700000, 2024: 6400000}
     gdp: {1990: 20700000000, 2005: 29800000000, 2024: 112000000000}
@@ -223,7 +225,7 @@ states:
     stability: 0.65
   EST:
     name: Estonia
-    capital: {name: Tallinn, latitude: 59.44, longitude: 24.75}
+    capital: {name: Tallinn, at: [24.75, 59.44]}
     neighbours: [LVA, RUS]
     appears: 1991-09-06
     towns:
@@ -235,7 +237,7 @@ states:
     stability: 0.8
   LVA:
     name: Latvia
-    capital: {name: Riga, latitude: 56.95, longitude: 24.11}
+    capital: {name: Riga, at: [24.11, 56.95]}
     neighbours: [EST, LTU, RUS]
     appears: 1991-09-06
     population: {1990: 2660000, 2005: 2240000, 2024: 1870000}
@@ -245,7 +247,7 @@ states:
     stability: 0.72
   LTU:
     name: Lithuania
-    capital: {name: Vilnius, latitude: 54.69, longitude: 25.28}
+    capital: {name: Vilnius, at: [25.28, 54.69]}
     neighbours: [LVA, POL, RUS]
     appears: 1991-09-06
     population: {1990: 3700000, 2005: 3300000, 2024: 2900000}
@@ -255,7 +257,7 @@ states:
     stability: 0.75
   SVN:
     name: Slovenia
-    capital: {name: Ljubljana, latitude: 46.05, longitude: 14.51}
+    capital: {name: Ljubljana, at: [14.51, 46.05]}
     neighbours: [ITA, HUN, HRV]
     appears: 1992-01-15
     population: {1990: 2000000, 2005: 2000000, 2024: 2100000}
@@ -265,7 +267,7 @@ states:
     stability: 0.8
   HRV:
     name: Croatia
-    capital: {name: Zagreb, latitude: 45.81, longitude: 15.98}
+    capital: {name: Zagreb, at: [15.98, 45.81]}
     neighbours: [SVN, HUN, SRB, BIH, MNE]
     appears: 1992-01-15
     population: {1990: 4800000, 2005: 4300000, 2024: 3900000}
@@ -275,7 +277,7 @@ states:
     stability: 0.7
   ALB:
     name: Albania
-    capital: {name: Tirana, latitude: 41.33, longitude: 19.82}
+    capital: {name: Tirana, at: [19.82, 41.33]}
     neighbours: [MNE, SRB, MKD, GRC]
     population: {1990: 3300000, 2005: 3000000, 2024: 2700000}
     gdp: {1990: 2000000000, 2005: 8000000000, 2024: 27000000000}
@@ -284,7 +286,7 @@ states:
     stability: {1990: 0.35, 2005: 0.55, 2024: 0.6}
   MKD:
     name: North Macedonia
-    capital: {name: Skopje, latitude: 41.99, longitude: 21.43}
+    capital: {name: Skopje, at: [21.43, 41.99]}
     neighbours: [SRB, BGR, GRC, ALB]
     appears: 1991-11-20
     population: {1990: 2000000, 2005: 2060000, 2024: 1800000}
@@ -294,7 +296,7 @@ states:
     stability: 0.55
   MNE:
     name: Montenegro
-    capital: {name: Podgorica, latitude: 42.44, longitude: 19.26}
+    capital: {name: Podgorica, at: [19.26, 42.44]}
     neighbours: [HRV, BIH, SRB, ALB]
     appears: 2006-06-03
     population: {1990: 610000, 2005: 610000, 2024: 620000}
@@ -304,7 +306,7 @@ states:
     stability: 0.6
   FIN:
     name: Finland
-    capital: {name: Helsinki, latitude: 60.17, longitude: 24.94}
+    capital: {name: Helsinki, at: [24.94, 60.17]}
     neighbours: [SWE, NOR, RUS]
     population: {1990: 5000000, 2005: 5250000, 2024: 5600000}
     gdp: {1990: 141000000000, 2005: 205000000000, 2024: 300000000000}
@@ -313,7 +315,7 @@ states:
     stability: 0.9
   SWE:
     name: Sweden
-    capital: {name: Stockholm, latitude: 59.33, longitude: 18.07}
+    capital: {name: Stockholm, at: [18.07, 59.33]}
     neighbours: [NOR, FIN]
     population: {1990: 8600000, 2005: 9000000, 2024: 10600000}
     gdp: {1990: 262000000000, 2005: 392000000000, 2024: 610000000000}
@@ -322,7 +324,7 @@ states:
     stability: 0.88
   RUS:
     name: Russia
-    capital: {name: Moscow, latitude: 55.75, longitude: 37.62}
+    capital: {name: Moscow, at: [37.62, 55.75]}
     neighbours: [NOR, FIN, EST, LVA, LTU, POL, UKR, GEO]
     population: {1990: 148000000, 2005: 143000000, 2024: 144000000}
     gdp: {1990: 517000000000, 2005: 764000000000, 2024: 2170000000000}
@@ -332,7 +334,7 @@ states:
     great_power: true
   UKR:
     name: Ukraine
-    capital: {name: Kyiv, latitude: 50.45, longitude: 30.52}
+    capital: {name: Kyiv, at: [30.52, 50.45]}
     neighbours: [RUS, POL, SVK, HUN, ROU]
     appears: 1991-12-01
     towns:
@@ -345,7 +347,7 @@ states:
     stability: 0.55
   GEO:
     name: Georgia
-    capital: {name: Tbilisi, latitude: 41.72, longitude: 44.79}
+    capital: {name: Tbilisi, at: [44.79, 41.72]}
     neighbours: [RUS, TUR]
     appears: 1991-12-26
     population: {1990: 4800000, 2005: 4000000, 2024: 3700000}
@@ -355,7 +357,7 @@ states:
     stability: 0.5
   SRB:
     name: Serbia
-    capital: {name: Belgrade, latitude: 44.79, longitude: 20.45}
+    capital: {name: Belgrade, at: [20.45, 44.79]}
     neighbours: [HUN, ROU, BGR, MKD, XKX, ALB, MNE, BIH, HRV]
     population: {1990: 9500000, 2005: 7400000, 2024: 6600000}
     gdp: {1990: 30000000000, 2005: 28000000000, 2024: 89000000000}
@@ -364,7 +366,7 @@ states:
     stability: 0.6
   XKX:
     name: Kosovo
-    capital: {name: Pristina, latitude: 42.66, longitude: 21.17}
+    capital: {name: Pristina, at: [21.17, 42.66]}
     neighbours: [SRB]
     appears: 1998-02-28
     towns:
@@ -377,7 +379,7 @@ states:
     stability: 0.45
   BIH:
     name: Bosnia and Herzegovina
-    capital: {name: Sarajevo, latitude: 43.86, longitude: 18.41}
+    capital: {name: Sarajevo, at: [18.41, 43.86]}
     neighbours: [HRV, SRB, MNE]
     appears: 1992-04-06
     towns:
@@ -390,7 +392,7 @@ states:
     stability: {1990: 0.2, 2005: 0.5, 2024: 0.5}
   IRQ:
     name: Iraq
-    capital: {name: Baghdad, latitude: 33.31, longitude: 44.36}
+    capital: {name: Baghdad, at: [44.36, 33.31]}
     neighbours: [TUR, SYR]
     population: {1990: 18000000, 2005: 28000000, 2024: 45000000}
     gdp: {1990: 60000000000, 2005: 50000000000, 2024: 280000000000}
@@ -399,7 +401,7 @@ states:
     stability: {1990: 0.6, 2005: 0.25, 2024: 0.4}
   SYR:
     name: Syria
-    capital: {name: Damascus, latitude: 33.51, longitude: 36.29}
+    capital: {name: Damascus, at: [36.29, 33.51]}
     neighbours: [TUR, IRQ]
     population: {1990: 12400000, 2005: 18000000, 2024: 24000000}
     gdp: {1990: 12000000000, 2005: 29000000000, 2024: 12000000000}
@@ -408,7 +410,7 @@ states:
     stability: {1990: 0.65, 2005: 0.65, 2024: 0.2}
   AFG:
     name: Afghanistan
-    capital: {name: Kabul, latitude: 34.53, longitude: 69.17}
+    capital: {name: Kabul, at: [69.17, 34.53]}
     towns:
       kandahar: {name: Kandahar, at: [65.7, 31.61]}
     population: {1990: 12000000, 2005: 24000000, 2024: 42000000}

@@ -39,11 +39,11 @@ indicators:
 templates:
   militia:
     on: {what: crisis_opened, crisis: rivas-2013}
-    requires: "stock(nicaragua-fuel) >= months"
+    if: "stock(nicaragua-fuel) >= months"
     do: [{enlist: {of: rivas-2013, men: 300}}]
   column:
     on: {what: crisis_opened, crisis: rivas-2013}
-    requires: "variable(nicoya-trust) < points"
+    if: "variable(nicoya-trust) < points"
     do: [{enlist: {of: rivas-2013, side: challenger, men: 700}}]
 
 events:

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The asks, their bills and scenes, the summits and the plots are invented. The allies speak as governments, and no line is a quotation.
+# The asks, their bills and scenes, the summits and the plots are invented. The allies speak as governments, and no line is a
+# quotation.
 calendar:
   state: NIC
   opens: 2012-03-19
@@ -25,7 +26,7 @@ calendar:
   allies:
     SIB:
       lean: 8.3  # offsets what the voyage costs it
-      scene: ice
+      picture: ice
       sways: DOM
       line: "Your rebellion was concluded in 2011. We have the report."
       hopeful: "Your undertaking has been included in the plan. The plan is law."
@@ -42,7 +43,7 @@ calendar:
         favour: "Krasnoyarsk finds your file, which is a good one, and reminds Santo Domingo who ships its oil."
     CUB:
       lean: -1.0
-      scene: harbour
+      picture: harbour
       sways: SIB
       line: "We taught you to make a revolution. We did mention keeping it."
       hopeful: "Good. You see how easy it is when you listen?"
@@ -59,7 +60,7 @@ calendar:
         favour: "The coasters already have steam up. Cuba will explain it to Krasnoyarsk, in short words."
     DOM:
       lean: -1.0
-      scene: bay
+      picture: bay
       sways: CUB
       line: "Nicaraguans shooting at Nicaraguans. Where we come from, that is a party system."
       hopeful: "We have told Congress that you are improving. Please do."
@@ -192,7 +193,7 @@ calendar:
         The Pacific Fleet has no port that does not freeze. You have one that you cannot dredge. A lease is proposed. The term
         is the one that you gave the Americans in 1914, so it is traditional.
       bill: {independence: 14}
-      calls:
+      occasions:
         - day: 2012-08-13
           text: >-
             A Siberian cruiser has come to Corinto for repairs, and its crew has planted potatoes. The admiral has brought the
@@ -213,7 +214,7 @@ calendar:
         We are tired of saying please at the canal. Give us a strip from Corinto to Bluefields, and we shall lay a railway on
         it. The rails will take our spare convoy. We do not foresee needing it for anything.
       bill: {independence: 8}
-      calls:
+      occasions:
         - day: 2012-09-24
           text: >-
             The surveyors have drawn the line with a ruler, through a lake. Siberia is ready to load the rails. Your general
@@ -235,7 +236,7 @@ calendar:
         Since 1983 our people have drunk roasted acorns, and been told that it is coffee. A congress is coming, and the
         leadership wishes to surprise them. We shall take all of it. The price was fixed in 1981.
       bill: {office: 11}
-      calls:
+      occasions:
         - day: 2012-12-10
           text: >-
             The first beans are drying in Matagalpa, and a Brazilian buyer is offering four times the Siberian price. The
@@ -256,7 +257,7 @@ calendar:
         The Emperor believes that our allies are imaginary. It would be useful to show him some. One battalion will do, provided
         that it has seen action and can be made to look warm.
       bill: {office: 5, troops: 0.25}
-      calls:
+      occasions:
         - day: 2012-10-01
           text: >-
             Siberia wants your jungle battalion on the Songhua in time for the November parade. The greatcoats have come, in one
@@ -277,7 +278,7 @@ calendar:
         The Politburo would like to hear, once, that an ally has asked for less. It would have a great effect. A letter has been
         drafted in which you discover a surplus.
       bill: {office: 6}
-      calls:
+      occasions:
         - day: 2012-08-27
           text: >-
             The harvest is standing in Khakassia for want of diesel, and your tankers are the nearest to hand. The letter about
@@ -298,7 +299,7 @@ calendar:
         We had rebels in our mountains once. You have never heard of them, and that is our method. Give us a desk in every
         police post in the south. You are too fond of people to do it properly.
       bill: {independence: 10}
-      calls:
+      occasions:
         - day: 2012-06-25
           text: >-
             Sixty Cubans in new shirts have landed at Bluefields with a card index. Their first proposal is to move every family
@@ -321,7 +322,7 @@ calendar:
         it had better go to somebody who can pronounce the place.
       bill: {independence: 8}
       offends: DOM
-      calls:
+      occasions:
         - day: 2012-07-30
           text: >-
             Cuban engineers have chosen the only dry ground in Bluefields, where the Dominican lobster company has its ice
@@ -342,7 +343,7 @@ calendar:
         come so naturally from you, who are known to be impulsive.
       bill: {office: 3}
       offends: SIB
-      calls:
+      occasions:
         - day: 2012-09-10
           text: >-
             The autumn exercise has ended with a Siberian colonel ordering his men to dig in below the tide line. Cuba has
@@ -364,7 +365,7 @@ calendar:
         Our oil must pass the canal, and yours need not. When the locks are next found to need paint, we shall ask for a loan.
         In 1979 we did not ask what you would give back.
       bill: {office: 5}
-      calls:
+      occasions:
         - day: 2012-11-05
           text: >-
             Cuba's tankers have lain three weeks off Balboa, being inspected. Its hospitals are operating by daylight. A coaster
@@ -385,7 +386,7 @@ calendar:
         A third of our island still ticks. You have empty valleys where a child can drink the milk. We ask for room for twenty
         thousand. We sent you that many teachers, and did not count them at the time.
       bill: {office: 10}
-      calls:
+      occasions:
         - day: 2012-07-09
           text: >-
             The first ship is at anchor, with six hundred families and their hens. The valley turns out not to be empty: you
@@ -405,7 +406,7 @@ calendar:
         Congress will not send boys to die for a government that wins by ninety-four per cent. Lose something. A few town halls
         would do. You may find that people who can vote against you do not bother to walk.
       bill: {office: 13}
-      calls:
+      occasions:
         - day: 2012-11-12
           text: >-
             The ballots are at the printer's, who asks how many lines to rule. Your own count says that you would lose Granada,
@@ -427,7 +428,7 @@ calendar:
         could call foreign agents with a straight face.
       bill: {office: 7}
       offends: CUB
-      calls:
+      occasions:
         - day: 2012-07-16
           text: >-
             The anniversary of the revolution is the day for pardons. The decree is ready. The mothers of your own dead have
@@ -449,7 +450,7 @@ calendar:
         Siberia keeps one convoy at anchor in case you are invaded, and our sugar rots. Tell them that you can manage. Their
         marines would be twenty-five days late in any case, and ours only five.
       bill: {office: 4, independence: 3}
-      calls:
+      occasions:
         - day: 2012-06-18
           text: >-
             The grinding is over at Barahona, and they are storing sugar in the cinema. Krasnoyarsk will release the convoy on
@@ -471,7 +472,7 @@ calendar:
         You grow the best coffee left on earth, and swap it for spare parts. Let our brokers sell it in the South. They take
         only a third, and Congress is always tender towards a country that owes it commission.
       bill: {office: 4, independence: 7}
-      calls:
+      occasions:
         - day: 2012-12-17
           text: >-
             The brokers have come to Jinotega in white suits, to look at the bushes. Their contract runs for twenty years, and
@@ -491,7 +492,7 @@ calendar:
         The cocaine on our beaches comes wrapped in your army's newspaper. We know which colonel. We understand that he is your
         best, and a hero, but we should like to hear it from him, in court.
       bill: {office: 4, independence: 3, troops: 0.15}
-      calls:
+      occasions:
         - day: 2012-08-20
           text: >-
             A Dominican judge has sent the warrant. The colonel says that he has paid his regiment out of his own pocket for two

@@ -6,7 +6,7 @@ cards:
   lake-boats:
     bookmark: before-the-rains
     seats: [NIC]
-    comes: 2012-05-14
+    at: 2012-05-14
     place: Rivas
     picture: lake
     speaker: {office: commander}
@@ -38,7 +38,7 @@ cards:
   flood:
     bookmark: before-the-rains
     seats: [NIC]
-    comes: 2012-10-22
+    at: 2012-10-22
     place: Corinto
     picture: pipes
     speaker: {office: minister of energy}
@@ -65,7 +65,7 @@ cards:
   christmas:
     bookmark: before-the-rains
     seats: [NIC]
-    comes: 2012-12-20
+    at: 2012-12-20
     place: Peñas Blancas
     picture: border
     speaker: {office: commander}
@@ -93,10 +93,9 @@ cards:
     bookmark: before-the-rains
     seats: [NIC]
     rate: 0.3
-    when: >-
+    if: >-
       today < '2013-05-01' and (pledge_kept(corinto) or pledge_kept(bluefields) or pledge_kept(advisers) or
       pledge_kept(railway))
-    once: true
     place: León
     picture: plaza
     speaker: {office: minister}
@@ -124,10 +123,9 @@ cards:
     bookmark: before-the-rains
     seats: [NIC]
     rate: 0.35
-    when: >-
+    if: >-
       today < '2013-05-01' and (pledge_broken(corinto) or pledge_broken(railway) or pledge_broken(coffee-for-siberia) or
       pledge_broken(manchuria) or pledge_broken(tankers-back))
-    once: true
     place: Corinto
     picture: bay
     speaker: {office: minister of energy}
@@ -155,10 +153,9 @@ cards:
     bookmark: before-the-rains
     seats: [NIC]
     rate: 0.35
-    when: >-
+    if: >-
       today < '2013-05-01' and (pledge_broken(advisers) or pledge_broken(bluefields) or pledge_broken(cuban-general) or
       pledge_broken(fuel-for-cuba) or pledge_broken(clean-land))
-    once: true
     place: Bluefields
     picture: harbour
     speaker: {office: minister}
@@ -186,10 +183,9 @@ cards:
     bookmark: before-the-rains
     seats: [NIC]
     rate: 0.35
-    when: >-
+    if: >-
       today < '2013-05-01' and (pledge_broken(election) or pledge_broken(amnesty) or pledge_broken(sugar) or
       pledge_broken(coffee-for-dominicans) or pledge_broken(the-colonel))
-    once: true
     place: capital
     picture: office
     speaker: {office: foreign minister}
@@ -217,8 +213,7 @@ cards:
     bookmark: before-the-rains
     seats: [NIC]
     rate: 0.3
-    when: "today < '2013-05-01' and variable(nicoya-trust) >= 3"
-    once: true
+    if: "today < '2013-05-01' and variable(nicoya-trust) >= 3"
     place: Peñas Blancas
     picture: jungle
     speaker: {office: commander}
@@ -247,8 +242,7 @@ cards:
     seats: [NIC]
     since: 2013-01-14
     rate: 0.3
-    when: "today < '2013-05-01' and variable(nicoya-trust) < 3"
-    once: true
+    if: "today < '2013-05-01' and variable(nicoya-trust) < 3"
     place: Rivas
     picture: jungle
     speaker: {office: commander}
@@ -280,8 +274,7 @@ cards:
     bookmark: before-the-rains
     seats: [NIC]
     rate: 0.4
-    when: "today < '2013-05-01' and stock(nicaragua-fuel) < 2 and today > '2012-06-01'"
-    once: true
+    if: "today < '2013-05-01' and stock(nicaragua-fuel) < 2 and today > '2012-06-01'"
     place: Corinto
     picture: bay
     speaker: {office: minister of energy}
@@ -309,8 +302,7 @@ cards:
     bookmark: before-the-rains
     seats: [NIC]
     rate: 0.3
-    when: "today < '2013-05-01' and fired(good-offices)"
-    once: true
+    if: "today < '2013-05-01' and fired(good-offices)"
     place: San José
     picture: hall
     speaker: {office: foreign minister}

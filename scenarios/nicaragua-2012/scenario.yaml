@@ -26,11 +26,11 @@ remove:
   - bases.penas-blancas
   - bases.limon-station
   - supplies.rivas-stores
-  - states.SIB.objectives
-  - states.CUB.objectives
-  - states.DOM.objectives
-  - states.NIC.objectives
-  - states.CRI.objectives
+  - states.SIB.goals
+  - states.CUB.goals
+  - states.DOM.goals
+  - states.NIC.goals
+  - states.CRI.goals
 include: [border.yaml, calendar.yaml, cards.yaml]
 
 organisations:
@@ -80,40 +80,40 @@ bookmarks:
     day: 2012-03-19
     until: 2013-10-31
     title: "Before the Rains"
-    line: "Your ally is 25 days away. The rebels walk."
-    story: >-
+    summary: "Your ally is 25 days away. The rebels walk."
+    briefing: >-
       The joint force is back in Cuba. In May 2013 the sons of the Contras will walk out of Nicoya to seize Rivas, and their
       junta in exile is already touring your allies. Siberia is 25 days away, Cuba four and the Dominicans five. Each can veto.
-    scene: jungle
-    heat: 2
-    more: false
+    picture: jungle
+    difficulty: middling
+    generic_cards: false
     places:
       Peñas Blancas: [-85.62, 11.21]
       Corinto: [-87.17, 12.48]
     seats:
       NIC:
-        line: "Little to give, and three allies who want it."
+        summary: "Little to give, and three allies who want it."
         office: president
-        aims:
+        goals:
           security:
             title: "Security"
             text: "How little land and life the rebels' offensive costs."
             score: "security(NIC) / 100"
-            day: 2013-10-31
+            at: 2013-10-31
             won: "The junta has not got the country that it had printed stamps for."
             lost: "The south has paid for everything that the treaty left unsaid."
           office:
             title: "Office"
             text: "What is left of your standing with the Front and the villages."
             score: "office(NIC) / 100"
-            day: 2013-10-31
+            at: 2013-10-31
             won: "The square still fills on the nineteenth of July, without lorries."
             lost: "The murals of you are not being touched up."
           independence:
             title: "Independence"
             text: "How little you have signed away."
             score: "independence(NIC) / 100"
-            day: 2013-10-31
+            at: 2013-10-31
             won: "Sandino would have grumbled, and kept his hat on."
             lost: "Sandino went into the hills over less than you have signed."
 
@@ -121,38 +121,38 @@ endings:
   own-machetes:
     title: "With What We Had"
     narrative: "Nicaragua held out against the rebels without any troops from its allies."
-    condition: 'security(NIC) >= 50 and granted(rivas-2013) < "peacekeepers"'
+    if: 'security(NIC) >= 50 and granted(rivas-2013) < "peacekeepers"'
     text: >-
       The rebels have not won, and no ally was voted to stop them. The telegrams of congratulation take less than twenty-five
       days.
   free-country:
     title: "A Free Country"
     narrative: "The council stood by Nicaragua, which held out against the rebels and kept its independence."
-    condition: "security(NIC) >= 50 and office(NIC) >= 50 and independence(NIC) >= 50"
+    if: "security(NIC) >= 50 and office(NIC) >= 50 and independence(NIC) >= 50"
     text: >-
       The council stood by its poorest member, and the junta is still in exile. Nicaragua has had foreign help and remained
       Nicaragua, which its historians had thought impossible.
   new-marines:
     title: "The New Marines"
     narrative: "Nicaragua held out against the rebels, but had signed much of its sovereignty away to its allies."
-    condition: "security(NIC) >= 50 and independence(NIC) < 50"
+    if: "security(NIC) >= 50 and independence(NIC) < 50"
     text: "The junta is still in exile. It says that you have sold the country to foreigners, and for once it has the documents."
   empty-square:
     title: "The Empty Square"
     narrative: "Nicaragua held out against the rebels, but the price of the allies' votes had cost the government its popularity."
-    condition: "security(NIC) >= 50"
+    if: "security(NIC) >= 50"
     text: "The junta is still in exile. The villages paid for the allies' votes, and stay away from your rallies."
   rebels-walk:
     title: "The Rebels Walked Faster"
     narrative: "The council voted troops, but the offensive still cost Nicaragua's south dearly."
-    condition: 'granted(rivas-2013) >= "peacekeepers"'
+    if: 'granted(rivas-2013) >= "peacekeepers"'
     text: >-
       The council voted troops, and the south has still paid dearly. It is thirty-five kilometres from the border to Rivas, and
       a good deal more from anywhere else.
   family-quarrel:
     title: "A Family Quarrel"
     narrative: "Nicaragua called on its allies, who treated the offensive as a quarrel among Nicaraguans."
-    condition: "flag(appealed)"
+    if: "flag(appealed)"
     text: >-
       You called, and no ally sent troops. The alliance hopes that Nicaraguans will settle their differences, and asks to which
       of them it should address the oil.
@@ -169,5 +169,5 @@ measures:
 
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
-  troops_matter: {mean: "security(NIC)", given: 'granted(rivas-2013) >= "peacekeepers"', at_least: 65}
-  alone_is_costly: {mean: "security(NIC)", given: 'granted(rivas-2013) < "peacekeepers"', at_most: 40}
+  troops_matter: {mean: "security(NIC)", if: 'granted(rivas-2013) >= "peacekeepers"', at_least: 65}
+  alone_is_costly: {mean: "security(NIC)", if: 'granted(rivas-2013) < "peacekeepers"', at_most: 40}

@@ -6,18 +6,20 @@ bookmarks:
     day: 2026-03-11
     until: 2028-03-10
     title: "The Empty Chair"
-    line: "The record ends here. Nobody knows what comes next."
-    story: "The war in Ukraine is in its fifth year, and Iran is being bombed. Armenia has initialled a peace and has not sat in its chair at the alliance for two years. It has not given the chair back, either."
-    scene: night
-    heat: 2
+    summary: "The record ends here. Nobody knows what comes next."
+    briefing: >-
+      The war in Ukraine is in its fifth year, and Iran is being bombed. Armenia has initialled a peace and has not sat in its
+      chair at the alliance for two years. It has not given the chair back, either.
+    picture: night
+    difficulty: middling
     places:
       Meghri: [46.24, 38.90]
       Metsamor: [44.15, 40.18]
     seats:
       ARM:
-        line: "Half out of the door, with a peace not yet signed."
+        summary: "Half out of the door, with a peace not yet signed."
         office: minister
-        aims:
+        goals:
           peace:
             title: "The peace is signed"
             text: "The dispute with Azerbaijan is settled."
@@ -31,26 +33,26 @@ bookmarks:
             title: "Out, and the door is not slammed"
             text: "You have left the alliance, and Russia's grievance is below 0.3."
             condition: 'not member(ARM, CSTO) and grievance(RUS, ARM) < 0.3'
-            day: 2028-02-29
+            at: 2028-02-29
             won: "You gave the chair back, and Moscow signed for it."
             lost: "There was no quiet way out of that door."
           mandate:
             title: "The country stays with you, whole"
             text: "The government is not overthrown, and no war costs you land."
             condition: 'not overthrown(ARM) and not lost_land(ARM)'
-            day: 2028-02-29
+            at: 2028-02-29
             always: true
             won: "The same government, and the same map behind it."
             lost: "The map or the portrait beside it had to be changed."
       TJK:
-        line: "A long river, and shots from the other bank."
+        summary: "A long river, and shots from the other bank."
         office: commander
-        aims:
+        goals:
           river:
             title: "Allies may guard the river"
             text: "You are a member, and the charter allows troops on an unagreed border without a ruling."
             condition: 'member(TJK, CSTO) and troops_allowed(CSTO, border)'
-            day: 2028-02-29
+            at: 2028-02-29
             won: "Shots across the river are now the alliance's business."
             lost: "The river is long, and it is yours alone."
             headline: "A river for six"
@@ -59,7 +61,7 @@ bookmarks:
             title: "The border guards come home"
             text: "Fewer than 20 of your soldiers are killed, and no war costs you land."
             condition: 'soldiers_lost(TJK) < 20 and not lost_land(TJK)'
-            day: 2028-02-29
+            at: 2028-02-29
             always: true
             won: "The posts are where they were, and nearly all who manned them are well."
             lost: "The border cost more than you had promised."
@@ -67,18 +69,18 @@ bookmarks:
             title: "The capital stays calm"
             text: "No crisis is open in the country, and the government has not been overthrown."
             condition: 'crises(TJK) == 0 and not overthrown(TJK)'
-            day: 2028-02-29
+            at: 2028-02-29
             won: "The loudest thing in Dushanbe is still the flag."
             lost: "It is not calm, whatever the television says."
       KAZ:
-        line: "On good terms with everybody, which is a full-time job."
+        summary: "On good terms with everybody, which is a full-time job."
         office: foreign minister
-        aims:
+        goals:
           allies:
             title: "Six chairs stay at the table"
             text: "Kazakhstan and Armenia are both members, even if frozen."
             condition: 'member(KAZ, CSTO) and member(ARM, CSTO)'
-            day: 2028-02-29
+            at: 2028-02-29
             won: "Armenia's chair is still there. With it the room is less Russian."
             lost: "A chair has been carried out, and Moscow's looks larger."
             headline: "Six chairs"
@@ -87,13 +89,13 @@ bookmarks:
             title: "No new duties"
             text: "You are a member, no majority can decide on troops, and an unagreed border still needs a ruling."
             condition: 'member(KAZ, CSTO) and not by_ballot(CSTO, use_of_force) and not troops_allowed(CSTO, border)'
-            day: 2028-02-29
+            at: 2028-02-29
             won: "The alliance asks no more soldiers of you than it did."
             lost: "The alliance is no longer the comfortable one that you knew."
           january:
             title: "No second January"
             text: "No crisis is open in the country, and the government has not been overthrown."
             condition: 'crises(KAZ) == 0 and not overthrown(KAZ)'
-            day: 2028-02-29
+            at: 2028-02-29
             won: "The country is quiet, and January is a month again."
             lost: "People have begun to say \"January\" in that voice again."

@@ -6,20 +6,21 @@ cards:
   the-invoice:
     bookmark: the-empty-chair
     seats: [ARM]
-    calls: trust
+    meter: trust
     opens: true
-    when: 'status(ARM, CSTO) == "frozen" and arrears(ARM, CSTO) > 0'
-    once: true
+    if: 'status(ARM, CSTO) == "frozen" and arrears(ARM, CSTO) > 0'
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: secretary general}
     title: "The alliance sends its bill"
-    text: "You froze your membership in 2024 and have paid no dues since. The alliance has sent the bill again, and mentions the article on arrears twice. Paying would be a first step back. Publishing it would be a step out."
+    text: >-
+      You froze your membership in 2024 and have paid no dues since. The alliance has sent the bill again, and mentions the
+      article on arrears twice. Paying would be a first step back. Publishing it would be a step out.
     stake: "Back in, or further out"
     answers:
       pay:
         title: "Pay two years' dues"
-        act: money
+        icon: money
         costs: {treasury: 2}
         works:
           says: "Your arrears fall, and a return is easier. Your voters ask what they have bought."
@@ -31,7 +32,7 @@ cards:
             - shift: {grievance: [RUS, ARM], by: -0.1}
       publish:
         title: "Publish it beside your appeal of 2022"
-        act: home
+        icon: home
         works:
           says: "Armenians like the alliance even less. Moscow resents it."
           narrative: "Armenia published the alliance's bill beside its own unanswered appeal of 2022"
@@ -45,20 +46,21 @@ cards:
   an-invitation:
     bookmark: the-empty-chair
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 2026-05-01
-    when: "member(ARM, CSTO)"
-    once: true
+    if: "member(ARM, CSTO)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
     title: "Two summits on one day"
-    text: "Moscow and Brussels have invited you for the same day, and both call it a coincidence. Moscow would talk about why the alliance failed you. Brussels would talk about visas and markets, but not about soldiers."
+    text: >-
+      Moscow and Brussels have invited you for the same day, and both call it a coincidence. Moscow would talk about why the
+      alliance failed you. Brussels would talk about visas and markets, but not about soldiers.
     stake: "Which way you face"
     answers:
       east:
         title: "Fly to Moscow"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "You are less bitter about the alliance, and a return is easier."
@@ -70,7 +72,7 @@ cards:
             - shift: {affinity: [ARM, RUS], by: 0.1, lasting: true}
       west:
         title: "Fly to Brussels"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "You are closer to the West and a little freer of Russia, which resents it."
@@ -85,21 +87,22 @@ cards:
   the-empty-chair:
     bookmark: the-empty-chair
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 2026-11-01
     opens: true
-    when: 'status(ARM, CSTO) == "frozen"'
-    once: true
+    if: 'status(ARM, CSTO) == "frozen"'
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: secretary general}
     title: "The empty chair"
-    text: "The allies ask you to make up your mind before their summit. You can return only if your government has got over its grievance, and give notice only if it has not. Nobody else has offered you a guarantee."
+    text: >-
+      The allies ask you to make up your mind before their summit. You can return only if your government has got over its
+      grievance, and give notice only if it has not. Nobody else has offered you a guarantee.
     stake: "Your membership"
     answers:
       return:
         title: "Take your seat again"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         order: {kind: membership, option: unfreeze}
         works:
@@ -110,7 +113,7 @@ cards:
             - shift: {boldness: AZE, by: -0.05}
       notice:
         title: "Give notice to leave"
-        act: law
+        icon: law
         costs: {influence: 2}
         order: {kind: membership, option: give_notice}
         works:
@@ -121,8 +124,8 @@ cards:
             - shift: {affinity: [ARM, USA], by: 0.12, lasting: true}
       part:
         title: "Leave as friends: pay up, keep the base"
-        when: "base_open(gyumri)"
-        act: law
+        if: "base_open(gyumri)"
+        icon: law
         costs: {influence: 2, treasury: 3}
         order: {kind: membership, option: give_notice}
         works:
@@ -133,7 +136,7 @@ cards:
             - shift: {dependence: [ARM, RUS], by: 0.05}
       wait:
         title: "Leave the chair empty"
-        act: talk
+        icon: talk
         works:
           says: "Nothing is decided. Moscow is losing patience."
           narrative: "Armenia again left its chair empty, neither returning nor leaving"
@@ -146,19 +149,20 @@ cards:
   the-lease:
     bookmark: the-empty-chair
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 2026-08-01
-    when: "base_open(gyumri)"
-    once: true
+    if: "base_open(gyumri)"
     place: Gyumri
     speaker: {office: minister}
     title: "The base at Gyumri"
-    text: "Your own deputies ask what the Russian base at Gyumri is for. Your generals say that it is there against Turkey, and that it should go only after peace with both neighbours. The lease runs until 2044."
+    text: >-
+      Your own deputies ask what the Russian base at Gyumri is for. Your generals say that it is there against Turkey, and that it
+      should go only after peace with both neighbours. The lease runs until 2044.
     stake: "Your last tie to Moscow"
     answers:
       close:
         title: "Close the base"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "The base is closed. You are far freer of Russia, and Baku is much bolder."
@@ -173,7 +177,7 @@ cards:
             - shift: {boldness: AZE, by: 0.2}
       disown:
         title: "Say that the lease stands"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow is mollified. Your voters are not."
           narrative: "{leader} confirmed Russia's lease on Gyumri, despite calls to end it"
@@ -187,19 +191,20 @@ cards:
   the-road-south:
     bookmark: the-empty-chair
     seats: [ARM]
-    calls: threat
+    meter: threat
     opens: true
-    when: "disputed(ARM, AZE) and not at_war(ARM, AZE)"
-    once: true
+    if: "disputed(ARM, AZE) and not at_war(ARM, AZE)"
     place: Meghri
     speaker: {office: envoy, of: USA}
     title: "The road to Nakhchivan"
-    text: "An American company is to run the road from Azerbaijan to Nakhchivan across your land. Baku wants its drivers never to meet your officers. Russia and Iran want no Americans on that border at all."
+    text: >-
+      An American company is to run the road from Azerbaijan to Nakhchivan across your land. Baku wants its drivers never to meet
+      your officers. Russia and Iran want no Americans on that border at all.
     stake: "A step towards peace, and who guards it"
     answers:
       scanners:
         title: "Accept, with scanners instead of officers"
-        act: talk
+        icon: talk
         costs: {treasury: 1}
         works:
           says: "Baku and Washington are warmer, and a treaty is nearer. Moscow and Tehran are not pleased."
@@ -212,7 +217,7 @@ cards:
             - shift: {affinity: [ARM, IRN], by: -0.15}
       russians:
         title: "Give Russia a share in the road"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow owes you, and you depend on it more. Washington is annoyed."
           narrative: "Armenia gave Russia a share in the road to Nakhchivan"
@@ -224,7 +229,7 @@ cards:
             - shift: {affinity: [ARM, USA], by: -0.15}
       flag:
         title: "Insist on your own checkpoint"
-        act: home
+        icon: home
         works:
           says: "The flag looks well on television. Baku is losing patience."
           narrative: "Armenia insisted on its own checkpoint on the road to Nakhchivan"
@@ -237,20 +242,21 @@ cards:
   the-preamble:
     bookmark: the-empty-chair
     seats: [ARM]
-    calls: home
+    meter: home
     since: 2026-09-01
     opens: true
-    when: "disputed(ARM, AZE) and not at_war(ARM, AZE) and affinity(ARM, AZE) > -0.3"
-    once: true
+    if: "disputed(ARM, AZE) and not at_war(ARM, AZE) and affinity(ARM, AZE) > -0.3"
     place: capital
     speaker: {office: foreign minister}
     title: "One line in the constitution"
-    text: "Baku will sign the peace treaty once your constitution no longer refers to union with Karabakh. Only a referendum can remove the line, and you might lose it. With peace you would hardly need an alliance."
+    text: >-
+      Baku will sign the peace treaty once your constitution no longer refers to union with Karabakh. Only a referendum can remove
+      the line, and you might lose it. With peace you would hardly need an alliance.
     stake: "Peace with Azerbaijan"
     answers:
       campaign:
         title: "Call the referendum, and campaign hard"
-        act: law
+        icon: law
         costs: {influence: 3, treasury: 3}
         chance: 0.75
         works:
@@ -271,7 +277,7 @@ cards:
             - shift: {boldness: AZE, by: 0.1}
       draft:
         title: "Call it, and keep your distance"
-        act: law
+        icon: law
         costs: {influence: 1}
         chance: 0.45
         works:
@@ -292,7 +298,7 @@ cards:
             - shift: {boldness: AZE, by: 0.1}
       court:
         title: "Refuse to rewrite it for Baku"
-        act: home
+        icon: home
         works:
           says: "Your people approve. Peace is further off."
           narrative: "{leader} refused to rewrite the constitution for Baku"
@@ -305,18 +311,19 @@ cards:
   the-marker:
     bookmark: the-empty-chair
     seats: [ARM]
-    calls: home
-    when: "disputed(ARM, AZE) and not at_war(ARM, AZE)"
-    once: true
+    meter: home
+    if: "disputed(ARM, AZE) and not at_war(ARM, AZE)"
     place: edge
     speaker: {office: minister}
     title: "An orchard on the wrong side"
-    text: "The border commission has reached a village whose orchard lies on Azerbaijan's side of the Soviet map. The villagers are sitting in the orchard. Baku is watching to see whether you mean what you sign."
+    text: >-
+      The border commission has reached a village whose orchard lies on Azerbaijan's side of the Soviet map. The villagers are
+      sitting in the orchard. Baku is watching to see whether you mean what you sign.
     stake: "Apricots, or a treaty"
     answers:
       yield:
         title: "Follow the map, and compensate them"
-        act: money
+        icon: money
         costs: {treasury: 2}
         works:
           says: "Baku trusts you more, and a treaty is nearer."
@@ -326,7 +333,7 @@ cards:
             - shift: {affinity: [ARM, AZE], by: 0.18, lasting: true}
       stop:
         title: "Halt the commission"
-        act: home
+        icon: home
         works:
           says: "The village keeps its apricots. Baku is colder."
           narrative: "Armenia halted the marking of its border over a village's orchard"
@@ -339,20 +346,21 @@ cards:
   the-reactor:
     bookmark: the-empty-chair
     seats: [ARM, KAZ]
-    calls: home
+    meter: home
     since: 2027-01-01
-    calm: true
-    when: "dependence(me, RUS) > 0.1"
-    once: true
+    peacetime: true
+    if: "dependence(me, RUS) > 0.1"
     place: capital
     speaker: {office: minister of energy}
     title: "Who builds the reactor?"
-    text: "You need another nuclear power station. Russia would build it on credit and supply its fuel for sixty years. The Americans want cash. Either offer comes with sixty years of friendship."
+    text: >-
+      You need another nuclear power station. Russia would build it on credit and supply its fuel for sixty years. The Americans
+      want cash. Either offer comes with sixty years of friendship.
     stake: "Sixty years of dependence"
     answers:
       repair:
         title: "Take the Russian offer"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow is pleased. You depend on it much more."
           narrative: "{state} ordered a nuclear power station from Russia"
@@ -362,7 +370,7 @@ cards:
             - shift: {grievance: [RUS, me], by: -0.15}
       tender:
         title: "Pay for the American one"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "You depend much less on Russia, which resents it."
@@ -376,20 +384,21 @@ cards:
   shots-across-the-panj:
     bookmark: the-empty-chair
     seats: [TJK]
-    calls: threat
+    meter: threat
     opens: true
-    when: "member(TJK, CSTO) and disputed(AFG, TJK)"
-    once: true
+    if: "member(TJK, CSTO) and disputed(AFG, TJK)"
     presumes: "fact(alliance)"
     place: edge
     speaker: {office: commander}
     title: "Shots across the Panj"
-    text: "Gunmen from Afghanistan have killed Chinese workers on your side of the river. Beijing wants to guard its people itself. The alliance has promised you a fortified border since 2013, and has so far delivered a plan."
+    text: >-
+      Gunmen from Afghanistan have killed Chinese workers on your side of the river. Beijing wants to guard its people itself. The
+      alliance has promised you a fortified border since 2013, and has so far delivered a plan.
     stake: "Who guards your border"
     answers:
       china:
         title: "Let China man the posts"
-        act: pledge
+        icon: pledge
         works:
           says: "Your border is better guarded. You depend on China, and Moscow resents it."
           narrative: "Tajikistan let China man posts on its Afghan border"
@@ -401,7 +410,7 @@ cards:
             - shift: {grievance: [RUS, TJK], by: 0.18}
       allies:
         title: "Call the allies to exercise on the river"
-        act: appeal
+        icon: appeal
         costs: {influence: 1, treasury: 1}
         works:
           says: "The exercise is called. Each ally decides whether to come."
@@ -411,8 +420,8 @@ cards:
             - shift: {dependence: [TJK, RUS], by: 0.04}
       clause:
         title: "Propose troops for border attacks"
-        when: "not troops_allowed(CSTO, border)"
-        act: law
+        if: "not troops_allowed(CSTO, border)"
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council. Kazakhstan fears the bill."
@@ -422,7 +431,7 @@ cards:
             - shift: {grievance: [KAZ, TJK], by: 0.05}
       taliban:
         title: "Talk to the Taliban at last"
-        act: talk
+        icon: talk
         works:
           says: "Relations with Kabul improve. You had sworn never to do this."
           narrative: "Tajikistan opened talks with the Taliban"
@@ -435,20 +444,21 @@ cards:
   raids-on-the-hostels:
     bookmark: the-empty-chair
     seats: [TJK]
-    calls: home
+    meter: home
     since: 2026-06-01
-    when: "dependence(TJK, RUS) > 0.2 and base_open(base-201)"
-    once: true
+    if: "dependence(TJK, RUS) > 0.2 and base_open(base-201)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: ambassador}
     title: "Raids on the hostels"
-    text: "Russian police are raiding Tajik workers' hostels and offering a choice between deportation and the army. Their wages keep your country fed. Your one lever is Russia's largest base abroad, which stands on your soil."
+    text: >-
+      Russian police are raiding Tajik workers' hostels and offering a choice between deportation and the army. Their wages keep
+      your country fed. Your one lever is Russia's largest base abroad, which stands on your soil.
     stake: "Your workers, and Russia's base"
     answers:
       protest:
         title: "Protest, and question the lease"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Your people are proud of you, and cooler towards the alliance. Moscow resents it."
@@ -460,7 +470,7 @@ cards:
             - shift: {grievance_with: [TJK, CSTO], by: 0.1}
       close:
         title: "Close the base"
-        act: law
+        icon: law
         costs: {influence: 3, treasury: 2}
         works:
           says: "The base is closed and Moscow is furious. You face Afghanistan with fewer friends."
@@ -475,7 +485,7 @@ cards:
             - shift: {boldness: AFG, by: 0.2}
       quiet:
         title: "Say nothing"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow owes you a favour. Every family has noticed your silence."
           narrative: "Tajikistan kept silent about raids on its workers in Russia"
@@ -487,21 +497,22 @@ cards:
   before-the-succession:
     bookmark: the-empty-chair
     seats: [TJK, KAZ]
-    calls: home
+    meter: home
     since: 2026-10-01
     opens: true
-    when: 'status(me, CSTO) == "member" and not by_ballot(CSTO, use_of_force)'
-    once: true
+    if: 'status(me, CSTO) == "member" and not by_ballot(CSTO, use_of_force)'
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: minister}
     title: "Insurance for a succession"
-    text: "Power here will change hands before long, and that is when risings happen. Allied troops could come, unless one member objects. You can try to end that veto, yours included, or pay for a guard of your own."
+    text: >-
+      Power here will change hands before long, and that is when risings happen. Allied troops could come, unless one member
+      objects. You can try to end that veto, yours included, or pay for a guard of your own.
     stake: "Who would save your heir"
     answers:
       troops:
         title: "Propose majority voting on troops"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council."
@@ -511,7 +522,7 @@ cards:
             - propose_amendment: {organisation: CSTO, by: me, set: {votes: {use_of_force: majority}}}
       guard:
         title: "Build up your own guard"
-        act: arms
+        icon: arms
         costs: {treasury: 3}
         works:
           says: "Your rule is steadier, and your troops readier."
@@ -524,21 +535,22 @@ cards:
   a-bridge-to-yerevan:
     bookmark: the-empty-chair
     seats: [KAZ, TJK]
-    calls: trust
+    meter: trust
     since: 2026-04-01
     opens: true
-    when: 'status(ARM, CSTO) == "frozen" and status(me, CSTO) == "member"'
-    once: true
+    if: 'status(ARM, CSTO) == "frozen" and status(me, CSTO) == "member"'
     presumes: "fact(alliance)"
     place: Yerevan
     speaker: {office: secretary general}
     title: "What to do about Armenia"
-    text: "Armenia has not attended or paid for two years. It might return if an ally admitted that it was attacked in 2022 and left alone. Saying so would offend Azerbaijan, whose ports carry Central Asia's trade to the west."
+    text: >-
+      Armenia has not attended or paid for two years. It might return if an ally admitted that it was attacked in 2022 and left
+      alone. Saying so would offend Azerbaijan, whose ports carry Central Asia's trade to the west.
     stake: "Six members, or five"
     answers:
       admit:
         title: "Say that the alliance failed Armenia"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Armenia is much less bitter. Baku is offended, and Moscow embarrassed."
@@ -552,7 +564,7 @@ cards:
             - shift: {grievance: [RUS, me], by: 0.08}
       push:
         title: "Tell it to pay or go"
-        act: talk
+        icon: talk
         works:
           says: "Baku is pleased. Armenia is closer to leaving."
           narrative: "{leader} told Armenia to pay its dues or leave"
@@ -567,19 +579,20 @@ cards:
   an-army-of-turkic-states:
     bookmark: the-empty-chair
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2026-07-01
-    when: "member(KAZ, CSTO) and present(TUR)"
-    once: true
+    if: "member(KAZ, CSTO) and present(TUR)"
     place: capital
     speaker: {office: envoy, of: TUR}
     title: "An offer from Ankara"
-    text: "Turkey proposes joint exercises of the Turkic states, and a drone factory in Kazakhstan. It is a NATO member, and Moscow would see the beginnings of a rival alliance. Your generals have seen what those drones can do."
+    text: >-
+      Turkey proposes joint exercises of the Turkic states, and a drone factory in Kazakhstan. It is a NATO member, and Moscow
+      would see the beginnings of a rival alliance. Your generals have seen what those drones can do.
     stake: "A second alliance"
     answers:
       both:
         title: "Accept both"
-        act: arms
+        icon: arms
         costs: {treasury: 2, influence: 1}
         works:
           says: "Your army is much readier, and freer of Russia. Moscow resents it."
@@ -593,7 +606,7 @@ cards:
             - shift: {opinion: [KAZ, CSTO], by: -0.08}
       factory:
         title: "Buy the factory, and skip the exercises"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "Your army is readier. Moscow grumbles."
@@ -603,7 +616,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.06}
       decline:
         title: "Decline, and tell Moscow so"
-        act: talk
+        icon: talk
         works:
           says: "Moscow owes you a favour. Ankara is cooler."
           narrative: "Kazakhstan turned down military ties with Turkey, to please Moscow"

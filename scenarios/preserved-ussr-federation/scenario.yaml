@@ -1,11 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The second start of the preserved Union: no coup comes, and the tighter treaty of August 1991 is signed by nine.
-format: 3
+format: 4
 id: preserved-ussr-federation
 title: "The preserved Union as a federation of nine, 1991 to 2024"
-premise: "No coup interrupted Mikhail Gorbachev's reform of the Soviet Union, and on 20 August 1991 nine republics signed his new Union treaty. It gave the centre a tax of its own and a single army, and required five years' notice of secession. Russia and Ukraine regretted it almost at once."
-summary: "No coup comes, and the treaty of 20 August 1991 is signed: nine republics, a Union tax, one army and five years' notice to leave. Russia and Ukraine already regret it."
-briefing: "The Union has its own tax and one army, and Ukraine is inside it. The republics signed under the eyes of that army, and each clause can still be taken back."
+premise: >-
+  No coup interrupted Mikhail Gorbachev's reform of the Soviet Union, and on 20 August 1991 nine republics signed his new Union
+  treaty. It gave the centre a tax of its own and a single army, and required five years' notice of secession. Russia and Ukraine
+  regretted it almost at once.
+summary: >-
+  No coup comes, and the treaty of 20 August 1991 is signed: nine republics, a Union tax, one army and five years' notice to
+  leave. Russia and Ukraine already regret it.
+briefing: >-
+  The Union has its own tax and one army, and Ukraine is inside it. The republics signed under the eyes of that army, and each
+  clause can still be taken back.
 extends: preserved-ussr
 diverges: 1991-08-20   # its parent's record is that of the confederation
 replace: [reference, expect]
@@ -45,7 +52,9 @@ events:
           state: RUS
           title: "The Union tax"
           presumes: "fact(union)"
-          text: "The treaty lets the Union tax your citizens. Your deputies never ratified that clause, and the tax offices are in Russian buildings."
+          text: >-
+            The treaty lets the Union tax your citizens. Your deputies never ratified that clause, and the tax offices are in
+            Russian buildings.
           days: 14
           recorded: concede
           options:
@@ -80,10 +89,12 @@ bookmarks:
   the-union-that-stayed:
     day: 1991-08-20
     title: "The Treaty of August"
-    line: "No coup. Nine republics, one tax, one army."
-    story: "The radio plays no ballet this morning. Nine republics sign a federation with its own tax, one army and five years' notice to leave. Russia's deputies have not read the tax clause yet. Ukraine's have read the one about leaving."
+    summary: "No coup. Nine republics, one tax, one army."
+    briefing: >-
+      The radio plays no ballet this morning. Nine republics sign a federation with its own tax, one army and five years' notice
+      to leave. Russia's deputies have not read the tax clause yet. Ukraine's have read the one about leaving.
     seats:
-      UKR: {line: "You signed. Half of your country did not."}
+      UKR: {summary: "You signed. Half of your country did not."}
 
 expect:
   it-mostly-holds: {share: "flag(union-ended)", at_most: 0.3}

@@ -8,14 +8,16 @@ events:
     title: "Russia cannot pay its regions"
     after: crash
     delay: 75
-    requires: "present(UNI) and member(RUS, USS) and not flag(marshals) and variable(resources-clause) < 2"
+    if: "present(UNI) and member(RUS, USS) and not flag(marshals) and variable(resources-clause) < 2"
     do:
       - choice:
           state: RUS
           picture: office
           title: "Nothing for the regions"
           presumes: "fact(presidency)"
-          text: "Subsidies hold Russia together, and since the crash you cannot borrow them. The Kremlin would guarantee a loan, for a share of the oil. Only a popular government could raise taxes this winter."
+          text: >-
+            Subsidies hold Russia together, and since the crash you cannot borrow them. The Kremlin would guarantee a loan, for a
+            share of the oil. Only a popular government could raise taxes this winter.
           days: 14
           recorded: oil
           options:
@@ -23,7 +25,7 @@ events:
               title: "Raise taxes"
               narrative: "{leader} raised taxes after the crash to keep up the subsidies to Russia's regions"
               text: "You spend the trust that you have earned."
-              condition: "legitimacy(RUS) >= 0.55"
+              if: "legitimacy(RUS) >= 0.55"
               weight: 4
               do: [{shift: {legitimacy: RUS, by: -0.1}}]
             oil:
@@ -36,14 +38,14 @@ events:
               title: "Give the rockets back"
               narrative: "Russia, unable to pay both its regions and its rocket forces, returned the rockets to the Union"
               text: "The Union takes their payroll and the nuclear briefcase."
-              condition: "commands(RUS, rocket-forces)"
+              if: "commands(RUS, rocket-forces)"
               weight: "max(0, affinity(RUS, UNI) - variable(nationalists))"
               do: [{garrison: {id: rocket-forces, commander: UNI}}, {set: {variable: army-clause, to: 1}}]
             caucasus:
               title: "Stop paying for Chechnya"
               narrative: "Russia stopped the subsidies that had kept Chechnya in the federation, and Grozny went its own way"
               text: "The others are paid. Chechnya goes, and Kazan takes note."
-              condition: "fired(chechnya) and not flag(chechnya-lost) and not crisis_open(chechen-war)"
+              if: "fired(chechnya) and not flag(chechnya-lost) and not crisis_open(chechen-war)"
               weight: 0.1
               do:
                 - set: {flag: chechnya-lost, to: true}
@@ -55,7 +57,7 @@ events:
     title: "The south asks the Union to make good its losses"
     after: crash
     delay: 200
-    requires: >-
+    if: >-
       present(UNI) and not flag(marshals) and (member(AZE, USS) and opinion(AZE, USS) + variable(goodwill) < 0.7
       or member(TKM, USS) and opinion(TKM, USS) + variable(goodwill) < 0.7
       or member(UZB, USS) and opinion(UZB, USS) + variable(goodwill) < 0.7)
@@ -65,7 +67,9 @@ events:
           picture: hall
           title: "The south's ultimatum"
           presumes: "fact(presidency)"
-          text: "The exporters of oil, gas and cotton kept their earnings in Moscow's banks, and lost them in the crash. They want 900 million, or a looser Union. If you refuse, any of them whose support is now under 70 may leave by summer."
+          text: >-
+            The exporters of oil, gas and cotton kept their earnings in Moscow's banks, and lost them in the crash. They want 900
+            million, or a looser Union. If you refuse, any of them whose support is now under 70 may leave by summer.
           days: 14
           recorded: refuse
           options:
@@ -73,21 +77,21 @@ events:
               title: "Make good their losses"
               narrative: "{leader} repaid what the south had lost in Moscow's banks"
               text: "They stay, and you give up nothing but cash."
-              condition: "balance(union) >= 900"
+              if: "balance(union) >= 900"
               weight: "balance(union) / 200"
               do: [{shift: {balance: union, by: -900}}]
             tax:
               title: "Give up the Union tax"
               narrative: "{leader} gave up the Union's tax to keep the south from leaving"
               text: "They stay. You live on contributions again."
-              condition: "variable(tax-clause) == 2"
+              if: "variable(tax-clause) == 2"
               weight: 0.2
               do: [{set: {variable: tax-clause, to: 1}}, {shift: {variable: goodwill, by: 0.02}}]
             army:
               title: "Pay them with the army"
               narrative: "{leader} shared out the armed forces to keep the south from leaving"
               text: "They stay. All forces are shared out, the rockets to Russia."
-              condition: "variable(army-clause) > 0 and commands(UNI, rocket-forces)"
+              if: "variable(army-clause) > 0 and commands(UNI, rocket-forces)"
               weight: "0.5 * (2 - variable(army-clause))"
               do: [{set: {variable: army-clause, to: 0}}, {shift: {variable: goodwill, by: 0.02}}]
             refuse:
@@ -104,14 +108,16 @@ events:
     title: "Kazakhstan is asked to keep the south in the Union"
     after: southern-ultimatum
     delay: 25
-    requires: "present(UNI) and member(KAZ, USS) and chosen(southern-ultimatum) == 'refuse'"
+    if: "present(UNI) and member(KAZ, USS) and chosen(southern-ultimatum) == 'refuse'"
     do:
       - choice:
           state: KAZ
           picture: hall
           title: "Empty chairs"
           presumes: "fact(presidency)"
-          text: "The Kremlin will not repay what the south lost in the crash, and your neighbours are drafting their farewells. Russia could find the money. It would do so for a friend whom Moscow owes favours, or for a price."
+          text: >-
+            The Kremlin will not repay what the south lost in the crash, and your neighbours are drafting their farewells. Russia
+            could find the money. It would do so for a friend whom Moscow owes favours, or for a price.
           days: 14
           recorded: aside
           options:
@@ -119,21 +125,21 @@ events:
               title: "Call in your favours"
               narrative: "{leader} called in Kazakhstan's favours in Moscow to have the south repaid"
               text: "The south is repaid, and Moscow owes you nothing."
-              condition: "debt(RUS, KAZ) + debt(UNI, KAZ) >= 0.3"
+              if: "debt(RUS, KAZ) + debt(UNI, KAZ) >= 0.3"
               weight: 3
               do: [{set: {debt: [RUS, KAZ], to: 0}}, {set: {debt: [UNI, KAZ], to: 0}}]
             pipeline:
               title: "Sell Russia your pipeline"
               narrative: "Kazakhstan sold its eastern pipeline to Russia to have the south repaid"
               text: "The south is repaid. Your own route is gone."
-              condition: "flag(kazakh-oil)"
+              if: "flag(kazakh-oil)"
               weight: "opinion(KAZ, USS)"
               do: [{set: {flag: kazakh-oil, to: false}}, {shift: {opinion: [RUS, USS], by: 0.05}}]
             turn:
               title: "Give up the rotation"
               narrative: "Kazakhstan agreed to end the rotating presidency, which was Russia's price for repaying the south"
               text: "The south is repaid. The presidency no longer rotates."
-              condition: "variable(presidency-clause) == 2"
+              if: "variable(presidency-clause) == 2"
               weight: "opinion(KAZ, USS)"
               do: [{set: {variable: presidency-clause, to: 0}}, {shift: {opinion: [RUS, USS], by: 0.04}}]
             aside:
@@ -143,7 +149,7 @@ events:
               weight: 1
   south-repaid:
     on: {what: option_chosen, crisis: kazakh-mediation}
-    requires: "chosen(kazakh-mediation) != 'aside'"
+    if: "chosen(kazakh-mediation) != 'aside'"
     do:
       - shift: {opinion: [AZE, USS], by: 0.3}
       - shift: {opinion: [TKM, USS], by: 0.3}
@@ -153,13 +159,17 @@ events:
     title: "{it} has had no money from Moscow"
     after: southern-ultimatum
     delay: 70
-    requires: "member(it, USS) and chosen(southern-ultimatum) == 'refuse' and not fired(south-repaid) and opinion(it, USS) + variable(goodwill) < 0.4 and not flag(marshals)"
+    if: >-
+      member(it, USS) and chosen(southern-ultimatum) == 'refuse' and not fired(south-repaid) and opinion(it, USS) +
+      variable(goodwill) < 0.4 and not flag(marshals)
     do:
       - choice:
           state: it
           title: "The ultimatum expires"
           presumes: "fact(union) and member(it, USS)"
-          text: "Your export earnings vanished in Moscow's banks, and nobody will repay them. Parliament has a declaration of independence before it, and waits to see which way you nod."
+          text: >-
+            Your export earnings vanished in Moscow's banks, and nobody will repay them. Parliament has a declaration of
+            independence before it, and waits to see which way you nod.
           days: 14
           recorded: stay
           options:
@@ -180,13 +190,15 @@ events:
     title: "Uzbekistan's Russian officers resign as exiles arm across the border"
     after: crash
     delay: 350
-    requires: "commands(UZB, turkestan-district)"
+    if: "commands(UZB, turkestan-district)"
     do:
       - choice:
           state: UZB
           picture: column
           title: "An army without colonels"
-          text: "Most of your senior officers are Russians, and since the crash their pay buys nothing. They will stay for hard currency, or under Russia's flag. Exiles from Namangan wait in Afghanistan for them to go."
+          text: >-
+            Most of your senior officers are Russians, and since the crash their pay buys nothing. They will stay for hard
+            currency, or under Russia's flag. Exiles from Namangan wait in Afghanistan for them to go.
           days: 14
           recorded: russia
           options:
@@ -194,13 +206,13 @@ events:
               title: "Pay them in dollars"
               narrative: "Uzbekistan kept its Russian officers by paying them with the dollars from its cotton"
               text: "The cotton that you sold abroad keeps the army yours."
-              condition: "chosen(sowing-plan) == 'export'"
+              if: "chosen(sowing-plan) == 'export'"
               weight: 8
             transfers:
               title: "Sign your transfers over to them"
               narrative: "Uzbekistan kept its Russian officers by signing its transfers from Moscow over to them"
               text: "The army stays yours. You will pay in more than you receive."
-              condition: "present(UNI) and member(UZB, USS) and transfer(UZB, union) > contribution(UZB, union)"
+              if: "present(UNI) and member(UZB, USS) and transfer(UZB, union) > contribution(UZB, union)"
               weight: 4
               do: [{set: {transfer: [UZB, union], to: 0}}, {shift: {spending: union, by: 60}}]
             russia:
@@ -220,11 +232,19 @@ events:
     narrative: "armed exiles crossed from Afghanistan to overthrow the government in Tashkent"
     hazard: 6
     when: "chosen(officers-leave) == 'promote'"
-    crisis: {kind: insurgency, target: UZB, aggressor: AFG, aim: power, intensity: 0.65, external: 0.6, clarity: 0.6, loyalty: 0.4}
+    crisis:
+      kind: insurgency
+      target: UZB
+      aggressor: AFG
+      aim: power
+      intensity: 0.65
+      external: 0.6
+      clarity: 0.6
+      loyalty: 0.4
   officers-trained:
     title: "Uzbek officers take back the Turkestan district"
     narrative: "newly trained Uzbek officers took back the command of their army"
     after: officers-leave
     delay: 730
-    requires: "chosen(officers-leave) == 'russia' and commands(RUS, turkestan-district)"
+    if: "chosen(officers-leave) == 'russia' and commands(RUS, turkestan-district)"
     do: [{garrison: {id: turkestan-district, commander: UZB}}]

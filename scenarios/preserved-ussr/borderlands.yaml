@@ -15,15 +15,18 @@ events:
           picture: steppe
           title: "Warheads and gas"
           presumes: "garrison_troops(ukrainian-rockets) > 0"
-          text: "You host 176 missiles that you cannot fire, and burn gas that you cannot pay for. Moscow offers to settle both matters. The Americans offer to settle one."
+          text: >-
+            You host 176 missiles that you cannot fire, and burn gas that you cannot pay for. Moscow offers to settle both
+            matters. The Americans offer to settle one.
           days: 14
           recorded: disarm
           options:
             associate:
               title: "Associate with the Union"
-              narrative: "Ukraine gave up the nuclear warheads on its soil and became an associate of the Union, in return for cheap gas"
+              narrative: >-
+                Ukraine gave up the nuclear warheads on its soil and became an associate of the Union, in return for cheap gas
               text: "Cheap gas and a shared fleet. The warheads leave."
-              condition: "fact(union)"
+              if: "fact(union)"
               weight: "0.2 + variable(gas-debt) + variable(goodwill)"
               do:
                 - observer: {organisation: USS, state: UKR}
@@ -39,7 +42,7 @@ events:
               title: "Trade them to Russia for gas"
               narrative: "Ukraine traded the nuclear warheads on its soil for the cancellation of its gas debt to Russia"
               text: "The warheads leave, and the debt is cancelled."
-              condition: "flag(union-ended)"
+              if: "flag(union-ended)"
               weight: "0.5 + variable(gas-debt)"
               do:
                 - garrison: {id: ukrainian-rockets, troops: 0}
@@ -72,7 +75,8 @@ events:
   loose-warheads:
     title: "Loose warheads: the 43rd Rocket Army swears an oath to Kyiv, and Washington stops all lending"
     narrative: "the 43rd Rocket Army swore an oath to Kyiv, and Washington stopped all lending"
-    when: "(present(UNI) or chosen(warheads) == 'keep') and commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0"
+    when: >-
+      (present(UNI) or chosen(warheads) == 'keep') and commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0
     do:
       - set: {flag: western-loans, to: false}
       - shift: {affinity: [UKR, USA], by: -0.35, lasting: true}
@@ -90,7 +94,9 @@ events:
           state: UKR
           title: "A chair at the table"
           presumes: "fact(union)"
-          text: "Donetsk and Kharkiv sell everything that they make to the Union and have no vote in it. Lviv promises a general strike if you sign."
+          text: >-
+            Donetsk and Kharkiv sell everything that they make to the Union and have no vote in it. Lviv promises a general strike
+            if you sign.
           days: 14
           recorded: wait
           options:
@@ -164,13 +170,15 @@ events:
   gas-stops:
     on: {what: option_chosen, crisis: gas-valve}
     once: false
-    requires: "chosen(gas-valve) == 'cut'"
+    if: "chosen(gas-valve) == 'cut'"
     do: [{pressure: {kind: gas_cut, from: RUS, on: UKR, strength: 0.6, days: 40}}]
 
   crimea:
     title: "Crimea's parliament asks to join Russia"
     hazard: 0.15
-    when: "variable(nationalists) == 1 and variable(crimean-unrest) > 0.4 and not member(UKR, USS) and not flag(crimea-lost) and not (commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0)"
+    when: >-
+      variable(nationalists) == 1 and variable(crimean-unrest) > 0.4 and not member(UKR, USS) and not flag(crimea-lost) and not
+      (commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0)
     once: false
     cooldown: 2500
     do:
@@ -178,13 +186,16 @@ events:
           state: RUS
           title: "An appeal from Simferopol"
           presumes: "variable(nationalists) == 1"
-          text: "Your coalition has promised to protect Russians everywhere, and Crimea has taken it at its word. Kazakhstan is listening as closely as Ukraine."
+          text: >-
+            Your coalition has promised to protect Russians everywhere, and Crimea has taken it at its word. Kazakhstan is
+            listening as closely as Ukraine.
           days: 14
           recorded: refuse
           options:
             back:
               title: "Send arms and volunteers"
-              narrative: "Russia answered an appeal from Crimea's parliament with arms and volunteers, at the cost of its Western loans"
+              narrative: >-
+                Russia answered an appeal from Crimea's parliament with arms and volunteers, at the cost of its Western loans
               text: "A rising begins. Western loans stop. Republics draw away."
               weight: "0.4 + variable(crimean-unrest) + boldness(RUS)"
               do:
@@ -207,7 +218,7 @@ events:
     narrative: "armed men backed by Russia seized Crimea's airfields"
     on: {what: option_chosen, crisis: crimea}
     once: false
-    requires: "chosen(crimea) == 'back'"
+    if: "chosen(crimea) == 'back'"
     crisis:
       kind: insurgency
       target: UKR
@@ -239,7 +250,9 @@ events:
       - choice:
           state: KAZ
           title: "Which way does the oil go?"
-          text: "A pipe to the north is cheap, pays Moscow a fee, and has a Russian hand on the valve. A pipe to China means five years of debt, and then you need nobody."
+          text: >-
+            A pipe to the north is cheap, pays Moscow a fee, and has a Russian hand on the valve. A pipe to China means five years
+            of debt, and then you need nobody.
           days: 14
           recorded: north
           options:
@@ -269,7 +282,7 @@ events:
     narrative: "Kazakh oil reached China and paid off the debt for the pipeline"
     after: caspian-oil
     delay: 1825
-    requires: "chosen(caspian-oil) == 'east' and flag(kazakh-oil)"
+    if: "chosen(caspian-oil) == 'east' and flag(kazakh-oil)"
     do:
       - shift: {opinion: [KAZ, USS], by: -0.18}
       - shift: {dependence: [KAZ, RUS], by: -0.2, lasting: true}
@@ -307,7 +320,9 @@ events:
           state: UZB
           title: "A treaty named for your capital"
           presumes: "fact(alliance) and member(UZB, CSTO)"
-          text: "You have the strongest army in Central Asia, and the treaty would send it to other people's wars. It would also bring other people's armies to yours."
+          text: >-
+            You have the strongest army in Central Asia, and the treaty would send it to other people's wars. It would also bring
+            other people's armies to yours.
           days: 14
           recorded: quit
           options:
@@ -340,7 +355,9 @@ events:
           state: UZB
           picture: market
           title: "Five months without pensions"
-          text: "Moscow's money used to pay the valley's pensions. Now the old sit on the road, and their sons stand behind them. The police doubt that they could hold Andijan. The cotton barons have money, and you govern through them."
+          text: >-
+            Moscow's money used to pay the valley's pensions. Now the old sit on the road, and their sons stand behind them. The
+            police doubt that they could hold Andijan. The cotton barons have money, and you govern through them.
           days: 14
           recorded: barons
           options:
@@ -360,7 +377,7 @@ events:
     title: "The Fergana valley rises over unpaid pensions"
     narrative: "the Fergana valley in Uzbekistan rose over unpaid pensions"
     on: {what: option_chosen, crisis: unpaid-pensions}
-    requires: "chosen(unpaid-pensions) == 'police'"
+    if: "chosen(unpaid-pensions) == 'police'"
     once: false
     crisis: {kind: unrest, target: UZB, intensity: 0.6, external: 0.2, clarity: 0.4, decay: 0.3}
 
@@ -392,13 +409,15 @@ events:
     title: "Baku and Yerevan both call on the Union's army"
     after: karabakh-war
     delay: 20
-    requires: "present(UNI) and member(AZE, USS) and crisis_open(karabakh-war)"
+    if: "present(UNI) and member(AZE, USS) and crisis_open(karabakh-war)"
     do:
       - choice:
           state: UNI
           title: "Two guarantees"
           presumes: "fact(union-army) and member(AZE, USS) and crisis_open(karabakh-war)"
-          text: "The Union treaty promises Azerbaijan its borders. The security treaty promises Armenia help. Both capitals have sent the relevant page to the same general."
+          text: >-
+            The Union treaty promises Azerbaijan its borders. The security treaty promises Armenia help. Both capitals have sent
+            the relevant page to the same general.
           days: 14
           recorded: between
           options:
@@ -406,7 +425,7 @@ events:
               title: "Stand by the Union's republic"
               narrative: "{leader}, called on by both Baku and Yerevan, lent Azerbaijan 5,000 men of the Union's 4th Army"
               text: "The 4th Army lends Azerbaijan 5,000 men."
-              condition: "commands(UNI, baku-army)"
+              if: "commands(UNI, baku-army)"
               weight: 0.8
               do:
                 - enlist: {of: karabakh-war, side: challenger, men: 5000}
@@ -441,7 +460,9 @@ events:
       - choice:
           state: ARM
           title: "Districts for a railway"
-          text: "You would return the districts around Karabakh, and Azerbaijan would reopen the railway. Those districts are Karabakh's trenches. Your generals come from there."
+          text: >-
+            You would return the districts around Karabakh, and Azerbaijan would reopen the railway. Those districts are
+            Karabakh's trenches. Your generals come from there.
           days: 14
           recorded: dig
           options:
@@ -462,7 +483,7 @@ events:
   railway-offer:
     title: "Armenia offers the districts around Karabakh for an open railway"
     on: {what: option_chosen, crisis: railway-talks}
-    requires: "chosen(railway-talks) == 'offer'"
+    if: "chosen(railway-talks) == 'offer'"
     once: false
     do:
       - choice:
@@ -493,7 +514,9 @@ events:
   baku-decides:
     title: "Oil has bought Azerbaijan a new army"
     hazard: 0.15
-    when: "variable(oil-price) == 1 and commands(AZE, baku-army) and disputed(ARM, AZE) and not flag(karabakh-lost) and not at_war(AZE, ARM)"
+    when: >-
+      variable(oil-price) == 1 and commands(AZE, baku-army) and disputed(ARM, AZE) and not flag(karabakh-lost) and not at_war(AZE,
+      ARM)
     once: false
     cooldown: 2500
     do:
@@ -523,7 +546,7 @@ events:
     narrative: "Azerbaijan went to war for Karabakh once more"
     on: {what: option_chosen, crisis: baku-decides}
     once: false
-    requires: "chosen(baku-decides) == 'attack'"
+    if: "chosen(baku-decides) == 'attack'"
     crisis:
       kind: aggression
       target: ARM
@@ -555,7 +578,7 @@ events:
     after: karabakh_again
     delay: 1
     once: false
-    requires: "variable(karabakh-defences) > 0.6 and crisis_open(karabakh_again)"
+    if: "variable(karabakh-defences) > 0.6 and crisis_open(karabakh_again)"
     do: [{enlist: {of: karabakh_again, men: 15000}}]
 
   # Russia's own republics
@@ -569,7 +592,9 @@ events:
           state: RUS
           picture: night
           title: "Grozny"
-          text: "Chechnya says that if Russia could claim sovereignty from the Soviet Union, it can claim the same from Russia. Tatarstan is waiting to hear your answer."
+          text: >-
+            Chechnya says that if Russia could claim sovereignty from the Soviet Union, it can claim the same from Russia.
+            Tatarstan is waiting to hear your answer.
           days: 14
           recorded: treaty
           options:
@@ -603,7 +628,7 @@ events:
     title: "Battle for Grozny"
     narrative: "Russian troops began the battle for Grozny"
     on: {what: option_chosen, crisis: chechnya}
-    requires: "chosen(chechnya) == 'war'"
+    if: "chosen(chechnya) == 'war'"
     crisis:
       kind: insurgency
       target: RUS
@@ -638,13 +663,15 @@ events:
           picture: masts
           title: "Kazan"
           presumes: "fact(presidency)"
-          text: "Tatarstan has its own oil, its own flag and an invitation from the Kremlin. It lies across your railways to Siberia."
+          text: >-
+            Tatarstan has its own oil, its own flag and an invitation from the Kremlin. It lies across your railways to Siberia.
           days: 14
           recorded: buy
           options:
             buy:
               title: "Let it keep all its taxes"
-              narrative: "Russia kept Tatarstan, which had voted to become a republic of the Union, by letting it keep all its taxes"
+              narrative: >-
+                Russia kept Tatarstan, which had voted to become a republic of the Union, by letting it keep all its taxes
               text: "It stays in Russia. Russians blame the Union for the price."
               weight: "0.5 + variable(oil-price)"
               do:

@@ -8,18 +8,19 @@ cards:
     seats: [RUS]
     since: 1992-08-01
     rate: 0.2
-    once: true
-    calls: home
-    when: "present(UNI)"
+    meter: home
+    if: "present(UNI)"
     place: capital
     speaker: {office: minister}
     title: "Whose factories to sell?"
-    text: "You mean to give every Russian a voucher for a share of industry. The best plants belong to Union ministries, and Belarusians and Kazakhs helped to build them."
+    text: >-
+      You mean to give every Russian a voucher for a share of industry. The best plants belong to Union ministries, and
+      Belarusians and Kazakhs helped to build them.
     stake: "Property, and who inherits it"
     answers:
       seize:
         title: "Sell the Union's plants too"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Russians get more. The Union loses 20 million a month."
@@ -30,7 +31,7 @@ cards:
             - shift: {grievance: [UNI, RUS], by: 0.2}
       share:
         title: "Honour every republic's vouchers"
-        act: pledge
+        icon: pledge
         works:
           says: "The republics have a stake in Russia. Your voters have a smaller one."
           narrative: "{leader} opened Russia's voucher privatisation to the citizens of every republic"
@@ -46,18 +47,19 @@ cards:
     seats: [RUS]
     since: 1993-06-01
     rate: 0.1
-    once: true
-    when: "present(UNI)"
+    if: "present(UNI)"
     place: capital
     picture: harbour
     speaker: {office: foreign minister}
     title: "Two islands"
-    text: "Japan would pay well for two small Kuril islands. The border is the Union's business and the islands are Russia's, so Tokyo has written to both of you."
+    text: >-
+      Japan would pay well for two small Kuril islands. The border is the Union's business and the islands are Russia's, so Tokyo
+      has written to both of you.
     stake: "Money, and who speaks for Russia"
     answers:
       talk:
         title: "Take a loan and open talks"
-        act: money
+        icon: money
         costs: {treasury: -3}
         works:
           says: "The loan arrives. Patriots look to the Kremlin to stop you."
@@ -67,7 +69,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: 0.03}
       veto:
         title: "Forbid the Kremlin to discuss it"
-        act: home
+        icon: home
         costs: {influence: 1}
         works:
           says: "Russians cheer. The Union's foreign ministry is humiliated."
@@ -84,29 +86,31 @@ cards:
     seats: [RUS]
     since: 1995-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     presumes: "year < 2000 and variable(oil-price) == 0"
     place: capital
     picture: office
     speaker: {office: minister}
     title: "Seven bankers"
-    text: "The treasury is empty and an election is near. Seven bankers offer a loan and their television stations. As security they would like the nickel and the oil, and they do not expect to be repaid."
+    text: >-
+      The treasury is empty and an election is near. Seven bankers offer a loan and their television stations. As security they
+      would like the nickel and the oil, and they do not expect to be repaid.
     stake: "This election or the next decade"
     answers:
       take:
         title: "Take the loan"
-        act: money
+        icon: money
         costs: {treasury: -3}
         works:
           says: "Television adores you. The state is weaker."
-          narrative: "{leader} pledged Russia's oil and nickel to seven bankers, in return for a loan and their television stations"
+          narrative: >-
+            {leader} pledged Russia's oil and nickel to seven bankers, in return for a loan and their television stations
           do:
             - shift: {legitimacy: RUS, by: 0.05}
             - shift: {stability: RUS, by: -0.07}
       auction:
         title: "Hold an open auction"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "The state keeps its authority. Television discovers your faults."
@@ -124,18 +128,19 @@ cards:
     seats: [RUS]
     since: 1999-04-01
     rate: 0.1
-    once: true
-    calls: threat
+    meter: threat
     presumes: "allied(RUS, BLR) or member(BLR, USS)"
     place: capital
     speaker: {office: chief of staff}
     title: "NATO at Brest"
-    text: "Poland is in NATO. The general staff wants missiles in Belarus. The foreign ministry has been offered a council in Brussels, with a chair but no vote."
+    text: >-
+      Poland is in NATO. The general staff wants missiles in Belarus. The foreign ministry has been offered a council in Brussels,
+      with a chair but no vote.
     stake: "Deterrence or a hearing"
     answers:
       missiles:
         title: "Rearm the western border"
-        act: arms
+        icon: arms
         costs: {treasury: 3}
         works:
           says: "Your army is readier, and NATO closes ranks."
@@ -147,7 +152,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: -0.1, lasting: true}
       council:
         title: "Take the chair"
-        act: talk
+        icon: talk
         works:
           says: "Washington is friendlier. Your generals call it surrender."
           narrative: "Russia answered Poland's entry into NATO by accepting a seat, without a vote, in Brussels"
@@ -163,18 +168,19 @@ cards:
     seats: [RUS]
     since: 2001-01-01
     rate: 0.1
-    once: true
-    calls: home
-    when: "not present(TAT)"
+    meter: home
+    if: "not present(TAT)"
     place: capital
     speaker: {office: minister}
     title: "Eighty-nine little presidents"
-    text: "Your governors have their own laws, police and foreign trips. You could appoint them instead. Kazan would call that what you once called the Kremlin's behaviour."
+    text: >-
+      Your governors have their own laws, police and foreign trips. You could appoint them instead. Kazan would call that what you
+      once called the Kremlin's behaviour.
     stake: "Order or consent"
     answers:
       appoint:
         title: "Appoint them"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "The provinces obey. Tatarstan resents it, and the neighbours take note."
@@ -185,7 +191,7 @@ cards:
             - shift: {variable: goodwill, by: -0.02}
       treaties:
         title: "Sign a treaty with each"
-        act: talk
+        icon: talk
         costs: {treasury: 2}
         works:
           says: "Kazan is calmer. Russia is harder to govern."
@@ -202,17 +208,18 @@ cards:
     seats: [RUS]
     since: 2003-01-01
     rate: 0.1
-    once: true
-    when: "present(UNI) and member(RUS, USS)"
+    if: "present(UNI) and member(RUS, USS)"
     place: Tyumen
     speaker: {office: minister of energy}
     title: "An oilman changes address"
-    text: "Your richest oilman has registered his company under Union law, and pays for a party that wants a stronger Kremlin. His aircraft is refuelling in Siberia."
+    text: >-
+      Your richest oilman has registered his company under Union law, and pays for a party that wants a stronger Kremlin. His
+      aircraft is refuelling in Siberia.
     stake: "Whose law protects property"
     answers:
       arrest:
         title: "Arrest him"
-        act: arms
+        icon: arms
         costs: {treasury: -3}
         works:
           says: "The company is yours. Investors and the Kremlin are appalled."
@@ -223,7 +230,7 @@ cards:
             - shift: {variable: goodwill, by: -0.02}
       court:
         title: "Sue him in the Union's court"
-        act: law
+        icon: law
         works:
           says: "The Union gains 20 million a month and some respect. You look weak."
           narrative: "Russia sued its richest oilman in the Union's court"
@@ -239,17 +246,18 @@ cards:
     seats: [RUS]
     since: 2006-01-01
     rate: 0.1
-    once: true
-    when: "not member(UKR, USS)"
+    if: "not member(UKR, USS)"
     place: capital
     speaker: {office: minister of energy}
     title: "A pipe under the Baltic"
-    text: "Germany would take your gas by sea, past Ukraine and Belarus. Both live on the transit fees, and both have used the valve to argue with you."
+    text: >-
+      Germany would take your gas by sea, past Ukraine and Belarus. Both live on the transit fees, and both have used the valve to
+      argue with you.
     stake: "Freedom from your neighbours"
     answers:
       build:
         title: "Lay it"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "Ukraine's debt grows without the fees. Belarus feels betrayed."
@@ -261,7 +269,7 @@ cards:
             - shift: {legitimacy: RUS, by: 0.04}
       land:
         title: "Repair the pipes on land"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Both neighbours are reassured, and owe you."
@@ -278,17 +286,18 @@ cards:
     seats: [RUS]
     since: 2012-01-01
     rate: 0.1
-    once: true
     place: capital
     picture: pipes
     speaker: {office: foreign minister}
     title: "Beijing names a price"
-    text: "China will buy Siberian gas for thirty years, cheaply. It has mentioned that Turkmenistan would sell for less, and that the pipe from there is shorter."
+    text: >-
+      China will buy Siberian gas for thirty years, cheaply. It has mentioned that Turkmenistan would sell for less, and that the
+      pipe from there is shorter.
     stake: "A customer or a neighbour"
     answers:
       sign:
         title: "Undercut the Turkmens"
-        act: money
+        icon: money
         costs: {treasury: -3}
         works:
           says: "The advance is paid. You need China more, and Ashgabat is bitter."
@@ -299,7 +308,7 @@ cards:
             - shift: {opinion: [TKM, USS], by: -0.08}
       cartel:
         title: "Bargain together with them"
-        act: talk
+        icon: talk
         costs: {influence: 3}
         works:
           says: "Ashgabat sees a use for Moscow. Beijing is cooler."
@@ -316,17 +325,18 @@ cards:
     seats: [RUS]
     since: 2017-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     place: capital
     speaker: {office: minister}
     title: "Five more years of work"
-    text: "The pension fund is empty. You can raise the age, or let several million Central Asians work legally and pay in. Your voters have told pollsters that they want neither."
+    text: >-
+      The pension fund is empty. You can raise the age, or let several million Central Asians work legally and pay in. Your voters
+      have told pollsters that they want neither.
     stake: "Which anger to face"
     answers:
       age:
         title: "Raise the age"
-        act: money
+        icon: money
         costs: {treasury: -3}
         works:
           says: "The fund is sound, and you are not forgiven."
@@ -334,7 +344,7 @@ cards:
           do: [{shift: {legitimacy: RUS, by: -0.08}}]
       migrants:
         title: "Register the migrants"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The south is tied closer to you. Russians grumble about it."
@@ -353,18 +363,19 @@ cards:
     bookmark: the-union-that-stayed
     seats: [RUS]
     rate: 0.1
-    once: true
-    when: "flag(union-ended)"
+    if: "flag(union-ended)"
     place: Minsk
     picture: office
     speaker: {office: envoy}
     title: "A Union for two"
-    text: "Belarus misses the Union, and proposes a small one with you. It has in mind Russian gas prices, Russian subsidies and an equal vote."
+    text: >-
+      Belarus misses the Union, and proposes a small one with you. It has in mind Russian gas prices, Russian subsidies and an
+      equal vote.
     stake: "A loyal neighbour and its upkeep"
     answers:
       pay:
         title: "Pay for the friendship"
-        act: pledge
+        icon: pledge
         costs: {treasury: 3}
         works:
           says: "Belarus is bound closer to you, and nostalgic Russians are pleased."
@@ -375,7 +386,7 @@ cards:
             - shift: {legitimacy: RUS, by: 0.03}
       pipes:
         title: "Ask for its pipelines first"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "You get the transit fees. Minsk starts to learn Polish."
@@ -391,17 +402,18 @@ cards:
     seats: [KAZ]
     since: 1992-10-01
     rate: 0.15
-    once: true
-    calls: home
+    meter: home
     place: capital
     speaker: {office: minister}
     title: "The Germans are packing"
-    text: "Nearly a million Germans, deported here in 1941, have been offered passports by Bonn. They run your best farms. As many Kazakhs live in China and Mongolia, and would come if asked."
+    text: >-
+      Nearly a million Germans, deported here in 1941, have been offered passports by Bonn. They run your best farms. As many
+      Kazakhs live in China and Mongolia, and would come if asked.
     stake: "Who will live on the steppe"
     answers:
       stay:
         title: "Give them land to stay"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "Many stay. The north is steadier, and trusts you."
@@ -411,7 +423,7 @@ cards:
             - shift: {opinion: [KAZ, USS], by: 0.02}
       call:
         title: "Call the Kazakhs home"
-        act: home
+        icon: home
         costs: {treasury: 1}
         works:
           says: "The south cheers. Russians in the north wonder whether they are next."
@@ -427,20 +439,23 @@ cards:
   cossack-circle:
     bookmark: the-union-that-stayed
     seats: [KAZ]
+    once: false
     since: 1994-01-01
     rate: 0.02
-    calls: threat
+    meter: threat
     presumes: "not at_war(RUS, KAZ) and not fired(northern-rising)"
     place: edge
     picture: square
     speaker: {office: commander}
     title: "Cossacks on parade"
-    text: "Men in their grandfathers' uniforms are drilling in the northern towns, and say that the border was drawn by mistake. Their sabres are tin. Their friends in the Russian parliament are real."
+    text: >-
+      Men in their grandfathers' uniforms are drilling in the northern towns, and say that the border was drawn by mistake. Their
+      sabres are tin. Their friends in the Russian parliament are real.
     stake: "The north"
     answers:
       arrest:
         title: "Arrest the atamans"
-        act: arms
+        icon: arms
         works:
           says: "The drilling stops. Russia takes offence."
           narrative: "Kazakhstan arrested the leaders of the Cossacks who were drilling in its northern towns"
@@ -450,7 +465,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.02}
       moscow:
         title: "Ask Moscow to disown them"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "It does, and you owe it a favour."
@@ -463,24 +478,27 @@ cards:
       says: "They parade again on Sunday."
       do: [{shift: {stability: KAZ, by: -0.03}}]
     again:
-      - text: "A Russian deputy has called your northern provinces a gift that can be taken back. In Petropavl, the Cossack circle has had the speech framed."
+      - text: >-
+          A Russian deputy has called your northern provinces a gift that can be taken back. In Petropavl, the Cossack circle has
+          had the speech framed.
 
   irtysh:
     bookmark: the-union-that-stayed
     seats: [KAZ]
     since: 1999-01-01
     rate: 0.1
-    once: true
     presumes: "not at_war(RUS, KAZ) and not crisis_open(northern-rising)"
     place: capital
     speaker: {office: foreign minister}
     title: "A canal on the Black Irtysh"
-    text: "China is diverting the river that feeds your east and then flows on to Omsk. It will talk to you alone, pleasantly. With Russia at the table it would have to listen."
+    text: >-
+      China is diverting the river that feeds your east and then flows on to Omsk. It will talk to you alone, pleasantly. With
+      Russia at the table it would have to listen.
     stake: "Water, and whose help to need"
     answers:
       together:
         title: "Go to Beijing with Russia"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Both your peoples see the use of standing together. China is cooler."
@@ -492,7 +510,7 @@ cards:
             - shift: {affinity: [KAZ, CHN], by: -0.1, lasting: true}
       alone:
         title: "Take compensation"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "China pays. Your farmers and Omsk go short."
@@ -510,16 +528,17 @@ cards:
     seats: [KAZ]
     since: 2002-01-01
     rate: 0.1
-    once: true
     place: Tengiz
     speaker: {office: minister of energy}
     title: "Oil under the shallows"
-    text: "The largest field found in thirty years lies under your corner of the Caspian. Western firms can drill it. Russian firms cannot, and expect a share."
+    text: >-
+      The largest field found in thirty years lies under your corner of the Caspian. Western firms can drill it. Russian firms
+      cannot, and expect a share.
     stake: "The best price or the nearest partner"
     answers:
       west:
         title: "Sell to the highest bidder"
-        act: money
+        icon: money
         costs: {treasury: -3}
         works:
           says: "The bonus is large. Russians ask what they get from you."
@@ -530,7 +549,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.03}
       russia:
         title: "Give Russia a quarter"
-        act: pledge
+        icon: pledge
         works:
           says: "Russia has a stake in your quiet. Your patriots have a grievance."
           narrative: "Kazakhstan gave Russia a quarter of the Kashagan oilfield"
@@ -544,20 +563,23 @@ cards:
   oil-strike:
     bookmark: the-union-that-stayed
     seats: [KAZ]
+    once: false
     since: 2008-01-01
     rate: 0.05
-    calls: home
-    when: "month >= 8"
+    meter: home
+    if: "month >= 8"
     place: Aktau
     picture: pipes
     speaker: {office: minister}
     title: "The oilmen sit down"
-    text: "The men who pump the country's wealth have been on the square of their desert town since May. They earn a third of what the foreigners beside them do. The police have asked for live rounds."
+    text: >-
+      The men who pump the country's wealth have been on the square of their desert town since May. They earn a third of what the
+      foreigners beside them do. The police have asked for live rounds.
     stake: "Wages or order"
     answers:
       pay:
         title: "Make up their wages"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "They go back to work, and think better of you."
@@ -565,7 +587,7 @@ cards:
           do: [{shift: {legitimacy: KAZ, by: 0.06}}]
       clear:
         title: "Clear the square"
-        act: arms
+        icon: arms
         works:
           says: "It is cleared, and people are dead. Nobody strikes now."
           narrative: "Kazakh police broke a strike of oil workers with live fire"
@@ -577,25 +599,28 @@ cards:
       says: "The strike spreads along the coast."
       do: [{shift: {stability: KAZ, by: -0.04}}]
     again:
-      - text: "The price of motor gas has doubled in the province that produces it. The oil towns have blocked the highway, and the slogans are no longer about gas."
+      - text: >-
+          The price of motor gas has doubled in the province that produces it. The oil towns have blocked the highway, and the
+          slogans are no longer about gas.
 
   land-leases:
     bookmark: the-union-that-stayed
     seats: [KAZ, UZB]
     since: 2015-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     place: capital
     picture: steppe
     speaker: {office: minister}
     title: "A million hectares"
-    text: "A Chinese company would rent idle land for twenty-five years and bring its own workers. The rumour has reached the bazaars, where it is a sale and for ever."
+    text: >-
+      A Chinese company would rent idle land for twenty-five years and bring its own workers. The rumour has reached the bazaars,
+      where it is a sale and for ever.
     stake: "Rent or calm"
     answers:
       lease:
         title: "Sign the lease"
-        act: money
+        icon: money
         costs: {treasury: -3}
         works:
           says: "The rent is paid in advance. There are crowds in five towns."
@@ -605,7 +630,7 @@ cards:
             - shift: {dependence: [me, CHN], by: 0.08, lasting: true}
       ban:
         title: "Ban foreign tenants"
-        act: law
+        icon: law
         works:
           says: "It is popular, and Beijing is offended."
           narrative: "{state} offended Beijing by banning foreign leases of farmland"
@@ -619,18 +644,21 @@ cards:
   union-dues:
     bookmark: the-union-that-stayed
     seats: [KAZ, UZB]
+    once: false
     since: 1994-01-01
     rate: 0.03
-    when: "present(UNI) and member(me, USS) and contribution(me, union) >= 15"
+    if: "present(UNI) and member(me, USS) and contribution(me, union) >= 15"
     place: capital
     speaker: {office: minister}
     title: "Your line in the budget"
-    text: "The Union's budget is being drafted, and your vote is needed. You could sell it for a lower contribution. Russians read these tables more closely than anybody."
+    text: >-
+      The Union's budget is being drafted, and your vote is needed. You could sell it for a lower contribution. Russians read
+      these tables more closely than anybody.
     stake: "Your money or Russia's patience"
     answers:
       less:
         title: "Hold out for a rebate"
-        act: money
+        icon: money
         costs: {influence: 2}
         works:
           says: "Your contribution falls by 15 million a month. Russians notice."
@@ -641,7 +669,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.03}
       more:
         title: "Offer to pay more"
-        act: pledge
+        icon: pledge
         works:
           says: "Your contribution rises by 15 million a month. Russians notice that too."
           narrative: "{state} volunteered to pay more into the Union's budget"
@@ -652,24 +680,27 @@ cards:
     leave:
       says: "You vote with the majority."
     again:
-      - text: "Russian television has worked out what each of your citizens costs each of its viewers. The new budget is due, and the Kremlin asks for a gesture."
+      - text: >-
+          Russian television has worked out what each of your citizens costs each of its viewers. The new budget is due, and the
+          Kremlin asks for a gesture.
 
   muruntau:
     bookmark: the-union-that-stayed
     seats: [UZB]
     since: 1992-09-01
     rate: 0.15
-    once: true
-    when: "present(UNI) and member(UZB, USS)"
+    if: "present(UNI) and member(UZB, USS)"
     place: capital
     speaker: {office: minister}
     title: "The gold flight"
-    text: "Every month an aircraft takes the gold of Muruntau to the Union's vault. Until recently your government was not told how much. It could be sent to Zurich instead."
+    text: >-
+      Every month an aircraft takes the gold of Muruntau to the Union's vault. Until recently your government was not told how
+      much. It could be sent to Zurich instead.
     stake: "Gold or transfers"
     answers:
       keep:
         title: "Keep the gold"
-        act: money
+        icon: money
         costs: {treasury: -3}
         works:
           says: "You have a reserve of your own. The Union cuts 20 million a month."
@@ -680,7 +711,7 @@ cards:
             - shift: {legitimacy: UZB, by: 0.03}
       publish:
         title: "Send it, and publish the weight"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Russians learn that the south pays too."
@@ -696,17 +727,18 @@ cards:
     seats: [UZB]
     since: 1994-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     place: capital
     speaker: {office: minister}
     title: "Who replaces Marx?"
-    text: "The plinth in Tashkent's central square has held a tsarist general, Stalin and Marx. Your historians propose Timur, on a horse. He is remembered less fondly by the neighbours."
+    text: >-
+      The plinth in Tashkent's central square has held a tsarist general, Stalin and Marx. Your historians propose Timur, on a
+      horse. He is remembered less fondly by the neighbours.
     stake: "A nation of your own"
     answers:
       timur:
         title: "Timur"
-        act: home
+        icon: home
         costs: {treasury: 1}
         works:
           says: "The country has a past that does not lead to Moscow."
@@ -717,7 +749,7 @@ cards:
             - shift: {grievance: [TJK, UZB], by: 0.1}
       quake:
         title: "The rebuilders of 1966"
-        act: pledge
+        icon: pledge
         works:
           says: "It honours all who rebuilt the city after the earthquake. Russia is touched."
           narrative: "Uzbekistan raised a monument to the Soviet workers who had rebuilt Tashkent in 1966"
@@ -733,17 +765,18 @@ cards:
     seats: [UZB]
     since: 1997-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     place: capital
     speaker: {office: minister}
     title: "Two prices for a dollar"
-    text: "Dollars cost three times more in the bazaar than at the state bank. The difference keeps your ministers loyal and foreign investors away."
+    text: >-
+      Dollars cost three times more in the bazaar than at the state bank. The difference keeps your ministers loyal and foreign
+      investors away.
     stake: "The elite or the economy"
     answers:
       free:
         title: "Allow one price"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "Traders bless you. Some powerful families do not."
@@ -754,7 +787,7 @@ cards:
             - shift: {affinity: [UZB, USA], by: 0.1, lasting: true}
       raid:
         title: "Raid the money changers"
-        act: arms
+        icon: arms
         costs: {treasury: -2}
         works:
           says: "The state has their dollars, and the bazaar has a grudge."
@@ -770,18 +803,19 @@ cards:
     seats: [UZB]
     since: 2005-01-01
     rate: 0.3
-    once: true
-    when: "month >= 9 and month <= 11"
+    if: "month >= 9 and month <= 11"
     place: capital
     picture: steppe
     speaker: {office: foreign minister}
     title: "School closes in September"
-    text: "A million pupils pick your cotton each autumn, and Western shops have begun a boycott. Paid pickers would eat the profit. Russian mills ask no questions, and pay less."
+    text: >-
+      A million pupils pick your cotton each autumn, and Western shops have begun a boycott. Paid pickers would eat the profit.
+      Russian mills ask no questions, and pay less.
     stake: "The harvest and who gathers it"
     answers:
       pay:
         title: "Pay adults to pick"
-        act: aid
+        icon: aid
         costs: {treasury: 4}
         works:
           says: "Parents are grateful, and the boycott ends."
@@ -791,7 +825,7 @@ cards:
             - shift: {affinity: [UZB, USA], by: 0.1, lasting: true}
       russia:
         title: "Sell it all to Russia"
-        act: pledge
+        icon: pledge
         works:
           says: "The crop is sold, and you depend more on the buyer."
           narrative: "Uzbekistan answered a Western boycott over child labour by selling all its cotton to Russia"
@@ -808,8 +842,7 @@ cards:
     seats: [UZB]
     since: 2008-01-01
     rate: 0.1
-    once: true
-    calls: threat
+    meter: threat
     place: Dushanbe
     speaker: {office: minister of energy}
     title: "The tallest dam in the world"
@@ -818,7 +851,7 @@ cards:
     answers:
       block:
         title: "Hold the wagons"
-        act: arms
+        icon: arms
         works:
           says: "Your farmers approve. Tajikistan will not forget."
           narrative: "Uzbekistan held up the cement for Tajikistan's Rogun dam"
@@ -828,7 +861,7 @@ cards:
             - shift: {opinion: [TJK, USS], by: -0.05}
       buy:
         title: "Buy a share in the dam"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "You have a say in the sluices, and a friend in Dushanbe."
@@ -845,17 +878,18 @@ cards:
     seats: [UZB]
     since: 2018-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     place: Nukus
     speaker: {office: minister}
     title: "Nukus has read the constitution"
-    text: "Your constitution lets Karakalpakstan leave by referendum. Nobody minded until gas was found under the dry bed of the Aral Sea. Your lawyers suggest removing the clause quietly."
+    text: >-
+      Your constitution lets Karakalpakstan leave by referendum. Nobody minded until gas was found under the dry bed of the Aral
+      Sea. Your lawyers suggest removing the clause quietly.
     stake: "A right of exit, at home"
     answers:
       strike:
         title: "Remove the clause"
-        act: law
+        icon: law
         chance: 0.5
         days: 30
         works:
@@ -870,7 +904,7 @@ cards:
             - shift: {legitimacy: UZB, by: -0.05}
       share:
         title: "Leave it a share of the gas"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "Nukus gets clean water, and forgets the clause."
@@ -885,18 +919,19 @@ cards:
     since: 1992-06-01
     until: 1997-12-31
     rate: 0.25
-    once: true
-    calls: home
+    meter: home
     place: capital
     picture: market
     speaker: {office: minister}
     title: "Coupons by the kilogram"
-    text: "Your temporary money loses a third of its value every month, because you print it to pay the mines and farms. Stopping would close them. Moscow still takes roubles for gas."
+    text: >-
+      Your temporary money loses a third of its value every month, because you print it to pay the mines and farms. Stopping would
+      close them. Moscow still takes roubles for gas.
     stake: "Prices or jobs"
     answers:
       stop:
         title: "Stop the presses"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Prices steady, and the West approves. The east is out of work."
@@ -907,7 +942,7 @@ cards:
             - shift: {affinity: [UKR, USA], by: 0.1, lasting: true}
       roubles:
         title: "Borrow roubles in Moscow"
-        act: pledge
+        icon: pledge
         works:
           says: "Wages are paid, and the loan is added to your gas debt."
           narrative: "Ukraine borrowed roubles in Moscow to pay its wages"
@@ -921,19 +956,22 @@ cards:
   two-languages:
     bookmark: the-union-that-stayed
     seats: [UKR]
+    once: false
     since: 1994-01-01
     rate: 0.02
-    calls: home
+    meter: home
     presumes: "fact(ukrainian-crimea)"
     place: capital
     speaker: {office: minister}
     title: "The language of the forms"
-    text: "Half of the country speaks Russian at home and fills in its forms in Ukrainian. An election is near, and each half has been told that it is about to be silenced."
+    text: >-
+      Half of the country speaks Russian at home and fills in its forms in Ukrainian. An election is near, and each half has been
+      told that it is about to be silenced.
     stake: "The west's votes or the south's calm"
     answers:
       regions:
         title: "Let each region choose"
-        act: law
+        icon: law
         works:
           says: "Crimea and the east relax. Lviv does not."
           narrative: "{leader} let each region of Ukraine choose its language"
@@ -942,7 +980,7 @@ cards:
             - shift: {legitimacy: UKR, by: -0.04}
       one:
         title: "One state language"
-        act: home
+        icon: home
         works:
           says: "Your own voters are delighted. Crimea is not."
           narrative: "{leader} made Ukrainian the only state language, to the anger of Crimea"
@@ -952,25 +990,30 @@ cards:
     leave:
       says: "Officials speak a mixture."
     again:
-      - text: "A bill would have every film dubbed into Ukrainian. The cinemas of Odesa and Simferopol say that they will close, and the writers that the language will die."
-      - text: "A court in Odesa has thrown out a case because nobody present could conduct it in the state language. Lviv is outraged, and so is Odesa. Both want a law."
+      - text: >-
+          A bill would have every film dubbed into Ukrainian. The cinemas of Odesa and Simferopol say that they will close, and
+          the writers that the language will die.
+      - text: >-
+          A court in Odesa has thrown out a case because nobody present could conduct it in the state language. Lviv is outraged,
+          and so is Odesa. Both want a law.
 
   tanks-for-pakistan:
     bookmark: the-union-that-stayed
     seats: [UKR]
     since: 1996-01-01
     rate: 0.1
-    once: true
     presumes: "fact(gas-debt)"
     place: Kharkiv
     speaker: {office: minister}
     title: "Three hundred tanks"
-    text: "Pakistan wants to buy Kharkiv's tanks. Their guns are made in Russia, which sells to India and refuses to deliver. You could learn to make the guns."
+    text: >-
+      Pakistan wants to buy Kharkiv's tanks. Their guns are made in Russia, which sells to India and refuses to deliver. You could
+      learn to make the guns.
     stake: "An industry of your own"
     answers:
       own:
         title: "Make the guns and sell"
-        act: arms
+        icon: arms
         costs: {influence: 2, treasury: -2}
         works:
           says: "Pakistan pays, and you need Russia less. It is annoyed."
@@ -980,7 +1023,7 @@ cards:
             - shift: {grievance: [RUS, UKR], by: 0.15}
       drop:
         title: "Drop the order for a gas discount"
-        act: pledge
+        icon: pledge
         works:
           says: "Your gas debt falls. Kharkiv works three days a week."
           narrative: "Ukraine gave up a sale of tanks to Pakistan for a discount on Russian gas"
@@ -993,20 +1036,23 @@ cards:
   sevastopol-lease:
     bookmark: the-union-that-stayed
     seats: [UKR]
+    once: false
     since: 1997-01-01
     rate: 0.015
-    when: "not commands(UKR, black-sea-fleet) and not flag(crimea-lost)"
+    if: "not commands(UKR, black-sea-fleet) and not flag(crimea-lost)"
     presumes: "fact(gas-debt) and not at_war(RUS, UKR) and not crisis_open(crimean-rising)"
     place: Sevastopol
     picture: harbour
     speaker: {office: foreign minister}
     title: "The lease on the bays"
-    text: "Moscow wants a long lease on Sevastopol's bays for its fleet, and would pay in gas. Every year of it is a year in which the city's wages come from Moscow."
+    text: >-
+      Moscow wants a long lease on Sevastopol's bays for its fleet, and would pay in gas. Every year of it is a year in which the
+      city's wages come from Moscow.
     stake: "Gas now or Crimea later"
     answers:
       long:
         title: "Sign a long lease"
-        act: money
+        icon: money
         works:
           says: "Your gas debt falls sharply. Sevastopol looks to Moscow."
           narrative: "Ukraine granted Moscow a long lease on Sevastopol, paid for in gas"
@@ -1016,7 +1062,7 @@ cards:
             - shift: {legitimacy: UKR, by: -0.03}
       short:
         title: "One year at a time"
-        act: law
+        icon: law
         costs: {treasury: 2}
         works:
           says: "You start to find the city other work. Russia is offended."
@@ -1032,19 +1078,20 @@ cards:
     seats: [UKR]
     since: 2000-01-01
     rate: 0.1
-    once: true
-    calls: home
-    when: "not member(UKR, USS)"
+    meter: home
+    if: "not member(UKR, USS)"
     presumes: "fact(gas-debt)"
     place: capital
     speaker: {office: minister of energy}
     title: "A company in Zug"
-    text: "All your gas is bought through a Swiss company with three employees. It keeps a fifth of the price, and pays for a third of your majority in parliament."
+    text: >-
+      All your gas is bought through a Swiss company with three employees. It keeps a fifth of the price, and pays for a third of
+      your majority in parliament.
     stake: "The gas bill or your majority"
     answers:
       cut:
         title: "Buy directly"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "Your gas debt falls. Your majority wobbles."
@@ -1055,7 +1102,7 @@ cards:
             - shift: {legitimacy: UKR, by: 0.03}
       share:
         title: "Ask for the state's share"
-        act: money
+        icon: money
         costs: {treasury: -3}
         works:
           says: "The treasury gains, and the debt goes on growing."
@@ -1072,20 +1119,21 @@ cards:
     seats: [UKR]
     since: 2003-01-01
     rate: 0.1
-    once: true
-    calls: threat
-    when: "not flag(crimea-lost) and not at_war(RUS, UKR) and not member(UKR, USS)"
+    meter: threat
+    if: "not flag(crimea-lost) and not at_war(RUS, UKR) and not member(UKR, USS)"
     presumes: "fact(gas-debt)"
     place: Sevastopol
     picture: harbour
     speaker: {office: commander}
     title: "A causeway in the strait"
-    text: "Russian lorries are tipping rock into the Kerch Strait, towards a sandbank that is yours. Whoever has the sandbank has the shipping channel. Moscow says that it is a local initiative."
+    text: >-
+      Russian lorries are tipping rock into the Kerch Strait, towards a sandbank that is yours. Whoever has the sandbank has the
+      shipping channel. Moscow says that it is a local initiative.
     stake: "A sandbank and a precedent"
     answers:
       stand:
         title: "Put border guards on it"
-        act: arms
+        icon: arms
         chance: 0.7
         days: 30
         works:
@@ -1102,7 +1150,7 @@ cards:
             - shift: {grievance: [RUS, UKR], by: 0.15}
       share:
         title: "Offer to share the channel"
-        act: talk
+        icon: talk
         works:
           says: "Russia is content, and lowers your debt. Kyiv calls it a retreat."
           narrative: "Ukraine agreed to share the Kerch Strait with Russia"
@@ -1119,19 +1167,20 @@ cards:
     seats: [UKR]
     since: 2006-01-01
     rate: 0.1
-    once: true
-    calls: threat
-    when: "not flag(crimea-lost) and not member(UKR, USS)"
+    meter: threat
+    if: "not flag(crimea-lost) and not member(UKR, USS)"
     place: Sevastopol
     picture: harbour
     speaker: {office: chief of staff}
     title: "Marines at Feodosia"
-    text: "An American ship has come for an exercise, and Crimean pensioners have blocked the port gates. Your army learns more in these two weeks than in the rest of the year."
+    text: >-
+      An American ship has come for an exercise, and Crimean pensioners have blocked the port gates. Your army learns more in
+      these two weeks than in the rest of the year.
     stake: "Training or quiet"
     answers:
       hold:
         title: "Hold the exercise"
-        act: arms
+        icon: arms
         works:
           says: "Your army is readier, and Crimea angrier."
           narrative: "Ukraine held an exercise with the Americans in Crimea, despite local protests"
@@ -1141,7 +1190,7 @@ cards:
             - shift: {variable: crimean-unrest, by: 0.12}
       move:
         title: "Move it to the mainland"
-        act: talk
+        icon: talk
         costs: {treasury: 2}
         works:
           says: "It is smaller and dearer. Crimea feels heard."
@@ -1158,16 +1207,17 @@ cards:
     seats: [UKR]
     since: 2012-01-01
     rate: 0.1
-    once: true
     place: Donetsk
     speaker: {office: minister of energy}
     title: "Gas of your own"
-    text: "Western firms think that there is gas in the shale under the Donbas. The miners fear for their water. Insulating the country's flats would save as much, and bore everybody."
+    text: >-
+      Western firms think that there is gas in the shale under the Donbas. The miners fear for their water. Insulating the
+      country's flats would save as much, and bore everybody.
     stake: "A smaller gas bill"
     answers:
       drill:
         title: "Let them drill"
-        act: money
+        icon: money
         costs: {influence: 2}
         chance: 0.45
         days: 30
@@ -1183,7 +1233,7 @@ cards:
           do: [{shift: {stability: UKR, by: -0.04}}]
       insulate:
         title: "Insulate the flats"
-        act: aid
+        icon: aid
         costs: {treasury: 4}
         works:
           says: "The bill falls, a little and for certain."
@@ -1199,18 +1249,19 @@ cards:
     seats: [UKR]
     since: 2016-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     presumes: "fact(ukrainian-crimea)"
     place: capital
     speaker: {office: envoy}
     title: "A letter from Constantinople"
-    text: "The Ecumenical Patriarch would recognise a Ukrainian church independent of Moscow's. Twelve thousand parishes would have to choose, and those of Crimea have chosen already."
+    text: >-
+      The Ecumenical Patriarch would recognise a Ukrainian church independent of Moscow's. Twelve thousand parishes would have to
+      choose, and those of Crimea have chosen already.
     stake: "The last tie to Moscow"
     answers:
       ask:
         title: "Ask for it"
-        act: home
+        icon: home
         costs: {influence: 2}
         works:
           says: "Bells ring in Kyiv. Russia and Crimea are outraged."
@@ -1221,7 +1272,7 @@ cards:
             - shift: {variable: crimean-unrest, by: 0.12}
       neutral:
         title: "Keep the state out of it"
-        act: law
+        icon: law
         works:
           says: "The south is reassured. Your patriots are disappointed."
           narrative: "{leader} kept the state out of the quarrel over an independent Ukrainian church"
@@ -1236,19 +1287,20 @@ cards:
     seats: [UKR]
     since: 2019-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     presumes: "fact(gas-debt)"
     place: capital
     picture: steppe
     speaker: {office: minister}
     title: "Black earth for sale"
-    text: "Seven million Ukrainians own farmland that they are forbidden to sell. Western lenders will clear much of your gas debt if the ban ends. The villages expect to be bought by foreigners."
+    text: >-
+      Seven million Ukrainians own farmland that they are forbidden to sell. Western lenders will clear much of your gas debt if
+      the ban ends. The villages expect to be bought by foreigners.
     stake: "Credit or the villages"
     answers:
       open:
         title: "End the ban"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The loan arrives. Tractors block the road to parliament."
@@ -1258,7 +1310,7 @@ cards:
             - shift: {legitimacy: UKR, by: -0.06}
       keep:
         title: "Extend it again"
-        act: home
+        icon: home
         works:
           says: "The villages are relieved, and the lenders leave."
           narrative: "Ukraine extended its ban on selling farmland, and lost a Western loan"
@@ -1273,20 +1325,21 @@ cards:
     seats: [ARM]
     since: 1993-01-01
     rate: 0.15
-    once: true
-    calls: home
-    when: "present(UNI)"
+    meter: home
+    if: "present(UNI)"
     presumes: "fact(armenian-karabakh)"
     place: Gyumri
     picture: blocks
     speaker: {office: minister}
     title: "The cranes have gone"
-    text: "Moscow promised to rebuild the earthquake zone in two years. Its builders left when you declined the Union treaty, and Gyumri still lives in shipping containers."
+    text: >-
+      Moscow promised to rebuild the earthquake zone in two years. Its builders left when you declined the Union treaty, and
+      Gyumri still lives in shipping containers.
     stake: "Homes or trenches"
     answers:
       ask:
         title: "Hold the Union to the promise"
-        act: talk
+        icon: talk
         costs: {influence: 3}
         works:
           says: "Some cranes return, at the Union's expense. Baku objects."
@@ -1298,7 +1351,7 @@ cards:
             - shift: {debt: [ARM, UNI], by: 0.2}
       own:
         title: "Use the army's cement"
-        act: aid
+        icon: aid
         works:
           says: "Gyumri gets flats, and Karabakh fewer bunkers."
           narrative: "Armenia rebuilt Gyumri with cement that had been meant for Karabakh's bunkers"
@@ -1314,19 +1367,20 @@ cards:
     seats: [ARM]
     since: 1995-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     presumes: "fact(armenian-karabakh) and fired(karabakh-war) and not at_war(AZE, ARM)"
     place: capital
     picture: column
     speaker: {office: chief of staff}
     title: "The veterans want ministries"
-    text: "The volunteers' commanders have come home with their rifles, and have taken over the petrol trade. They would now like the interior ministry. They are also your reserve."
+    text: >-
+      The volunteers' commanders have come home with their rifles, and have taken over the petrol trade. They would now like the
+      interior ministry. They are also your reserve.
     stake: "Who governs, and who fights"
     answers:
       admit:
         title: "Bring them into the government"
-        act: pledge
+        icon: pledge
         works:
           says: "The front is well manned. Voters see who really rules."
           narrative: "{leader} brought the commanders of the Karabakh volunteers into the government"
@@ -1335,7 +1389,7 @@ cards:
             - shift: {legitimacy: ARM, by: -0.06}
       disarm:
         title: "Disarm them"
-        act: law
+        icon: law
         costs: {influence: 3}
         chance: 0.65
         days: 30
@@ -1356,19 +1410,22 @@ cards:
   snipers:
     bookmark: the-union-that-stayed
     seats: [ARM]
+    once: false
     since: 1995-01-01
     rate: 0.025
-    calls: threat
-    when: "disputed(ARM, AZE) and not at_war(AZE, ARM) and not flag(karabakh-lost)"
+    meter: threat
+    if: "disputed(ARM, AZE) and not at_war(AZE, ARM) and not flag(karabakh-lost)"
     place: edge
     speaker: {office: commander}
     title: "A conscript a week"
-    text: "The trenches are fifty metres apart in places, and snipers kill a conscript most weeks. The commanders want to take the next hill. The mediators want both sides to pull the snipers back."
+    text: >-
+      The trenches are fifty metres apart in places, and snipers kill a conscript most weeks. The commanders want to take the next
+      hill. The mediators want both sides to pull the snipers back.
     stake: "A better line or a quieter one"
     answers:
       hill:
         title: "Take the hill"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         works:
           says: "The line is stronger, and Baku angrier."
@@ -1378,7 +1435,7 @@ cards:
             - shift: {grievance: [AZE, ARM], by: 0.15}
       back:
         title: "Pull yours back first"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Fewer die, and tempers cool. The line is a little weaker."
@@ -1391,27 +1448,32 @@ cards:
       says: "The funerals go on."
       do: [{shift: {legitimacy: ARM, by: -0.02}}]
     again:
-      - text: "Azerbaijan has moved a post forward in the night, and it now overlooks a village school. The local commander has a plan. The mediators have a telephone line that nobody uses."
-      - text: "The two sides now know each other's names, and call them before they fire. A mother has come to the ministry with a list. The commanders have come with a map of the same hill."
+      - text: >-
+          Azerbaijan has moved a post forward in the night, and it now overlooks a village school. The local commander has a plan.
+          The mediators have a telephone line that nobody uses.
+      - text: >-
+          The two sides now know each other's names, and call them before they fire. A mother has come to the ministry with a
+          list. The commanders have come with a map of the same hill.
 
   one-way-tickets:
     bookmark: the-union-that-stayed
     seats: [ARM]
     since: 1998-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     presumes: "fact(armenian-karabakh)"
     place: capital
     picture: airfield
     speaker: {office: minister}
     title: "One-way tickets"
-    text: "The census is late because nobody dares to publish it. A quarter of the country works in Russia. Their money keeps the villages alive, and their sons are not here for the call-up."
+    text: >-
+      The census is late because nobody dares to publish it. A quarter of the country works in Russia. Their money keeps the
+      villages alive, and their sons are not here for the call-up.
     stake: "Soldiers or remittances"
     answers:
       serve:
         title: "No passport before army service"
-        act: law
+        icon: law
         works:
           says: "The trenches are manned. Families are furious."
           narrative: "Armenia refused passports to young men who had not served"
@@ -1420,7 +1482,7 @@ cards:
             - shift: {legitimacy: ARM, by: -0.05}
       permits:
         title: "Ask Russia for work permits"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "More money comes home, and you depend more on Russia."
@@ -1437,16 +1499,17 @@ cards:
     seats: [ARM]
     since: 2004-01-01
     rate: 0.1
-    once: true
     place: capital
     speaker: {office: minister of energy}
     title: "The width of a pipe"
-    text: "Iran will lay a gas pipe to Armenia. A wide one would free you from Russia and could go on to Europe. Russia offers a discount if it is narrow."
+    text: >-
+      Iran will lay a gas pipe to Armenia. A wide one would free you from Russia and could go on to Europe. Russia offers a
+      discount if it is narrow.
     stake: "A second supplier"
     answers:
       wide:
         title: "Build it wide"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "You depend less on Russia, which is displeased."
@@ -1457,7 +1520,7 @@ cards:
             - shift: {grievance: [RUS, ARM], by: 0.2}
       narrow:
         title: "Build it narrow"
-        act: pledge
+        icon: pledge
         costs: {treasury: -2}
         works:
           says: "You have the discount and Russia's goodwill, and need both."
@@ -1473,16 +1536,17 @@ cards:
     seats: [ARM]
     since: 2008-01-01
     rate: 0.1
-    once: true
     place: capital
     speaker: {office: foreign minister}
     title: "A football match"
-    text: "Armenia has drawn Turkey in the World Cup qualifiers, and you could invite its president. Ankara might soften. The diaspora will ask what you said about 1915."
+    text: >-
+      Armenia has drawn Turkey in the World Cup qualifiers, and you could invite its president. Ankara might soften. The diaspora
+      will ask what you said about 1915.
     stake: "A neighbour or the diaspora"
     answers:
       invite:
         title: "Invite him"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         chance: 0.5
         days: 30
@@ -1499,7 +1563,7 @@ cards:
           do: [{shift: {legitimacy: ARM, by: -0.05}}]
       diaspora:
         title: "Invite the diaspora instead"
-        act: home
+        icon: home
         costs: {treasury: -2}
         works:
           says: "The donations are generous. Turkey is colder."
@@ -1515,19 +1579,20 @@ cards:
     seats: [ARM]
     since: 2014-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     presumes: "fact(russian-ally)"
     place: capital
     picture: square
     speaker: {office: minister of energy}
     title: "The electricity bill"
-    text: "The Russian company that owns your grid has raised its prices to cover its managers' cars. Students are sitting on the avenue outside your office. Moscow television calls it a Western plot."
+    text: >-
+      The Russian company that owns your grid has raised its prices to cover its managers' cars. Students are sitting on the
+      avenue outside your office. Moscow television calls it a Western plot.
     stake: "Your street or your ally"
     answers:
       audit:
         title: "Audit the company"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The students go home pleased. Russia is not."
@@ -1537,7 +1602,7 @@ cards:
             - shift: {grievance: [RUS, ARM], by: 0.2}
       subsidy:
         title: "Pay the difference yourself"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "Everybody is calm, and you are poorer."
@@ -1554,17 +1619,18 @@ cards:
     seats: [ARM]
     since: 2017-01-01
     rate: 0.1
-    once: true
-    when: "not flag(karabakh-lost)"
+    if: "not flag(karabakh-lost)"
     place: capital
     speaker: {office: chief of staff}
     title: "Programmers or infantry"
-    text: "Yerevan's software firms lose their best people to the call-up. They offer to build drones if the army leaves them alone. The generals say that hills are held by men."
+    text: >-
+      Yerevan's software firms lose their best people to the call-up. They offer to build drones if the army leaves them alone.
+      The generals say that hills are held by men.
     stake: "The next war's weapons"
     answers:
       drones:
         title: "Order the drones"
-        act: arms
+        icon: arms
         costs: {treasury: 3}
         chance: 0.6
         days: 30
@@ -1578,7 +1644,7 @@ cards:
           do: [{shift: {legitimacy: ARM, by: -0.02}}]
       draft:
         title: "End all exemptions"
-        act: law
+        icon: law
         works:
           says: "The line has more men. The firms move to California."
           narrative: "Armenia ended all exemptions from the call-up, and its software firms emigrated"
@@ -1592,19 +1658,20 @@ cards:
     bookmark: the-union-that-stayed
     seats: [ARM]
     rate: 0.5
-    once: true
-    calls: home
-    when: "flag(karabakh-lost)"
+    meter: home
+    if: "flag(karabakh-lost)"
     place: capital
     picture: border
     speaker: {office: minister}
     title: "The road from Stepanakert"
-    text: "Karabakh's people have arrived with what fits on a car roof. They need homes, and their leaders want a government in exile, which Baku would call a claim."
+    text: >-
+      Karabakh's people have arrived with what fits on a car roof. They need homes, and their leaders want a government in exile,
+      which Baku would call a claim.
     stake: "Peace or the hope of return"
     answers:
       settle:
         title: "House them for good"
-        act: aid
+        icon: aid
         costs: {treasury: 4}
         works:
           says: "They become citizens. Baku has less to complain of."
@@ -1614,7 +1681,7 @@ cards:
             - shift: {grievance: [AZE, ARM], by: -0.3}
       exile:
         title: "Recognise their government"
-        act: home
+        icon: home
         works:
           says: "The country feels less beaten. Baku is enraged."
           narrative: "Armenia enraged Baku by recognising Karabakh's government in exile"
@@ -1628,19 +1695,22 @@ cards:
   failed-harvest:
     bookmark: the-union-that-stayed
     seats: [KAZ, UZB, UKR, ARM, RUS]
+    once: false
     since: 1995-01-01
     rate: 0.04
-    calls: home
-    when: "month >= 7 and month <= 9"
+    meter: home
+    if: "month >= 7 and month <= 9"
     place: capital
     speaker: {office: minister}
     title: "No rain since April"
-    text: "The harvest has failed, and bread will double by winter. You can buy grain abroad, or forbid anybody to take food over the border, as your neighbours fear you will."
+    text: >-
+      The harvest has failed, and bread will double by winter. You can buy grain abroad, or forbid anybody to take food over the
+      border, as your neighbours fear you will.
     stake: "Bread"
     answers:
       buy:
         title: "Buy grain abroad"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "Bread stays cheap, and people know why."
@@ -1648,7 +1718,7 @@ cards:
           do: [{shift: {legitimacy: me, by: 0.04}}]
       ban:
         title: "Close the border to food exports"
-        act: law
+        icon: law
         works:
           says: "Your shops are stocked. Across the border, they blame the open market."
           narrative: "{state} banned food exports after a failed harvest"
@@ -1659,24 +1729,29 @@ cards:
       says: "Bread doubles."
       do: [{shift: {legitimacy: me, by: -0.05}}]
     again:
-      - text: "Locusts have eaten what the drought left, and the mills have grain until November. Canada has wheat for cash. Your governors would rather just stop the lorries at the border."
-      - text: "It rained through the whole of the harvest, and the wheat has sprouted in the ear. Traders are buying what is left for export. You can outbid them abroad, or stop them at the border."
+      - text: >-
+          Locusts have eaten what the drought left, and the mills have grain until November. Canada has wheat for cash. Your
+          governors would rather just stop the lorries at the border.
+      - text: >-
+          It rained through the whole of the harvest, and the wheat has sprouted in the ear. Traders are buying what is left for
+          export. You can outbid them abroad, or stop them at the border.
 
   customs-posts:
     bookmark: the-union-that-stayed
     seats: [KAZ, UZB, RUS]
     rate: 0.15
-    once: true
-    when: "flag(union-ended)"
+    if: "flag(union-ended)"
     place: capital
     speaker: {office: minister}
     title: "A border through the kitchen"
-    text: "The line between two republics was drawn by a surveyor who did not expect it to matter. It now runs through villages, and one railway crosses it four times."
+    text: >-
+      The line between two republics was drawn by a surveyor who did not expect it to matter. It now runs through villages, and
+      one railway crosses it four times.
     stake: "Revenue or neighbours"
     answers:
       fence:
         title: "Fence it and charge duty"
-        act: arms
+        icon: arms
         costs: {treasury: -2}
         works:
           says: "The duties come in. Families need visas for funerals."
@@ -1686,7 +1761,7 @@ cards:
             - shift: {stability: me, by: 0.03}
       open:
         title: "Leave it open"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "People are grateful, and so are the smugglers."
@@ -1701,18 +1776,21 @@ cards:
   nostalgia:
     bookmark: the-union-that-stayed
     seats: [KAZ, UZB, RUS]
+    once: false
     rate: 0.02
-    calls: home
-    when: "flag(union-ended) and days_since(union-ends) > 1500"
+    meter: home
+    if: "flag(union-ended) and days_since(union-ends) > 1500"
     place: capital
     speaker: {office: minister}
     title: "They miss it"
-    text: "Most of your people now tell pollsters that ending the Union was a mistake. A party has been founded to say so. You can borrow its songs, or open the archives."
+    text: >-
+      Most of your people now tell pollsters that ending the Union was a mistake. A party has been founded to say so. You can
+      borrow its songs, or open the archives.
     stake: "What the past is for"
     answers:
       songs:
         title: "Bring back the parades"
-        act: home
+        icon: home
         works:
           says: "The old are happy. Washington and Kyiv are uneasy."
           narrative: "{leader} answered nostalgia for the Union by bringing back its parades"
@@ -1722,7 +1800,7 @@ cards:
             - shift: {affinity: [me, UKR], by: -0.05, lasting: true}
       archives:
         title: "Open the archives"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The party loses its voice. Some of your own officials are in the files."
@@ -1740,18 +1818,19 @@ cards:
     seats: [KAZ, UZB, UKR, ARM, RUS]
     since: 2011-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     place: capital
     picture: square
     speaker: {office: minister}
     title: "Everybody has a camera"
-    text: "A film of your minister's palace, shot from a toy aircraft, has been watched by a third of the country. The security service has a Chinese catalogue of remedies."
+    text: >-
+      A film of your minister's palace, shot from a toy aircraft, has been watched by a third of the country. The security service
+      has a Chinese catalogue of remedies.
     stake: "The minister or the network"
     answers:
       sack:
         title: "Put the minister on trial"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The public is delighted. Your other ministers are not."
@@ -1761,7 +1840,7 @@ cards:
             - shift: {stability: me, by: -0.05}
       filter:
         title: "Buy the filter"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         works:
           says: "The film is hard to find, and everybody knows why."
@@ -1779,17 +1858,18 @@ cards:
     seats: [KAZ, UZB, UKR, ARM, RUS]
     since: 2020-01-01
     rate: 0.15
-    once: true
-    calls: home
+    meter: home
     place: capital
     speaker: {office: minister}
     title: "The wards are full"
-    text: "A new fever has come along the railways, and the hospitals are short of oxygen. Closing the cities would save lives, if people were paid to stay at home."
+    text: >-
+      A new fever has come along the railways, and the hospitals are short of oxygen. Closing the cities would save lives, if
+      people were paid to stay at home.
     stake: "Lives and livelihoods"
     answers:
       pay:
         title: "Close the cities and pay"
-        act: aid
+        icon: aid
         costs: {treasury: 4}
         works:
           says: "Fewer die, and people give you the credit."
@@ -1797,7 +1877,7 @@ cards:
           do: [{shift: {legitimacy: me, by: 0.06}}]
       china:
         title: "Ask China for help"
-        act: pledge
+        icon: pledge
         works:
           says: "The oxygen comes with a camera crew. You owe Beijing."
           narrative: "{state} turned to China for help against an epidemic"
@@ -1812,20 +1892,23 @@ cards:
   winter-contract:
     bookmark: the-union-that-stayed
     seats: [UKR]
+    once: false
     since: 1994-01-01
     rate: 0.25
-    when: "month >= 11 and status(UKR, USS) == 'outside'"
+    if: "month >= 11 and status(UKR, USS) == 'outside'"
     presumes: "fact(ukrainian-crimea) and not at_war(RUS, UKR) and not crisis_open(crimean-rising)"
     place: capital
     picture: pipes
     speaker: {office: minister of energy}
     title: "Next year's price"
-    text: "The gas contract ends on 31 December, and Moscow has doubled its price. It would keep the old one for a friend. It has a list of what friends do."
+    text: >-
+      The gas contract ends on 31 December, and Moscow has doubled its price. It would keep the old one for a friend. It has a
+      list of what friends do.
     stake: "What the gas is paid with"
     answers:
       market:
         title: "Pay what you can"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "You owe no favours, and a little more money."
@@ -1833,7 +1916,7 @@ cards:
           do: [{shift: {variable: gas-debt, by: 0.08}}]
       friend:
         title: "Sign the list"
-        act: pledge
+        icon: pledge
         works:
           says: "The price holds. Russian banks and broadcasters move into Crimea."
           narrative: "Ukraine kept its gas cheap by opening Crimea to Russian banks and broadcasters"
@@ -1842,7 +1925,7 @@ cards:
             - shift: {dependence: [UKR, RUS], by: 0.04, lasting: true}
       siphon:
         title: "Take it from the transit pipe"
-        act: arms
+        icon: arms
         chance: 0.5
         days: 30
         works:
@@ -1861,28 +1944,39 @@ cards:
       says: "The new price applies."
       do: [{shift: {variable: gas-debt, by: 0.18}}]
     again:
-      - text: "Your delegation has been in Moscow for nine days. The price on the table rises every morning, and falls every evening when the talk turns to politics."
-      - text: "Russia's gas company has shown on television how it would close your valve. The contract has a week to run, and the forecast is for frost."
-      - text: "Moscow's gas company has invited television to watch a man stand by a valve. The contract has weeks to run, and the list of what friends do has gained a page."
-      - text: "Slovakia and Bulgaria have asked, politely, whether they should buy firewood this winter. Your contract with Moscow is running out again, and their gas passes through your pipe."
+      - text: >-
+          Your delegation has been in Moscow for nine days. The price on the table rises every morning, and falls every evening
+          when the talk turns to politics.
+      - text: >-
+          Russia's gas company has shown on television how it would close your valve. The contract has a week to run, and the
+          forecast is for frost.
+      - text: >-
+          Moscow's gas company has invited television to watch a man stand by a valve. The contract has weeks to run, and the list
+          of what friends do has gained a page.
+      - text: >-
+          Slovakia and Bulgaria have asked, politely, whether they should buy firewood this winter. Your contract with Moscow is
+          running out again, and their gas passes through your pipe.
 
   crimea-votes:
     bookmark: the-union-that-stayed
     seats: [UKR]
+    once: false
     since: 1994-01-01
     rate: 0.025
-    calls: home
-    when: "not flag(crimea-lost) and not crisis_open(crimean-rising) and not member(UKR, USS)"
+    meter: home
+    if: "not flag(crimea-lost) and not crisis_open(crimean-rising) and not member(UKR, USS)"
     place: Sevastopol
     picture: square
     speaker: {office: envoy}
     title: "Crimea goes to the polls"
-    text: "A bloc called Russia leads in Crimea, with money from across the strait. The only people who can beat it are the local bosses, who will want the coast in return."
+    text: >-
+      A bloc called Russia leads in Crimea, with money from across the strait. The only people who can beat it are the local
+      bosses, who will want the coast in return.
     stake: "Who runs the peninsula"
     answers:
       bosses:
         title: "Back the bosses"
-        act: pledge
+        icon: pledge
         works:
           says: "They win, and fence off the beaches. The country sees whom you deal with."
           narrative: "{leader} backed Crimea's local bosses to defeat the pro-Russian bloc"
@@ -1891,7 +1985,7 @@ cards:
             - shift: {legitimacy: UKR, by: -0.06}
       roads:
         title: "Campaign with roads and water"
-        act: aid
+        icon: aid
         costs: {influence: 1, treasury: 4}
         works:
           says: "The separatists gain less than they hoped."
@@ -1901,24 +1995,29 @@ cards:
       says: "The bloc wins."
       do: [{shift: {variable: crimean-unrest, by: 0.15}}]
     again:
-      - text: "Crimea's pensioners have compared their pensions with those across the strait, and an election is due. The separatists have printed the two figures on a poster."
+      - text: >-
+          Crimea's pensioners have compared their pensions with those across the strait, and an election is due. The separatists
+          have printed the two figures on a poster.
 
   east-or-west:
     bookmark: the-union-that-stayed
     seats: [UKR]
+    once: false
     since: 1998-01-01
     rate: 0.02
-    calls: home
+    meter: home
     presumes: "fact(ukrainian-crimea)"
     place: capital
     speaker: {office: minister}
     title: "A majority from somewhere"
-    text: "The election has split the map along the Dnipro again. The steel owners of the east offer you a quiet parliament. The reformers of the west offer a noisy one, and Western loans."
+    text: >-
+      The election has split the map along the Dnipro again. The steel owners of the east offer you a quiet parliament. The
+      reformers of the west offer a noisy one, and Western loans.
     stake: "Which half governs"
     answers:
       east:
         title: "Govern with the east"
-        act: pledge
+        icon: pledge
         works:
           says: "Parliament and Crimea are quiet. The factories do not pay for their gas."
           narrative: "{leader} formed a government with the steel owners of eastern Ukraine"
@@ -1928,7 +2027,7 @@ cards:
             - shift: {variable: gas-debt, by: 0.12}
       west:
         title: "Govern with the west"
-        act: law
+        icon: law
         works:
           says: "The bills are collected. Crimea feels occupied."
           narrative: "{leader} formed a government with the reformers of western Ukraine"
@@ -1940,26 +2039,33 @@ cards:
       says: "The deputies fight with umbrellas."
       do: [{shift: {stability: UKR, by: -0.04}}]
     again:
-      - text: "Your coalition has collapsed over who gets the customs service. The east's party and the west's each have a list of ministers ready."
-      - text: "Parliament has elected its speaker at the ninth attempt, after a fight with umbrellas. The steel owners can still deliver a majority. The reformers can deliver a loan."
+      - text: >-
+          Your coalition has collapsed over who gets the customs service. The east's party and the west's each have a list of
+          ministers ready.
+      - text: >-
+          Parliament has elected its speaker at the ninth attempt, after a fight with umbrellas. The steel owners can still
+          deliver a majority. The reformers can deliver a loan.
 
   ageing-guns:
     bookmark: the-union-that-stayed
     seats: [ARM]
+    once: false
     since: 1997-01-01
     rate: 0.03
-    calls: threat
-    when: "not flag(karabakh-lost) and disputed(ARM, AZE)"
+    meter: threat
+    if: "not flag(karabakh-lost) and disputed(ARM, AZE)"
     place: capital
     picture: column
     speaker: {office: chief of staff}
     title: "The guns are wearing out"
-    text: "Karabakh is defended with what the Soviet Army left behind, and the shells are past their date. Russia would replace them for a factory or two."
+    text: >-
+      Karabakh is defended with what the Soviet Army left behind, and the shells are past their date. Russia would replace them
+      for a factory or two.
     stake: "The line, and who owns Armenia"
     answers:
       tax:
         title: "Buy new ones"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "The line holds its strength. Schools go unheated."
@@ -1969,7 +2075,7 @@ cards:
             - shift: {legitimacy: ARM, by: -0.02}
       assets:
         title: "Pay with factories"
-        act: pledge
+        icon: pledge
         works:
           says: "The line is stronger, and Russia owns more of Armenia."
           narrative: "Armenia paid for Russian guns with its factories"
@@ -1981,24 +2087,31 @@ cards:
       says: "One shell in three is a dud."
       do: [{shift: {variable: karabakh-defences, by: -0.1}}]
     again:
-      - text: "An inspection has found that a third of Karabakh's tanks cannot leave their sheds. Moscow has spares, and has asked about your railways."
-      - text: "A shell has burst in the barrel at a review, in front of the attachés. Russia's has sent his sympathy, a price list and the names of two factories that would do instead of money."
+      - text: >-
+          An inspection has found that a third of Karabakh's tanks cannot leave their sheds. Moscow has spares, and has asked
+          about your railways.
+      - text: >-
+          A shell has burst in the barrel at a review, in front of the attachés. Russia's has sent his sympathy, a price list and
+          the names of two factories that would do instead of money.
 
   the-count:
     bookmark: the-union-that-stayed
     seats: [ARM, KAZ, UZB, RUS]
+    once: false
     since: 1996-01-01
     rate: 0.015
-    calls: home
+    meter: home
     place: capital
     speaker: {office: minister}
     title: "Election night"
-    text: "The first returns from the capital are worse than anybody dared to tell you. The governors are waiting by their telephones to hear what the provinces have voted."
+    text: >-
+      The first returns from the capital are worse than anybody dared to tell you. The governors are waiting by their telephones
+      to hear what the provinces have voted.
     stake: "A weaker parliament or a weaker claim"
     answers:
       count:
         title: "Let them count"
-        act: law
+        icon: law
         works:
           says: "The opposition has seats, and people believe the result."
           narrative: "{leader} allowed an honest count, which gave the opposition seats in parliament"
@@ -2007,7 +2120,7 @@ cards:
             - shift: {stability: me, by: -0.05}
       ring:
         title: "Telephone the governors"
-        act: home
+        icon: home
         works:
           says: "Parliament is yours. Nobody believes it, at home or in Washington."
           narrative: "the government of {state} rigged a parliamentary election"
@@ -2019,24 +2132,29 @@ cards:
       says: "The governors guess, and overdo it."
       do: [{shift: {legitimacy: me, by: -0.04}}]
     again:
-      - text: "This time the opposition has put a student with a notebook in every polling station. Their sums will be ready by morning. The governors ask whether yours should be ready first."
+      - text: >-
+          This time the opposition has put a student with a notebook in every polling station. Their sums will be ready by
+          morning. The governors ask whether yours should be ready first.
 
   southern-border:
     bookmark: the-union-that-stayed
     seats: [UZB]
+    once: false
     since: 1999-01-01
     rate: 0.025
-    calls: threat
-    when: "fired(kabul-falls)"
+    meter: threat
+    if: "fired(kabul-falls)"
     place: Termez
     speaker: {office: commander}
     title: "Men in the mountains"
-    text: "Shepherds have seen armed men above the valley, some of them born in Namangan. The paths come through Tajikistan and Kyrgyzstan, whose posts are empty."
+    text: >-
+      Shepherds have seen armed men above the valley, some of them born in Namangan. The paths come through Tajikistan and
+      Kyrgyzstan, whose posts are empty.
     stake: "Your border or your neighbours"
     answers:
       mine:
         title: "Mine the paths"
-        act: arms
+        icon: arms
         works:
           says: "Nobody crosses. The mines kill your neighbours' shepherds."
           narrative: "Uzbekistan mined the mountain paths above the Fergana valley"
@@ -2046,7 +2164,7 @@ cards:
             - shift: {grievance: [KGZ, UZB], by: 0.15}
       posts:
         title: "Pay for their border posts"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "The posts are manned, and both neighbours owe you."
@@ -2059,24 +2177,29 @@ cards:
       says: "Leaflets appear in the bazaars."
       do: [{shift: {stability: UZB, by: -0.04}}]
     again:
-      - text: "A police post in the hills has been burned, and the tracks lead over the Tajik border. Dushanbe says that it has no men to follow them."
+      - text: >-
+          A police post in the hills has been burned, and the tracks lead over the Tajik border. Dushanbe says that it has no men
+          to follow them.
 
   transfers-reviewed:
     bookmark: the-union-that-stayed
     seats: [UZB]
+    once: false
     since: 1996-01-01
     rate: 0.03
-    when: "present(UNI) and member(UZB, USS) and transfer(UZB, union) >= 40"
+    if: "present(UNI) and member(UZB, USS) and transfer(UZB, union) >= 40"
     place: capital
     picture: office
     speaker: {office: envoy}
     title: "Auditors from Moscow"
-    text: "The Union's auditors have counted the clinics that its transfers built, and found about half. They propose a cut. They also have a list of names, most of them related to your ministers."
+    text: >-
+      The Union's auditors have counted the clinics that its transfers built, and found about half. They propose a cut. They also
+      have a list of names, most of them related to your ministers.
     stake: "The money or the families"
     answers:
       names:
         title: "Hand over some names"
-        act: law
+        icon: law
         works:
           says: "The transfers are safe. The families are frightened, and talking to each other."
           narrative: "{leader} saved Uzbekistan's transfers by handing embezzlers over to the Union's auditors"
@@ -2085,7 +2208,7 @@ cards:
             - shift: {legitimacy: UZB, by: 0.03}
       build:
         title: "Build the clinics by spring"
-        act: aid
+        icon: aid
         costs: {treasury: 4}
         works:
           says: "The auditors are satisfied, and so are the patients."
@@ -2095,24 +2218,29 @@ cards:
       says: "Your transfers are cut by 15 million a month."
       do: [{shift: {transfer: [UZB, union], by: -15}}]
     again:
-      - text: "The auditors are back, with photographs taken from orbit. The hospital that opened last year has no roof in them. Its builder is married to a minister's daughter."
+      - text: >-
+          The auditors are back, with photographs taken from orbit. The hospital that opened last year has no roof in them. Its
+          builder is married to a minister's daughter.
 
   samara-quota:
     bookmark: the-union-that-stayed
     seats: [KAZ]
+    once: false
     since: 1994-01-01
     rate: 0.025
-    when: "not flag(kazakh-oil)"
+    if: "not flag(kazakh-oil)"
     presumes: "member(KAZ, USS) or allied(KAZ, RUS)"
     place: Tengiz
     speaker: {office: minister of energy}
     title: "No room in the pipe"
-    text: "Russia has found too much sulphur in your oil, and has cut your share of its pipeline. The sulphur was first noticed on the day after you disagreed with it in council."
+    text: >-
+      Russia has found too much sulphur in your oil, and has cut your share of its pipeline. The sulphur was first noticed on the
+      day after you disagreed with it in council.
     stake: "Exports or a free hand"
     answers:
       yield:
         title: "Come round to Russia's view"
-        act: pledge
+        icon: pledge
         works:
           says: "The sulphur goes away. Your ministers know why."
           narrative: "Kazakhstan fell into line after Russia had cut its share of a pipeline"
@@ -2122,7 +2250,7 @@ cards:
             - shift: {legitimacy: KAZ, by: -0.03}
       barges:
         title: "Ship it to Baku in barges"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "It is dear, and you need Russia a little less."
@@ -2135,24 +2263,29 @@ cards:
       says: "Wells are shut in, and wages are late."
       do: [{shift: {legitimacy: KAZ, by: -0.04}}]
     again:
-      - text: "The pipe to Samara is closed for repairs, in the stretch that carries your oil. Russia's ambassador thinks that the welders might hurry if you reread his last note."
+      - text: >-
+          The pipe to Samara is closed for repairs, in the stretch that carries your oil. Russia's ambassador thinks that the
+          welders might hurry if you reread his last note.
 
   union-reform:
     bookmark: the-union-that-stayed
     seats: [KAZ]
+    once: false
     since: 2000-01-01
     rate: 0.025
-    when: "present(UNI) and member(KAZ, USS)"
+    if: "present(UNI) and member(KAZ, USS)"
     presumes: "fact(south)"
     place: capital
     speaker: {office: foreign minister}
     title: "Your speech in Moscow"
-    text: "You are to address the Union's parliament, where you are the one president whom everybody still hears out. You can tell Russians what they gain, or say aloud what the south endures."
+    text: >-
+      You are to address the Union's parliament, where you are the one president whom everybody still hears out. You can tell
+      Russians what they gain, or say aloud what the south endures.
     stake: "Which end of the Union to hold"
     answers:
       russia:
         title: "Speak to Russians"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "They are moved. At home you are called more Soviet than Moscow."
@@ -2162,7 +2295,7 @@ cards:
             - shift: {legitimacy: KAZ, by: -0.03}
       south:
         title: "Speak for the south"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "The south feels heard. Russians feel lectured."
@@ -2175,4 +2308,6 @@ cards:
     leave:
       says: "You speak about the harvest."
     again:
-      - text: "Central television has given you an hour on the treaty's anniversary, live. Your staff have written two speeches, one for viewers in Ryazan and one for those in Osh."
+      - text: >-
+          Central television has given you an hour on the treaty's anniversary, live. Your staff have written two speeches, one
+          for viewers in Ryazan and one for those in Osh.

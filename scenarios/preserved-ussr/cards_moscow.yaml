@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Cards of the two governments in Moscow. They prepare what the turning points test: cash, back pay, support and friends in the council.
+# Cards of the two governments in Moscow. They prepare what the turning points test: cash, back pay, support and friends in the
+# council.
 
 cards:
 
@@ -7,18 +8,19 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UNI]
     opens: true
-    calls: threat
-    once: true
-    when: "commands(UNI, rocket-forces)"
+    meter: threat
+    if: "commands(UNI, rocket-forces)"
     place: capital
     speaker: {office: chief of staff}
     title: "The second briefcase"
-    text: "There is one briefcase with the launch codes, and you have it. Russia's president asks for a copy, since the silos are in his forests. Washington asks for one telephone number."
+    text: >-
+      There is one briefcase with the launch codes, and you have it. Russia's president asks for a copy, since the silos are in
+      his forests. Washington asks for one telephone number.
     stake: "Russia's goodwill or America's money"
     answers:
       share:
         title: "Give Russia a copy"
-        act: pledge
+        icon: pledge
         works:
           says: "Russia's president has a briefcase too, and thinks better of you. You look smaller."
           narrative: "{leader} gave Russia's president a copy of the nuclear codes"
@@ -27,7 +29,7 @@ cards:
             - shift: {legitimacy: UNI, by: -0.05}
       keep:
         title: "Keep the only one"
-        act: law
+        icon: law
         works:
           says: "America pays to guard the warheads. Russia resents being left out."
           narrative: "{leader} refused to share the nuclear codes with Russia"
@@ -41,18 +43,19 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UNI]
     rate: 0.3
-    once: true
-    when: "balance(union) < 500"
+    if: "balance(union) < 500"
     presumes: "fact(union-army) and fact(union-short)"
     place: capital
     speaker: {office: minister}
     title: "What is left in the vault"
-    text: "The state bank has counted the gold, and there is less than anybody thought. Sold in Zurich, it would pay the army for a few months. The republics consider it theirs."
+    text: >-
+      The state bank has counted the gold, and there is less than anybody thought. Sold in Zurich, it would pay the army for a few
+      months. The republics consider it theirs.
     stake: "Cash now, or the republics' trust"
     answers:
       sell:
         title: "Sell the gold"
-        act: money
+        icon: money
         works:
           says: "The till holds 700 million more. The republics learn of it from the Swiss press."
           narrative: "{leader} sold the Union's gold in Zurich without telling the republics"
@@ -61,7 +64,7 @@ cards:
             - shift: {variable: goodwill, by: -0.03}
       audit:
         title: "Let the republics count it"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "All the auditors sign one page. The Union is poor, and believed."
@@ -73,20 +76,21 @@ cards:
   officers-in-tents:
     bookmark: the-union-that-stayed
     seats: [UNI]
-    calls: home
-    once: true
+    meter: home
     rate: 0.08
-    when: "commands(UNI, moscow-district)"
+    if: "commands(UNI, moscow-district)"
     presumes: "year <= 1996"
     place: capital
     speaker: {office: commander}
     title: "Home from Germany"
-    text: "The divisions withdrawn from Germany are wintering in tents near Smolensk with their families. Bonn has sent money for flats. Your finance minister has other plans for it."
+    text: >-
+      The divisions withdrawn from Germany are wintering in tents near Smolensk with their families. Bonn has sent money for
+      flats. Your finance minister has other plans for it.
     stake: "The loyalty of the Moscow district"
     answers:
       flats:
         title: "Build the flats"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         works:
           says: "The officers move in, and Russians give the Union the credit."
@@ -96,7 +100,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: 0.03}
       till:
         title: "Put the money in the till"
-        act: money
+        icon: money
         works:
           says: "The till holds 600 million more. The Moscow district counts two months as owed."
           narrative: "{leader} diverted German money for officers' housing into the Union's budget"
@@ -110,20 +114,21 @@ cards:
   channel-one:
     bookmark: the-union-that-stayed
     seats: [UNI]
-    calls: home
+    meter: home
     since: 1992-09-01
-    once: true
     rate: 0.08
     presumes: "member(BLR, USS)"
     place: capital
     speaker: {office: minister}
     title: "Whose evening news?"
-    text: "Ostankino still reaches every kitchen from Brest to Kamchatka. Russia's government wants the tower, which stands in its capital. The other republics want an hour each."
+    text: >-
+      Ostankino still reaches every kitchen from Brest to Kamchatka. Russia's government wants the tower, which stands in its
+      capital. The other republics want an hour each.
     stake: "Who hears the Union's case"
     answers:
       hours:
         title: "Give each republic an hour"
-        act: talk
+        icon: talk
         costs: {treasury: 1}
         works:
           says: "The Union gains everywhere but in Russia, which has lost its serials."
@@ -133,7 +138,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.05}
       russia:
         title: "Give Russia the tower"
-        act: pledge
+        icon: pledge
         works:
           says: "Russia's government is obliged to you. The others switch to their own channels."
           narrative: "{leader} handed the Ostankino television tower to Russia"
@@ -147,19 +152,22 @@ cards:
   washington-terms:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     rate: 0.02
     since: 1993-01-01
-    when: "flag(western-loans) and variable(inflation) > 0.25"
+    if: "flag(western-loans) and variable(inflation) > 0.25"
     place: capital
     picture: masts
     speaker: {office: ambassador, of: USA}
     title: "The Fund's conditions"
-    text: "The International Monetary Fund will lend a billion if the Union stops subsidising bread. Its mission has asked three times which of the governments should sign."
+    text: >-
+      The International Monetary Fund will lend a billion if the Union stops subsidising bread. Its mission has asked three times
+      which of the governments should sign.
     stake: "A billion dollars against the price of bread"
     answers:
       sign:
         title: "Sign for all of them"
-        act: money
+        icon: money
         works:
           says: "The loan arrives and inflation eases. Dear bread is blamed on the Union."
           narrative: "{leader} ended the bread subsidy in return for a loan from the International Monetary Fund"
@@ -169,7 +177,7 @@ cards:
             - shift: {variable: goodwill, by: -0.04}
       refuse:
         title: "Keep bread cheap"
-        act: home
+        icon: home
         works:
           says: "People are grateful, and the subsidy stays in your budget."
           narrative: "{leader} turned down a loan from the International Monetary Fund to keep bread cheap"
@@ -179,22 +187,27 @@ cards:
     leave:
       says: "The mission flies home."
     again:
-      - text: "The Fund's mission has learned that farmers feed bread to their pigs, since it is cheaper than grain. Another billion is on the table, on the old condition."
+      - text: >-
+          The Fund's mission has learned that farmers feed bread to their pigs, since it is cheaper than grain. Another billion is
+          on the table, on the old condition.
 
   regional-governors:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     rate: 0.4
-    when: "withheld(RUS, union) >= 0.5"
+    if: "withheld(RUS, union) >= 0.5"
     place: capital
     speaker: {office: envoy}
     title: "The governors telephone"
-    text: "Three Siberian governors offer to send their taxes straight to the Kremlin, past the Russian government. They would like export licences in return."
+    text: >-
+      Three Siberian governors offer to send their taxes straight to the Kremlin, past the Russian government. They would like
+      export licences in return.
     stake: "Money, at the price of Russia's unity"
     answers:
       take:
         title: "Take their money"
-        act: money
+        icon: money
         works:
           says: "The till holds 500 million more. Russia is furious, and Kazan takes note."
           narrative: "{leader} infuriated Russia by taking taxes directly from three Siberian governors"
@@ -204,7 +217,7 @@ cards:
             - shift: {variable: tatar-ambition, by: 0.2}
       tell:
         title: "Tell Russia's president"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "He knows now who was disloyal, and that you were not."
@@ -215,25 +228,28 @@ cards:
     leave:
       says: "You do not return the calls."
     again:
-      - text: "Russia is holding back your money again, and the governor of Tyumen is in your anteroom with a suitcase. He speaks for three provinces, and would like a receipt and an oil quota."
+      - text: >-
+          Russia is holding back your money again, and the governor of Tyumen is in your anteroom with a suitcase. He speaks for
+          three provinces, and would like a receipt and an oil quota.
 
   carrier-for-sale:
     bookmark: the-union-that-stayed
     seats: [UNI]
     rate: 0.3
-    once: true
-    when: "most_back_pay(UNI) >= 2 and commands(UNI, black-sea-fleet)"
+    if: "most_back_pay(UNI) >= 2 and commands(UNI, black-sea-fleet)"
     presumes: "year < 2002"
     place: capital
     picture: harbour
     speaker: {office: commander}
     title: "A carrier, nearly finished"
-    text: "The Varyag lies two-thirds built at Mykolaiv while the fleet goes unpaid. A company from Macau says that it needs a floating casino."
+    text: >-
+      The Varyag lies two-thirds built at Mykolaiv while the fleet goes unpaid. A company from Macau says that it needs a floating
+      casino.
     stake: "The fleet's wages or its pride"
     answers:
       sell:
         title: "Sell her"
-        act: money
+        icon: money
         works:
           says: "The fleet's back pay is cleared. Russians take the sale badly."
           narrative: "the Union sold the unfinished carrier Varyag to pay its fleet"
@@ -244,7 +260,7 @@ cards:
             - shift: {affinity: [UNI, CHN], by: 0.1}
       own:
         title: "Pay the fleet from your own funds"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "The fleet's back pay is cleared, and the hull goes on rusting."
@@ -257,19 +273,20 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UNI]
     since: 1994-01-01
-    once: true
     rate: 0.08
-    when: "commands(UNI, russian-districts)"
+    if: "commands(UNI, russian-districts)"
     place: capital
     picture: column
     speaker: {office: chief of staff}
     title: "An army for another war"
-    text: "The districts still stand ready to reach the Rhine in a week. Retiring a third of their officers would balance the budget. Each of them has a pistol and a vote."
+    text: >-
+      The districts still stand ready to reach the Rhine in a week. Retiring a third of their officers would balance the budget.
+      Each of them has a pistol and a vote.
     stake: "The deficit or the officers"
     answers:
       cut:
         title: "Retire them"
-        act: money
+        icon: money
         costs: {influence: 2}
         works:
           says: "The districts shrink, and sales of surplus bring 50 million a month. The officers blame you."
@@ -281,7 +298,7 @@ cards:
             - shift: {legitimacy: UNI, by: -0.04}
       keep:
         title: "Promise to keep every division"
-        act: arms
+        icon: arms
         works:
           says: "The garrison towns are yours, and the budget grows."
           narrative: "{leader} promised the army that no division would be cut"
@@ -295,19 +312,20 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UNI]
     since: 1996-01-01
-    once: true
     rate: 0.08
-    when: "count(members(USS), population(it) > 1000000) >= 4"
+    if: "count(members(USS), population(it) > 1000000) >= 4"
     presumes: "member(TJK, USS) and fact(union)"
     place: capital
     speaker: {office: minister}
     title: "The red passport"
-    text: "The old passports have run out. A Union one would let any citizen work in any republic. Tajikistan has a million men ready to go. Moscow's mayor has heard."
+    text: >-
+      The old passports have run out. A Union one would let any citizen work in any republic. Tajikistan has a million men ready
+      to go. Moscow's mayor has heard.
     stake: "The south's support or Russia's"
     answers:
       one:
         title: "One passport, work anywhere"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "The trains north are full. The south warms to the Union, and Russia cools."
@@ -320,7 +338,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.04}
       own:
         title: "Let each republic set quotas"
-        act: home
+        icon: home
         works:
           says: "Russians approve. The south queues for permits."
           narrative: "{leader} let each republic set quotas for workers from the others"
@@ -334,18 +352,21 @@ cards:
   summer-tour:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     rate: 0.06
-    when: "(opinion(RUS, USS) + variable(goodwill)) < 0.5 and member(RUS, USS)"
+    if: "(opinion(RUS, USS) + variable(goodwill)) < 0.5 and member(RUS, USS)"
     presumes: "fact(south)"
     place: capital
     speaker: {office: envoy}
     title: "Russia is tired of you"
-    text: "In the Urals they think that the Union is an office which sends their money south. You could go and argue, or make it less true."
+    text: >-
+      In the Urals they think that the Union is an office which sends their money south. You could go and argue, or make it less
+      true.
     stake: "Russia's support for the Union"
     answers:
       tour:
         title: "Tour the factory towns"
-        act: talk
+        icon: talk
         costs: {influence: 2, treasury: 2}
         chance: 0.65
         days: 30
@@ -359,8 +380,8 @@ cards:
           do: [{shift: {legitimacy: UNI, by: -0.04}}]
       cut:
         title: "Send less to Tashkent"
-        act: money
-        when: "transfer(UZB, union) >= 30 and member(UZB, USS)"
+        icon: money
+        if: "transfer(UZB, union) >= 30 and member(UZB, USS)"
         works:
           says: "The Urals approve. Uzbekistan does not."
           narrative: "{leader} cut Uzbekistan's transfers to appease the Urals"
@@ -371,26 +392,33 @@ cards:
     leave:
       says: "You stay in Moscow."
     again:
-      - text: "A factory in the Urals has hung out a banner with the sum that each worker pays for the Union. It is nearly right. The director invites you to come and explain the rest."
-      - text: "Asked what the Union does, most Russians now tick the box marked other. Your staff have drawn up a month of factory canteens, and a list of savings in the south."
+      - text: >-
+          A factory in the Urals has hung out a banner with the sum that each worker pays for the Union. It is nearly right. The
+          director invites you to come and explain the rest.
+      - text: >-
+          Asked what the Union does, most Russians now tick the box marked other. Your staff have drawn up a month of factory
+          canteens, and a list of savings in the south.
 
   tax-bargain:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     rate: 0.05
     since: 1993-06-01
-    when: "variable(tax-clause) < 2 and withheld(RUS, union) == 0 and affinity(RUS, UNI) > 0.25"
+    if: "variable(tax-clause) < 2 and withheld(RUS, union) == 0 and affinity(RUS, UNI) > 0.25"
     presumes: "variable(resources-clause) > 0"
     place: capital
     picture: hall
     speaker: {office: minister}
     title: "A price for the tax"
-    text: "Russia's finance minister is in a good mood. He might put a Union tax to his government if Russia got the oil for good. He promises only to ask."
+    text: >-
+      Russia's finance minister is in a good mood. He might put a Union tax to his government if Russia got the oil for good. He
+      promises only to ask.
     stake: "An income of your own"
     answers:
       offer:
         title: "Make the offer"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "Your offer goes to the Russian government."
@@ -398,7 +426,7 @@ cards:
           do: [{set: {flag: tax-offered, to: true}}]
       favour:
         title: "Ask for nothing yet"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Russia's government finds you easy to live with."
@@ -407,25 +435,28 @@ cards:
     leave:
       says: "The mood passes."
     again:
-      - text: "Russia's prime minister has stayed behind after the council. His oilmen are tired of needing two signatures, and might think a Union tax cheap at the price."
+      - text: >-
+          Russia's prime minister has stayed behind after the council. His oilmen are tired of needing two signatures, and might
+          think a Union tax cheap at the price.
 
   mir-station:
     bookmark: the-union-that-stayed
     seats: [UNI]
     since: 1998-01-01
-    calls: home
-    once: true
+    meter: home
     rate: 0.08
     presumes: "member(KAZ, USS) and year < 2005"
     place: capital
     speaker: {office: minister}
     title: "The station is getting old"
-    text: "Mir is built in Russia, launched from Kazakhstan and guided from Crimea. It is the one thing that every republic calls ours. It also leaks."
+    text: >-
+      Mir is built in Russia, launched from Kazakhstan and guided from Crimea. It is the one thing that every republic calls ours.
+      It also leaks.
     stake: "A shared pride and its monthly cost"
     answers:
       build:
         title: "Build a second station"
-        act: aid
+        icon: aid
         works:
           says: "Children in every republic know the crew's names. It costs 40 million a month."
           narrative: "the Union began a second space station to follow Mir"
@@ -435,7 +466,7 @@ cards:
             - shift: {opinion: [KAZ, USS], by: 0.04}
       rent:
         title: "Rent the seats to Americans"
-        act: money
+        icon: money
         works:
           says: "The rent brings 25 million a month. The labels are now in English."
           narrative: "the Union rented out the space station Mir to the Americans"
@@ -449,19 +480,22 @@ cards:
   marshals-timetable:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     rate: 0.1
-    calls: home
-    when: "flag(marshals)"
+    meter: home
+    if: "flag(marshals)"
     place: capital
     picture: hall
     speaker: {office: chief of staff}
     title: "The committee's timetable"
-    text: "The marshals are tired of reading harvest reports. Some would go back to barracks for an amnesty and a pension. The others want a longer curfew."
+    text: >-
+      The marshals are tired of reading harvest reports. Some would go back to barracks for an amnesty and a pension. The others
+      want a longer curfew.
     stake: "Who governs the Union"
     answers:
       amnesty:
         title: "Offer the amnesty"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "Civilians govern again, and pay the marshals' pensions."
@@ -473,7 +507,7 @@ cards:
             - leader: {state: UNI, regime: party}
       curfew:
         title: "Extend the curfew"
-        act: arms
+        icon: arms
         works:
           says: "The taxes come in on time. The republics hate it."
           narrative: "the marshals extended the curfew"
@@ -483,26 +517,29 @@ cards:
     leave:
       says: "The committee sits on."
     again:
-      - text: "The oldest marshal has died at a sitting, and nobody noticed until the vote. The younger ones ask again about an amnesty. The rest blame the lax curfew."
+      - text: >-
+          The oldest marshal has died at a sitting, and nobody noticed until the vote. The younger ones ask again about an
+          amnesty. The rest blame the lax curfew.
 
   born-after:
     bookmark: the-union-that-stayed
     seats: [UNI]
     since: 2012-01-01
-    calls: home
-    once: true
+    meter: home
     rate: 0.08
     presumes: "fact(south)"
     place: capital
     picture: square
     speaker: {office: minister}
     title: "Born after the treaty"
-    text: "This year's students never lived in the Soviet Union. In the south half of them cannot read your speeches. Scholarships might keep a few."
+    text: >-
+      This year's students never lived in the Soviet Union. In the south half of them cannot read your speeches. Scholarships
+      might keep a few.
     stake: "The next generation"
     answers:
       grants:
         title: "Pay for a year in another republic"
-        act: aid
+        icon: aid
         works:
           says: "They come home with friends and spouses. It costs 35 million a month."
           narrative: "the Union began to pay for its students to spend a year in another republic"
@@ -511,7 +548,7 @@ cards:
             - shift: {variable: goodwill, by: 0.05}
       languages:
         title: "Make every language official"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The south is pleased. Russians object to the new banknotes."
@@ -531,18 +568,19 @@ cards:
     bookmark: the-union-that-stayed
     seats: [RUS]
     opens: true
-    calls: home
-    once: true
+    meter: home
     presumes: "fact(union)"
     place: capital
     speaker: {office: minister}
     title: "Prices, on 2 January"
-    text: "Your economists want to free prices at New Year. If the other republics keep theirs fixed, their shops will be emptied into yours. They ask for six months."
+    text: >-
+      Your economists want to free prices at New Year. If the other republics keep theirs fixed, their shops will be emptied into
+      yours. They ask for six months.
     stake: "Russia's reform or the Union's pace"
     answers:
       alone:
         title: "Free them now, alone"
-        act: home
+        icon: home
         works:
           says: "Russian shops fill and prices leap. The other republics feel robbed."
           narrative: "{leader} freed Russia's prices without waiting for the other republics"
@@ -553,7 +591,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: 0.1}
       together:
         title: "Wait for the others"
-        act: talk
+        icon: talk
         works:
           says: "The republics are grateful. Russians queue through another winter."
           narrative: "{leader} postponed free prices until the other republics were ready"
@@ -568,18 +606,19 @@ cards:
     bookmark: the-union-that-stayed
     seats: [RUS]
     rate: 0.1
-    calls: threat
-    once: true
-    when: "present(UNI) and pays(UNI, moscow-district) and commands(UNI, moscow-district) and variable(army-clause) < 2"
+    meter: threat
+    if: "present(UNI) and pays(UNI, moscow-district) and commands(UNI, moscow-district) and variable(army-clause) < 2"
     place: capital
     speaker: {office: commander}
     title: "A bonus for the Taman Division"
-    text: "The tanks nearest to your office belong to the Union. Their commander mentions that Russia could pay them directly, and that soldiers remember who does."
+    text: >-
+      The tanks nearest to your office belong to the Union. Their commander mentions that Russia could pay them directly, and that
+      soldiers remember who does.
     stake: "Whom the capital's garrison obeys"
     answers:
       pay:
         title: "Take over their wages"
-        act: money
+        icon: money
         costs: {influence: 1, treasury: 3}
         works:
           says: "Russia now pays the Moscow district. In six months it will obey you."
@@ -590,7 +629,7 @@ cards:
             - shift: {variable: goodwill, by: -0.02}
       report:
         title: "Report him to the Kremlin"
-        act: talk
+        icon: talk
         works:
           says: "The Union's president is in your debt."
           narrative: "{leader} reported to the Kremlin a Union general who had offered Russia his troops"
@@ -603,19 +642,24 @@ cards:
   rocket-wages:
     bookmark: the-union-that-stayed
     seats: [RUS]
+    once: false
     rate: 0.06
-    calls: threat
-    when: "present(UNI) and commands(UNI, rocket-forces) and pays(UNI, rocket-forces) and commands(RUS, moscow-district) and variable(tax-clause) < 2"
+    meter: threat
+    if: >-
+      present(UNI) and commands(UNI, rocket-forces) and pays(UNI, rocket-forces) and commands(RUS, moscow-district) and
+      variable(tax-clause) < 2
     place: capital
     picture: steppe
     speaker: {office: chief of staff}
     title: "The lights go out at the silos"
-    text: "A Russian power company has cut off the rocket forces' headquarters for unpaid bills. You could take over their whole budget. Washington would want to know who has the codes."
+    text: >-
+      A Russian power company has cut off the rocket forces' headquarters for unpaid bills. You could take over their whole
+      budget. Washington would want to know who has the codes.
     stake: "The nuclear command"
     answers:
       pay:
         title: "Pay the rocket forces yourself"
-        act: money
+        icon: money
         costs: {influence: 2, treasury: 4}
         works:
           says: "In nine months they will obey you. The West stops lending to the Union."
@@ -627,7 +671,7 @@ cards:
             - shift: {variable: goodwill, by: -0.04}
       bill:
         title: "Settle the electricity bill"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         works:
           says: "The lights are on, and the Kremlin owes you a favour."
@@ -638,23 +682,28 @@ cards:
     leave:
       says: "The generators run on diesel."
     again:
-      - text: "Officers of the rocket forces have been found picking mushrooms for the mess, on watch. Their commander has sent you the electricity bill, with his whole budget pinned behind it."
+      - text: >-
+          Officers of the rocket forces have been found picking mushrooms for the mess, on watch. Their commander has sent you the
+          electricity bill, with his whole budget pinned behind it.
 
   tatar-treaty:
     bookmark: the-union-that-stayed
     seats: [RUS]
+    once: false
     rate: 0.08
-    calls: home
-    when: "variable(tatar-ambition) > 0.3 and not present(TAT)"
+    meter: home
+    if: "variable(tatar-ambition) > 0.3 and not present(TAT)"
     place: Kazan
     speaker: {office: envoy}
     title: "Kazan copies your homework"
-    text: "Tatarstan has passed your own declaration of sovereignty, with the names changed. It has stopped forwarding taxes, citing your example."
+    text: >-
+      Tatarstan has passed your own declaration of sovereignty, with the names changed. It has stopped forwarding taxes, citing
+      your example.
     stake: "Russia's own unity"
     answers:
       oil:
         title: "Let it keep its oil"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "Kazan is quieter, and other provinces are jealous."
@@ -664,7 +713,7 @@ cards:
             - shift: {legitimacy: RUS, by: -0.02}
       squeeze:
         title: "Close its pipeline for repairs"
-        act: arms
+        icon: arms
         costs: {influence: 1}
         chance: 0.55
         days: 45
@@ -682,24 +731,27 @@ cards:
       says: "Bashkiria asks for a copy."
       do: [{shift: {variable: tatar-ambition, by: 0.08}}]
     again:
-      - text: "Kazan has printed its own passports, without the eagle, and keeps its conscripts at home. Its oil still leaves by your pipe. Its taxes do not leave at all."
+      - text: >-
+          Kazan has printed its own passports, without the eagle, and keeps its conscripts at home. Its oil still leaves by your
+          pipe. Its taxes do not leave at all.
 
   tyumen-decree:
     bookmark: the-union-that-stayed
     seats: [RUS]
     since: 1993-01-01
-    once: true
     rate: 0.08
-    when: "present(UNI) and variable(resources-clause) == 1"
+    if: "present(UNI) and variable(resources-clause) == 1"
     place: Tyumen
     speaker: {office: minister of energy}
     title: "The Tyumen decree"
-    text: "The Union ministry still signs the export contracts for Siberian oil. A decree on your desk would transfer the wells to Russia. Every republic with a well would copy it."
+    text: >-
+      The Union ministry still signs the export contracts for Siberian oil. A decree on your desk would transfer the wells to
+      Russia. Every republic with a well would copy it.
     stake: "The resources clause"
     answers:
       sign:
         title: "Sign it"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "Oil and gas now belong to the republics. The Kremlin will remember."
@@ -710,8 +762,8 @@ cards:
             - shift: {variable: goodwill, by: -0.03}
       trade:
         title: "Shelve it for a lower contribution"
-        act: money
-        when: "contribution(RUS, union) > 60"
+        icon: money
+        if: "contribution(RUS, union) > 60"
         works:
           says: "Russia pays the Union 50 million less each month."
           narrative: "{leader} won a lower contribution by threatening to seize Siberia's oil from the Union"
@@ -726,20 +778,21 @@ cards:
     seats: [RUS]
     since: 1993-03-01
     until: 1999-12-31
-    calls: home
-    once: true
+    meter: home
     rate: 0.08
-    when: "present(UNI)"
+    if: "present(UNI)"
     presumes: "fact(presidency)"
     place: capital
     speaker: {office: minister}
     title: "Your deputies go to the Kremlin"
-    text: "Russia's parliament has turned against your reforms and has asked the Union's president to arbitrate. He would be delighted to."
+    text: >-
+      Russia's parliament has turned against your reforms and has asked the Union's president to arbitrate. He would be delighted
+      to.
     stake: "Who is master in Russia"
     answers:
       arbiter:
         title: "Accept his arbitration"
-        act: talk
+        icon: talk
         works:
           says: "There is a compromise and no shooting. Russians see a use for the Union."
           narrative: "{leader} let the Union's president arbitrate a quarrel with Russia's parliament, and no shots were fired"
@@ -749,7 +802,7 @@ cards:
             - shift: {stability: RUS, by: 0.04}
       dissolve:
         title: "Dissolve parliament"
-        act: home
+        icon: home
         costs: {influence: 2}
         chance: 0.65
         days: 20
@@ -761,7 +814,8 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.04}
         fails:
           says: "The deputies barricade themselves in, and the Kremlin sends them food."
-          narrative: "{leader} tried to dissolve Russia's parliament, whose deputies barricaded themselves in with the Kremlin's help"
+          narrative: >-
+            {leader} tried to dissolve Russia's parliament, whose deputies barricaded themselves in with the Kremlin's help
           do:
             - shift: {legitimacy: RUS, by: -0.08}
             - shift: {stability: RUS, by: -0.06}
@@ -774,20 +828,21 @@ cards:
     bookmark: the-union-that-stayed
     seats: [RUS]
     since: 1994-01-01
-    once: true
     rate: 0.08
-    when: "not member(UKR, USS) and not flag(crimea-lost)"
+    if: "not member(UKR, USS) and not flag(crimea-lost)"
     presumes: "disputed(RUS, UKR)"
     place: Sevastopol
     picture: harbour
     speaker: {office: commander}
     title: "Navy Day in Sevastopol"
-    text: "Moscow's mayor is building flats for sailors in a Ukrainian city and calling it Russian. He invites you to the parade. Kyiv invites you to sign a border treaty instead."
+    text: >-
+      Moscow's mayor is building flats for sailors in a Ukrainian city and calling it Russian. He invites you to the parade. Kyiv
+      invites you to sign a border treaty instead.
     stake: "Crimea or Kyiv"
     answers:
       parade:
         title: "Take the salute"
-        act: home
+        icon: home
         works:
           says: "Russia cheers, and so does Crimea. Kyiv does not."
           narrative: "{leader} angered Kyiv by taking the salute at a parade in Sevastopol"
@@ -797,7 +852,7 @@ cards:
             - shift: {grievance: [UKR, RUS], by: 0.2}
       border:
         title: "Recognise the border"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "The dispute with Ukraine is settled. Your nationalists are livid."
@@ -813,19 +868,22 @@ cards:
   grozny-rebuilt:
     bookmark: the-union-that-stayed
     seats: [RUS]
+    once: false
     rate: 0.02
     since: 1997-01-01
-    when: "fired(chechnya) and not flag(chechnya-lost) and not crisis_open(chechen-war)"
+    if: "fired(chechnya) and not flag(chechnya-lost) and not crisis_open(chechen-war)"
     presumes: "fact(presidency) and contribution(RUS, union) > 0"
     place: Grozny
     speaker: {office: envoy}
     title: "The Chechen bill"
-    text: "Grozny will stay in Russia for a yearly sum and no auditors. Your finance minister suggests taking the sum out of what Russia sends to the Union."
+    text: >-
+      Grozny will stay in Russia for a yearly sum and no auditors. Your finance minister suggests taking the sum out of what
+      Russia sends to the Union.
     stake: "Quiet in the Caucasus"
     answers:
       own:
         title: "Pay it from Russia's budget"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "The Caucasus is quieter. Kazan has seen the sum."
@@ -835,8 +893,8 @@ cards:
             - shift: {variable: tatar-ambition, by: 0.08}
       union:
         title: "Deduct it from the Union"
-        act: money
-        when: "present(UNI) and contribution(RUS, union) > 50"
+        icon: money
+        if: "present(UNI) and contribution(RUS, union) > 50"
         works:
           says: "The Caucasus is quieter. The Union gets 40 million less each month."
           narrative: "Russia bought quiet in Chechnya with money withheld from the Union"
@@ -848,24 +906,29 @@ cards:
       says: "The trains through Gudermes are robbed again."
       do: [{shift: {stability: RUS, by: -0.03}}]
     again:
-      - text: "Grozny has a new mosque, a stadium and no sewers, and asks for the next instalment. Your finance minister again looks thoughtfully at the cheque for the Union."
+      - text: >-
+          Grozny has a new mosque, a stadium and no sewers, and asks for the next instalment. Your finance minister again looks
+          thoughtfully at the cheque for the Union.
 
   feeding-the-south:
     bookmark: the-union-that-stayed
     seats: [RUS]
+    once: false
     since: 2003-01-01
     rate: 0.03
-    calls: home
-    when: "present(UNI) and member(UZB, USS) and transfer(UZB, union) > 40"
+    meter: home
+    if: "present(UNI) and member(UZB, USS) and transfer(UZB, union) > 40"
     place: capital
     speaker: {office: minister}
     title: "Stop feeding Asia"
-    text: "A march in Moscow carries the Union budget on placards, line by line. The figures are correct. They leave out the cotton, the uranium and the men who sweep the street."
+    text: >-
+      A march in Moscow carries the Union budget on placards, line by line. The figures are correct. They leave out the cotton,
+      the uranium and the men who sweep the street.
     stake: "Your popularity or the Union's"
     answers:
       join:
         title: "Say that they have a point"
-        act: home
+        icon: home
         works:
           says: "You are more popular. The Union is less so, in Russia and in Tashkent."
           narrative: "{leader} sided with marchers in Moscow who objected to feeding the south"
@@ -875,7 +938,7 @@ cards:
             - shift: {opinion: [UZB, USS], by: -0.05}
       answer:
         title: "Publish the other column"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Some are persuaded. Nobody thanks you."
@@ -887,23 +950,27 @@ cards:
       says: "They will march again next year."
       do: [{shift: {opinion: [RUS, USS], by: -0.02}}]
     again:
-      - text: "A lawyer with a following has posted a counter that shows Russian money going south by the second. Ten million people have watched it run. You are asked to comment."
+      - text: >-
+          A lawyer with a following has posted a counter that shows Russian money going south by the second. Ten million people
+          have watched it run. You are asked to comment.
 
   minsk-refineries:
     bookmark: the-union-that-stayed
     seats: [RUS]
+    once: false
     rate: 0.02
     since: 2000-01-01
-    when: "member(BLR, USS)"
+    if: "member(BLR, USS)"
     place: Minsk
     speaker: {office: minister of energy}
     title: "Belarus, oil exporter"
-    text: "Belarus has almost no oil, and exports a great deal. It buys yours at the Union price and sells it to Poland at the world's."
+    text: >-
+      Belarus has almost no oil, and exports a great deal. It buys yours at the Union price and sells it to Poland at the world's.
     stake: "Money or your most loyal neighbour"
     answers:
       charge:
         title: "Charge the world price"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "Your treasury gains. Belarus wonders what the Union is for."
@@ -913,7 +980,7 @@ cards:
             - shift: {grievance: [BLR, RUS], by: 0.2}
       allow:
         title: "Call it the price of friendship"
-        act: pledge
+        icon: pledge
         costs: {treasury: 1}
         works:
           says: "Belarus is content, and owes you a favour."
@@ -924,23 +991,26 @@ cards:
     leave:
       says: "The tankers roll west."
     again:
-      - text: "Belarus has become Europe's largest exporter of paint thinner, which pays no duty. Under analysis it is your oil. Minsk says that brothers do not analyse."
+      - text: >-
+          Belarus has become Europe's largest exporter of paint thinner, which pays no duty. Under analysis it is your oil. Minsk
+          says that brothers do not analyse.
 
   one-desk:
     bookmark: the-union-that-stayed
     seats: [RUS]
     rate: 0.1
-    once: true
-    when: "flag(merged) and member(KAZ, USS)"
+    if: "flag(merged) and member(KAZ, USS)"
     place: capital
     speaker: {office: minister}
     title: "Two offices, one desk"
-    text: "Since you took the Union presidency, the other presidents wait in your anteroom like governors. Kazakhstan's has started to send a deputy."
+    text: >-
+      Since you took the Union presidency, the other presidents wait in your anteroom like governors. Kazakhstan's has started to
+      send a deputy.
     stake: "Whether they stay"
     answers:
       premier:
         title: "Make a Kazakh the Union's premier"
-        act: pledge
+        icon: pledge
         costs: {influence: 2}
         works:
           says: "The republics feel less like provinces. Russians grumble."
@@ -951,7 +1021,7 @@ cards:
             - shift: {legitimacy: RUS, by: -0.04}
       governors:
         title: "Treat them as governors"
-        act: home
+        icon: home
         works:
           says: "Russians like it. The republics look for the door."
           narrative: "{leader} took to treating the presidents of the republics as governors"
@@ -966,17 +1036,18 @@ cards:
     bookmark: the-union-that-stayed
     seats: [RUS]
     rate: 0.1
-    once: true
-    when: "not member(KAZ, USS) or not member(UZB, USS)"
+    if: "not member(KAZ, USS) or not member(UZB, USS)"
     place: capital
     speaker: {office: envoy}
     title: "Foreigners since Tuesday"
-    text: "Millions of Russians now live outside the Union without having moved. Some ask for a railway container. Others ask for Russian passports, where they are."
+    text: >-
+      Millions of Russians now live outside the Union without having moved. Some ask for a railway container. Others ask for
+      Russian passports, where they are.
     stake: "Compatriots and neighbours"
     answers:
       settle:
         title: "Bring them to Russia"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "Empty villages fill again, and the neighbours relax."
@@ -987,7 +1058,7 @@ cards:
             - shift: {affinity: [UZB, RUS], by: 0.08}
       passports:
         title: "Hand out passports"
-        act: law
+        icon: law
         works:
           says: "It is popular at home, and alarms Kazakhstan and Ukraine."
           narrative: "Russia alarmed its neighbours by handing out passports to their Russians"

@@ -8,17 +8,18 @@ cards:
     seats: [UNI]
     since: 1992-02-01
     rate: 0.3
-    once: true
     place: capital
     picture: office
     speaker: {office: minister}
     title: "The creditors' question"
-    text: "The Soviet Union borrowed about 70 billion dollars, and the banks would like to know who it is now. You can sign for all of it, or send each republic its share."
+    text: >-
+      The Soviet Union borrowed about 70 billion dollars, and the banks would like to know who it is now. You can sign for all of
+      it, or send each republic its share.
     stake: "The Union's credit or its budget"
     answers:
       all:
         title: "Sign for the whole debt"
-        act: pledge
+        icon: pledge
         works:
           says: "The republics are relieved. The interest costs 25 million a month."
           narrative: "{leader} took on the whole Soviet debt in the Union's name"
@@ -28,7 +29,7 @@ cards:
             - shift: {affinity: [UNI, USA], by: 0.1, lasting: true}
       shares:
         title: "Send each republic its share"
-        act: money
+        icon: money
         works:
           says: "They pay 15 million a month between them, and ask what else the Union is for."
           narrative: "{leader} divided the Soviet debt among the republics"
@@ -45,17 +46,18 @@ cards:
     since: 1992-04-01
     until: 1992-07-01
     rate: 0.4
-    once: true
-    calls: home
+    meter: home
     place: capital
     speaker: {office: minister}
     title: "One team for Barcelona"
-    text: "The Union could win more Olympic medals than America this summer. Its wrestlers and gymnasts have asked which anthem will be played for them."
+    text: >-
+      The Union could win more Olympic medals than America this summer. Its wrestlers and gymnasts have asked which anthem will be
+      played for them.
     stake: "Whose victories they are"
     answers:
       red:
         title: "One flag and one anthem"
-        act: home
+        icon: home
         costs: {treasury: 1}
         works:
           says: "Russians watch with pride. Baku and Tashkent notice whose anthem it is."
@@ -66,7 +68,7 @@ cards:
             - shift: {opinion: [UZB, USS], by: -0.03}
       own:
         title: "Raise each winner's own flag"
-        act: talk
+        icon: talk
         works:
           says: "The small republics are delighted. Russians find it silly."
           narrative: "{leader} let Olympic winners raise the flags of their own republics"
@@ -82,17 +84,18 @@ cards:
     since: 1992-09-01
     until: 1995-12-31
     rate: 0.15
-    once: true
     presumes: "fact(union-army) and commands(UNI, russian-districts)"
     place: capital
     speaker: {office: foreign minister}
     title: "The last trains from Riga"
-    text: "The Baltic states are gone, and your troops are still in them. The West will pay for a quick withdrawal. Russians in Narva and Riga, who have not been given citizenship, beg you to wait."
+    text: >-
+      The Baltic states are gone, and your troops are still in them. The West will pay for a quick withdrawal. Russians in Narva
+      and Riga, who have not been given citizenship, beg you to wait.
     stake: "Western money or Russian opinion"
     answers:
       leave:
         title: "Withdraw this year"
-        act: money
+        icon: money
         works:
           says: "The till holds 400 million more. Russians feel that you sold their cousins."
           narrative: "{leader} agreed to a quick withdrawal from the Baltic states in return for Western money"
@@ -102,7 +105,7 @@ cards:
             - shift: {affinity: [UNI, USA], by: 0.1, lasting: true}
       wait:
         title: "Wait for the citizenship laws"
-        act: arms
+        icon: arms
         works:
           says: "Russians approve. The West stops lending, and NATO gains friends."
           narrative: "{leader} kept troops in the Baltic states for the sake of their Russians, and the West stopped lending"
@@ -116,29 +119,32 @@ cards:
   russia-at-the-door:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     rate: 0.5
-    calls: threat
-    when: "member(RUS, USS) and (opinion(RUS, USS) + variable(goodwill)) < 0.43 and not flag(marshals)"
+    meter: threat
+    if: "member(RUS, USS) and (opinion(RUS, USS) + variable(goodwill)) < 0.43 and not flag(marshals)"
     place: capital
     picture: square
     speaker: {office: envoy}
     title: "Russia is reaching for its coat"
-    text: "Signatures for leaving the Union are being collected outside every metro station. If Russia goes, there is no Union. Its government hints that it could be talked round, at a price."
+    text: >-
+      Signatures for leaving the Union are being collected outside every metro station. If Russia goes, there is no Union. Its
+      government hints that it could be talked round, at a price.
     stake: "Whether there is a Union next year"
     answers:
       refund:
         title: "Cut Russia's contribution"
-        act: money
+        icon: money
         works:
           says: "Russia pays 80 million less each month, and thinks again."
           narrative: "{leader} answered a Russian campaign to leave the Union by cutting Russia's contribution"
           do:
             - shift: {contribution: [RUS, union], by: -80}
             - shift: {opinion: [RUS, USS], by: 0.1}
-        when: "contribution(RUS, union) >= 80"
+        if: "contribution(RUS, union) >= 80"
       posts:
         title: "Give Russia the great ministries"
-        act: pledge
+        icon: pledge
         costs: {influence: 3}
         works:
           says: "Russians like the Union better. Everybody else likes it less."
@@ -149,7 +155,7 @@ cards:
             - shift: {affinity: [RUS, UNI], by: 0.1, lasting: true}
       debate:
         title: "Debate its president on television"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         chance: 0.5
         days: 30
@@ -166,25 +172,30 @@ cards:
     leave:
       says: "The tables stay outside the metro."
     again:
-      - text: "A party whose whole programme is leaving the Union leads the polls in Russia. Its government asks what it can show the voters."
+      - text: >-
+          A party whose whole programme is leaving the Union leads the polls in Russia. Its government asks what it can show the
+          voters.
 
   budget-round:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     since: 1993-10-01
     rate: 0.035
-    when: "member(RUS, USS) and member(KAZ, USS) and withheld(RUS, union) < 0.5"
+    if: "member(RUS, USS) and member(KAZ, USS) and withheld(RUS, union) < 0.5"
     presumes: "fact(union-short)"
     place: capital
     picture: hall
     speaker: {office: minister}
     title: "Budget night"
-    text: "The republics' finance ministers have been locked in since Friday. They agree that the Union needs more money, and each has brought a table showing who should pay it."
+    text: >-
+      The republics' finance ministers have been locked in since Friday. They agree that the Union needs more money, and each has
+      brought a table showing who should pay it.
     stake: "Who pays for the next years"
     answers:
       russia:
         title: "Lean on Russia"
-        act: money
+        icon: money
         costs: {influence: 2}
         works:
           says: "Russia pays 40 million more each month, and resents it."
@@ -194,7 +205,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.04}
       oil:
         title: "Lean on the Caspian republics"
-        act: money
+        icon: money
         costs: {influence: 1}
         works:
           says: "Oil and gas bring 25 million more each month. The Caspian cools."
@@ -206,7 +217,7 @@ cards:
             - shift: {opinion: [TKM, USS], by: -0.05}
       own:
         title: "Start with your own office"
-        act: home
+        icon: home
         costs: {influence: 2}
         works:
           says: "The Kremlin sells its dachas. It brings in little, and is noticed."
@@ -217,24 +228,31 @@ cards:
     leave:
       says: "Last year's budget is extended."
     again:
-      - text: "The budget is three months late. The donors have formed a club and the recipients another, and they now lunch separately."
-      - text: "The Union's auditors have published who pays and who receives, per head. Every republic has found a column in which it is robbed."
+      - text: >-
+          The budget is three months late. The donors have formed a club and the recipients another, and they now lunch
+          separately.
+      - text: >-
+          The Union's auditors have published who pays and who receives, per head. Every republic has found a column in which it
+          is robbed.
 
   payday:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     rate: 0.4
-    calls: threat
-    when: "most_back_pay(UNI) >= 2"
+    meter: threat
+    if: "most_back_pay(UNI) >= 2"
     place: capital
     speaker: {office: chief of staff}
     title: "Officers who drive taxis"
-    text: "The furthest garrisons have not been paid for months, and local ministers have started to visit them. The depots hold enough tanks for three wars, and there are buyers."
+    text: >-
+      The furthest garrisons have not been paid for months, and local ministers have started to visit them. The depots hold enough
+      tanks for three wars, and there are buyers.
     stake: "Whom the garrisons will obey"
     answers:
       iran:
         title: "Sell tanks to Iran"
-        act: arms
+        icon: arms
         works:
           says: "The till holds 600 million more. The West stops lending."
           narrative: "the Union sold tanks to Iran to pay its garrisons, and the West stopped lending"
@@ -244,7 +262,7 @@ cards:
             - set: {flag: western-loans, to: false}
       own:
         title: "Raid the ministries' reserves"
-        act: money
+        icon: money
         costs: {influence: 3}
         works:
           says: "The till holds 300 million more."
@@ -253,25 +271,32 @@ cards:
     leave:
       says: "The officers keep their second jobs."
     again:
-      - text: "A regiment has paid its men in tinned peas, and its colonel has dined with the local president. An Iranian delegation is in Moscow to look at tractors, of the kind with turrets."
-      - text: "Officers' wives are blocking a runway, and the pilots bring them tea. The pay office has nothing. The depots still have tanks, and your reserve fund a last drawer."
+      - text: >-
+          A regiment has paid its men in tinned peas, and its colonel has dined with the local president. An Iranian delegation is
+          in Moscow to look at tractors, of the kind with turrets.
+      - text: >-
+          Officers' wives are blocking a runway, and the pilots bring them tea. The pay office has nothing. The depots still have
+          tanks, and your reserve fund a last drawer.
 
   warhead-treaty:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     since: 1993-01-01
     rate: 0.02
-    when: "commands(UNI, rocket-forces) and not flag(marshals)"
+    if: "commands(UNI, rocket-forces) and not flag(marshals)"
     place: capital
     picture: steppe
     speaker: {office: foreign minister}
     title: "Counting warheads"
-    text: "Washington offers deep cuts on both sides, and would pay for the scrapping. The missiles are the main reason why it still talks to you and not to Russia."
+    text: >-
+      Washington offers deep cuts on both sides, and would pay for the scrapping. The missiles are the main reason why it still
+      talks to you and not to Russia.
     stake: "Money or rank"
     answers:
       sign:
         title: "Sign"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The till holds 400 million more, and the West lends. Russians feel smaller."
@@ -282,7 +307,7 @@ cards:
             - set: {flag: western-loans, to: true}
       parade:
         title: "Order a new missile instead"
-        act: arms
+        icon: arms
         works:
           says: "The Urals have work. It costs 25 million a month."
           narrative: "{leader} rejected nuclear cuts and ordered a new missile"
@@ -293,24 +318,27 @@ cards:
     leave:
       says: "The delegations stay in Geneva."
     again:
-      - text: "The last arms treaty is running out, and half of your missiles are older than their crews. Washington would pay to have fewer of them."
+      - text: >-
+          The last arms treaty is running out, and half of your missiles are older than their crews. Washington would pay to have
+          fewer of them.
 
   one-tariff:
     bookmark: the-union-that-stayed
     seats: [UNI]
     since: 1994-06-01
     rate: 0.1
-    once: true
-    when: "member(KGZ, USS) and member(KAZ, USS)"
+    if: "member(KGZ, USS) and member(KAZ, USS)"
     place: capital
     speaker: {office: minister}
     title: "The hole in the border"
-    text: "Chinese goods enter Kyrgyzstan free of duty and are in Moscow by Thursday. Russia's mills want one high tariff round the whole Union. Half of Bishkek lives on the trade."
+    text: >-
+      Chinese goods enter Kyrgyzstan free of duty and are in Moscow by Thursday. Russia's mills want one high tariff round the
+      whole Union. Half of Bishkek lives on the trade.
     stake: "Russia's mills or the south's bazaars"
     answers:
       high:
         title: "One high tariff"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Customs bring 35 million a month. The south pays more for everything."
@@ -323,7 +351,7 @@ cards:
             - shift: {opinion: [UZB, USS], by: -0.04}
       low:
         title: "One low tariff"
-        act: talk
+        icon: talk
         works:
           says: "The bazaars thrive, and Ivanovo's mills close."
           narrative: "the Union adopted a low common tariff, which ruined the mills of Ivanovo"
@@ -338,18 +366,19 @@ cards:
     seats: [UNI]
     since: 1996-01-01
     rate: 0.1
-    once: true
-    when: "member(KAZ, USS) and member(RUS, USS)"
+    if: "member(KAZ, USS) and member(RUS, USS)"
     place: capital
     picture: masts
     speaker: {office: minister}
     title: "The court finds against Russia"
-    text: "The Union's court has ruled that Russia may not keep Kazakh coal off its railways. Russia has ignored it. The court has nine judges, and you are its only bailiff."
+    text: >-
+      The Union's court has ruled that Russia may not keep Kazakh coal off its railways. Russia has ignored it. The court has nine
+      judges, and you are its only bailiff.
     stake: "Whether Union law binds Russia"
     answers:
       enforce:
         title: "Insist on the judgment"
-        act: law
+        icon: law
         costs: {influence: 3}
         chance: 0.6
         days: 30
@@ -368,7 +397,7 @@ cards:
             - shift: {grievance: [RUS, UNI], by: 0.1}
       pay:
         title: "Compensate Kazakhstan yourself"
-        act: money
+        icon: money
         works:
           says: "The till pays 250 million. Russia finds you reasonable."
           narrative: "{leader} compensated Kazakhstan for its coal rather than enforce a judgment against Russia"
@@ -384,17 +413,18 @@ cards:
     seats: [UNI]
     since: 1997-06-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     place: capital
     speaker: {office: minister}
     title: "The tenant of Red Square"
-    text: "The Union pays for Lenin's upkeep, and Russia owns the ground under him. The Church offers a funeral. The pensioners who vote for the Union promise to lie down in front of the hearse."
+    text: >-
+      The Union pays for Lenin's upkeep, and Russia owns the ground under him. The Church offers a funeral. The pensioners who
+      vote for the Union promise to lie down in front of the hearse.
     stake: "An old Union or a new one"
     answers:
       bury:
         title: "Bury him"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The Union looks less like its predecessor. Its oldest friends are hurt."
@@ -406,7 +436,7 @@ cards:
             - shift: {affinity: [UNI, USA], by: 0.1, lasting: true}
       keep:
         title: "Restore the mausoleum"
-        act: home
+        icon: home
         works:
           says: "The old are grateful. In Baku and Tashkent it confirms a suspicion."
           narrative: "{leader} had Lenin's mausoleum restored"
@@ -423,19 +453,20 @@ cards:
     seats: [UNI]
     since: 2000-01-01
     rate: 0.05
-    once: true
-    calls: threat
-    when: "commands(UNI, rocket-forces)"
+    meter: threat
+    if: "commands(UNI, rocket-forces)"
     place: capital
     picture: ice
     speaker: {office: commander}
     title: "Knocking from the seabed"
-    text: "A submarine lies on the floor of the Barents Sea with men alive in her stern. The fleet's rescue craft were sold for wages years ago. Norway has divers, and the admirals have secrets."
+    text: >-
+      A submarine lies on the floor of the Barents Sea with men alive in her stern. The fleet's rescue craft were sold for wages
+      years ago. Norway has divers, and the admirals have secrets.
     stake: "Lives and the navy's pride"
     answers:
       norway:
         title: "Call the Norwegians tonight"
-        act: aid
+        icon: aid
         chance: 0.6
         days: 30
         works:
@@ -450,7 +481,7 @@ cards:
           do: [{shift: {opinion: [RUS, USS], by: -0.03}}]
       fleet:
         title: "Refuse, and promise a new rescue service"
-        act: arms
+        icon: arms
         works:
           says: "Nobody is saved. Russia's shipyards get orders for 15 million a month."
           narrative: "{leader} refused foreign help for a sunken submarine, and its whole crew died"
@@ -467,18 +498,19 @@ cards:
     seats: [UNI]
     since: 2002-01-01
     rate: 0.1
-    once: true
     presumes: "fact(south)"
     place: capital
     picture: masts
     speaker: {office: foreign minister}
     title: "One seat in Geneva"
-    text: "The World Trade Organization will admit the Union as one market, if you can answer for the tariffs of all its republics. Russia's car plants would not survive it. The south's cotton and metal would sell."
+    text: >-
+      The World Trade Organization will admit the Union as one market, if you can answer for the tariffs of all its republics.
+      Russia's car plants would not survive it. The south's cotton and metal would sell.
     stake: "Trade or Togliatti"
     answers:
       join:
         title: "Sign as one market"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "Trade brings 30 million a month. The republics gain, and Russia's factory towns lose."
@@ -489,7 +521,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.07}
       each:
         title: "Let each republic apply alone"
-        act: talk
+        icon: talk
         works:
           says: "Russia's government is obliged. The others learn to negotiate without you."
           narrative: "{leader} left the republics to apply to the World Trade Organization separately"
@@ -505,20 +537,21 @@ cards:
     seats: [UNI]
     since: 2005-01-01
     rate: 0.1
-    once: true
-    calls: home
-    when: "commands(UNI, moscow-district)"
+    meter: home
+    if: "commands(UNI, moscow-district)"
     presumes: "member(TJK, USS) and member(BLR, USS)"
     place: capital
     picture: column
     speaker: {office: chief of staff}
     title: "The spring call-up"
-    text: "One young man in ten answers the Union's call-up, and the rest have a doctor's note. Volunteers would have to be paid. The barracks are also the last place where a Tajik meets a Belarusian."
+    text: >-
+      One young man in ten answers the Union's call-up, and the rest have a doctor's note. Volunteers would have to be paid. The
+      barracks are also the last place where a Tajik meets a Belarusian.
     stake: "The cost of a willing army"
     answers:
       pay:
         title: "Pay volunteers"
-        act: money
+        icon: money
         works:
           says: "Every mother in the Union approves. It costs 45 million a month."
           narrative: "the Union replaced its conscripts with paid volunteers"
@@ -527,7 +560,7 @@ cards:
             - shift: {variable: goodwill, by: 0.05}
       sell:
         title: "Sell exemptions openly"
-        act: law
+        icon: law
         works:
           says: "It brings 25 million a month. Only the poor south serves."
           narrative: "the Union began to sell exemptions from the call-up"
@@ -542,18 +575,21 @@ cards:
   windfall:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     rate: 0.06
-    when: "variable(oil-price) == 1 and balance(union) >= 600"
+    if: "variable(oil-price) == 1 and balance(union) >= 600"
     presumes: "member(BLR, USS) and member(UZB, USS)"
     place: capital
     speaker: {office: minister}
     title: "Fat years"
-    text: "Oil is dear, and for once the till is not empty. The railways want a fast line from Minsk to Tashkent. Your finance minister wants to pay off the Western banks before the price falls."
+    text: >-
+      Oil is dear, and for once the till is not empty. The railways want a fast line from Minsk to Tashkent. Your finance minister
+      wants to pay off the Western banks before the price falls.
     stake: "Something to show, or something saved"
     answers:
       build:
         title: "Build"
-        act: aid
+        icon: aid
         works:
           says: "It costs 600 million, and has the Union's name on every station."
           narrative: "{leader} spent an oil windfall on a fast railway from Minsk to Tashkent"
@@ -562,17 +598,17 @@ cards:
             - shift: {variable: goodwill, by: 0.04}
       repay:
         title: "Repay the banks"
-        act: money
+        icon: money
         works:
           says: "It costs 600 million, and saves 15 million a month."
           narrative: "{leader} used an oil windfall to repay Western banks"
           do:
             - shift: {balance: union, by: -600}
             - shift: {spending: union, by: -15}
-        when: "spending(union) >= 15"
+        if: "spending(union) >= 15"
       return:
         title: "Hand it back to Russia"
-        act: pledge
+        icon: pledge
         works:
           says: "It costs 400 million. Russia's government is astonished."
           narrative: "{leader} handed an oil windfall back to Russia"
@@ -583,24 +619,27 @@ cards:
     leave:
       says: "The money stays in the till."
     again:
-      - text: "Oil is dear again, and every ministry has found a use for the money. The railways have a new line to propose, the treasury a debt, and Russia a simple question: whose is it?"
+      - text: >-
+          Oil is dear again, and every ministry has found a use for the money. The railways have a new line to propose, the
+          treasury a debt, and Russia a simple question: whose is it?
 
   steppe-banks:
     bookmark: the-union-that-stayed
     seats: [UNI]
     since: 2007-01-01
     rate: 0.08
-    once: true
-    when: "member(KAZ, USS) and variable(oil-price) == 0"
+    if: "member(KAZ, USS) and variable(oil-price) == 0"
     place: capital
     speaker: {office: minister}
     title: "Queues in Alma-Ata"
-    text: "Kazakhstan's banks borrowed dollars and lent them for flats that nobody has finished. The savers' books have the Union's crest on the cover. Russians ask why that is their problem."
+    text: >-
+      Kazakhstan's banks borrowed dollars and lent them for flats that nobody has finished. The savers' books have the Union's
+      crest on the cover. Russians ask why that is their problem.
     stake: "What the crest is worth"
     answers:
       rescue:
         title: "Guarantee every deposit"
-        act: aid
+        icon: aid
         works:
           says: "It costs 700 million. Savers everywhere take note, and so do Russian taxpayers."
           narrative: "the Union guaranteed the deposits in Kazakhstan's failing banks"
@@ -611,7 +650,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.04}
       refuse:
         title: "Let Kazakhstan pay"
-        act: law
+        icon: law
         works:
           says: "Russians approve. Kazakhstan borrows from China."
           narrative: "the Union refused to rescue Kazakhstan's banks, which drove the republic to borrow from China"
@@ -628,18 +667,19 @@ cards:
     seats: [UNI]
     since: 2010-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     presumes: "member(UZB, USS)"
     place: capital
     speaker: {office: minister}
     title: "Who holds the switch?"
-    text: "The Union's internet is one network, and the southern presidents are mocked on it daily from Moscow. They want a switch each. The young, who like little else about the Union, like this."
+    text: >-
+      The Union's internet is one network, and the southern presidents are mocked on it daily from Moscow. They want a switch
+      each. The young, who like little else about the Union, like this.
     stake: "The presidents or their young"
     answers:
       open:
         title: "Keep one open network"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The young are grateful. Tashkent is angry, and less secure."
@@ -651,7 +691,7 @@ cards:
             - shift: {grievance: [TKM, UNI], by: 0.2}
       switch:
         title: "Give each its switch"
-        act: pledge
+        icon: pledge
         works:
           says: "The southern governments owe you. Their students do not."
           narrative: "{leader} let each republic censor its part of the internet"
@@ -668,17 +708,18 @@ cards:
     seats: [UNI]
     since: 2014-01-01
     rate: 0.1
-    once: true
-    calls: home
+    meter: home
     place: capital
     speaker: {office: envoy}
     title: "Eleven stadiums"
-    text: "The Union can have the football World Cup. Russia has the cities and the hotels. Every other republic has a president who has already chosen his seat."
+    text: >-
+      The Union can have the football World Cup. Russia has the cities and the hotels. Every other republic has a president who
+      has already chosen his seat.
     stake: "A month of being one country"
     answers:
       all:
         title: "A stadium in every republic"
-        act: aid
+        icon: aid
         works:
           says: "It costs 900 million, and for a month everybody waves the same flag."
           narrative: "the Union took on the football World Cup, with a stadium in every republic"
@@ -687,7 +728,7 @@ cards:
             - shift: {variable: goodwill, by: 0.06}
       russia:
         title: "Let Russia host and pay"
-        act: talk
+        icon: talk
         works:
           says: "Russians enjoy it. The others watch on television."
           narrative: "{leader} left the football World Cup to Russia alone"
@@ -702,18 +743,19 @@ cards:
     seats: [UNI, RUS]
     since: 2016-01-01
     rate: 0.1
-    once: true
-    when: "present(UNI) and member(RUS, USS)"
+    if: "present(UNI) and member(RUS, USS)"
     place: capital
     picture: ice
     speaker: {office: minister of energy}
     title: "Gas beyond the shore"
-    text: "The treaty deals with what lies under the republics, and says nothing of the seabed. The ice is retreating from a great deal of gas. Both governments in Moscow have drafted a licence."
+    text: >-
+      The treaty deals with what lies under the republics, and says nothing of the seabed. The ice is retreating from a great deal
+      of gas. Both governments in Moscow have drafted a licence.
     stake: "The last undivided property"
     answers:
       union:
         title: "Call the seabed the Union's"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The Union earns 60 million a month. Russians feel robbed."
@@ -724,7 +766,7 @@ cards:
             - shift: {legitimacy: RUS, by: -0.03}
       russia:
         title: "Call it Russia's"
-        act: pledge
+        icon: pledge
         works:
           says: "Russians are content. The republics without a coast are not."
           narrative: "{leader} assigned the gas of the Arctic seabed to Russia"
@@ -741,18 +783,19 @@ cards:
     seats: [UNI]
     since: 2020-01-01
     rate: 0.15
-    once: true
-    calls: home
+    meter: home
     presumes: "fact(south)"
     place: capital
     speaker: {office: minister}
     title: "The first million doses"
-    text: "An epidemic has closed the borders between the republics for the first time. A Union institute in Moscow has a vaccine, and enough of it for one republic or for everybody's doctors."
+    text: >-
+      An epidemic has closed the borders between the republics for the first time. A Union institute in Moscow has a vaccine, and
+      enough of it for one republic or for everybody's doctors.
     stake: "Who comes first"
     answers:
       heads:
         title: "Share it by population"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         works:
           says: "The republics will remember it. Muscovites wait, and complain."
@@ -762,7 +805,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.07}
       russia:
         title: "Russia first, since it paid"
-        act: pledge
+        icon: pledge
         works:
           says: "Russians approve. The south buys Chinese."
           narrative: "the Union gave a scarce vaccine to Russia first, and the south bought China's"
@@ -776,18 +819,21 @@ cards:
   tashkent-wavers:
     bookmark: the-union-that-stayed
     seats: [UNI, KAZ, RUS]
+    once: false
     rate: 0.08
-    when: "member(me, USS) and member(UZB, USS) and (opinion(UZB, USS) + variable(goodwill)) < 0.5"
+    if: "member(me, USS) and member(UZB, USS) and (opinion(UZB, USS) + variable(goodwill)) < 0.5"
     place: Tashkent
     picture: hall
     speaker: {office: envoy}
     title: "Tashkent does its sums"
-    text: "Uzbekistan's newspapers have started to print what its gold and cotton would earn abroad. Nothing appears in them by accident. If it leaves, the Union loses the heart of Central Asia."
+    text: >-
+      Uzbekistan's newspapers have started to print what its gold and cotton would earn abroad. Nothing appears in them by
+      accident. If it leaves, the Union loses the heart of Central Asia.
     stake: "The largest republic of the south"
     answers:
       buy:
         title: "Buy its cotton at the world price"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "The articles stop."
@@ -795,7 +841,7 @@ cards:
           do: [{shift: {opinion: [UZB, USS], by: 0.11}}]
       office:
         title: "Back an Uzbek as Union premier"
-        act: pledge
+        icon: pledge
         costs: {influence: 2}
         works:
           says: "Tashkent is flattered. Russians are not."
@@ -806,23 +852,28 @@ cards:
     leave:
       says: "The articles get longer."
     again:
-      - text: "Uzbek television has dropped Moscow's evening news for a series on Timur. The newspapers print the world price of cotton daily, beside the weather."
+      - text: >-
+          Uzbek television has dropped Moscow's evening news for a series on Timur. The newspapers print the world price of cotton
+          daily, beside the weather.
 
   kyiv-discount:
     bookmark: the-union-that-stayed
     seats: [UNI]
+    once: false
     since: 1995-01-01
     rate: 0.015
-    when: "status(UKR, USS) == 'outside' and variable(gas-debt) > 0.4"
+    if: "status(UKR, USS) == 'outside' and variable(gas-debt) > 0.4"
     place: Kyiv
     speaker: {office: minister of energy}
     title: "Kyiv cannot pay"
-    text: "Ukraine is behind with its gas bill again, and asks the Kremlin to speak to Russia. The republics that stayed are watching to see whether leaving costs anything."
+    text: >-
+      Ukraine is behind with its gas bill again, and asks the Kremlin to speak to Russia. The republics that stayed are watching
+      to see whether leaving costs anything.
     stake: "The price of being outside"
     answers:
       cover:
         title: "Pay part of it"
-        act: aid
+        icon: aid
         works:
           says: "It costs 300 million. Ukrainians think better of the Union."
           narrative: "the Union paid part of Ukraine's gas bill"
@@ -833,7 +884,7 @@ cards:
             - shift: {debt: [UKR, UNI], by: 0.3}
       example:
         title: "Make an example of it"
-        act: law
+        icon: law
         works:
           says: "The republics count their blessings. Kyiv will not forget."
           narrative: "{leader} refused to help Ukraine with its gas bill, as a lesson to the republics"

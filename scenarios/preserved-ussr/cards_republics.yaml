@@ -7,18 +7,19 @@ cards:
     bookmark: the-union-that-stayed
     seats: [KAZ]
     opens: true
-    calls: threat
-    once: true
+    meter: threat
     presumes: "fact(presidency)"
     place: Semipalatinsk
     speaker: {office: chief of staff}
     title: "A hundred and four missiles"
-    text: "They stand in your steppe, point at America and obey the Kremlin. The test site next door has poisoned three generations. You can ask for rent, or for them to go."
+    text: >-
+      They stand in your steppe, point at America and obey the Kremlin. The test site next door has poisoned three generations.
+      You can ask for rent, or for them to go.
     stake: "What the Union owes the steppe"
     answers:
       rent:
         title: "Charge the Union rent"
-        act: money
+        icon: money
         works:
           says: "The Union pays you 20 million more each month, out of a short budget."
           narrative: "Kazakhstan began to charge the Union rent for its missile silos"
@@ -27,7 +28,7 @@ cards:
             - shift: {opinion: [KAZ, USS], by: 0.03}
       remove:
         title: "Have them removed"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "The silos are emptied. Your people and Washington approve."
@@ -42,18 +43,21 @@ cards:
   go-between:
     bookmark: the-union-that-stayed
     seats: [KAZ]
+    once: false
     rate: 0.6
-    when: "present(UNI) and member(KAZ, USS) and withheld(RUS, union) >= 0.5"
+    if: "present(UNI) and member(KAZ, USS) and withheld(RUS, union) >= 0.5"
     presumes: "fact(union-army)"
     place: capital
     speaker: {office: foreign minister}
     title: "Both of them have telephoned"
-    text: "The two presidents in Moscow are not speaking, and each has asked you to explain the other's folly. The army's wages are due."
+    text: >-
+      The two presidents in Moscow are not speaking, and each has asked you to explain the other's folly. The army's wages are
+      due.
     stake: "Whether the Union is paid"
     answers:
       mediate:
         title: "Invite both to Medeo"
-        act: talk
+        icon: talk
         costs: {influence: 3}
         works:
           says: "After two days in the mountains they are speaking again."
@@ -65,7 +69,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: 0.03}
       lend:
         title: "Pay a year's contribution early"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "The Union has 400 million more, and owes you for it."
@@ -75,7 +79,7 @@ cards:
             - shift: {debt: [UNI, KAZ], by: 0.3}
       russia:
         title: "Side with Russia"
-        act: pledge
+        icon: pledge
         works:
           says: "Russia owes you a favour. The Union looks finished."
           narrative: "{leader} sided with Russia in the quarrel between Moscow's two presidents"
@@ -85,25 +89,28 @@ cards:
     leave:
       says: "You are out hunting."
     again:
-      - text: "Moscow's two presidents have fallen out over money again, and now write to each other through the newspapers. Both still take your calls. The garrisons are counting the days."
+      - text: >-
+          Moscow's two presidents have fallen out over money again, and now write to each other through the newspapers. Both still
+          take your calls. The garrisons are counting the days.
 
   state-language:
     bookmark: the-union-that-stayed
     seats: [KAZ]
     since: 1992-06-01
-    calls: home
-    once: true
+    meter: home
     rate: 0.08
     presumes: "member(KAZ, USS) and year < 2000"
     place: capital
     speaker: {office: minister}
     title: "The language law"
-    text: "Kazakhs are two fifths of Kazakhstan, and many of your ministers cannot read the bill in Kazakh. The writers' union wants one state language. The northern mines want two."
+    text: >-
+      Kazakhs are two fifths of Kazakhstan, and many of your ministers cannot read the bill in Kazakh. The writers' union wants
+      one state language. The northern mines want two.
     stake: "The south's pride or the north's loyalty"
     answers:
       one:
         title: "Kazakh alone"
-        act: home
+        icon: home
         works:
           says: "The south cheers. Russia takes offence, and the Union loses ground."
           narrative: "Kazakhstan made Kazakh its only state language"
@@ -114,7 +121,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.02}
       two:
         title: "Both languages"
-        act: law
+        icon: law
         works:
           says: "The north is reassured, and so is Russia. The writers call you Moscow's man."
           narrative: "Kazakhstan made both Kazakh and Russian state languages"
@@ -128,19 +135,22 @@ cards:
   baikonur-rent:
     bookmark: the-union-that-stayed
     seats: [KAZ]
+    once: false
     rate: 0.02
     since: 1993-06-01
-    when: "present(UNI) and member(KAZ, USS)"
+    if: "present(UNI) and member(KAZ, USS)"
     place: Baikonur
     picture: steppe
     speaker: {office: minister}
     title: "A rocket in the pasture"
-    text: "Another Proton stage has come down among the sheep, with its fuel. The cosmodrome is Union property and pays nothing. You could close it for a month."
+    text: >-
+      Another Proton stage has come down among the sheep, with its fuel. The cosmodrome is Union property and pays nothing. You
+      could close it for a month.
     stake: "Compensation or influence"
     answers:
       close:
         title: "Close it until they pay"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "The Union pays from its till, and resents it."
@@ -151,7 +161,7 @@ cards:
             - shift: {legitimacy: KAZ, by: 0.03}
       favour:
         title: "Let it pass, and say so in Moscow"
-        act: talk
+        icon: talk
         works:
           says: "The Kremlin and Russia both owe you. The herdsmen get nothing."
           narrative: "Kazakhstan overlooked the fall of a Union rocket on its pastures, as a favour to Moscow"
@@ -162,24 +172,29 @@ cards:
     leave:
       says: "The herdsmen sell the titanium."
     again:
-      - text: "A rocket has turned over on the launch pad and burned, and an orange cloud is drifting towards the villages. Moscow advises people to close their windows."
+      - text: >-
+          A rocket has turned over on the launch pad and burned, and an orange cloud is drifting towards the villages. Moscow
+          advises people to close their windows.
 
   take-turns:
     bookmark: the-union-that-stayed
     seats: [KAZ]
+    once: false
     since: 1995-06-01
     rate: 0.05
-    when: "present(UNI) and member(KAZ, USS) and variable(presidency-clause) == 0 and not flag(marshals)"
+    if: "present(UNI) and member(KAZ, USS) and variable(presidency-clause) == 0 and not flag(marshals)"
     presumes: "fact(south)"
     place: capital
     speaker: {office: foreign minister}
     title: "Why always a Russian?"
-    text: "Nothing in the treaty says that the Union's president must come from Russia. The southern republics would back a rotation. Russia can veto it, and Russians would like the Union less."
+    text: >-
+      Nothing in the treaty says that the Union's president must come from Russia. The southern republics would back a rotation.
+      Russia can veto it, and Russians would like the Union less.
     stake: "A turn in the Kremlin"
     answers:
       table:
         title: "Propose a rotating presidency"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the Union's council."
@@ -187,7 +202,7 @@ cards:
           do: [{propose_clause: {clause: presidency-clause, level: rotating, by: KAZ}}]
       court:
         title: "Win Russia over first"
-        act: talk
+        icon: talk
         costs: {treasury: 2}
         works:
           says: "Cheap Kazakh grain goes north. Russia owes you a favour."
@@ -198,23 +213,28 @@ cards:
     leave:
       says: "You keep the thought to yourself."
     again:
-      - text: "The council's protocol office has ordered next year's portraits, and again they are of a Russian. Two southern presidents have asked when you will say something."
+      - text: >-
+          The council's protocol office has ordered next year's portraits, and again they are of a Russian. Two southern
+          presidents have asked when you will say something.
 
   wavering-neighbour:
     bookmark: the-union-that-stayed
     seats: [KAZ, RUS, UNI]
+    once: false
     whom: TKM
     rate: 0.07
-    when: "member(me, USS) and member(TKM, USS) and (opinion(TKM, USS) + variable(goodwill)) < 0.48"
+    if: "member(me, USS) and member(TKM, USS) and (opinion(TKM, USS) + variable(goodwill)) < 0.48"
     place: capital
     speaker: {office: envoy}
     title: "An empty chair from Ashgabat"
-    text: "Turkmenistan's president has missed three councils. He has worked out what his gas would fetch in dollars, and is having a new flag embroidered."
+    text: >-
+      Turkmenistan's president has missed three councils. He has worked out what his gas would fetch in dollars, and is having a
+      new flag embroidered.
     stake: "A republic's seat"
     answers:
       buy:
         title: "Pay dollars for his gas"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "He is back in his chair, and Turkmen support for the Union rises."
@@ -222,7 +242,7 @@ cards:
           do: [{shift: {opinion: [TKM, USS], by: 0.14}}]
       visit:
         title: "Go and admire his horses"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "It takes three days. He thinks a little better of the Union."
@@ -233,25 +253,30 @@ cards:
     leave:
       says: "The embroidery goes on."
     again:
-      - text: "Turkmenistan's president has renamed a month after himself and asked Iran what a pipeline would cost. He sent his dentist to the last council."
+      - text: >-
+          Turkmenistan's president has renamed a month after himself and asked Iran what a pipeline would cost. He sent his
+          dentist to the last council.
 
   baku-wavers:
     bookmark: the-union-that-stayed
     seats: [KAZ, RUS, UNI]
+    once: false
     whom: AZE
     rate: 0.07
-    when: "member(me, USS) and member(AZE, USS) and (opinion(AZE, USS) + variable(goodwill)) < 0.48"
+    if: "member(me, USS) and member(AZE, USS) and (opinion(AZE, USS) + variable(goodwill)) < 0.48"
     presumes: "fact(armenian-karabakh) and fired(karabakh-war) and member(ARM, CSTO)"
     place: Baku
     picture: steppe
     speaker: {office: envoy}
     title: "Baku asks what it gets"
-    text: "Azerbaijan has refugees in railway wagons, and a Union whose members are allied with Armenia. It wants somebody to say aloud that Karabakh is Azerbaijani."
+    text: >-
+      Azerbaijan has refugees in railway wagons, and a Union whose members are allied with Armenia. It wants somebody to say aloud
+      that Karabakh is Azerbaijani.
     stake: "Azerbaijan's seat or Armenia's trust"
     answers:
       say:
         title: "Say it"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         works:
           says: "Baku's support for the Union rises. Armenia is bitter."
@@ -262,7 +287,7 @@ cards:
             - shift: {grievance_with: [ARM, CSTO], by: 0.1}
       houses:
         title: "Build houses for the refugees"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "The wagons empty, and the Union gets some credit."
@@ -272,25 +297,28 @@ cards:
       says: "Ankara says it instead."
       do: [{shift: {opinion: [AZE, USS], by: -0.02}}]
     again:
-      - text: "A generation has been born in the railway wagons outside Baku. Azerbaijan's deputies have walked out of the Union's parliament until somebody says whose Karabakh is."
+      - text: >-
+          A generation has been born in the railway wagons outside Baku. Azerbaijan's deputies have walked out of the Union's
+          parliament until somebody says whose Karabakh is.
 
   tengiz-contract:
     bookmark: the-union-that-stayed
     seats: [KAZ]
     since: 1993-01-01
     until: 1999-12-31
-    once: true
     rate: 0.08
-    when: "present(UNI) and member(KAZ, USS) and variable(resources-clause) > 0"
+    if: "present(UNI) and member(KAZ, USS) and variable(resources-clause) > 0"
     place: Tengiz
     speaker: {office: minister of energy}
     title: "Who signs for Tengiz?"
-    text: "An American oil company has a contract ready and two lines for signatures. The Union's ministry says that the second line is its own."
+    text: >-
+      An American oil company has a contract ready and two lines for signatures. The Union's ministry says that the second line is
+      its own.
     stake: "The first oil money"
     answers:
       alone:
         title: "Sign alone"
-        act: money
+        icon: money
         costs: {influence: 2, treasury: -3}
         works:
           says: "The bonus is yours. The Kremlin and Russia are both offended."
@@ -302,7 +330,7 @@ cards:
             - shift: {affinity: [KAZ, USA], by: 0.1, lasting: true}
       joint:
         title: "Sign together"
-        act: pledge
+        icon: pledge
         works:
           says: "The Union earns 30 million a month, and looks like a going concern."
           narrative: "Kazakhstan shared the Tengiz oil contract with the Union"
@@ -316,20 +344,21 @@ cards:
     bookmark: the-union-that-stayed
     seats: [KAZ]
     since: 1996-01-01
-    calls: home
-    once: true
+    meter: home
     rate: 0.08
     presumes: "member(KAZ, USS)"
     place: capital
     picture: masts
     speaker: {office: minister}
     title: "A capital in the north"
-    text: "The northern provinces watch Russian television and set their clocks by Moscow. Moving the government there would hold them. The Union, for its part, is looking for a seat outside Russia."
+    text: >-
+      The northern provinces watch Russian television and set their clocks by Moscow. Moving the government there would hold them.
+      The Union, for its part, is looking for a seat outside Russia.
     stake: "The north, and where the Union meets"
     answers:
       build:
         title: "Build your own ministries there"
-        act: home
+        icon: home
         costs: {treasury: 4}
         works:
           says: "Cranes stand over the steppe, and the north is firmly yours."
@@ -339,8 +368,8 @@ cards:
             - shift: {legitimacy: KAZ, by: 0.03}
       host:
         title: "Offer the site to the Union"
-        act: pledge
-        when: "present(UNI) and member(KAZ, USS)"
+        icon: pledge
+        if: "present(UNI) and member(KAZ, USS)"
         costs: {influence: 1, treasury: 2}
         works:
           says: "The Union's court moves to the steppe. It looks less Russian, to Russians too."
@@ -355,8 +384,7 @@ cards:
     bookmark: the-union-that-stayed
     seats: [KAZ]
     rate: 0.1
-    once: true
-    when: "variable(oil-price) == 1 and present(UNI) and member(KAZ, USS)"
+    if: "variable(oil-price) == 1 and present(UNI) and member(KAZ, USS)"
     presumes: "transfer(KAZ, union) > 0 and member(KGZ, USS)"
     place: capital
     speaker: {office: minister}
@@ -366,7 +394,7 @@ cards:
     answers:
       pay:
         title: "Give up the transfers"
-        act: aid
+        icon: aid
         works:
           says: "Russians see that somebody else pays too. Kazakhs are less pleased."
           narrative: "Kazakhstan, enriched by oil, gave up its Union transfers"
@@ -376,7 +404,7 @@ cards:
             - shift: {opinion: [KAZ, USS], by: -0.05}
       hide:
         title: "Keep the oil money abroad"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "Your fund grows out of the Union's sight. The others draw conclusions."
@@ -391,19 +419,20 @@ cards:
     bookmark: the-union-that-stayed
     seats: [KAZ, UZB]
     since: 2006-01-01
-    calls: home
-    once: true
+    meter: home
     rate: 0.08
-    when: "member(me, USS)"
+    if: "member(me, USS)"
     place: capital
     speaker: {office: minister}
     title: "Which alphabet?"
-    text: "Your language has been written in three alphabets within a century. The young text in Latin letters already. Their grandparents' pensions come in Cyrillic."
+    text: >-
+      Your language has been written in three alphabets within a century. The young text in Latin letters already. Their
+      grandparents' pensions come in Cyrillic.
     stake: "Which way the young will look"
     answers:
       latin:
         title: "Change to Latin"
-        act: home
+        icon: home
         costs: {treasury: 1}
         works:
           says: "The signs are repainted. Moscow seems further away."
@@ -414,7 +443,7 @@ cards:
             - shift: {affinity: [me, TUR], by: 0.1, lasting: true}
       keep:
         title: "Keep Cyrillic"
-        act: pledge
+        icon: pledge
         works:
           says: "Russia is pleased, and the students mock you."
           narrative: "{state} decided to keep the Cyrillic alphabet"
@@ -428,19 +457,22 @@ cards:
   water-for-coal:
     bookmark: the-union-that-stayed
     seats: [KAZ, UZB]
+    once: false
     whom: KGZ
     since: 1994-01-01
     rate: 0.02
-    when: "member(me, USS) and member(KGZ, USS) and present(UNI)"
+    if: "member(me, USS) and member(KGZ, USS) and present(UNI)"
     place: capital
     speaker: {office: minister of energy}
     title: "Water in January"
-    text: "Kyrgyzstan is emptying the Toktogul reservoir to heat its flats. Your fields flood in winter and dry out in July. The old plan paid it in coal to wait."
+    text: >-
+      Kyrgyzstan is emptying the Toktogul reservoir to heat its flats. Your fields flood in winter and dry out in July. The old
+      plan paid it in coal to wait.
     stake: "The summer's water"
     answers:
       coal:
         title: "Send the fuel yourself"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         works:
           says: "The water waits for summer, and Bishkek owes you."
@@ -450,7 +482,7 @@ cards:
             - shift: {legitimacy: me, by: 0.03}
       union:
         title: "Have the Union pay"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The water waits. It costs the Union 10 million a month, and both of you value it more."
@@ -463,26 +495,29 @@ cards:
       says: "The harvest is poor."
       do: [{shift: {legitimacy: me, by: -0.03}}]
     again:
-      - text: "After a hard winter the Toktogul reservoir is a third full, and Bishkek means to run the turbines until spring. It would stop for fuel, from whoever sends it."
+      - text: >-
+          After a hard winter the Toktogul reservoir is a third full, and Bishkek means to run the turbines until spring. It would
+          stop for fuel, from whoever sends it.
 
   conscripts-abroad:
     bookmark: the-union-that-stayed
     seats: [KAZ, UZB]
-    calls: home
-    once: true
+    meter: home
     rate: 0.08
-    when: "present(UNI) and member(me, USS) and commands(UNI, russian-districts)"
+    if: "present(UNI) and member(me, USS) and commands(UNI, russian-districts)"
     presumes: "fact(union-army)"
     place: capital
     picture: column
     speaker: {office: commander}
     title: "The soldiers' mothers"
-    text: "Your conscripts serve in Union construction battalions in the Arctic, and eleven came home in zinc this year. Their mothers are outside, and want sons to serve at home."
+    text: >-
+      Your conscripts serve in Union construction battalions in the Arctic, and eleven came home in zinc this year. Their mothers
+      are outside, and want sons to serve at home.
     stake: "Your sons or the Union's army"
     answers:
       home:
         title: "Keep the conscripts at home"
-        act: home
+        icon: home
         works:
           says: "The mothers thank you. The Kremlin calls it desertion by decree."
           narrative: "{state} stopped sending conscripts to the Union after eleven had died in the Arctic"
@@ -492,7 +527,7 @@ cards:
             - shift: {grievance: [UNI, me], by: 0.15}
       inspect:
         title: "Send your own inspectors north"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "The barracks improve, and the Union's name with them."
@@ -508,18 +543,19 @@ cards:
     bookmark: the-union-that-stayed
     seats: [KAZ, UZB]
     rate: 0.2
-    once: true
-    when: "not member(me, USS)"
+    if: "not member(me, USS)"
     presumes: "fact(union)"
     place: capital
     speaker: {office: foreign minister}
     title: "The morning after"
-    text: "You are outside the Union. Your railway timetable is made in Moscow, your air traffic is guided from Rostov, and you have eleven diplomats."
+    text: >-
+      You are outside the Union. Your railway timetable is made in Moscow, your air traffic is guided from Rostov, and you have
+      eleven diplomats.
     stake: "On whom to lean"
     answers:
       russia:
         title: "Ask Russia to keep things running"
-        act: pledge
+        icon: pledge
         promise: {to: RUS, give: support, months: 24}
         works:
           says: "The trains run, and Russia has your word on its next motion."
@@ -529,7 +565,7 @@ cards:
             - shift: {stability: me, by: 0.04}
       china:
         title: "Borrow from China and build your own"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "You depend less on Russia, and more on China."
@@ -547,18 +583,19 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UZB]
     opens: true
-    once: true
     presumes: "fact(union)"
     place: capital
     picture: steppe
     speaker: {office: minister}
     title: "The price of cotton"
-    text: "The Union takes your cotton at a third of the world price, and sends transfers that it calls generosity. A broker from Liverpool is in town."
+    text: >-
+      The Union takes your cotton at a third of the world price, and sends transfers that it calls generosity. A broker from
+      Liverpool is in town.
     stake: "Dollars or transfers"
     answers:
       sell:
         title: "Sell it abroad"
-        act: money
+        icon: money
         costs: {treasury: -3}
         works:
           says: "You have dollars. The Union cuts your transfers by 20 million a month."
@@ -569,7 +606,7 @@ cards:
             - shift: {grievance: [RUS, UZB], by: 0.1}
       bargain:
         title: "Show Moscow the broker's offer"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Your transfers rise by 20 million a month. Russians read about it."
@@ -585,17 +622,18 @@ cards:
     seats: [UZB]
     rate: 0.2
     until: 1996-12-31
-    calls: home
-    once: true
+    meter: home
     place: Namangan
     speaker: {office: minister}
     title: "Order in Namangan"
-    text: "Young men from the mosques patrol Namangan, and theft has stopped. They have now occupied the party building and ask you to come and hear their terms."
+    text: >-
+      Young men from the mosques patrol Namangan, and theft has stopped. They have now occupied the party building and ask you to
+      come and hear their terms.
     stake: "Who rules the valley"
     answers:
       arrest:
         title: "Arrest them all"
-        act: arms
+        icon: arms
         works:
           says: "The town is quiet and sullen. The leaders have fled to Afghanistan."
           narrative: "Uzbekistan crushed the Islamist vigilantes of Namangan, whose leaders fled to Afghanistan"
@@ -605,7 +643,7 @@ cards:
             - shift: {boldness: AFG, by: 0.1}
       jobs:
         title: "Open a factory there"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "Most of the patrols go to work."
@@ -618,20 +656,23 @@ cards:
   turkestan-officers:
     bookmark: the-union-that-stayed
     seats: [UZB]
+    once: false
     rate: 0.05
-    calls: threat
-    when: "present(UNI) and commands(UNI, turkestan-district) and pays(UNI, turkestan-district)"
+    meter: threat
+    if: "present(UNI) and commands(UNI, turkestan-district) and pays(UNI, turkestan-district)"
     presumes: "member(UZB, USS)"
     place: capital
     picture: column
     speaker: {office: commander}
     title: "The district's paymaster"
-    text: "The largest army in Central Asia has its headquarters across the square and takes its orders from Moscow. Its officers like your climate and need flats."
+    text: >-
+      The largest army in Central Asia has its headquarters across the square and takes its orders from Moscow. Its officers like
+      your climate and need flats.
     stake: "An army of your own, or your transfers"
     answers:
       pay:
         title: "Put them on your payroll"
-        act: money
+        icon: money
         costs: {influence: 1, treasury: 4}
         works:
           says: "In six months the district will obey you. The Kremlin will cut your transfers for it."
@@ -641,7 +682,7 @@ cards:
             - shift: {grievance: [UNI, UZB], by: 0.25}
       rent:
         title: "Bill the Union for their barracks"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Your transfers rise by 10 million a month."
@@ -652,24 +693,27 @@ cards:
     leave:
       says: "The district stays Moscow's."
     again:
-      - text: "The district has a new commander, who was born in Samarkand and has bought a plot for his retirement. He asks, in Uzbek, whether you have thought about his payroll."
+      - text: >-
+          The district has a new commander, who was born in Samarkand and has bought a plot for his retirement. He asks, in Uzbek,
+          whether you have thought about his payroll.
 
   aral-sea:
     bookmark: the-union-that-stayed
     seats: [UZB]
     since: 1993-01-01
-    once: true
     rate: 0.08
-    when: "present(UNI) and member(UZB, USS)"
+    if: "present(UNI) and member(UZB, USS)"
     place: Muynak
     speaker: {office: minister}
     title: "Ships in the sand"
-    text: "The port of Muynak is a hundred kilometres from the water. The Union's planners drained the sea for cotton, so you could send them the bill. You could also grow less cotton."
+    text: >-
+      The port of Muynak is a hundred kilometres from the water. The Union's planners drained the sea for cotton, so you could
+      send them the bill. You could also grow less cotton.
     stake: "Who pays for the Aral Sea"
     answers:
       bill:
         title: "Send the Union the bill"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "Your transfers rise by 30 million a month. Russia resents it."
@@ -679,7 +723,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.03}
       wheat:
         title: "Plant wheat instead"
-        act: home
+        icon: home
         costs: {treasury: 3}
         works:
           says: "You feed yourself, and need Russia less."
@@ -695,20 +739,21 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UZB]
     since: 1995-01-01
-    calls: home
-    once: true
+    meter: home
     rate: 0.08
-    when: "present(UNI) and member(UZB, USS)"
+    if: "present(UNI) and member(UZB, USS)"
     place: capital
     picture: office
     speaker: {office: envoy}
     title: "A prosecutor from Moscow"
-    text: "Your opposition has fled to Moscow and petitioned the Union's court. A prosecutor wants to see your prisons. The last one who came, about cotton, jailed half the government."
+    text: >-
+      Your opposition has fled to Moscow and petitioned the Union's court. A prosecutor wants to see your prisons. The last one
+      who came, about cotton, jailed half the government.
     stake: "Your grip or your transfers"
     answers:
       admit:
         title: "Let him in"
-        act: law
+        icon: law
         works:
           says: "Some prisoners go free. People think better of you and of the Union; your police do not."
           narrative: "{leader} admitted a Union prosecutor to Uzbekistan's prisons, and some prisoners were freed"
@@ -718,7 +763,7 @@ cards:
             - shift: {opinion: [UZB, USS], by: 0.05}
       refuse:
         title: "Turn his plane round"
-        act: arms
+        icon: arms
         works:
           says: "Your officials feel safe. The Union withholds 15 million a month."
           narrative: "Uzbekistan turned back a Union prosecutor who had come to inspect its prisons"
@@ -733,19 +778,20 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UZB]
     rate: 0.5
-    calls: threat
-    once: true
-    when: "crisis_open(tajik-war)"
+    meter: threat
+    if: "crisis_open(tajik-war)"
     place: edge
     picture: column
     speaker: {office: commander}
     title: "The war next door"
-    text: "The Tajik government is fighting for its life, and has telephoned twice today. Your guard could be there in two days. So could the war, here."
+    text: >-
+      The Tajik government is fighting for its life, and has telephoned twice today. Your guard could be there in two days. So
+      could the war, here.
     stake: "Your southern border"
     answers:
       send:
         title: "Send the guard"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         works:
           says: "3,000 men join the Tajik government's side. Dushanbe is in your debt."
@@ -756,7 +802,7 @@ cards:
             - shift: {legitimacy: UZB, by: -0.02}
       seal:
         title: "Seal the border"
-        act: home
+        icon: home
         works:
           says: "Your side is quiet. Tajikistan will remember the closed bridges."
           narrative: "Uzbekistan sealed its border against the war in Tajikistan"
@@ -771,19 +817,20 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UZB]
     rate: 0.15
-    calls: threat
-    once: true
-    when: "fired(kabul-falls) and present(UNI) and member(UZB, USS)"
+    meter: threat
+    if: "fired(kabul-falls) and present(UNI) and member(UZB, USS)"
     place: Termez
     picture: border
     speaker: {office: foreign minister}
     title: "The bridge at Termez"
-    text: "The Taliban have reached the far end of the Friendship Bridge. You now guard the whole Union's frontier, and could say so in Moscow. Washington would like an airfield."
+    text: >-
+      The Taliban have reached the far end of the Friendship Bridge. You now guard the whole Union's frontier, and could say so in
+      Moscow. Washington would like an airfield.
     stake: "Who pays for the frontier"
     answers:
       union:
         title: "Ask the Union for a frontier allowance"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Your transfers rise by 25 million a month."
@@ -794,7 +841,7 @@ cards:
             - shift: {opinion: [RUS, USS], by: -0.01}
       america:
         title: "Talk to the Americans"
-        act: arms
+        icon: arms
         costs: {treasury: -2}
         works:
           says: "They pay and train your guard. Russia is angry."
@@ -810,19 +857,22 @@ cards:
   valley-bazaars:
     bookmark: the-union-that-stayed
     seats: [UZB]
+    once: false
     rate: 0.02
-    calls: home
-    when: "not member(UZB, USS) or transfer(UZB, union) <= 65"
+    meter: home
+    if: "not member(UZB, USS) or transfer(UZB, union) <= 65"
     place: Namangan
     picture: market
     speaker: {office: minister}
     title: "No pensions in the valley"
-    text: "Without the Union's money, Andijan's pensions are paid in cooking oil. The traders who lend to everybody have started a charity, and it has more members than your party."
+    text: >-
+      Without the Union's money, Andijan's pensions are paid in cooking oil. The traders who lend to everybody have started a
+      charity, and it has more members than your party.
     stake: "The next rising"
     answers:
       pay:
         title: "Pay the pensions yourself"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "The valley is calmer."
@@ -830,7 +880,7 @@ cards:
           do: [{shift: {legitimacy: UZB, by: 0.07}}]
       jail:
         title: "Put the traders on trial"
-        act: arms
+        icon: arms
         works:
           says: "Nobody dares to speak, and nobody forgives."
           narrative: "Uzbekistan put on trial the traders whose charity had replaced the state in Andijan"
@@ -839,8 +889,8 @@ cards:
             - shift: {legitimacy: UZB, by: -0.04}
       beg:
         title: "Warn Moscow of what is coming"
-        act: talk
-        when: "present(UNI) and member(UZB, USS)"
+        icon: talk
+        if: "present(UNI) and member(UZB, USS)"
         costs: {influence: 3}
         works:
           says: "Your transfers rise by 25 million a month. Russians object."
@@ -852,24 +902,29 @@ cards:
       says: "The charity opens a school."
       do: [{shift: {legitimacy: UZB, by: -0.03}}]
     again:
-      - text: "The traders' charity now runs clinics and settles lawsuits in three districts. Pensioners go to it first, since the post office has had no money since March."
+      - text: >-
+          The traders' charity now runs clinics and settles lawsuits in three districts. Pensioners go to it first, since the post
+          office has had no money since March.
 
   moscow-markets:
     bookmark: the-union-that-stayed
     seats: [UZB]
+    once: false
     rate: 0.02
     since: 2004-01-01
-    calls: home
-    when: "member(UZB, USS) and member(RUS, USS)"
+    meter: home
+    if: "member(UZB, USS) and member(RUS, USS)"
     place: capital
     speaker: {office: ambassador}
     title: "Two million in Russia"
-    text: "Your young men build Moscow, and send home more than the Union does. Last week a mob wrecked the market where they sleep. They carry the same passport as the mob."
+    text: >-
+      Your young men build Moscow, and send home more than the Union does. Last week a mob wrecked the market where they sleep.
+      They carry the same passport as the mob.
     stake: "Dignity or remittances"
     answers:
       sue:
         title: "Take Russia to the Union's court"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Your people are proud of you. Russians ask why there is such a court."
@@ -880,7 +935,7 @@ cards:
             - shift: {grievance: [RUS, UZB], by: 0.1}
       quiet:
         title: "Ask quietly for more work permits"
-        act: money
+        icon: money
         costs: {treasury: -1}
         works:
           says: "More money comes home, and you depend more on Russia."
@@ -891,25 +946,28 @@ cards:
     leave:
       says: "Your television reports on the harvest."
     again:
-      - text: "Moscow's police have penned a thousand of your citizens in a tent camp before the mayor's election. All of them have the right to be there, and none has been asked."
+      - text: >-
+          Moscow's police have penned a thousand of your citizens in a tent camp before the mayor's election. All of them have the
+          right to be there, and none has been asked.
 
   clans-and-heirs:
     bookmark: the-union-that-stayed
     seats: [UZB, KAZ]
     since: 2010-01-01
-    calls: home
-    once: true
+    meter: home
     rate: 0.08
-    when: "present(UNI) and member(me, USS)"
+    if: "present(UNI) and member(me, USS)"
     place: capital
     speaker: {office: minister}
     title: "Heirs fly to Moscow"
-    text: "Three men expect to follow you, and each has been seen at the Kremlin. In the old days Moscow chose. Some of your ministers would find that restful."
+    text: >-
+      Three men expect to follow you, and each has been seen at the Kremlin. In the old days Moscow chose. Some of your ministers
+      would find that restful.
     stake: "Who settles the succession"
     answers:
       kremlin:
         title: "Let the Union guarantee the handover"
-        act: pledge
+        icon: pledge
         works:
           says: "The clans stop arming. People say that nothing has changed since 1985."
           narrative: "{leader} asked the Union to guarantee the succession at home"
@@ -919,7 +977,7 @@ cards:
             - shift: {opinion: [me, USS], by: 0.03}
       ground:
         title: "Dismiss all three"
-        act: home
+        icon: home
         costs: {influence: 2}
         works:
           says: "It is popular, and their clans are restless."

@@ -64,13 +64,13 @@ events:
   national-vetoes:
     after: national-armies
     once: false
-    requires: "by_ballot(USS, use_of_force)"
+    if: "by_ballot(USS, use_of_force)"
     do: [{amend: {organisation: USS, set: {votes: {use_of_force: consensus}}}}]
   divided-army:
     title: "The ground forces pass to the republics. The Union keeps the rockets and the Moscow district"
     narrative: "the regiments in the republics took the oath to their new governments"
     on: {what: option_chosen, crisis: oath}
-    requires: "chosen(oath) == 'divide' and present(UNI)"
+    if: "chosen(oath) == 'divide' and present(UNI)"
     do: [{garrison: {id: russian-districts, commander: RUS}}]
 
   # Currency
@@ -172,7 +172,7 @@ events:
   empty-till:
     title: "The Union cannot meet its payroll"
     on: {what: budget_short, state: UNI}
-    requires: "withheld(RUS, union) < 0.5"
+    if: "withheld(RUS, union) < 0.5"
     once: false
     cooldown: 900
     do:
@@ -180,14 +180,16 @@ events:
           state: UNI
           picture: office
           title: "The till is empty"
-          text: "The Union owes more each month than it receives. The garrisons at the end of the payroll go unpaid first, and in time they will obey whoever feeds them. You can also cut transfers and garrisons in the ledger."
+          text: >-
+            The Union owes more each month than it receives. The garrisons at the end of the payroll go unpaid first, and in time
+            they will obey whoever feeds them. You can also cut transfers and garrisons in the ledger.
           days: 14
           options:
             borrow:
               title: "Borrow in the West"
               narrative: "{leader} borrowed in the West to meet the Union's payroll"
               text: "A year's breathing space. The interest stays in the budget."
-              condition: "flag(western-loans)"
+              if: "flag(western-loans)"
               weight: "1.5 + affinity(UNI, USA)"
               do:
                 - shift: {balance: union, by: 1100}
@@ -197,7 +199,7 @@ events:
               title: "Close Union ministries"
               narrative: "{leader} closed Union ministries for lack of money"
               text: "The Union costs less and does less."
-              condition: "spending(union) >= 70"
+              if: "spending(union) >= 70"
               weight: 1.0
               do:
                 - shift: {spending: union, by: -60}
@@ -207,7 +209,7 @@ events:
               title: "Print the money"
               narrative: "{leader} printed roubles to pay the Union's officers"
               text: "The officers are paid, in roubles that buy less."
-              condition: "variable(currency-clause) == 1"
+              if: "variable(currency-clause) == 1"
               weight: 1.0
               do:
                 - shift: {balance: union, by: 900}
@@ -230,14 +232,16 @@ events:
           state: UNI
           picture: office
           title: "A surplus"
-          text: "The Union has put billions aside, and the republics have taken back all but a reserve. They also have plans for next year's surplus. Whatever you promise now will still be owed in a bad year."
+          text: >-
+            The Union has put billions aside, and the republics have taken back all but a reserve. They also have plans for next
+            year's surplus. Whatever you promise now will still be owed in a bad year.
           days: 14
           options:
             refund:
               title: "Lower Russia's contribution"
               narrative: "{leader} used a budget surplus to lower Russia's contribution"
               text: "Russians see the Union give something back."
-              condition: "contribution(RUS, union) > 70"
+              if: "contribution(RUS, union) > 70"
               weight: "1.6 - (opinion(RUS, USS) + variable(goodwill))"
               do:
                 - shift: {contribution: [RUS, union], by: -60}
@@ -312,7 +316,7 @@ events:
     after: oil-bust
     delay: 120
     once: false
-    requires: "present(UNI) and not flag(western-loans)"
+    if: "present(UNI) and not flag(western-loans)"
     do:
       - set: {balance: union, to: 0}
       - shift: {variable: goodwill, by: -0.10}

@@ -16,7 +16,7 @@ events:
     narrative: "the exhausted sides in Tajikistan agreed to talk"
     after: tajik-war
     delay: 1800
-    requires: "crisis_open(tajik-war)"
+    if: "crisis_open(tajik-war)"
     do: [{end_crisis: {of: tajik-war}}]
 
   kabul-falls:
@@ -39,14 +39,23 @@ events:
     when: "fired(kabul-falls) and month >= 6 and month <= 9"
     once: false
     cooldown: 3000
-    crisis: {kind: insurgency, target: KGZ, aggressor: AFG, aim: raid, men: 1000, intensity: 0.58, external: 0.85, clarity: 0.75, decay: 0.05}
+    crisis:
+      kind: insurgency
+      target: KGZ
+      aggressor: AFG
+      aim: raid
+      men: 1000
+      intensity: 0.58
+      external: 0.85
+      clarity: 0.75
+      decay: 0.05
   raid-met:
     title: "The border service meets them in the passes"
     narrative: "the border service met them in the passes"
     after: mountain-raid
     delay: 3
     once: false
-    requires: "flag(border_service) and (member(KGZ, USS) or allied(KGZ, RUS)) and crisis_open(mountain-raid)"
+    if: "flag(border_service) and (member(KGZ, USS) or allied(KGZ, RUS)) and crisis_open(mountain-raid)"
     do: [{intensify: {of: mountain-raid, by: -0.10}}]
 
   panj-crossing:
@@ -103,7 +112,7 @@ events:
     plain_title: "Rights groups accuse foreign troops in {it} of guarding a government against its people"
     on: {what: crisis_ended, state: it, kind: unrest}
     once: false
-    requires: "troops_hosted(it) > 0"
+    if: "troops_hosted(it) > 0"
     do:
       - shift: {legitimacy: it, by: -0.08}
       - shift: {opinion: [it, CSTO], by: -0.06}

@@ -5,8 +5,9 @@ facts:
   union:
     condition: "present(UNI) or members(USS) > 0"
     wording: [the Union, a Union, "Union's"]
-    except: [misses the Union, ending the Union was, outside the Union, refused to join is over, Without the Union's money, the Union's estate, the Union owned, republics sign the,
-      has beaten off]
+    except:
+      [misses the Union, ending the Union was, outside the Union, refused to join is over, Without the Union's money,
+       the Union's estate, the Union owned, republics sign the, has beaten off]
   presidency:   # it can be merged with Russia's while the Union lives on
     condition: "present(UNI)"
     wording: [the Kremlin, the Union's president, the Union president]

@@ -4,7 +4,9 @@
 events:
 
   union_signed_1991:
-    title: "Eight republics sign the Union of Sovereign States, with Mikhail Gorbachev as its president. Ukraine and Armenia stay outside"
+    title: >-
+      Eight republics sign the Union of Sovereign States, with Mikhail Gorbachev as its president. Ukraine and Armenia stay
+      outside
     narrative: "eight republics signed the treaty of the Union of Sovereign States, and Mikhail Gorbachev became its president"
     at: 1991-12-09
     do:
@@ -23,13 +25,13 @@ events:
     title: "Belarus is asked to accede to the security treaty"
     in_article: false
     at: 1993-03-18
-    requires: "not member(BLR, CSTO) and status(BLR, CSTO) != 'signatory'"
+    if: "not member(BLR, CSTO) and status(BLR, CSTO) != 'signatory'"
     do: [{invite: {organisation: CSTO, state: BLR}}]
 
   treaty_in_force_1993:
     title: "The Collective Security Treaty takes effect"
     at: 1993-04-20
-    requires: "members(CSTO) >= 3"
+    if: "members(CSTO) >= 3"
     do: [{in_force: {organisation: CSTO}}]
 
   force-deployed:   # counted because the source has the alliance deploy on several occasions

@@ -42,7 +42,9 @@ events:
     title: "China follows its loans with a forum, and founds the Shanghai Cooperation Organisation with Russia"
     in_article: false
     hazard: 0.15
-    when: "affinity(RUS, CHN) > 0.2 and (chosen(china-offers-KAZ) == 'take' or chosen(china-offers-KGZ) == 'take' or chosen(china-offers-UZB) == 'take')"
+    when: >-
+      affinity(RUS, CHN) > 0.2 and (chosen(china-offers-KAZ) == 'take' or chosen(china-offers-KGZ) == 'take' or
+      chosen(china-offers-UZB) == 'take')
     do:
       - create: {organisation: SCO}
       - in_force: {organisation: SCO}
@@ -76,7 +78,9 @@ events:
       - choice:
           state: it
           title: "An offer from Beijing"
-          text: "China would build in two years the railway that Moscow has been planning for twenty. It asks for gas and minerals in return."
+          text: >-
+            China would build in two years the railway that Moscow has been planning for twenty. It asks for gas and minerals in
+            return.
           days: 14
           recorded: take   # the source's smaller members balance Moscow with China
           options:
@@ -108,7 +112,8 @@ events:
       - choice:
           state: it
           title: "An offer from Ankara"
-          text: "Turkey would train your officers and send schoolbooks in the Latin alphabet. In twenty years their readers will vote."
+          text: >-
+            Turkey would train your officers and send schoolbooks in the Latin alphabet. In twenty years their readers will vote.
           days: 14
           options:
             take:

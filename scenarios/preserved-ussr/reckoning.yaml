@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The test that closes the first decade: the Soviet debt falls due in the crash of August 1998, and each seat gets its share of the bill.
+# The test that closes the first decade: the Soviet debt falls due in the crash of August 1998, and each seat gets its share of
+# the bill.
 # It is announced two years ahead. A seat that has prepared keeps everything; any other must give up a goal or risk one.
 # The date is that of the real crash. The sums and weights are judgements.
 
@@ -9,10 +10,16 @@ events:
     title: "Western banks give the Union until August 1998 to repay 1,500 million USD of Soviet debt"
     narrative: "Western banks gave the Union two years to repay the debts of the old Soviet state"
     at: 1996-08-19
-    requires: "present(UNI)"
+    if: "present(UNI)"
     do:
-      - message: {text: "The Union must find 1,500 million USD by August 1998. Economists expect a crash that summer, which would dry up transfers, pipeline loans and gas on credit."}
-      - message: {text: "After a crash, Russia's regions and the south would want their losses made good. That will take cash, popularity or favours."}
+      - message:
+          text: >-
+            The Union must find 1,500 million USD by August 1998. Economists expect a crash that summer, which would dry up
+            transfers, pipeline loans and gas on credit.
+      - message:
+          text: >-
+            After a crash, Russia's regions and the south would want their losses made good. That will take cash, popularity or
+            favours.
 
   crash:
     title: "The markets crash, and credit dries up from Kyiv to Tashkent"
@@ -27,14 +34,16 @@ events:
     title: "The banks call in the Soviet debt"
     after: crash
     delay: 3
-    requires: "present(UNI) and fired(debt-called)"
+    if: "present(UNI) and fired(debt-called)"
     do:
       - choice:
           state: UNI
           picture: office
           title: "The Soviet debt"
           presumes: "fact(presidency)"
-          text: "The banks want 1,500 million by Friday, and nobody lends in a crash without security. Whoever finds the money will ask for something in return."
+          text: >-
+            The banks want 1,500 million by Friday, and nobody lends in a crash without security. Whoever finds the money will ask
+            for something in return.
           days: 14
           recorded: south
           options:
@@ -42,7 +51,7 @@ events:
               title: "Pay from the reserve"
               narrative: "{leader} repaid the Soviet debt from the Union's reserve"
               text: "The Union owes nothing, and the republics notice."
-              condition: "balance(union) >= 1500"
+              if: "balance(union) >= 1500"
               weight: 6
               do:
                 - shift: {balance: union, by: -1500}
@@ -52,7 +61,7 @@ events:
               title: "Borrow against the Union tax"
               narrative: "{leader} refinanced the Soviet debt by pledging the Union's tax"
               text: "The interest stays in the budget."
-              condition: "variable(tax-clause) == 2"
+              if: "variable(tax-clause) == 2"
               weight: 6
               do:
                 - shift: {spending: union, by: 45}
@@ -62,7 +71,7 @@ events:
               title: "Let Russia pay, for the rockets"
               narrative: "{leader} gave Russia the nuclear forces in return for paying the Soviet debt"
               text: "Russia takes the debt and the nuclear briefcase."
-              condition: "commands(UNI, rocket-forces) and variable(tax-clause) < 2"
+              if: "commands(UNI, rocket-forces) and variable(tax-clause) < 2"
               weight: "2.2 - variable(army-clause)"
               do:
                 - garrison: {id: rocket-forces, commander: RUS}
@@ -71,7 +80,7 @@ events:
               title: "Pay with the south's transfers"
               narrative: "{leader} paid the Soviet debt with the money that had been promised to Central Asia"
               text: "Russians are pleased. The south asks why it stays."
-              condition: "transfer(UZB, union) >= 40 and member(UZB, USS)"
+              if: "transfer(UZB, union) >= 40 and member(UZB, USS)"
               weight: 1.4
               do:
                 - shift: {transfer: [UZB, union], by: -40}
@@ -93,7 +102,9 @@ events:
   bankrupt-arsenal:
     title: "Washington asks who pays the rocket forces of a bankrupt Union"
     hazard: 2
-    when: "present(UNI) and year >= 1994 and (funded(union) < 1 or chosen(soviet-debt) == 'refuse' and days_since(soviet-debt) < 365) and variable(tax-clause) < 2 and not flag(marshals) and commands(UNI, rocket-forces) and pays(UNI, rocket-forces)"
+    when: >-
+      present(UNI) and year >= 1994 and (funded(union) < 1 or chosen(soviet-debt) == 'refuse' and days_since(soviet-debt) < 365)
+      and variable(tax-clause) < 2 and not flag(marshals) and commands(UNI, rocket-forces) and pays(UNI, rocket-forces)
     once: false
     cooldown: 900
     do:
@@ -101,7 +112,9 @@ events:
           state: RUS
           title: "A bankrupt arsenal"
           presumes: "fact(presidency)"
-          text: "The Union cannot pay its bills, and the men in the silos know it. For once Washington would rather see them on your payroll."
+          text: >-
+            The Union cannot pay its bills, and the men in the silos know it. For once Washington would rather see them on your
+            payroll.
           days: 14
           recorded: leave
           options:
@@ -125,7 +138,7 @@ events:
     narrative: "Russia's command of the rockets put an end to the single army"
     on: {what: garrison_changed, state: RUS}
     once: false
-    requires: "present(UNI) and variable(army-clause) == 2 and commands(RUS, rocket-forces)"
+    if: "present(UNI) and variable(army-clause) == 2 and commands(RUS, rocket-forces)"
     do:
       - set: {variable: army-clause, to: 1}
       - amend: {organisation: USS, set: {votes: {use_of_force: consensus}}}
@@ -139,7 +152,9 @@ events:
           state: KAZ
           picture: steppe
           title: "Half a pipeline"
-          text: "The pipe ends in the desert, and the banks want their money back. A Russian company would take over the debt and turn the line north. Otherwise somebody must go without."
+          text: >-
+            The pipe ends in the desert, and the banks want their money back. A Russian company would take over the debt and turn
+            the line north. Otherwise somebody must go without.
           days: 14
           recorded: sell
           options:
@@ -155,7 +170,7 @@ events:
               title: "Stop paying the Union"
               narrative: "Kazakhstan paid for its pipeline with the money that it owed the Union"
               text: "Baku and Ashgabat have oil and gas too, and may leave."
-              condition: "present(UNI) and member(KAZ, USS) and contribution(KAZ, union) > 0"
+              if: "present(UNI) and member(KAZ, USS) and contribution(KAZ, union) > 0"
               weight: "1.1 - (opinion(KAZ, USS) + variable(goodwill))"
               do:
                 - set: {contribution: [KAZ, union], to: 0}
@@ -178,7 +193,10 @@ events:
           state: UZB
           picture: market
           title: "Cotton or bread"
-          text: "You grow cotton and buy bread. If the markets crash next year, only full granaries or a trusted president will keep the Fergana valley quiet, and only dollars will keep the officers of an army of your own. The fields cannot provide both."
+          text: >-
+            You grow cotton and buy bread. If the markets crash next year, only full granaries or a trusted president will keep
+            the Fergana valley quiet, and only dollars will keep the officers of an army of your own. The fields cannot provide
+            both.
           days: 14
           recorded: wheat
           options:
@@ -192,7 +210,7 @@ events:
               title: "Grow cotton for Moscow"
               narrative: "Uzbekistan promised Moscow more cotton in return for larger transfers"
               text: "Your transfers rise. The granaries stay empty."
-              condition: "present(UNI) and member(UZB, USS)"
+              if: "present(UNI) and member(UZB, USS)"
               weight: "2 * dependence(UZB, UNI)"
               do: [{shift: {transfer: [UZB, union], by: 30}}]
             export:
@@ -210,7 +228,9 @@ events:
           state: UZB
           picture: market
           title: "The hungry valley"
-          text: "Cotton fetches half its price, and preachers feed more people in Namangan than you do. The police expect a rising. Moscow's help has a price."
+          text: >-
+            Cotton fetches half its price, and preachers feed more people in Namangan than you do. The police expect a rising.
+            Moscow's help has a price.
           days: 14
           recorded: granaries
           options:
@@ -218,27 +238,27 @@ events:
               title: "Open the granaries"
               narrative: "Uzbekistan fed the Fergana valley through the crash from its own granaries"
               text: "The valley eats the wheat that you sowed."
-              condition: "chosen(sowing-plan) == 'wheat'"
+              if: "chosen(sowing-plan) == 'wheat'"
               weight: 12
             talk:
               title: "Go to the valley yourself"
               narrative: "{leader} went to the hungry Fergana valley and persuaded it to wait for the harvest"
               text: "You spend the trust that you have earned."
-              condition: "legitimacy(UZB) >= 0.45"
+              if: "legitimacy(UZB) >= 0.45"
               weight: 3
               do: [{shift: {legitimacy: UZB, by: -0.1}}]
             advance:
               title: "Mortgage your transfers"
               narrative: "Uzbekistan fed the Fergana valley by mortgaging its transfers from the Union"
               text: "The valley eats. You will pay in more than you receive."
-              condition: "present(UNI) and member(UZB, USS) and transfer(UZB, union) > contribution(UZB, union)"
+              if: "present(UNI) and member(UZB, USS) and transfer(UZB, union) > contribution(UZB, union)"
               weight: 1.5
               do: [{set: {transfer: [UZB, union], to: 0}}, {shift: {spending: union, by: 60}}]
             russia:
               title: "Put the army under Russia"
               narrative: "Uzbekistan placed its army under Russian command in return for grain and order in the Fergana valley"
               text: "Russia keeps order, and the Turkestan district."
-              condition: "commands(UZB, turkestan-district)"
+              if: "commands(UZB, turkestan-district)"
               weight: "0.5 + 2 * affinity(UZB, RUS)"
               do:
                 - garrison: {id: turkestan-district, commander: RUS}
@@ -260,13 +280,15 @@ events:
     title: "Moscow demands Ukraine's gas debt by New Year"
     after: crash
     delay: 120
-    requires: "variable(gas-debt) > 0.5 and not member(UKR, USS)"
+    if: "variable(gas-debt) > 0.5 and not member(UKR, USS)"
     do:
       - choice:
           state: UKR
           title: "Pay by New Year"
           presumes: "fact(gas-debt)"
-          text: "Since the crash Russia needs every dollar, and you have none. It would take payment in kind. If you offer nothing, the valve closes."
+          text: >-
+            Since the crash Russia needs every dollar, and you have none. It would take payment in kind. If you offer nothing, the
+            valve closes.
           days: 14
           recorded: ports
           options:
@@ -274,7 +296,7 @@ events:
               title: "Become the Union's associate"
               narrative: "Ukraine became an associate of the Union to have its gas debt written off"
               text: "The debt is written off. You have a chair in Moscow."
-              condition: "present(UNI) and status(UKR, USS) == 'outside'"
+              if: "present(UNI) and status(UKR, USS) == 'outside'"
               weight: 0.2
               do:
                 - observer: {organisation: USS, state: UKR}
@@ -284,7 +306,7 @@ events:
               title: "Pay with Crimea's ports"
               narrative: "Ukraine paid for its gas by handing Crimea's ports to Russian companies"
               text: "The gas flows. Crimea's wages come from Moscow."
-              condition: "not flag(crimea-lost) and variable(crimean-unrest) < 0.4"
+              if: "not flag(crimea-lost) and variable(crimean-unrest) < 0.4"
               weight: 1.0
               do:
                 - shift: {variable: gas-debt, by: -0.4}
@@ -300,5 +322,5 @@ events:
                 - shift: {affinity: [UKR, USA], by: 0.1}
   cold-new-year:
     on: {what: option_chosen, crisis: gas-ultimatum}
-    requires: "chosen(gas-ultimatum) == 'refuse'"
+    if: "chosen(gas-ultimatum) == 'refuse'"
     do: [{pressure: {kind: gas_cut, from: RUS, on: UKR, strength: 0.6, days: 40}}]

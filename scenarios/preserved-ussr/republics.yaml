@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# What every republic faces: its garrison, the rouble, and whether to stay. Its support for the Union is `opinion(it, USS)` plus `goodwill`.
+# What every republic faces: its garrison, the rouble, and whether to stay. Its support for the Union is `opinion(it, USS)` plus
+# `goodwill`.
 # `drift` is the yearly rate at which a republic's own politics cost it five points.
 
 events:
@@ -22,7 +23,9 @@ templates:
 
       subsidised:
         hazard: 0.12
-        when: "present(UNI) and member(it, USS) and transfer(it, union) > contribution(it, union) and funded(union) > 0.95 and opinion(it, USS) < 0.8"
+        when: >-
+          present(UNI) and member(it, USS) and transfer(it, union) > contribution(it, union) and funded(union) > 0.95 and
+          opinion(it, USS) < 0.8
         once: false
         do: [{shift: {opinion: [it, USS], by: 0.05}}]
 
@@ -31,18 +34,18 @@ templates:
       sworn:
         after: one-army
         once: false
-        requires: "member(it, USS) and commands(it, troops)"
+        if: "member(it, USS) and commands(it, troops)"
         do:
           - garrison: {id: troops, commander: UNI}
           - shift: {opinion: [it, USS], by: -0.04}
       nationalised:
         after: national-armies
         once: false
-        requires: "commands(UNI, troops)"
+        if: "commands(UNI, troops)"
         do: [{garrison: {id: troops, commander: it}}]
       divided:
         after: divided-army
-        requires: "member(it, USS) and commands(UNI, troops)"
+        if: "member(it, USS) and commands(UNI, troops)"
         do: [{garrison: {id: troops, commander: it}}]
       armed:
         when: "present(UNI) and commands(it, troops)"
@@ -60,12 +63,16 @@ templates:
               state: it
               title: "Mutiny"
               presumes: "fact(union)"
-              text: "The Union garrison is selling its fuel, and the officers' wives are sitting on the rails. Its commander has come to you, not to Moscow, to ask for the wages."
+              text: >-
+                The Union garrison is selling its fuel, and the officers' wives are sitting on the rails. Its commander has come
+                to you, not to Moscow, to ask for the wages.
               days: 14
               options:
                 pay:
                   title: "Take over their pay"
-                  narrative: "{state} took over the wages, and with them the loyalty, of an unpaid Union garrison that had blocked the railway"
+                  narrative: >-
+                    {state} took over the wages, and with them the loyalty, of an unpaid Union garrison that had blocked the
+                    railway
                   text: "While you pay, they obey you. Your budget feels it."
                   weight: "1.6 - (opinion(it, USS) + variable(goodwill))"
                   do:
@@ -92,7 +99,9 @@ templates:
           - choice:
               state: it
               title: "No cash for wages"
-              text: "Moscow has sent no banknotes for six weeks, and the factories pay in saucepans. Your bank can write credits in roubles. A printer in London has sent samples of something else."
+              text: >-
+                Moscow has sent no banknotes for six weeks, and the factories pay in saucepans. Your bank can write credits in
+                roubles. A printer in London has sent samples of something else.
               days: 14
               options:
                 wait:
@@ -141,7 +150,9 @@ templates:
               state: it
               title: "A vote on leaving?"
               presumes: "fact(union)"
-              text: "Fewer than two in five still want the Union. A referendum would be won. What Moscow does on the morning after is another matter."
+              text: >-
+                Fewer than two in five still want the Union. A referendum would be won. What Moscow does on the morning after is
+                another matter.
               days: 14
               recorded: refuse
               options:
@@ -164,12 +175,14 @@ templates:
         after: referendum
         delay: 75
         once: false
-        requires: "present(UNI) and member(it, USS) and chosen(referendum) == 'call'"
+        if: "present(UNI) and member(it, USS) and chosen(referendum) == 'call'"
         do:
           - choice:
               state: UNI
               title: "{it} votes to leave"
-              text: "The result is not in doubt. If one republic walks out, the others will have seen how it is done. If it is stopped by force, they will have seen that too."
+              text: >-
+                The result is not in doubt. If one republic walks out, the others will have seen how it is done. If it is stopped
+                by force, they will have seen that too.
               days: 14
               recorded: status
               options:
@@ -181,9 +194,10 @@ templates:
                   do: [{leave: {organisation: USS, state: it}}]
                 status:
                   title: "Offer special status"
-                  narrative: "{it} voted to leave the Union, but {leader} kept it in with a special status that freed it from all payments"
+                  narrative: >-
+                    {it} voted to leave the Union, but {leader} kept it in with a special status that freed it from all payments
                   text: "It stays and pays nothing. The others ask why they pay."
-                  condition: "contribution(it, union) > 0"
+                  if: "contribution(it, union) > 0"
                   weight: "0.5 + (opinion(it, USS) + variable(goodwill))"
                   do:
                     - set: {contribution: [it, union], to: 0}
@@ -193,7 +207,7 @@ templates:
                   title: "Send the garrison in"
                   narrative: "{it} voted to leave the Union, and {leader} sent in the garrison"
                   text: "It stays for now. Western loans stop. Republics recoil."
-                  condition: "commands(UNI, troops)"
+                  if: "commands(UNI, troops)"
                   weight: "0.25 * variable(army-clause)"
                   do:
                     - shift: {variable: goodwill, by: -0.10}
@@ -205,20 +219,20 @@ templates:
         title: "{it} rises against the Union's troops"
         on: {what: option_chosen, crisis: secession}
         once: false
-        requires: "chosen(secession) == 'force' and fact(union) and fact(union-army)"
+        if: "chosen(secession) == 'force' and fact(union) and fact(union-army)"
         crisis: {kind: unrest, target: it, intensity: 0.7, external: 0.1, clarity: 0.5, decay: 0.15}
       breaks-free:
         title: "{it}: the troops could not hold the capital"
         on: {what: government_fallen, crisis: rising}
         once: false
-        requires: "member(it, USS)"
+        if: "member(it, USS)"
         do: [{leave: {organisation: USS, state: it}}]
       walks-out:
         title: "{it} votes to leave a Union that Russia runs"
         after: referendum
         delay: 75
         once: false
-        requires: "flag(merged) and member(it, USS) and chosen(referendum) == 'call'"
+        if: "flag(merged) and member(it, USS) and chosen(referendum) == 'call'"
         do:
           - choice:
               state: RUS
@@ -245,7 +259,7 @@ templates:
       gone:
         on: {what: member_left, state: it, organisation: USS}
         once: false
-        requires: "not flag(union-ended)"
+        if: "not flag(union-ended)"
         do:
           - shift: {variable: left_the_union, by: 1}
           - garrison: {id: troops, commander: it}

@@ -1,19 +1,29 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The Union that was signed after all. README.md describes the setting, the files and the sources.
-format: 3
+format: 4
 id: preserved-ussr
 title: "The preserved Union, 1991 to 2024"
-premise: "The Soviet Union survived the failed coup of August 1991 in a looser form: that December eight republics, without Ukraine or Armenia, signed a new Union treaty. It left two presidents in Moscow. Mikhail Gorbachev's Union commanded the army but had no taxes, and Boris Yeltsin's Russia collected most of the money."
-summary: "In December 1991 eight republics sign a Union instead of ending one. It has a president, an army and no taxes. Who pays the army, and whom does it obey?"
-briefing: "There are two presidents in Moscow. Mikhail Gorbachev, the Union's, commands the army; Boris Yeltsin, Russia's, collects the money. Tax, army, currency, resources and exit are shared for now, and each can move to the Union or to the republics. A garrison that goes unpaid will obey whoever feeds it."
+premise: >-
+  The Soviet Union survived the failed coup of August 1991 in a looser form: that December eight republics, without Ukraine or
+  Armenia, signed a new Union treaty. It left two presidents in Moscow. Mikhail Gorbachev's Union commanded the army but had no
+  taxes, and Boris Yeltsin's Russia collected most of the money.
+summary: >-
+  In December 1991 eight republics sign a Union instead of ending one. It has a president, an army and no taxes. Who pays the
+  army, and whom does it obey?
+briefing: >-
+  There are two presidents in Moscow. Mikhail Gorbachev, the Union's, commands the army; Boris Yeltsin, Russia's, collects the
+  money. Tax, army, currency, resources and exit are shared for now, and each can move to the Union or to the republics. A
+  garrison that goes unpaid will obey whoever feeds it.
 extends: real-timeline
-replace: [reference, map.place_names, events, units, measures, expect, endings, threads, states.RUS.objectives, states.RUS.active_military, pairs.RUS-UKR, pairs.RUS-USA]
+replace:
+  [reference, map.place_names, events, units, measures, expect, endings, threads, states.RUS.goals, states.RUS.active_military,
+   pairs.RUS-UKR, pairs.RUS-USA]
 remove:
-  - states.ARM.objectives
-  - states.KAZ.objectives
-  - states.KGZ.objectives
-  - states.BLR.objectives
-  - states.TJK.objectives
+  - states.ARM.goals
+  - states.KAZ.goals
+  - states.KGZ.goals
+  - states.BLR.goals
+  - states.TJK.goals
   - states.KAZ.towns.almaty
   - map.former_capitals
   - states.SRB
@@ -76,7 +86,10 @@ span: {from: 1991-12-09, to: 2024-12-31}
 focus: CSTO
 capacity: {crises: 64, proposals: 32, decisions: 384, deployments: 12}
 parameters:
-  affinity_pull: {value: 0.10, range: [0.05, 0.25], source: "judgement: the real course of relations is a weak guide to this world"}
+  affinity_pull:
+    value: 0.10
+    range: [0.05, 0.25]
+    source: "judgement: the real course of relations is a weak guide to this world"
   stability_pull: {value: 0.30, range: [0.15, 0.50], source: "judgement: as above; wealth and habit still draw governments back"}
   routine_business: 0   # the councils meet only when something is at stake, so that 33 years fit into an evening
   election_share: 0.05  # the least allowed: a seat is the government of the day, and should outlast its elections

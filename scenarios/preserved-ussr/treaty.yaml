@@ -7,7 +7,7 @@ clauses:
   tax-clause:
     organisation: USS
     title: "Union tax"
-    condition: "present(UNI) and not flag(marshals)"
+    if: "present(UNI) and not flag(marshals)"
     initiative: 0.04
     pause: 730
     levels:
@@ -29,7 +29,7 @@ clauses:
   army-clause:
     organisation: USS
     title: "Army"
-    condition: "present(UNI) and not flag(marshals) and variable(army-clause) > 0"   # an army that was shared out stays so
+    if: "present(UNI) and not flag(marshals) and variable(army-clause) > 0"   # an army that was shared out stays so
     initiative: 0.03
     pause: 730
     levels:
@@ -56,7 +56,7 @@ clauses:
   currency-clause:
     organisation: USS
     title: "Currency"
-    condition: "present(UNI) and not flag(marshals) and variable(currency-clause) > 0"   # the rouble zone cannot be rebuilt
+    if: "present(UNI) and not flag(marshals) and variable(currency-clause) > 0"   # the rouble zone cannot be rebuilt
     initiative: 0.03
     pause: 730
     levels:
@@ -81,7 +81,7 @@ clauses:
   resources-clause:
     organisation: USS
     title: "Oil and gas"
-    condition: "present(UNI) and not flag(marshals)"
+    if: "present(UNI) and not flag(marshals)"
     initiative: 0.03
     pause: 730
     levels:
@@ -97,7 +97,7 @@ clauses:
           others: -1
       shared:
         title: "the Union has a share of oil and gas"
-        condition: "variable(resources-clause) == 2"
+        if: "variable(resources-clause) == 2"
       union:
         title: "oil and gas duties go to the Union"
         interests:
@@ -112,7 +112,7 @@ clauses:
   presidency-clause:
     organisation: USS
     title: "Union presidency"
-    condition: "present(UNI) and not flag(marshals) and year >= 1994"   # when the first term runs out
+    if: "present(UNI) and not flag(marshals) and year >= 1994"   # when the first term runs out
     initiative: 0.03
     pause: 730
     levels:

@@ -14,7 +14,9 @@ events:
           state: RUS
           title: "Who pays for the Union?"
           presumes: "fact(presidency)"
-          text: "Russia collects the taxes and forwards three fifths of the Union's income. The Kremlin asks for a tax of its own. Your deputies ask why you pay at all."
+          text: >-
+            Russia collects the taxes and forwards three fifths of the Union's income. The Kremlin asks for a tax of its own. Your
+            deputies ask why you pay at all.
           days: 14
           recorded: contribute
           options:
@@ -47,7 +49,9 @@ events:
   budget-day:
     title: "Russia's deputies move to stop the payments to the Union"
     hazard: 0.14
-    when: "present(UNI) and variable(tax-clause) == 1 and fired(taxes) and days_since(taxes) > 400 and withheld(RUS, union) == 0 and not flag(marshals)"
+    when: >-
+      present(UNI) and variable(tax-clause) == 1 and fired(taxes) and days_since(taxes) > 400 and withheld(RUS, union) == 0 and
+      not flag(marshals)
     once: false
     cooldown: 1100
     do:
@@ -55,7 +59,9 @@ events:
           state: RUS
           title: "The cheque for the Kremlin"
           presumes: "fact(presidency)"
-          text: "Miners in the Kuzbass have not been paid, and the transfer to the Union is due on Friday. The deputies want the money kept at home."
+          text: >-
+            Miners in the Kuzbass have not been paid, and the transfer to the Union is due on Friday. The deputies want the money
+            kept at home.
           days: 14
           recorded: pay
           options:
@@ -116,12 +122,14 @@ events:
     after: russia-withholds
     delay: 60
     once: false
-    requires: "present(UNI) and withheld(RUS, union) >= 0.5"
+    if: "present(UNI) and withheld(RUS, union) >= 0.5"
     do:
       - choice:
           state: UNI
           title: "Russia defies the treaty"
-          text: "The Russian government sits three kilometres from your office and holds three fifths of your income. The generals ask who will pay them next month."
+          text: >-
+            The Russian government sits three kilometres from your office and holds three fifths of your income. The generals ask
+            who will pay them next month.
           days: 14
           recorded: bargain
           options:
@@ -139,7 +147,7 @@ events:
               title: "Trade the oil for the money"
               narrative: "{leader} ended Russia's boycott of the budget by ceding oil and gas to the republics"
               text: "Russia pays in full. Oil and gas belong to the republics."
-              condition: "variable(resources-clause) > 0"
+              if: "variable(resources-clause) > 0"
               weight: 1.2
               do:
                 - set: {variable: resources-clause, to: 0}
@@ -148,7 +156,7 @@ events:
               title: "Deal with Tatarstan directly"
               narrative: "{leader} broke Russia's boycott of the budget by dealing directly with Tatarstan"
               text: "Kazan pays directly. Russia pays too, and does not forgive."
-              condition: "not present(TAT)"
+              if: "not present(TAT)"
               weight: "0.15 + grievance(UNI, RUS)"
               do:
                 - set: {withheld: [RUS, union], to: 0}
@@ -160,7 +168,7 @@ events:
               title: "Declare emergency rule"
               narrative: "{leader} answered Russia's boycott of the budget with emergency rule, and sent troops for its treasury"
               text: "Troops go for Russia's treasury. It may submit, or fight."
-              condition: "commands(UNI, moscow-district) and variable(presidency-clause) != 2"
+              if: "commands(UNI, moscow-district) and variable(presidency-clause) != 2"
               weight: "0.1 + 0.35 * variable(army-clause) + grievance(UNI, RUS)"
               do:
                 - set: {flag: western-loans, to: false}
@@ -172,13 +180,15 @@ events:
     title: "Tanks of the Moscow district surround the Russian parliament"
     on: {what: option_chosen, crisis: defiance}
     once: false
-    requires: "present(UNI) and chosen(defiance) == 'emergency'"
+    if: "present(UNI) and chosen(defiance) == 'emergency'"
     do:
       - choice:
           state: RUS
           title: "Tanks at the White House"
           presumes: "fact(union)"
-          text: "The Union demands your tax offices by morning. Its officers have not all been paid, and some have sent word that they would rather obey you."
+          text: >-
+            The Union demands your tax offices by morning. Its officers have not all been paid, and some have sent word that they
+            would rather obey you.
           days: 14
           recorded: submit
           options:
@@ -196,7 +206,7 @@ events:
               title: "Pay the tank crews"
               narrative: "{leader} paid the crews of the tanks around the Russian parliament, and the Union's army was shared out"
               text: "The army is shared out, and paying becomes voluntary."
-              condition: "back_pay(moscow-district) >= 1"
+              if: "back_pay(moscow-district) >= 1"
               weight: "1.0 + back_pay(moscow-district)"
               do:
                 - set: {variable: army-clause, to: 0}
@@ -206,7 +216,8 @@ events:
                 - shift: {opinion: [RUS, USS], by: -0.12}
             resist:
               title: "Call on the districts to fight"
-              narrative: "{leader}, besieged by tanks in the Russian parliament, called on the provincial garrisons to fight the Union"
+              narrative: >-
+                {leader}, besieged by tanks in the Russian parliament, called on the provincial garrisons to fight the Union
               text: "The provinces' garrisons side with you. It is civil war."
               weight: "0.8 + variable(nationalists)"
               do: [{garrison: {id: russian-districts, commander: RUS}}]
@@ -215,7 +226,7 @@ events:
     title: "Union and Russian troops open fire on each other"
     narrative: "Union and Russian troops opened fire on each other"
     on: {what: option_chosen, crisis: emergency}
-    requires: "present(UNI) and chosen(emergency) == 'resist'"
+    if: "present(UNI) and chosen(emergency) == 'resist'"
     crisis:
       kind: insurgency
       target: RUS
@@ -241,7 +252,8 @@ events:
   garrison-war-won:
     title: "The Union's generals hold Russia"
     narrative: "the Union's generals took control of Russia's garrisons"
-    when: "present(UNI) and fired(garrison-war) and not crisis_open(garrison-war) and outcome(garrison-war) == 'government_fallen'"
+    when: >-
+      present(UNI) and fired(garrison-war) and not crisis_open(garrison-war) and outcome(garrison-war) == 'government_fallen'
     do:
       - set: {flag: marshals, to: true}
       - set: {variable: tax-clause, to: 2}
@@ -261,13 +273,17 @@ events:
   oath:
     title: "The defence minister asks to whom the spring conscripts will swear"
     hazard: 5
-    when: "present(UNI) and fired(taxes) and days_since(taxes) > 90 and variable(army-clause) == 1 and not flag(marshals) and withheld(RUS, union) < 0.5"
+    when: >-
+      present(UNI) and fired(taxes) and days_since(taxes) > 90 and variable(army-clause) == 1 and not flag(marshals) and
+      withheld(RUS, union) < 0.5
     do:
       - choice:
           state: UNI
           picture: column
           title: "The oath"
-          text: "The text names a country that no longer exists. One army would obey you, and you would have to pay all of it. The republics would each like their own."
+          text: >-
+            The text names a country that no longer exists. One army would obey you, and you would have to pay all of it. The
+            republics would each like their own.
           days: 14
           recorded: divide
           options:
@@ -304,7 +320,9 @@ events:
           state: RUS
           title: "Whose rouble?"
           presumes: "fact(union)"
-          text: "Any republic can write itself a credit and spend it in Russian shops. You can put all the banks under the Union, print faster than the others, or issue a rouble of your own."
+          text: >-
+            Any republic can write itself a credit and spend it in Russian shops. You can put all the banks under the Union, print
+            faster than the others, or issue a rouble of your own.
           days: 14
           recorded: credit
           options:
@@ -360,7 +378,8 @@ events:
                 - shift: {legitimacy: RUS, by: -0.04}
             expel:
               title: "Cancel the old banknotes"
-              narrative: "a run on the rouble led Russia to cancel the old banknotes, leaving the other republics with worthless paper"
+              narrative: >-
+                a run on the rouble led Russia to cancel the old banknotes, leaving the other republics with worthless paper
               text: "Russia has its own money by Monday. The rest hold paper."
               weight: "1.0 + variable(nationalists)"
               do:
@@ -372,12 +391,15 @@ events:
   presidency:
     title: "The Union president's term is running out, and the treaty names no successor"
     hazard: 1.5
-    when: "present(UNI) and year >= 1994 and variable(presidency-clause) == 0 and not flag(marshals) and withheld(RUS, union) < 0.5"
+    when: >-
+      present(UNI) and year >= 1994 and variable(presidency-clause) == 0 and not flag(marshals) and withheld(RUS, union) < 0.5
     do:
       - choice:
           state: UNI
           title: "Who follows you?"
-          text: "No voter has ever chosen a Union president. An election would give the office a mandate, and Russians would always win it. The smaller republics would rather take turns."
+          text: >-
+            No voter has ever chosen a Union president. An election would give the office a mandate, and Russians would always win
+            it. The smaller republics would rather take turns.
           days: 14
           recorded: rotation
           options:
@@ -417,7 +439,7 @@ events:
     in_article: false
     on: {what: vote_failed, organisation: USS, other: UNI, matter: amendment}
     once: false
-    requires: "fact(union) and fact(presidency)"
+    if: "fact(union) and fact(presidency)"
     do: [{shift: {legitimacy: UNI, by: -0.06}}]
   rotation:
     title: "The Union presidency will pass from republic to republic"
@@ -467,7 +489,9 @@ events:
       - choice:
           state: RUS
           title: "The heir"
-          text: "A new president needs a majority. Reformers offer Western credit, factory directors want their old suppliers, and nationalists ask what the other republics have ever done for Russia."
+          text: >-
+            A new president needs a majority. Reformers offer Western credit, factory directors want their old suppliers, and
+            nationalists ask what the other republics have ever done for Russia.
           days: 14
           recorded: industrialist
           options:
@@ -495,7 +519,8 @@ events:
               title: "Govern with the nationalists"
               narrative: "Russia's new president formed a government with the nationalists, which alarmed its neighbours"
               text: "Popular at home. Neighbours eye their Russian minorities."
-              weight: "0.5 + variable(inflation) + variable(nato_weight) + grievance(RUS, UNI) - (opinion(RUS, USS) + variable(goodwill))"
+              weight: >-
+                0.5 + variable(inflation) + variable(nato_weight) + grievance(RUS, UNI) - (opinion(RUS, USS) + variable(goodwill))
               do:
                 - set: {variable: nationalists, to: 1}
                 - shift: {opinion: [RUS, USS], by: -0.08}
@@ -508,13 +533,15 @@ events:
     after: oil-boom
     delay: 200
     once: false
-    requires: "present(UNI) and not flag(marshals)"
+    if: "present(UNI) and not flag(marshals)"
     do:
       - choice:
           state: RUS
           title: "Whose oil?"
           presumes: "fact(presidency)"
-          text: "Siberian oil now earns more in a month than the Union spends in a year. The Kremlin asks for a share. Your finance minister says that Russia could afford to do without the Union."
+          text: >-
+            Siberian oil now earns more in a month than the Union spends in a year. The Kremlin asks for a share. Your finance
+            minister says that Russia could afford to do without the Union.
           days: 14
           recorded: keep
           options:
@@ -522,7 +549,7 @@ events:
               title: "Pool the duties"
               narrative: "{leader} proposed to pool the duties from the oil boom with the other republics"
               text: "The council votes. The republics with oil will resist."
-              condition: "variable(resources-clause) < 2"
+              if: "variable(resources-clause) < 2"
               weight: "0.2 + affinity(RUS, UNI) + 0.3 * variable(tax-clause)"
               do: [{propose_clause: {clause: resources-clause, level: union, by: RUS}}]
             keep:
@@ -535,7 +562,7 @@ events:
               title: "Take back the oil and the tax"
               narrative: "{leader}, emboldened by the oil boom, claimed both the wells and the taxes for Russia"
               text: "The wells are Russia's. The Union lives on contributions."
-              condition: "variable(resources-clause) > 0 or variable(tax-clause) == 2"
+              if: "variable(resources-clause) > 0 or variable(tax-clause) == 2"
               weight: "0.7 + variable(nationalists) - 1.5 * affinity(RUS, UNI)"
               do:
                 - set: {variable: resources-clause, to: 0}
@@ -554,7 +581,9 @@ events:
           state: UNI
           picture: hall
           title: "Back to Novo-Ogaryovo"
-          text: "The presidents will give you one weekend at the old dacha, and time for one clause. Whatever you ask for, somebody will go home and campaign against it."
+          text: >-
+            The presidents will give you one weekend at the old dacha, and time for one clause. Whatever you ask for, somebody
+            will go home and campaign against it.
           days: 14
           recorded: nothing
           options:
@@ -562,7 +591,8 @@ events:
               title: "Put a Union tax to the voters"
               narrative: "{leader} reopened the Union treaty to put a Union tax to the voters"
               text: "Russian voters will pass it, and their government resent it."
-              condition: "variable(presidency-clause) == 1 and variable(tax-clause) < 2 and (opinion(RUS, USS) + variable(goodwill)) > 0.5"
+              if: >-
+                variable(presidency-clause) == 1 and variable(tax-clause) < 2 and (opinion(RUS, USS) + variable(goodwill)) > 0.5
               weight: "4 * (opinion(RUS, USS) + variable(goodwill))"
               do:
                 - set: {variable: tax-clause, to: 2}
@@ -572,7 +602,7 @@ events:
               title: "Ask for one army"
               narrative: "{leader} reopened the Union treaty to ask for a single army"
               text: "The council votes. The Union would pay every garrison."
-              condition: "variable(army-clause) == 1 and variable(tax-clause) > 0"
+              if: "variable(army-clause) == 1 and variable(tax-clause) > 0"
               weight: "0.1 + 0.4 * variable(tax-clause)"
               do:
                 - propose_clause: {clause: army-clause, level: union, by: UNI}
@@ -581,14 +611,14 @@ events:
               title: "Ask for a direct election"
               narrative: "{leader} reopened the Union treaty to ask for a directly elected president"
               text: "The council votes."
-              condition: "variable(presidency-clause) != 1"
+              if: "variable(presidency-clause) != 1"
               weight: "0.2 + 0.2 * variable(tax-clause) * (2 + variable(army-clause))"
               do: [{propose_clause: {clause: presidency-clause, level: elected, by: UNI}}]
             lock:
               title: "Ask five years' notice of exit"
               narrative: "{leader} reopened the Union treaty to ask for five years' notice of any secession"
               text: "The council votes. Referendums on leaving would be rarer."
-              condition: "clause(USS, exit_months) < 60"
+              if: "clause(USS, exit_months) < 60"
               weight: "0.2 + 0.3 * variable(left_the_union)"
               do:
                 - propose_amendment: {organisation: USS, by: UNI, set: {exit_months: 60}}
@@ -597,7 +627,7 @@ events:
               title: "Trade the army for the market"
               narrative: "{leader} gave up the Union's army to save its common market, and Russia took the rockets"
               text: "Russia gets the rockets, and likes the Union better."
-              condition: "variable(army-clause) > 0"
+              if: "variable(army-clause) > 0"
               weight: "2.2 - 3 * (opinion(RUS, USS) + variable(goodwill))"
               do:
                 - set: {variable: army-clause, to: 0}
@@ -620,7 +650,9 @@ events:
   russia-alone:
     title: "A million sign a petition for Russia to leave the Union"
     hazard: 0.35
-    when: "member(RUS, USS) and (opinion(RUS, USS) + variable(goodwill)) < 0.42 and not flag(marshals) and not flag(merged) and year >= 1993"
+    when: >-
+      member(RUS, USS) and (opinion(RUS, USS) + variable(goodwill)) < 0.42 and not flag(marshals) and not flag(merged) and year >=
+      1993
     once: false
     cooldown: 1100
     do:
@@ -629,7 +661,9 @@ events:
           picture: masts
           title: "Does Russia need the Union?"
           presumes: "fact(union)"
-          text: "Most Russians now say that they feed the other republics and get nothing back. One decree would end the Union. Another would put you in charge of it."
+          text: >-
+            Most Russians now say that they feed the other republics and get nothing back. One decree would end the Union. Another
+            would put you in charge of it.
           days: 14
           recorded: stay
           options:
@@ -637,7 +671,9 @@ events:
               title: "Defend the Union"
               narrative: "{leader} defended the Union against a petition, signed by a million Russians, to leave it"
               text: "You spend your own popularity on it."
-              weight: "0.25 + 0.4 * variable(tax-clause) * variable(tax-clause) + 0.35 * variable(tax-clause) + 0.3 * variable(currency-clause) + affinity(RUS, UNI)"
+              weight: >-
+                0.25 + 0.4 * variable(tax-clause) * variable(tax-clause) + 0.35 * variable(tax-clause) + 0.3 *
+                variable(currency-clause) + affinity(RUS, UNI)
               do:
                 - shift: {opinion: [RUS, USS], by: 0.06}
                 - shift: {legitimacy: RUS, by: -0.05}
@@ -645,7 +681,7 @@ events:
               title: "Take over the Union presidency"
               narrative: "{leader} answered a mass petition to leave the Union by taking over its presidency instead"
               text: "Moscow has one president. The other republics take fright."
-              condition: "present(UNI) and variable(presidency-clause) != 1 and commands(RUS, russian-districts)"
+              if: "present(UNI) and variable(presidency-clause) != 1 and commands(RUS, russian-districts)"
               weight: "0.15 + 0.4 * variable(nationalists)"
               do: [{set: {flag: merged, to: true}}]
             leave:
@@ -660,7 +696,9 @@ events:
   second-putsch:
     title: "Unpaid generals bring the Union president a decree to sign"
     hazard: 0.8
-    when: "present(UNI) and commands(UNI, moscow-district) and most_back_pay(UNI) >= 3 and variable(tax-clause) + variable(currency-clause) + variable(resources-clause) <= 2 and not flag(marshals)"
+    when: >-
+      present(UNI) and commands(UNI, moscow-district) and most_back_pay(UNI) >= 3 and variable(tax-clause) +
+      variable(currency-clause) + variable(resources-clause) <= 2 and not flag(marshals)
     cooldown: 2500
     once: false
     do:
@@ -668,13 +706,16 @@ events:
           state: UNI
           picture: column
           title: "The second putsch"
-          text: "Your telephones have gone dead, as they did in August 1991. The generals say that you have given away the country clause by clause. They offer to take it back in your name."
+          text: >-
+            Your telephones have gone dead, as they did in August 1991. The generals say that you have given away the country
+            clause by clause. They offer to take it back in your name.
           days: 14
           recorded: refuse
           options:
             sign:
               title: "Sign"
-              narrative: "{leader} signed a decree brought by unpaid generals, who took over the government and levied a Union tax"
+              narrative: >-
+                {leader} signed a decree brought by unpaid generals, who took over the government and levied a Union tax
               text: "Officers govern and levy a Union tax. Western credit stops."
               weight: "0.5 + grievance(UNI, RUS)"
               do:
@@ -683,7 +724,8 @@ events:
                 - set: {withheld: [RUS, union], to: 0}
             refuse:
               title: "Refuse, and call Russia for help"
-              narrative: "{leader} defied a second putsch and called on Russia, which arrested the generals and kept their divisions"
+              narrative: >-
+                {leader} defied a second putsch and called on Russia, which arrested the generals and kept their divisions
               text: "Russia arrests the generals and keeps their divisions."
               weight: "1.0 + legitimacy(UNI)"
               do:
@@ -741,7 +783,9 @@ events:
       - choice:
           state: RUS
           title: "The estate"
-          text: "The embassies, the gold and the fleet are in Russian hands. The others ask for their share, and hint that the security treaty depends on it."
+          text: >-
+            The embassies, the gold and the fleet are in Russian hands. The others ask for their share, and hint that the security
+            treaty depends on it.
           days: 14
           recorded: share
           options:
@@ -774,7 +818,8 @@ events:
           state: it
           title: "An ally that kept the silver"
           presumes: "fact(alliance)"
-          text: "Russia has kept everything that the Union owned. Parliament asks why your soldiers should still be promised to it."
+          text: >-
+            Russia has kept everything that the Union owned. Parliament asks why your soldiers should still be promised to it.
           days: 14
           options:
             stay:

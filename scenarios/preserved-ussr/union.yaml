@@ -9,8 +9,11 @@ states:
   UNI:
     name: "The Union presidency"
     territory: false
-    capital: {name: "The Kremlin", latitude: 55.752, longitude: 37.617}
-    flag: {picture: '<svg viewBox="0 0 4 3"><rect width="4" height="3" fill="#c8102e"/><polygon points="1,0.35 1.12,0.73 1.52,0.73 1.2,0.97 1.32,1.35 1,1.11 0.68,1.35 0.8,0.97 0.48,0.73 0.88,0.73" fill="#ffd100"/></svg>'}
+    capital: {name: "The Kremlin", at: [37.617, 55.752]}
+    flag:
+      picture: >-
+        <svg viewBox="0 0 4 3"><rect width="4" height="3" fill="#c8102e"/><polygon points="1,0.35 1.12,0.73 1.52,0.73 1.2,0.97
+        1.32,1.35 1,1.11 0.68,1.35 0.8,0.97 0.48,0.73 0.88,0.73" fill="#ffd100"/></svg>
     population: 60000   # its officials; conditions count the republics as the members with more than a million people
     gdp: 60000000000    # sets only the president's own funds
     active_military: 0
@@ -18,7 +21,7 @@ states:
     stability: 0.50
   TAT:
     name: "Tatarstan"
-    capital: {name: "Kazan", latitude: 55.79, longitude: 49.12}
+    capital: {name: "Kazan", at: [49.12, 55.79]}
     flag: {bands: [green, green, green, white, red, red, red]}
     neighbours: [RUS]
     population: 3700000
@@ -30,7 +33,7 @@ states:
   BLR: {active_military: 12000}
   KAZ:
     active_military: 12000
-    capital: {name: "Alma-Ata", latitude: 43.24, longitude: 76.95}
+    capital: {name: "Alma-Ata", at: [76.95, 43.24]}
     towns:
       tselinograd: {name: "Tselinograd", at: [71.47, 51.12]}
       shymkent: {name: "Chimkent"}
@@ -79,7 +82,12 @@ organisations:
     charter:
       peace: true
       ladder: [consultation, statement, mission, aid, peacekeepers]
-      in_case_of: {attack: peacekeepers, border: aid, quarrel: mission, revolt: [consultation, statement, aid, peacekeepers], otherwise: aid}
+      in_case_of:
+        attack: peacekeepers
+        border: aid
+        quarrel: mission
+        revolt: [consultation, statement, aid, peacekeepers]
+        otherwise: aid
       contestable: [border]   # judgement: as in the CIS, whose place it takes
       needs: request
       arbiter: UN
@@ -103,10 +111,22 @@ organisations:
     in_force: 2009-10-03
     credibility: 0.30
     cohesion: 0.50
-    charter: {peace: true, ladder: [consultation, statement, suspension, expulsion], in_case_of: {breach: [suspension, expulsion], otherwise: statement}, needs: request, votes: {default: consensus}, open_to: everyone, friends: {observer: statement}, exit_months: 6, ratification: {months: 6}, arrears_years: 2}
+    charter:
+      peace: true
+      ladder: [consultation, statement, suspension, expulsion]
+      in_case_of: {breach: [suspension, expulsion], otherwise: statement}
+      needs: request
+      votes: {default: consensus}
+      open_to: everyone
+      friends: {observer: statement}
+      exit_months: 6
+      ratification: {months: 6}
+      arrears_years: 2
 
-# Affinity with Russia: the coded value of May 1992 with the coding rule's term for a union state. Dependence: four fifths of the share of
-# trade that went through Russia in 1990, falling by 2024. The poorer a republic, the more it depends on the presidency and likes it.
+# Affinity with Russia: the coded value of May 1992 with the coding rule's term for a union state. Dependence: four fifths of the
+# share of
+# trade that went through Russia in 1990, falling by 2024. The poorer a republic, the more it depends on the presidency and likes
+# it.
 pairs:
   RUS-BLR: {affinity: 0.52, dependence_back: {1991-08-20: 0.80, 2024-12-31: 0.75}}
   RUS-KAZ: {affinity: 0.44, dependence_back: {1991-08-20: 0.60, 2024-12-31: 0.45}}
@@ -157,18 +177,77 @@ budgets:
 
 # In the order in which they are paid: the last are the first to go without.
 garrisons:
-  rocket-forces: {name: "Strategic Rocket Forces", location: RUS, at: [55.1, 51.8], commander: UNI, troops: 140000, pay: 130, deduction: 100, patience: 9}
-  moscow-district: {name: "Moscow Military District", location: RUS, commander: UNI, troops: 110000, pay: 90, deduction: 70, patience: 6}
-  ukrainian-rockets: {name: "43rd Rocket Army", location: UKR, at: [28.5, 49.2], commander: UNI, troops: 30000, pay: 25, patience: 9}
-  russian-districts: {name: "Districts of Russia", location: RUS, at: [82.9, 55.0], commander: UNI, troops: 500000, pay: 220, deduction: 170, patience: 6}
-  belarus-district: {name: "Belarusian Military District", location: BLR, commander: UNI, troops: 70000, pay: 50, deduction: 35, patience: 6}
+  rocket-forces:
+    name: "Strategic Rocket Forces"
+    location: RUS
+    at: [55.1, 51.8]
+    commander: UNI
+    troops: 140000
+    pay: 130
+    deduction: 100
+    patience: 9
+  moscow-district:
+    name: "Moscow Military District"
+    location: RUS
+    commander: UNI
+    troops: 110000
+    pay: 90
+    deduction: 70
+    patience: 6
+  ukrainian-rockets:
+    name: "43rd Rocket Army"
+    location: UKR
+    at: [28.5, 49.2]
+    commander: UNI
+    troops: 30000
+    pay: 25
+    patience: 9
+  russian-districts:
+    name: "Districts of Russia"
+    location: RUS
+    at: [82.9, 55.0]
+    commander: UNI
+    troops: 500000
+    pay: 220
+    deduction: 170
+    patience: 6
+  belarus-district:
+    name: "Belarusian Military District"
+    location: BLR
+    commander: UNI
+    troops: 70000
+    pay: 50
+    deduction: 35
+    patience: 6
   steppe-army: {name: "40th Army", location: KAZ, commander: UNI, troops: 50000, pay: 40, deduction: 30, patience: 6}
-  mountain-division: {name: "8th Guards Division", location: KGZ, commander: UNI, troops: 8000, pay: 10, deduction: 5, patience: 6}
+  mountain-division:
+    name: "8th Guards Division"
+    location: KGZ
+    commander: UNI
+    troops: 8000
+    pay: 10
+    deduction: 5
+    patience: 6
   dushanbe-division: {name: "201st Division", location: TJK, commander: UNI, troops: 9000, pay: 15, deduction: 5, patience: 6}
   desert-corps: {name: "36th Army Corps", location: TKM, commander: UNI, troops: 25000, pay: 20, deduction: 15, patience: 6}
-  turkestan-district: {name: "Turkestan Military District", location: UZB, commander: UNI, troops: 45000, pay: 45, deduction: 5, patience: 6}
+  turkestan-district:
+    name: "Turkestan Military District"
+    location: UZB
+    commander: UNI
+    troops: 45000
+    pay: 45
+    deduction: 5
+    patience: 6
   baku-army: {name: "4th Army", location: AZE, commander: UNI, troops: 25000, pay: 25, deduction: 15, patience: 6}
-  black-sea-fleet: {name: "Black Sea Fleet", location: UKR, at: [33.5, 44.6], commander: UNI, troops: 45000, pay: 40, deduction: 30, patience: 9}
+  black-sea-fleet:
+    name: "Black Sea Fleet"
+    location: UKR
+    at: [33.5, 44.6]
+    commander: UNI
+    troops: 45000
+    pay: 40
+    deduction: 30
+    patience: 9
   yerevan-army: {name: "7th Guards Army", location: ARM, commander: UNI, troops: 10000, pay: 15, patience: 9}
 
 map:
@@ -204,7 +283,7 @@ variables:
   deployments: 0       # of the alliance
   nato_weight: 0.30
 
-words:
+labels:
   merged: "Russia's president also heads the Union"
   goodwill: "support for the Union in every republic"
   inflation: "rouble inflation"

@@ -6,20 +6,21 @@ cards:
   the-road-through-lachin:
     bookmark: six-signatures
     seats: [ARM]
-    calls: threat
+    meter: threat
     until: 1992-11-30
-    when: 'crisis_open(karabakh_1992_94)'
+    if: 'crisis_open(karabakh_1992_94)'
     opens: true
-    once: true
     place: Lachin
     speaker: {office: chief of staff, line: "Who has the heights in October has them in April."}
     title: "The road through Lachin"
-    text: "Azerbaijan is attacking the only road to Karabakh. Whoever holds the heights when the snow comes holds the road until April. You can send your last reserve, or take the fuel and shells that Russian officers are offering."
+    text: >-
+      Azerbaijan is attacking the only road to Karabakh. Whoever holds the heights when the snow comes holds the road until April.
+      You can send your last reserve, or take the fuel and shells that Russian officers are offering.
     stake: "Your own men, or a debt to Moscow"
     answers:
       reserve:
         title: "Send the reserve"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -30,7 +31,7 @@ cards:
             - enlist: {of: karabakh_1992_94, men: 3000}
       allies:
         title: "Take the Russian supplies"
-        act: aid
+        icon: aid
         costs: {influence: 1}
         days: 0
         works:
@@ -43,7 +44,7 @@ cards:
             - shift: {grievance: [AZE, RUS], by: 0.1}
       hold:
         title: "Hold with what is there"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -57,19 +58,20 @@ cards:
   a-winter-without-gas:
     bookmark: six-signatures
     seats: [ARM]
-    calls: home
+    meter: home
     since: 1992-10-01
     until: 1993-02-28
-    once: true
     place: Ashgabat
     speaker: {office: minister of energy, line: "I can offer four hours of light. Which four?"}
     title: "A winter without gas"
-    text: "Your only gas pipe runs through Georgia and keeps being blown up. In Yerevan, professors are burning the park benches. Moscow offers fuel oil on credit. Tbilisi would guard the pipe, for a fee."
+    text: >-
+      Your only gas pipe runs through Georgia and keeps being blown up. In Yerevan, professors are burning the park benches.
+      Moscow offers fuel oil on credit. Tbilisi would guard the pipe, for a fee.
     stake: "Who keeps Yerevan warm"
     answers:
       credit:
         title: "Take Moscow's fuel on credit"
-        act: aid
+        icon: aid
         costs: {}
         days: 0
         works:
@@ -83,7 +85,7 @@ cards:
             - shift: {debt: [RUS, ARM], by: -0.15}
       guard:
         title: "Pay Georgia to guard the pipe"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -95,7 +97,7 @@ cards:
             - shift: {stability: ARM, by: 0.03}
       ration:
         title: "Ration light to two hours a day"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -109,20 +111,21 @@ cards:
   a-garrison-for-gyumri:
     bookmark: six-signatures
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 1992-11-01
     until: 1994-08-31
-    when: 'base_open(gyumri-before) and not base_open(gyumri)'
-    once: true
+    if: 'base_open(gyumri-before) and not base_open(gyumri)'
     place: Gyumri
     speaker: {office: ambassador, of: RUS, line: "Twenty-five years. It passes quickly."}
     title: "A garrison for Gyumri"
-    text: "The Russian division at Gyumri has no legal status. Moscow wants a lease of 25 years, rent free. Its troops face the Turkish border and tie Russia to your defence. Ankara and Washington would rather see them go."
+    text: >-
+      The Russian division at Gyumri has no legal status. Moscow wants a lease of 25 years, rent free. Its troops face the Turkish
+      border and tie Russia to your defence. Ankara and Washington would rather see them go.
     stake: "A protector, or an open door to the West"
     answers:
       lease:
         title: "Sign for 25 years"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         works:
@@ -136,7 +139,7 @@ cards:
             - shift: {affinity: [ARM, TUR], by: -0.1, lasting: true}
       close:
         title: "Send the division home"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -151,7 +154,7 @@ cards:
             - shift: {boldness: AZE, by: 0.15}
       wait:
         title: "Put off the answer"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -164,21 +167,22 @@ cards:
   who-signed-for-you:
     bookmark: six-signatures
     seats: [ARM, TJK]
-    calls: trust
+    meter: trust
     since: 1992-10-01
     until: 1993-03-31
-    when: 'status(me, CSTO) == "signatory"'
-    once: true
+    if: 'status(me, CSTO) == "signatory"'
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
     title: "The treaty awaits ratification"
-    text: "Your country signed the Collective Security Treaty in May, but parliament has not ratified it. Moscow wants a quick vote. The opposition says that you have only just left one union, and wants the signature withdrawn."
+    text: >-
+      Your country signed the Collective Security Treaty in May, but parliament has not ratified it. Moscow wants a quick vote.
+      The opposition says that you have only just left one union, and wants the signature withdrawn.
     stake: "Whether you join the alliance at all"
     answers:
       ratify:
         title: "Push the ratification through"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -191,7 +195,7 @@ cards:
             - shift: {credibility: CSTO, by: 0.03}
       withdraw:
         title: "Withdraw the signature"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -204,7 +208,7 @@ cards:
             - shift: {affinity: [me, USA], by: 0.1, lasting: true}
       wait:
         title: "Let parliament take its time"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -217,20 +221,21 @@ cards:
   tashkent-asks-who-pays:
     bookmark: six-signatures
     seats: [ARM, TJK]
-    calls: trust
+    meter: trust
     since: 1993-02-01
     until: 1994-08-31
     past: {member: true}
-    once: true
     place: Tashkent
     speaker: {office: secretary general, of: UZB, line: "Six flags. One of them is on loan."}
     title: "Who pays for the joint staff?"
-    text: "The treaty's joint staff has six floors, no troops and no money. Russia and Uzbekistan ask you to pay a share and to send officers. You need both the money and the officers at home."
+    text: >-
+      The treaty's joint staff has six floors, no troops and no money. Russia and Uzbekistan ask you to pay a share and to send
+      officers. You need both the money and the officers at home.
     stake: "Goodwill that you may need in a vote"
     answers:
       pay:
         title: "Pay your share"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -241,7 +246,7 @@ cards:
             - shift: {debt: [UZB, me], by: 0.15}
       officers:
         title: "Send officers instead of money"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -253,7 +258,7 @@ cards:
             - shift: {debt: [RUS, me], by: 0.08}
       refuse:
         title: "Plead poverty"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -267,21 +272,22 @@ cards:
   dushanbe-asks-for-a-company:
     bookmark: six-signatures
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 1993-01-01
     until: 1994-06-30
-    when: 'crisis_open(tajik_civil_war)'
+    if: 'crisis_open(tajik_civil_war)'
     past: {member: true}
-    once: true
     place: Dushanbe
     speaker: {office: foreign minister, of: TJK, line: "You will want our vote one day."}
     title: "Dushanbe asks for a company"
-    text: "Tajikistan asks every ally for troops against its rebels. Even 120 men would be noticed in Central Asia, whose votes you will need for Karabakh. You need the same 120 men at your own front."
+    text: >-
+      Tajikistan asks every ally for troops against its rebels. Even 120 men would be noticed in Central Asia, whose votes you
+      will need for Karabakh. You need the same 120 men at your own front.
     stake: "Central Asia's votes"
     answers:
       send:
         title: "Send the company"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -294,7 +300,7 @@ cards:
             - shift: {debt: [UZB, ARM], by: 0.15}
       refuse:
         title: "Say that you have a war of your own"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -308,20 +314,21 @@ cards:
   volunteers-want-rifles:
     bookmark: six-signatures
     seats: [ARM]
-    calls: threat
+    meter: threat
     since: 1992-10-01
     until: 1994-03-31
-    when: 'crisis_open(karabakh_1992_94)'
-    once: true
+    if: 'crisis_open(karabakh_1992_94)'
     place: Goris
-    speaker: {office: armed, called: "Leader of the volunteers", line: "We go anyway. With rifles we come back."}
+    speaker: {office: armed, title: "Leader of the volunteers", line: "We go anyway. With rifles we come back."}
     title: "Volunteers want rifles"
-    text: "Volunteers in every sort of trousers have gathered at Goris. They know each path in the mountains and obey only their own commanders. You can arm them as they are, or make soldiers of those who accept orders."
+    text: >-
+      Volunteers in every sort of trousers have gathered at Goris. They know each path in the mountains and obey only their own
+      commanders. You can arm them as they are, or make soldiers of those who accept orders.
     stake: "More fighters now, or one army later"
     answers:
       arm:
         title: "Arm them as they are"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -332,7 +339,7 @@ cards:
             - shift: {stability: ARM, by: -0.05}
       drill:
         title: "Put them under army command"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -346,19 +353,20 @@ cards:
   wheat-from-ankara:
     bookmark: six-signatures
     seats: [ARM]
-    calls: home
+    meter: home
     since: 1992-10-01
     until: 1993-03-31
-    once: true
     place: Gyumri
     speaker: {office: envoy, of: TUR, line: "It is only wheat. History is another department."}
     title: "Wheat through Turkey"
-    text: "Europe has given you 100,000 tons of wheat, and Turkey is willing to carry it by rail. Ankara expects you to drop the campaign for recognition of the genocide. The diaspora would call that treason."
+    text: >-
+      Europe has given you 100,000 tons of wheat, and Turkey is willing to carry it by rail. Ankara expects you to drop the
+      campaign for recognition of the genocide. The diaspora would call that treason.
     stake: "Bread and a neighbour, or national memory"
     answers:
       accept:
         title: "Take the wheat on Ankara's terms"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -370,7 +378,7 @@ cards:
             - shift: {stability: ARM, by: 0.04}
       refuse:
         title: "Refuse the condition"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -385,18 +393,20 @@ cards:
   kelbajar:
     bookmark: six-signatures
     seats: [ARM]
-    calls: threat
-    comes: 1993-03-27
-    when: 'crisis_open(karabakh_1992_94)'
+    meter: threat
+    at: 1993-03-27
+    if: 'crisis_open(karabakh_1992_94)'
     place: Kelbajar
     speaker: {office: commander, line: "It is one valley. It would take a week."}
     title: "Kelbajar"
-    text: "Karabakh's commanders want your troops for an attack on Kelbajar, an Azerbaijani district of 60,000 people. It would give them a second road to Armenia. Turkey says that it will close its border if you attack."
+    text: >-
+      Karabakh's commanders want your troops for an attack on Kelbajar, an Azerbaijani district of 60,000 people. It would give
+      them a second road to Armenia. Turkey says that it will close its border if you attack.
     stake: "A stronger front, or a chance of peace"
     answers:
       take:
         title: "Commit the troops"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -410,7 +420,7 @@ cards:
             - shift: {grievance: [AZE, ARM], by: 0.25}
       forbid:
         title: "Forbid the attack"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -425,21 +435,22 @@ cards:
   stepanakert-says-no:
     bookmark: six-signatures
     seats: [ARM]
-    calls: threat
+    meter: threat
     since: 1993-06-01
     until: 1993-10-31
-    when: 'crisis_open(karabakh_1992_94) and at_war(ARM, AZE)'
+    if: 'crisis_open(karabakh_1992_94) and at_war(ARM, AZE)'
     opens: true
-    once: true
     place: Stepanakert
-    speaker: {office: armed, called: "Chairman in Stepanakert"}
+    speaker: {office: armed, title: "Chairman in Stepanakert"}
     title: "Stepanakert says no"
-    text: "Russia, Turkey and the United States propose a ceasefire. Baku has accepted. Karabakh's leaders refuse, because they think that they are winning. Only you can make them sign, by threatening to cut off their fuel."
+    text: >-
+      Russia, Turkey and the United States propose a ceasefire. Baku has accepted. Karabakh's leaders refuse, because they think
+      that they are winning. Only you can make them sign, by threatening to cut off their fuel.
     stake: "Ending the war a year early"
     answers:
       force:
         title: "Make them sign"
-        act: pledge
+        icon: pledge
         costs: {influence: 3}
         days: 0
         works:
@@ -453,7 +464,7 @@ cards:
             - shift: {stability: ARM, by: -0.04}
       back:
         title: "Stand by Stepanakert"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -469,19 +480,20 @@ cards:
   the-reactor:
     bookmark: six-signatures
     seats: [ARM]
-    calls: home
+    meter: home
     since: 1993-03-01
     until: 1994-08-31
-    once: true
     place: Metsamor
     speaker: {office: minister of energy, line: "It is safe, as far as anybody has looked."}
     title: "The reactor at Metsamor"
-    text: "The nuclear plant was shut after the earthquake of 1988. Restarting it would end the blackouts. Only Russia will lend the money and supply the fuel. Washington offers aid if the plant stays shut."
+    text: >-
+      The nuclear plant was shut after the earthquake of 1988. Restarting it would end the blackouts. Only Russia will lend the
+      money and supply the fuel. Washington offers aid if the plant stays shut.
     stake: "Light from Moscow, or aid from Washington"
     answers:
       restart:
         title: "Restart it with a Russian loan"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -495,7 +507,7 @@ cards:
             - shift: {stability: ARM, by: 0.05}
       shut:
         title: "Keep it shut and take the aid"
-        act: aid
+        icon: aid
         costs: {treasury: -1}
         days: 0
         works:
@@ -509,19 +521,20 @@ cards:
   a-bridge-at-meghri:
     bookmark: six-signatures
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 1993-01-01
     until: 1994-08-31
-    once: true
     place: Meghri
     speaker: {office: envoy, of: IRN, line: "We are neighbours. You have few of those who trade."}
     title: "A bridge to Iran"
-    text: "Of your four neighbours only Iran has both peace and an open border. Tehran offers a permanent bridge over the Araks if you share the cost. Washington, which sends you wheat, asks you not to build it."
+    text: >-
+      Of your four neighbours only Iran has both peace and an open border. Tehran offers a permanent bridge over the Araks if you
+      share the cost. Washington, which sends you wheat, asks you not to build it.
     stake: "A trade route that Moscow does not control"
     answers:
       build:
         title: "Build the bridge"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -534,7 +547,7 @@ cards:
             - shift: {stability: ARM, by: 0.03}
       decline:
         title: "Keep Washington happy"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -549,22 +562,23 @@ cards:
   the-enemy-has-joined:
     bookmark: six-signatures
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 1993-10-01
     until: 1994-08-31
-    when: '(member(AZE, CSTO) or status(AZE, CSTO) == "signatory") and disputed(ARM, AZE)'
+    if: '(member(AZE, CSTO) or status(AZE, CSTO) == "signatory") and disputed(ARM, AZE)'
     past: {member: true}
-    once: true
     presumes: "fact(alliance) and fact(allies)"
     place: Moscow
     speaker: {office: secretary general}
     title: "Your enemy has signed too"
-    text: "Azerbaijan has signed the same treaty as you, so your allies are now its allies too. Moscow asks you to accept this quietly, and offers arms in return. Your parliament wants a public protest."
+    text: >-
+      Azerbaijan has signed the same treaty as you, so your allies are now its allies too. Moscow asks you to accept this quietly,
+      and offers arms in return. Your parliament wants a public protest.
     stake: "What the treaty is still worth to you"
     answers:
       arms:
         title: "Keep quiet and take the arms"
-        act: aid
+        icon: aid
         costs: {}
         days: 0
         works:
@@ -577,7 +591,7 @@ cards:
             - shift: {opinion: [ARM, CSTO], by: -0.08}
       protest:
         title: "Protest in public"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -589,7 +603,7 @@ cards:
             - shift: {cohesion: CSTO, by: -0.04}
       leave:
         title: "Walk out of the treaty"
-        act: law
+        icon: law
         costs: {influence: 3}
         days: 0
         works:
@@ -606,21 +620,22 @@ cards:
   men-in-between:
     bookmark: six-signatures
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 1994-01-01
     until: 1994-04-30
-    when: 'crisis_open(karabakh_1992_94) and member(ARM, CIS) and granted(karabakh_1992_94) < "peacekeepers"'
-    once: true
+    if: 'crisis_open(karabakh_1992_94) and member(ARM, CIS) and granted(karabakh_1992_94) < "peacekeepers"'
     presumes: "fact(alliance)"
     place: Moscow
     speaker: {office: chief of staff, of: RUS, line: "Eighteen hundred men, in between. Ours, of course."}
     title: "Peacekeepers for Karabakh"
-    text: "Moscow wants to place Commonwealth troops between the two armies, and asks you to support the plan. It would need a vote of the council. Washington wants an international force instead, but has no soldiers to offer."
+    text: >-
+      Moscow wants to place Commonwealth troops between the two armies, and asks you to support the plan. It would need a vote of
+      the council. Washington wants an international force instead, but has no soldiers to offer.
     stake: "Whose troops stand on the line"
     answers:
       cis:
         title: "Back Moscow's plan"
-        act: appeal
+        icon: appeal
         costs: {influence: 2}
         days: 0
         works:
@@ -632,7 +647,7 @@ cards:
             - shift: {affinity: [ARM, USA], by: -0.08, lasting: true}
       west:
         title: "Wait for an international force"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -646,18 +661,20 @@ cards:
   four-signatures-by-fax:
     bookmark: six-signatures
     seats: [ARM]
-    calls: threat
-    comes: 1994-05-09
-    when: 'crisis_open(karabakh_1992_94) and at_war(ARM, AZE)'
+    meter: threat
+    at: 1994-05-09
+    if: 'crisis_open(karabakh_1992_94) and at_war(ARM, AZE)'
     place: Moscow
-    speaker: {office: envoy, of: RUS, called: "Envoy from Moscow", line: "Nobody has to meet anybody. It goes by fax."}
+    speaker: {office: envoy, of: RUS, title: "Envoy from Moscow", line: "Nobody has to meet anybody. It goes by fax."}
     title: "A ceasefire by fax"
-    text: "Both armies are exhausted. Moscow has drafted a ceasefire, and Baku has signed its copy and sent it by fax. It freezes the front and settles nothing. Your generals want one more summer of fighting."
+    text: >-
+      Both armies are exhausted. Moscow has drafted a ceasefire, and Baku has signed its copy and sent it by fax. It freezes the
+      front and settles nothing. Your generals want one more summer of fighting.
     stake: "A frozen front, or a war with no end date"
     answers:
       sign:
         title: "Sign"
-        act: pledge
+        icon: pledge
         costs: {}
         days: 0
         works:
@@ -670,7 +687,7 @@ cards:
             - shift: {debt: [RUS, ARM], by: -0.1}
       fight:
         title: "Fight on"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -686,20 +703,21 @@ cards:
   land-for-peace:
     bookmark: six-signatures
     seats: [ARM]
-    calls: threat
+    meter: threat
     since: 1993-11-01
     until: 1994-08-31
-    when: 'disputed(ARM, AZE) and not at_war(ARM, AZE)'
-    once: true
+    if: 'disputed(ARM, AZE) and not at_war(ARM, AZE)'
     place: Stepanakert
     speaker: {office: envoy, of: AZE}
     title: "Land for peace"
-    text: "With the guns silent, mediators propose a treaty: the districts around Karabakh for Azerbaijan, self-rule and a guarded road for Karabakh. Baku will listen only if you showed restraint at Kelbajar. Your veterans oppose any deal."
+    text: >-
+      With the guns silent, mediators propose a treaty: the districts around Karabakh for Azerbaijan, self-rule and a guarded road
+      for Karabakh. Baku will listen only if you showed restraint at Kelbajar. Your veterans oppose any deal.
     stake: "Whether the next generation fights again"
     answers:
       treaty:
         title: "Offer the treaty"
-        act: pledge
+        icon: pledge
         costs: {influence: 3}
         days: 14
         chance: judged
@@ -721,7 +739,7 @@ cards:
             - shift: {affinity: [ARM, AZE], by: 0.05, lasting: true}
       prisoners:
         title: "Begin with an exchange of prisoners"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -732,7 +750,7 @@ cards:
             - shift: {affinity: [ARM, AZE], by: 0.08, lasting: true}
       dig:
         title: "Dig in"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -747,21 +765,22 @@ cards:
   two-hundred-and-fifty-grams:
     bookmark: six-signatures
     seats: [ARM]
-    calls: home
+    meter: home
     since: 1992-12-01
     until: 1994-03-31
-    when: 'month >= 11 or month <= 3'
-    once: true
+    if: 'month >= 11 or month <= 3'
     minor: true
     place: Yerevan
-    speaker: {office: envoy, called: "Woman at the bakery", line: "I have numbers on both hands. This one is for my neighbour."}
+    speaker: {office: envoy, title: "Woman at the bakery", line: "I have numbers on both hands. This one is for my neighbour."}
     title: "250 grams a day"
-    text: "Bread is rationed to a quarter of a kilo a head. People queue from four in the morning, with their number inked on the back of a hand. The bakers' cellars hold more flour than their books do."
+    text: >-
+      Bread is rationed to a quarter of a kilo a head. People queue from four in the morning, with their number inked on the back
+      of a hand. The bakers' cellars hold more flour than their books do.
     stake: "Who eats, and who sells"
     answers:
       cellars:
         title: "Search the bakers' cellars"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -770,7 +789,7 @@ cards:
           home: 4
       double:
         title: "Double the ration until spring"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -782,20 +801,21 @@ cards:
   two-armies-one-square:
     bookmark: six-signatures
     seats: [TJK]
-    calls: threat
+    meter: threat
     until: 1992-11-30
-    when: 'crisis_open(tajik_civil_war)'
+    if: 'crisis_open(tajik_civil_war)'
     opens: true
-    once: true
     place: Dushanbe
     speaker: {office: commander, line: "On the left square they pray. On the right one they load."}
     title: "Two halves of one country"
-    text: "The rival rallies in Dushanbe have become a civil war, and you have hardly any army. The Kulob militia will fight for you if you arm it. The opposition would lower its guns for a share of the ministries."
+    text: >-
+      The rival rallies in Dushanbe have become a civil war, and you have hardly any army. The Kulob militia will fight for you if
+      you arm it. The opposition would lower its guns for a share of the ministries.
     stake: "Win the war, or limit it"
     answers:
       militia:
         title: "Arm the Kulob militia"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -806,7 +826,7 @@ cards:
             - intensify: {of: tajik_civil_war, by: 0.08}
       share:
         title: "Give the opposition ministries"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         days: 0
         works:
@@ -821,18 +841,20 @@ cards:
   a-palace-on-a-cotton-farm:
     bookmark: six-signatures
     seats: [TJK]
-    calls: home
-    comes: 1992-11-16
-    when: 'crisis_open(tajik_civil_war)'
+    meter: home
+    at: 1992-11-16
+    if: 'crisis_open(tajik_civil_war)'
     place: Khujand
-    speaker: {office: envoy, called: "Chairman of a cotton farm", line: "I had it built from a postcard of Peterhof."}
+    speaker: {office: envoy, title: "Chairman of a cotton farm", line: "I had it built from a postcard of Peterhof."}
     title: "Parliament meets on a farm"
-    text: "The capital is unsafe, so parliament meets in a collective farm's palace near Khujand. Kulob has the guns and wants the key posts. Khujand has the factories and Tashkent's support, and wants the same posts."
+    text: >-
+      The capital is unsafe, so parliament meets in a collective farm's palace near Khujand. Kulob has the guns and wants the key
+      posts. Khujand has the factories and Tashkent's support, and wants the same posts.
     stake: "Which region your government rests on"
     answers:
       kulob:
         title: "Give the posts to Kulob"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -843,7 +865,7 @@ cards:
             - shift: {grievance: [UZB, TJK], by: 0.15}
       khujand:
         title: "Give the posts to Khujand"
-        act: home
+        icon: home
         costs: {influence: 1}
         days: 0
         works:
@@ -855,7 +877,7 @@ cards:
             - shift: {stability: TJK, by: -0.04}
       both:
         title: "Invent enough posts for both"
-        act: home
+        icon: home
         costs: {influence: 2, treasury: 1}
         days: 0
         works:
@@ -869,20 +891,21 @@ cards:
   your-sons-his-boots:
     bookmark: six-signatures
     seats: [TJK]
-    calls: trust
+    meter: trust
     since: 1992-10-01
     until: 1994-08-31
-    when: 'base_open(base-201) and crisis_open(tajik_civil_war)'
-    once: true
+    if: 'base_open(base-201) and crisis_open(tajik_civil_war)'
     place: Kulob
     speaker: {office: commander, of: RUS}
     title: "The 201st Division"
-    text: "Russia's 201st Division is the only real army in the country. It will guard your dams and airport if it may stay for good and recruit your young men. Tehran, which has the opposition's ear, wants it gone."
+    text: >-
+      Russia's 201st Division is the only real army in the country. It will guard your dams and airport if it may stay for good
+      and recruit your young men. Tehran, which has the opposition's ear, wants it gone.
     stake: "Russian protection, at Russia's price"
     answers:
       stay:
         title: "Accept its terms"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         works:
@@ -895,7 +918,7 @@ cards:
             - shift: {readiness: TJK, by: -0.05}
       go:
         title: "Order the division out"
-        act: law
+        icon: law
         costs: {influence: 3}
         days: 0
         works:
@@ -909,7 +932,7 @@ cards:
             - shift: {affinity: [TJK, IRN], by: 0.25, lasting: true}
       wait:
         title: "Sign nothing"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -922,20 +945,21 @@ cards:
   helicopters-of-no-country:
     bookmark: six-signatures
     seats: [TJK]
-    calls: threat
+    meter: threat
     since: 1992-12-01
     until: 1993-09-30
-    when: 'crisis_open(tajik_civil_war)'
-    once: true
+    if: 'crisis_open(tajik_civil_war)'
     place: Gharm
-    speaker: {office: commander, of: UZB, called: "Colonel from Tashkent", line: "They are not ours. They will need our kerosene."}
+    speaker: {office: commander, of: UZB, title: "Colonel from Tashkent", line: "They are not ours. They will need our kerosene."}
     title: "Unmarked helicopters"
-    text: "Uzbekistan offers helicopters and troops, without markings, against the rebels in Gharm. It wants you to win before the passes open. In return it expects a say in who your ministers are."
+    text: >-
+      Uzbekistan offers helicopters and troops, without markings, against the rebels in Gharm. It wants you to win before the
+      passes open. In return it expects a say in who your ministers are.
     stake: "A quicker victory, and a second patron"
     answers:
       accept:
         title: "Accept the help"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -949,7 +973,7 @@ cards:
             - shift: {affinity: [TJK, UZB], by: 0.08, lasting: true}
       refuse:
         title: "Decline politely"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -963,20 +987,21 @@ cards:
   he-has-won-your-war:
     bookmark: six-signatures
     seats: [TJK]
-    calls: home
+    meter: home
     since: 1993-02-01
     until: 1994-08-31
-    when: 'crisis_open(tajik_civil_war)'
-    once: true
+    if: 'crisis_open(tajik_civil_war)'
     place: Kulob
-    speaker: {office: armed, called: "A man with a people's front", line: "I learned to govern in prison. It is a good school."}
+    speaker: {office: armed, title: "A man with a people's front", line: "I learned to govern in prison. It is a good school."}
     title: "The warlord's list"
-    text: "Your strongest field commander has 8,000 fighters and a list of demands: the interior ministry and the cotton trade. You can pay his price, or pay his men to join the regular army."
+    text: >-
+      Your strongest field commander has 8,000 fighters and a list of demands: the interior ministry and the cotton trade. You can
+      pay his price, or pay his men to join the regular army.
     stake: "Who commands your forces"
     answers:
       ministry:
         title: "Give him the ministry"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -988,7 +1013,7 @@ cards:
             - shift: {stability: TJK, by: -0.05}
       army:
         title: "Buy his men for the army"
-        act: arms
+        icon: arms
         costs: {influence: 1, treasury: 2}
         days: 0
         works:
@@ -1002,20 +1027,21 @@ cards:
   over-the-panj:
     bookmark: six-signatures
     seats: [TJK]
-    calls: threat
+    meter: threat
     since: 1992-12-01
     until: 1994-02-28
-    when: 'crisis_open(tajik_civil_war)'
-    once: true
+    if: 'crisis_open(tajik_civil_war)'
     place: Panj
     speaker: {office: commander, of: RUS, line: "They swim over at night, on inner tubes. With their cows."}
     title: "Refugees across the Panj"
-    text: "Some 60,000 people have fled to Afghanistan, where the rebels recruit their sons. An amnesty would bring many home and prepare the ground for peace talks. Your fighters have moved into their houses."
+    text: >-
+      Some 60,000 people have fled to Afghanistan, where the rebels recruit their sons. An amnesty would bring many home and
+      prepare the ground for peace talks. Your fighters have moved into their houses.
     stake: "Whether peace is possible later"
     answers:
       word:
         title: "Declare an amnesty"
-        act: pledge
+        icon: pledge
         costs: {influence: 1, treasury: 1}
         days: 0
         works:
@@ -1027,7 +1053,7 @@ cards:
             - shift: {affinity: [TJK, AFG], by: 0.08, lasting: true}
       seal:
         title: "Seal the river"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1041,20 +1067,21 @@ cards:
   a-child-on-a-fish-scale:
     bookmark: six-signatures
     seats: [TJK]
-    calls: home
+    meter: home
     since: 1992-12-01
     until: 1994-03-31
-    when: 'crisis_open(tajik_civil_war)'
-    once: true
+    if: 'crisis_open(tajik_civil_war)'
     place: Khorog
-    speaker: {office: envoy, called: "Doctor in Khorog", line: "The scale is for trout. It is accurate."}
+    speaker: {office: envoy, title: "Doctor in Khorog", line: "The scale is for trout. It is accurate."}
     title: "Hunger in the Pamirs"
-    text: "The Pamirs sided with the opposition, and your commanders have closed the road there. Now 200,000 people are running out of flour. Kyrgyzstan offers its own road for relief convoys if you agree."
+    text: >-
+      The Pamirs sided with the opposition, and your commanders have closed the road there. Now 200,000 people are running out of
+      flour. Kyrgyzstan offers its own road for relief convoys if you agree.
     stake: "Feeding a province that opposed you"
     answers:
       open:
         title: "Let the convoys through"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         days: 0
         works:
@@ -1066,7 +1093,7 @@ cards:
             - shift: {affinity: [TJK, KGZ], by: 0.12, lasting: true}
       closed:
         title: "Keep the blockade"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1081,21 +1108,22 @@ cards:
   four-flags-for-the-river:
     bookmark: six-signatures
     seats: [TJK]
-    calls: trust
+    meter: trust
     since: 1992-10-01
     until: 1993-07-31
-    when: 'crisis_open(tajik_civil_war) and member(TJK, CIS) and granted(tajik_civil_war) < "peacekeepers"'
+    if: 'crisis_open(tajik_civil_war) and member(TJK, CIS) and granted(tajik_civil_war) < "peacekeepers"'
     opens: true
-    once: true
     place: Tashkent
     speaker: {office: secretary general, line: "Four states will send a battalion. Two have found it."}
     title: "Four flags for the river"
-    text: "Russia, Uzbekistan, Kazakhstan and Kyrgyzstan are discussing a Commonwealth force for your country. Tashkent is eager; Almaty and Bishkek hesitate. You can press for a decision now, or first win over the doubters."
+    text: >-
+      Russia, Uzbekistan, Kazakhstan and Kyrgyzstan are discussing a Commonwealth force for your country. Tashkent is eager;
+      Almaty and Bishkek hesitate. You can press for a decision now, or first win over the doubters.
     stake: "Peacekeepers soon, or surer votes later"
     answers:
       now:
         title: "Press for a decision now"
-        act: appeal
+        icon: appeal
         costs: {influence: 2}
         days: 0
         works:
@@ -1106,7 +1134,7 @@ cards:
             - offer_peacekeepers: {organisation: CIS, crisis: tajik_civil_war}
       court:
         title: "Send aluminium to the doubters"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1117,7 +1145,7 @@ cards:
             - shift: {debt: [KGZ, TJK], by: 0.25}
       wait:
         title: "Leave it to them"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1131,19 +1159,23 @@ cards:
   paid-in-cartridges:
     bookmark: six-signatures
     seats: [TJK]
-    calls: home
+    meter: home
     since: 1993-08-01
     until: 1994-08-31
-    once: true
     place: Dushanbe
-    speaker: {office: minister, called: "Head of the central bank", line: "Moscow has called in the rouble. We have kept the old ones."}
+    speaker:
+      office: minister
+      title: "Head of the central bank"
+      line: "Moscow has called in the rouble. We have kept the old ones."
     title: "The last Soviet roubles"
-    text: "Your neighbours are printing their own money, and their old roubles arrive here by the wagon. Moscow will supply its new rouble if you pledge your dams and factories as security. A currency of your own would be costly."
+    text: >-
+      Your neighbours are printing their own money, and their old roubles arrive here by the wagon. Moscow will supply its new
+      rouble if you pledge your dams and factories as security. A currency of your own would be costly.
     stake: "Stable prices, or economic independence"
     answers:
       rouble:
         title: "Take the Russian rouble"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -1156,7 +1188,7 @@ cards:
             - shift: {stability: TJK, by: 0.04}
       own:
         title: "Print your own money"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1171,21 +1203,26 @@ cards:
   a-battalion-would-like-to-know:
     bookmark: six-signatures
     seats: [TJK]
-    calls: trust
+    meter: trust
     since: 1993-03-01
     until: 1994-08-31
-    when: 'crisis_open(tajik_civil_war) and affinity(TJK, KGZ) > 0'
-    once: true
+    if: 'crisis_open(tajik_civil_war) and affinity(TJK, KGZ) > 0'
     presumes: "fact(alliance)"
     place: Khorog
-    speaker: {office: commander, of: KGZ, called: "Captain of the battalion from Bishkek", line: "We hold the road. For whom, may I ask?"}
+    speaker:
+      office: commander
+      of: KGZ
+      title: "Captain of the battalion from Bishkek"
+      line: "We hold the road. For whom, may I ask?"
     title: "A battalion without coats"
-    text: "Kyrgyzstan offers 300 men to guard the Pamir road. They have summer tents and one warm coat for every two soldiers. Bishkek's parliament will let them go only if you house and feed them."
+    text: >-
+      Kyrgyzstan offers 300 men to guard the Pamir road. They have summer tents and one warm coat for every two soldiers.
+      Bishkek's parliament will let them go only if you house and feed them.
     stake: "A small ally's willingness to help"
     answers:
       supply:
         title: "House and feed them"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -1196,7 +1233,7 @@ cards:
             - shift: {affinity: [TJK, KGZ], by: 0.12, lasting: true}
       no:
         title: "Say that allies pay their own way"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1210,19 +1247,24 @@ cards:
   a-train-at-termez:
     bookmark: six-signatures
     seats: [TJK]
-    calls: home
+    meter: home
     since: 1993-04-01
     until: 1994-08-31
-    once: true
     place: Tashkent
-    speaker: {office: minister, of: UZB, called: "Minister of Railways of Uzbekistan", line: "Your only railway is a branch of mine."}
+    speaker:
+      office: minister
+      of: UZB
+      title: "Minister of Railways of Uzbekistan"
+      line: "Your only railway is a branch of mine."
     title: "Your wheat is stuck at Termez"
-    text: "All your food comes by rail through Uzbekistan. Forty wagons of wheat have stood at Termez for two weeks. Tashkent wants a transit fee, and wants you to stop speaking of Samarkand as a Tajik city."
+    text: >-
+      All your food comes by rail through Uzbekistan. Forty wagons of wheat have stood at Termez for two weeks. Tashkent wants a
+      transit fee, and wants you to stop speaking of Samarkand as a Tajik city.
     stake: "Bread, pride and a neighbour's vote"
     answers:
       pay:
         title: "Pay, and drop the subject"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -1233,7 +1275,7 @@ cards:
             - shift: {affinity: [TJK, UZB], by: 0.12, lasting: true}
       moscow:
         title: "Complain to Moscow"
-        act: appeal
+        icon: appeal
         costs: {influence: 1}
         days: 0
         works:
@@ -1250,18 +1292,20 @@ cards:
   you-know-the-man-opposite:
     bookmark: six-signatures
     seats: [TJK]
-    calls: threat
-    comes: 1994-04-05
-    when: 'crisis_open(tajik_civil_war)'
+    meter: threat
+    at: 1994-04-05
+    if: 'crisis_open(tajik_civil_war)'
     place: Moscow
-    speaker: {office: armed, called: "Man from the other bank", line: "You printed my first poem. You cut the last verse."}
+    speaker: {office: armed, title: "Man from the other bank", line: "You printed my first poem. You cut the last verse."}
     title: "Peace talks in Moscow"
-    text: "After two years of war you face the opposition across a table. It asks for a third of all government posts. It will trust a treaty only if you have already declared an amnesty for the refugees. Tashkent opposes any deal."
+    text: >-
+      After two years of war you face the opposition across a table. It asks for a third of all government posts. It will trust a
+      treaty only if you have already declared an amnesty for the refugees. Tashkent opposes any deal.
     stake: "Ending the civil war three years early"
     answers:
       peace:
         title: "Share power"
-        act: pledge
+        icon: pledge
         costs: {influence: 3}
         days: 0
         past: {answered: {over-the-panj: word}}
@@ -1275,7 +1319,7 @@ cards:
             - shift: {grievance: [UZB, TJK], by: 0.25}
       truce:
         title: "Offer only a truce"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -1286,7 +1330,7 @@ cards:
             - intensify: {of: tajik_civil_war, by: -0.12}
       walk:
         title: "Walk out"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1302,20 +1346,21 @@ cards:
   the-lion-of-dushanbe:
     bookmark: six-signatures
     seats: [TJK]
-    calls: home
+    meter: home
     until: 1993-06-30
-    when: 'crisis_open(tajik_civil_war)'
-    once: true
+    if: 'crisis_open(tajik_civil_war)'
     minor: true
     place: Dushanbe
-    speaker: {office: envoy, called: "Keeper at the zoo", line: "He is called Murad. He eats what I eat. It is not much."}
+    speaker: {office: envoy, title: "Keeper at the zoo", line: "He is called Murad. He eats what I eat. It is not much."}
     title: "The lion of Dushanbe"
-    text: "The zoo lies between the front lines. The deer have been eaten, by both sides. Only the lion is left, with a keeper who brings him half of his own ration. The whole city asks after the lion each morning."
+    text: >-
+      The zoo lies between the front lines. The deer have been eaten, by both sides. Only the lion is left, with a keeper who
+      brings him half of his own ration. The whole city asks after the lion each morning.
     stake: "The one thing on which the city agrees"
     answers:
       ration:
         title: "Put the lion on army rations"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -1324,7 +1369,7 @@ cards:
           home: 4
       hour:
         title: "Arrange a daily truce for feeding"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -1336,19 +1381,20 @@ cards:
   an-army-without-a-country:
     bookmark: six-signatures
     seats: [RUS]
-    calls: threat
+    meter: threat
     until: 1993-03-31
     opens: true
-    once: true
     place: Gyumri
-    speaker: {office: minister, called: "Minister of Defence"}
+    speaker: {office: minister, title: "Minister of Defence"}
     title: "An army stranded abroad"
-    text: "Half a million of your soldiers woke up in foreign countries, with their tanks and families. Keeping them there costs money and keeps the neighbours dependent. Bringing those in Georgia home would end a quarrel and a hold on Tbilisi."
+    text: >-
+      Half a million of your soldiers woke up in foreign countries, with their tanks and families. Keeping them there costs money
+      and keeps the neighbours dependent. Bringing those in Georgia home would end a quarrel and a hold on Tbilisi.
     stake: "Your military presence in the south"
     answers:
       stay:
         title: "Pay to keep them all in place"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1360,7 +1406,7 @@ cards:
             - shift: {grievance: [GEO, RUS], by: 0.1}
       home:
         title: "Withdraw from Georgia"
-        act: arms
+        icon: arms
         costs: {influence: 1}
         days: 0
         works:
@@ -1373,7 +1419,7 @@ cards:
             - shift: {dependence: [GEO, RUS], by: -0.1, lasting: true}
       drift:
         title: "Let them fend for themselves"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -1387,21 +1433,22 @@ cards:
   four-lines:
     bookmark: six-signatures
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 1992-10-01
     until: 1993-08-31
-    when: 'crisis_open(karabakh_1992_94)'
+    if: 'crisis_open(karabakh_1992_94)'
     past: {member: true}
-    once: true
     place: Yerevan
     speaker: {office: foreign minister, of: ARM, line: "It is four lines long. We have read them to the soldiers."}
     title: "Does Article 4 cover Karabakh?"
-    text: "The treaty that you drafted says that an attack on one is an attack on all. Armenia is at war and asks whether you meant it. Azerbaijan, which you hope to bring into the treaty, is waiting for the same answer."
+    text: >-
+      The treaty that you drafted says that an attack on one is an attack on all. Armenia is at war and asks whether you meant it.
+      Azerbaijan, which you hope to bring into the treaty, is waiting for the same answer.
     stake: "An ally you have, or one you want"
     answers:
       armenia:
         title: "Arm Armenia"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -1414,7 +1461,7 @@ cards:
             - shift: {affinity: [RUS, AZE], by: -0.2, lasting: true}
       neutral:
         title: "Say that Karabakh is not covered"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1426,7 +1473,7 @@ cards:
             - shift: {credibility: CSTO, by: -0.05}
       both:
         title: "Sell arms to both"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -1441,19 +1488,20 @@ cards:
   one-rouble-fifteen-hands:
     bookmark: six-signatures
     seats: [RUS]
-    calls: home
+    meter: home
     since: 1993-02-01
     until: 1993-11-30
-    once: true
     place: Moscow
-    speaker: {office: minister, called: "Head of the central bank", line: "I print the money. Fourteen others lend it out."}
+    speaker: {office: minister, title: "Head of the central bank", line: "I print the money. Fourteen others lend it out."}
     title: "One rouble, many central banks"
-    text: "The former republics issue credit in your roubles, and your prices rise by a quarter each month. Your bankers want to push them out of the rouble zone. Kazakhstan and Uzbekistan ask to stay in."
+    text: >-
+      The former republics issue credit in your roubles, and your prices rise by a quarter each month. Your bankers want to push
+      them out of the rouble zone. Kazakhstan and Uzbekistan ask to stay in.
     stake: "Your inflation, or their loyalty"
     answers:
       expel:
         title: "End the rouble zone"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -1466,7 +1514,7 @@ cards:
             - shift: {grievance: [UZB, RUS], by: 0.2}
       keep:
         title: "Keep them in, at your expense"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 0
         works:
@@ -1482,20 +1530,21 @@ cards:
   peacekeepers-with-an-interest:
     bookmark: six-signatures
     seats: [RUS]
-    calls: threat
+    meter: threat
     since: 1992-10-01
     until: 1993-08-31
-    when: 'fired(abkhazia_1992) and not fired(sukhumi_1993)'
-    once: true
+    if: 'fired(abkhazia_1992) and not fired(sukhumi_1993)'
     place: Sukhumi
     speaker: {office: envoy, of: GEO, line: "Your peacekeepers shoot very well. That is our complaint."}
     title: "Whose aircraft over Abkhazia?"
-    text: "Unmarked aircraft from your airfield have bombed Georgian positions. Your generals are helping the Abkhaz without orders. A beaten Georgia would need you, and hate you. Stopping the generals means a fight with your own army."
+    text: >-
+      Unmarked aircraft from your airfield have bombed Georgian positions. Your generals are helping the Abkhaz without orders. A
+      beaten Georgia would need you, and hate you. Stopping the generals means a fight with your own army.
     stake: "Georgia as a friend, or as a dependant"
     answers:
       stop:
         title: "Ground the aircraft"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -1508,7 +1557,7 @@ cards:
             - shift: {affinity: [RUS, GEO], by: 0.2, lasting: true}
       allow:
         title: "Look the other way"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1524,20 +1573,21 @@ cards:
   three-hundred-ships:
     bookmark: six-signatures
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 1992-11-01
     until: 1994-08-31
-    when: 'base_open(sevastopol)'
-    once: true
+    if: 'base_open(sevastopol)'
     place: Sevastopol
-    speaker: {office: commander, called: "Captain of half a frigate", line: "The bow has sworn to Kyiv. I sleep astern."}
+    speaker: {office: commander, title: "Captain of half a frigate", line: "The bow has sworn to Kyiv. I sleep astern."}
     title: "Who owns the Black Sea Fleet?"
-    text: "Russia and Ukraine both claim the fleet at Sevastopol. Kyiv offers to divide the ships and lease you the port if you write off its gas debt. Your parliament wants to declare the city Russian."
+    text: >-
+      Russia and Ukraine both claim the fleet at Sevastopol. Kyiv offers to divide the ships and lease you the port if you write
+      off its gas debt. Your parliament wants to declare the city Russian.
     stake: "Relations with Ukraine for decades"
     answers:
       lease:
         title: "Divide the fleet and lease the port"
-        act: money
+        icon: money
         costs: {influence: 1, treasury: 2}
         days: 0
         works:
@@ -1549,7 +1599,7 @@ cards:
             - shift: {debt: [UKR, RUS], by: 0.15}
       yours:
         title: "Let parliament claim the city"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -1565,20 +1615,21 @@ cards:
   a-general-on-the-radio:
     bookmark: six-signatures
     seats: [RUS]
-    calls: threat
+    meter: threat
     since: 1993-01-01
     until: 1994-08-31
-    when: 'disputed(RUS, MDA)'
-    once: true
+    if: 'disputed(RUS, MDA)'
     place: Tiraspol
-    speaker: {office: commander, called: "General on the Dniester", line: "I obey Moscow. I am waiting for it to say something."}
+    speaker: {office: commander, title: "General on the Dniester", line: "I obey Moscow. I am waiting for it to say something."}
     title: "The 14th Army on the Dniester"
-    text: "Your general in Transnistria stopped a war without asking you and is now more popular than you are. Moldova offers a full settlement if his army leaves. He says on the radio that it will not."
+    text: >-
+      Your general in Transnistria stopped a war without asking you and is now more popular than you are. Moldova offers a full
+      settlement if his army leaves. He says on the radio that it will not.
     stake: "A settled dispute, or a foothold"
     answers:
       withdraw:
         title: "Recall him and settle with Moldova"
-        act: law
+        icon: law
         costs: {influence: 2, treasury: 1}
         days: 0
         works:
@@ -1590,7 +1641,7 @@ cards:
             - shift: {affinity: [RUS, MDA], by: 0.3, lasting: true}
       keep:
         title: "Promote him and keep the army there"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1605,18 +1656,20 @@ cards:
   twenty-five-on-the-panj:
     bookmark: six-signatures
     seats: [RUS]
-    calls: threat
-    comes: 1993-07-14
-    when: 'fired(tajik_border_1993) and crisis_open(tajik_civil_war)'
+    meter: threat
+    at: 1993-07-14
+    if: 'fired(tajik_border_1993) and crisis_open(tajik_civil_war)'
     place: Panj
     speaker: {office: commander, line: "They came at four, over the river. We had sixty rounds each."}
     title: "Border post 12"
-    text: "Fighters from Afghanistan have attacked a Russian border post in Tajikistan and killed 25 men. Your public asks why its sons guard another country's river. Central Asia is watching whether you stay."
+    text: >-
+      Fighters from Afghanistan have attacked a Russian border post in Tajikistan and killed 25 men. Your public asks why its sons
+      guard another country's river. Central Asia is watching whether you stay.
     stake: "Whether Russia defends Central Asia"
     answers:
       reinforce:
         title: "Send 4,000 more troops"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -1630,7 +1683,7 @@ cards:
             - shift: {engaged: RUS, by: 0.05}
       share:
         title: "Ask the Commonwealth to share the load"
-        act: appeal
+        icon: appeal
         costs: {influence: 1}
         days: 0
         works:
@@ -1642,7 +1695,7 @@ cards:
             - shift: {grievance: [KGZ, RUS], by: 0.06}
       leave:
         title: "Bring everybody home"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -1659,21 +1712,22 @@ cards:
   a-price-for-baku:
     bookmark: six-signatures
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 1993-07-01
     until: 1993-09-30
-    when: 'status(AZE, CSTO) == "outside" and fired(aliyev_1993)'
+    if: 'status(AZE, CSTO) == "outside" and fired(aliyev_1993)'
     opens: true
-    once: true
     place: Baku
     speaker: {office: ambassador, of: AZE}
     title: "Baku names its price"
-    text: "Azerbaijan's new leader is considering your treaty, and you plan to invite him in September. He wants Russia to stop supplying Armenia. Yerevan asks you not to invite its enemy at all."
+    text: >-
+      Azerbaijan's new leader is considering your treaty, and you plan to invite him in September. He wants Russia to stop
+      supplying Armenia. Yerevan asks you not to invite its enemy at all.
     stake: "Azerbaijan's signature"
     answers:
       court:
         title: "Cut supplies to Armenia"
-        act: pledge
+        icon: pledge
         costs: {influence: 2}
         days: 0
         works:
@@ -1685,7 +1739,7 @@ cards:
             - shift: {grievance: [ARM, RUS], by: 0.2}
       drop:
         title: "Withdraw the invitation"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1698,7 +1752,7 @@ cards:
             - shift: {debt: [ARM, RUS], by: 0.25}
       plain:
         title: "Invite him, and promise nothing"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1712,21 +1766,26 @@ cards:
   a-signature-from-tbilisi:
     bookmark: six-signatures
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 1993-10-01
     until: 1993-11-30
-    when: 'status(GEO, CSTO) == "outside"'
+    if: 'status(GEO, CSTO) == "outside"'
     opens: true
-    once: true
     place: Tbilisi
-    speaker: {office: president, of: GEO, called: "Envoy from Tbilisi", line: "We are on our knees. From here one sees your boots."}
+    speaker:
+      office: president
+      of: GEO
+      title: "Envoy from Tbilisi"
+      line: "We are on our knees. From here one sees your boots."
     title: "Georgia asks for rescue"
-    text: "Rebels loyal to Georgia's ousted president have cut the railway to Tbilisi. The government asks for your marines, and hints that it could sign your treaty. Washington is watching what you charge."
+    text: >-
+      Rebels loyal to Georgia's ousted president have cut the railway to Tbilisi. The government asks for your marines, and hints
+      that it could sign your treaty. Washington is watching what you charge.
     stake: "Georgia's signature, and how long it lasts"
     answers:
       help:
         title: "Help first, then invite"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -1738,7 +1797,7 @@ cards:
             - invite: {organisation: CSTO, state: GEO}
       terms:
         title: "Demand the signature first"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         works:
@@ -1751,7 +1810,7 @@ cards:
             - invite: {organisation: CSTO, state: GEO}
       refuse:
         title: "Stay out of it"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1766,20 +1825,21 @@ cards:
   minsk-waits-for-an-answer:
     bookmark: six-signatures
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 1993-04-01
     until: 1993-12-31
-    when: 'status(BLR, CSTO) == "outside"'
-    once: true
+    if: 'status(BLR, CSTO) == "outside"'
     place: Minsk
     speaker: {office: foreign minister, of: BLR}
     title: "Belarus wants to stay neutral"
-    text: "Belarus has declared neutrality and has not signed your treaty. Its prime minister would sign to get cheap gas for the factories; the head of its parliament is against. Belarus is already behind with its gas bill."
+    text: >-
+      Belarus has declared neutrality and has not signed your treaty. Its prime minister would sign to get cheap gas for the
+      factories; the head of its parliament is against. Belarus is already behind with its gas bill.
     stake: "Belarus's signature"
     answers:
       gas:
         title: "Offer cheap gas and invite it"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1791,7 +1851,7 @@ cards:
             - invite: {organisation: CSTO, state: BLR}
       bill:
         title: "Collect the gas debt"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -1805,17 +1865,22 @@ cards:
   the-parliament-has-a-kitchen:
     bookmark: six-signatures
     seats: [RUS]
-    calls: home
-    comes: 1993-09-23
+    meter: home
+    at: 1993-09-23
     place: Moscow
-    speaker: {office: president, called: "Speaker of the parliament", line: "You have dissolved us. We have dissolved you. It is raining."}
+    speaker:
+      office: president
+      title: "Speaker of the parliament"
+      line: "You have dissolved us. We have dissolved you. It is raining."
     title: "Two governments in Moscow"
-    text: "You have dissolved parliament, and parliament has deposed you. Its defenders are armed. The army will act only on a written order. The regions propose early elections for both sides."
+    text: >-
+      You have dissolved parliament, and parliament has deposed you. Its defenders are armed. The army will act only on a written
+      order. The regions propose early elections for both sides.
     stake: "What you will owe the generals"
     answers:
       tanks:
         title: "Give the army its written order"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1827,7 +1892,7 @@ cards:
             - shift: {stability: RUS, by: 0.04}
       vote:
         title: "Accept elections for both"
-        act: law
+        icon: law
         costs: {influence: 3}
         days: 0
         works:
@@ -1844,21 +1909,22 @@ cards:
   rent-for-the-sky:
     bookmark: six-signatures
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 1993-09-01
     until: 1994-08-31
-    when: 'base_open(baikonur)'
-    once: true
+    if: 'base_open(baikonur)'
     presumes: "fact(alliance) and fact(allies)"
     place: Baikonur
-    speaker: {office: envoy, of: KAZ, called: "Envoy from Almaty", line: "The steppe is ours. Your sky begins at the gate."}
+    speaker: {office: envoy, of: KAZ, title: "Envoy from Almaty", line: "The steppe is ours. Your sky begins at the gate."}
     title: "Rent for Baikonur"
-    text: "Your spaceport is now in Kazakhstan, which asks for 115 million dollars a year. You could pay, or set the rent against Kazakhstan's debts and pay nothing. Almaty is your most important vote in the council."
+    text: >-
+      Your spaceport is now in Kazakhstan, which asks for 115 million dollars a year. You could pay, or set the rent against
+      Kazakhstan's debts and pay nothing. Almaty is your most important vote in the council.
     stake: "Kazakhstan's goodwill"
     answers:
       pay:
         title: "Pay the rent"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1869,7 +1935,7 @@ cards:
             - shift: {debt: [KAZ, RUS], by: 0.2}
       offset:
         title: "Set it against their debts"
-        act: money
+        icon: money
         costs: {}
         days: 0
         works:
@@ -1883,20 +1949,21 @@ cards:
   a-marshal-without-an-army:
     bookmark: six-signatures
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 1993-06-01
     until: 1994-03-31
     past: {member: true}
-    once: true
     place: Moscow
-    speaker: {office: commander, called: "Marshal of the Commonwealth", line: "I command everybody. Please tell somebody."}
+    speaker: {office: commander, title: "Marshal of the Commonwealth", line: "I command everybody. Please tell somebody."}
     title: "A marshal without an army"
-    text: "The Commonwealth's joint command has a marshal, a building and no troops. He asks for a real joint staff, paid for by Russia. Your own defence ministry wants the money and the building. Tashkent distrusts any command in Moscow."
+    text: >-
+      The Commonwealth's joint command has a marshal, a building and no troops. He asks for a real joint staff, paid for by
+      Russia. Your own defence ministry wants the money and the building. Tashkent distrusts any command in Moscow.
     stake: "A joint army, or a Russian one"
     answers:
       staff:
         title: "Pay for a joint staff"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 0
         works:
@@ -1908,7 +1975,7 @@ cards:
             - shift: {grievance_with: [UZB, CSTO], by: 0.08}
       abolish:
         title: "Abolish the command"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1923,21 +1990,22 @@ cards:
   who-may-say-no:
     bookmark: six-signatures
     seats: [RUS, ARM, TJK]
-    calls: trust
+    meter: trust
     since: 1994-05-01
     until: 1994-08-31
-    when: 'in_force(CSTO) and member(me, CSTO) and not by_ballot(CSTO, use_of_force)'
-    once: true
+    if: 'in_force(CSTO) and member(me, CSTO) and not by_ballot(CSTO, use_of_force)'
     presumes: "fact(alliance)"
     place: Moscow
     speaker: {office: foreign minister}
     title: "The treaty is in force"
-    text: "The treaty now binds its members, but any one of them can block the sending of troops. You could propose majority voting. Every member would lose its veto, including you, and Uzbekistan values its veto most."
+    text: >-
+      The treaty now binds its members, but any one of them can block the sending of troops. You could propose majority voting.
+      Every member would lose its veto, including you, and Uzbekistan values its veto most.
     stake: "Whether one member can block all help"
     answers:
       majority:
         title: "Propose majority voting"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -1948,7 +2016,7 @@ cards:
             - shift: {grievance: [UZB, me], by: 0.1}
       veto:
         title: "Speak up for the veto"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:

@@ -6,20 +6,21 @@ cards:
   asked-renew-bishkek:
     bookmark: who-renews
     seats: [KGZ]
-    calls: trust
+    meter: trust
     until: 1999-12-31
     opens: true
-    once: true
-    when: "fact(alliance) and fact(allies)"
+    if: "fact(alliance) and fact(allies)"
     place: Bishkek
     speaker: {office: commander, line: "They send what fits into a crate. Men do not."}
     title: "Five more years?"
-    text: "The treaty expires unless you sign again. It has never sent anybody a soldier, but it sells you cheap arms, and armed bands are gathering beyond your southern passes. Tashkent suggests that you rely on Uzbekistan instead."
+    text: >-
+      The treaty expires unless you sign again. It has never sent anybody a soldier, but it sells you cheap arms, and armed bands
+      are gathering beyond your southern passes. Tashkent suggests that you rely on Uzbekistan instead.
     stake: "Whom you can call this summer"
     answers:
       sign:
         title: "Sign"
-        act: pledge
+        icon: pledge
         costs: {}
         days: 0
         order: {kind: renew, option: "yes"}
@@ -31,7 +32,7 @@ cards:
             - shift: {grievance: [UZB, KGZ], by: 0.06}
       instructors:
         title: "Sign, and ask for instructors"
-        act: arms
+        icon: arms
         costs: {influence: 2}
         days: 0
         order: {kind: renew, option: "yes"}
@@ -44,7 +45,7 @@ cards:
             - shift: {debt: [RUS, KGZ], by: -0.1}
       silence:
         title: "Let the treaty lapse"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         order: {kind: renew, option: "no"}
@@ -57,7 +58,7 @@ cards:
             - shift: {affinity: [KGZ, USA], by: 0.1, lasting: true}
       tashkent:
         title: "Leave, and rely on Uzbekistan"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         order: {kind: renew, option: "no"}
@@ -73,20 +74,21 @@ cards:
   asked-renew-tashkent:
     bookmark: who-renews
     seats: [UZB]
-    calls: trust
+    meter: trust
     until: 1999-12-31
     opens: true
-    once: true
-    when: "fact(alliance) and fact(allies)"
+    if: "fact(alliance) and fact(allies)"
     place: Tashkent
     speaker: {office: foreign minister, line: "Two invitations. Both want an answer in April."}
     title: "Five more years?"
-    text: "The treaty expires unless you sign again. Inside it you get cheap arms and a veto over what Russia does in Central Asia. Outside it you are free to deal with Washington, which offers instructors but no guarantee."
+    text: >-
+      The treaty expires unless you sign again. Inside it you get cheap arms and a veto over what Russia does in Central Asia.
+      Outside it you are free to deal with Washington, which offers instructors but no guarantee.
     stake: "A veto inside, or a free hand outside"
     answers:
       sign:
         title: "Sign"
-        act: pledge
+        icon: pledge
         costs: {}
         days: 0
         order: {kind: renew, option: "yes"}
@@ -99,7 +101,7 @@ cards:
             - shift: {affinity: [UZB, RUS], by: 0.08, lasting: true}
       helicopters:
         title: "Sign, in return for helicopters"
-        act: arms
+        icon: arms
         costs: {influence: 2}
         days: 0
         order: {kind: renew, option: "yes"}
@@ -112,7 +114,7 @@ cards:
             - shift: {dependence: [UZB, RUS], by: 0.08, lasting: true}
       silence:
         title: "Let the treaty lapse quietly"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         order: {kind: renew, option: "no"}
@@ -124,7 +126,7 @@ cards:
             - shift: {affinity: [UZB, RUS], by: -0.08, lasting: true}
       aloud:
         title: "Leave loudly, and call Washington"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         order: {kind: renew, option: "no"}
@@ -140,20 +142,21 @@ cards:
   asked-renew-tbilisi:
     bookmark: who-renews
     seats: [GEO]
-    calls: trust
+    meter: trust
     until: 1999-12-31
     opens: true
-    once: true
-    when: "fact(alliance) and fact(allies)"
+    if: "fact(alliance) and fact(allies)"
     place: Tbilisi
     speaker: {office: foreign minister, line: "Four bases. Nobody has asked them to sign."}
     title: "Five more years?"
-    text: "The treaty expires unless you sign again. In five years it has not returned Abkhazia or South Ossetia to you. Moscow offers cheap gas if you stay, and its four bases remain either way. Washington offers ten old helicopters."
+    text: >-
+      The treaty expires unless you sign again. In five years it has not returned Abkhazia or South Ossetia to you. Moscow offers
+      cheap gas if you stay, and its four bases remain either way. Washington offers ten old helicopters.
     stake: "Peace with Russia, or a road to the West"
     answers:
       sign:
         title: "Sign, and take the gas"
-        act: pledge
+        icon: pledge
         costs: {}
         days: 0
         order: {kind: renew, option: "yes"}
@@ -166,7 +169,7 @@ cards:
             - shift: {affinity: [GEO, RUS], by: 0.15, lasting: true}
       date:
         title: "Sign, and ask a favour for it"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         days: 0
         order: {kind: renew, option: "yes"}
@@ -178,7 +181,7 @@ cards:
             - shift: {debt: [RUS, GEO], by: 0.35}
       silence:
         title: "Let the treaty lapse quietly"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         order: {kind: renew, option: "no"}
@@ -190,7 +193,7 @@ cards:
             - shift: {affinity: [GEO, RUS], by: -0.08, lasting: true}
       aloud:
         title: "Leave loudly, and take the helicopters"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         order: {kind: renew, option: "no"}
@@ -207,19 +210,20 @@ cards:
   asked-membership-guam:
     bookmark: who-renews
     seats: [UZB]
-    calls: trust
+    meter: trust
     until: 1999-06-30
     opens: true
-    once: true
     place: Tashkent
     speaker: {office: foreign minister, of: UKR, line: "We have kept you the seat beside the host."}
     title: "An invitation to GUAM"
-    text: "Georgia, Ukraine, Azerbaijan and Moldova invite you into their group, GUAM. It has no army, no budget and no office. Joining would please Washington and annoy Moscow, which buys your cotton."
+    text: >-
+      Georgia, Ukraine, Azerbaijan and Moldova invite you into their group, GUAM. It has no army, no budget and no office. Joining
+      would please Washington and annoy Moscow, which buys your cotton.
     stake: "Washington's smile, or Moscow's custom"
     answers:
       smile:
         title: "Apply to join"
-        act: pledge
+        icon: pledge
         costs: {}
         days: 0
         order: {kind: membership, option: "apply"}
@@ -231,7 +235,7 @@ cards:
             - shift: {affinity: [UZB, RUS], by: -0.08, lasting: true}
       call:
         title: "Apply, but warn Moscow first"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         days: 0
         order: {kind: membership, option: "apply"}
@@ -242,7 +246,7 @@ cards:
             - shift: {affinity: [UZB, USA], by: 0.05, lasting: true}
       cotton:
         title: "Decline, and tell Moscow so"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         order: {kind: membership, option: "stay"}
@@ -258,21 +262,22 @@ cards:
   eleven-paths:
     bookmark: who-renews
     seats: [KGZ]
-    calls: threat
+    meter: threat
     since: 1999-05-01
     until: 1999-07-31
-    when: 'not fired(batken_1999)'
+    if: 'not fired(batken_1999)'
     opens: true
-    once: true
     place: Batken
     speaker: {office: commander, line: "In winter there are two. In August there are eleven."}
     title: "Eleven paths into Batken"
-    text: "Shepherds report armed men from the Islamic Movement of Uzbekistan on the passes from Tajikistan. Eleven paths lead into Batken, and you have boots for the guards of two. Tashkent offers its own border troops."
+    text: >-
+      Shepherds report armed men from the Islamic Movement of Uzbekistan on the passes from Tajikistan. Eleven paths lead into
+      Batken, and you have boots for the guards of two. Tashkent offers its own border troops.
     stake: "How ready you are in August"
     answers:
       train:
         title: "Raise a mountain battalion"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -282,7 +287,7 @@ cards:
             - shift: {readiness: KGZ, by: 0.12}
       uzbek:
         title: "Let Uzbek guards help"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -294,7 +299,7 @@ cards:
             - shift: {affinity: [KGZ, UZB], by: 0.08, lasting: true}
       wait:
         title: "Spend the money on pensions"
-        act: home
+        icon: home
         costs: {treasury: -1}
         days: 0
         works:
@@ -309,18 +314,20 @@ cards:
   four-geologists:
     bookmark: who-renews
     seats: [KGZ]
-    calls: threat
-    comes: 1999-08-24
-    when: 'crisis_open(batken_1999)'
+    meter: threat
+    at: 1999-08-24
+    if: 'crisis_open(batken_1999)'
     place: Batken
-    speaker: {office: envoy, flag: jp, called: "Ambassador from Tokyo", line: "They were looking for gold. They are geologists."}
+    speaker: {office: envoy, flag: jp, title: "Ambassador from Tokyo", line: "They were looking for gold. They are geologists."}
     title: "Hostages in Batken"
-    text: "Fighters have crossed from Tajikistan and seized four Japanese geologists and one of your generals. They want money and free passage to Uzbekistan. Tashkent demands that you attack them instead."
+    text: >-
+      Fighters have crossed from Tajikistan and seized four Japanese geologists and one of your generals. They want money and free
+      passage to Uzbekistan. Tashkent demands that you attack them instead.
     stake: "Five lives, and Tashkent's anger"
     answers:
       ransom:
         title: "Pay a ransom"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -332,7 +339,7 @@ cards:
             - shift: {grievance: [UZB, KGZ], by: 0.2}
       fight:
         title: "Call up the hunters and reservists"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -344,7 +351,7 @@ cards:
             - shift: {debt: [UZB, KGZ], by: 0.15}
       pass:
         title: "Let them pass into Uzbekistan"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         days: 0
         works:
@@ -361,21 +368,22 @@ cards:
   the-wrong-village:
     bookmark: who-renews
     seats: [KGZ]
-    calls: threat
+    meter: threat
     since: 1999-09-01
     until: 1999-10-31
-    when: 'crisis_open(batken_1999)'
+    if: 'crisis_open(batken_1999)'
     opens: true
-    once: true
     place: Batken
-    speaker: {office: envoy, called: "Mayor of a mountain village", line: "We waved. We thought they were ours."}
+    speaker: {office: envoy, title: "Mayor of a mountain village", line: "We waved. We thought they were ours."}
     title: "Bombs on the wrong village"
-    text: "Uzbek aircraft hunting the fighters have bombed one of your villages and killed four people. Tashkent speaks of a technical fault and offers to go on flying. You have almost no air force of your own."
+    text: >-
+      Uzbek aircraft hunting the fighters have bombed one of your villages and killed four people. Tashkent speaks of a technical
+      fault and offers to go on flying. You have almost no air force of your own.
     stake: "Air support, or control of your own sky"
     answers:
       fly:
         title: "Let them keep flying"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -387,7 +395,7 @@ cards:
             - shift: {debt: [UZB, KGZ], by: 0.15}
       protest:
         title: "Close your airspace"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -401,21 +409,22 @@ cards:
   they-were-given-a-lift:
     bookmark: who-renews
     seats: [KGZ]
-    calls: trust
+    meter: trust
     since: 1999-11-01
     until: 2000-07-31
-    when: 'fired(batken_1999) and not crisis_open(batken_1999)'
-    once: true
+    if: 'fired(batken_1999) and not crisis_open(batken_1999)'
     presumes: "fact(alliance)"
     place: Dushanbe
-    speaker: {office: minister, of: TJK, called: "Minister of Emergencies of Tajikistan"}
+    speaker: {office: minister, of: TJK, title: "Minister of Emergencies of Tajikistan"}
     title: "The raiders' winter quarters"
-    text: "The men who raided Batken are wintering in Tajikistan, in a valley that Dushanbe hardly governs. Tashkent wants you to join it in accusing the Tajik government. Dushanbe asks for patience and petrol."
+    text: >-
+      The men who raided Batken are wintering in Tajikistan, in a valley that Dushanbe hardly governs. Tashkent wants you to join
+      it in accusing the Tajik government. Dushanbe asks for patience and petrol.
     stake: "Which neighbour you side with"
     answers:
       accuse:
         title: "Accuse Dushanbe"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -428,7 +437,7 @@ cards:
             - shift: {cohesion: CSTO, by: -0.03}
       help:
         title: "Send Dushanbe the petrol"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         days: 0
         works:
@@ -443,22 +452,23 @@ cards:
   southern-shield:
     bookmark: who-renews
     seats: [KGZ, UZB]
-    calls: trust
+    meter: trust
     since: 1999-11-01
     until: 2000-10-31
-    when: 'fired(batken_1999) and member(me, CSTO)'
+    if: 'fired(batken_1999) and member(me, CSTO)'
     past: {member: true}
-    once: true
     presumes: "fact(alliance)"
     place: Osh
     speaker: {office: chief of staff, of: RUS, line: "The enemy is imaginary. The mud will be real."}
     title: "Southern Shield"
-    text: "After the raid on Batken, Moscow proposes a joint exercise in the Fergana Valley, with Russian radios and Russian commanders. The host pays for the fuel. Washington offers a smaller exercise and pays for everything."
+    text: >-
+      After the raid on Batken, Moscow proposes a joint exercise in the Fergana Valley, with Russian radios and Russian
+      commanders. The host pays for the fuel. Washington offers a smaller exercise and pays for everything.
     stake: "Whose army yours learns to fight beside"
     answers:
       host:
         title: "Host the alliance's exercise"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -469,7 +479,7 @@ cards:
             - shift: {debt: [RUS, me], by: 0.15}
       west:
         title: "Train with the Americans"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -484,22 +494,25 @@ cards:
   the-second-page:
     bookmark: who-renews
     seats: [KGZ, UZB, GEO]
-    calls: trust
+    meter: trust
     since: 1999-11-01
     until: 2001-03-31
-    when: 'member(me, CSTO) and in_force(CSTO) and fired(batken_1999) and not by_ballot(CSTO, use_of_force) and not troops_allowed(CSTO, revolt)'
+    if: >-
+      member(me, CSTO) and in_force(CSTO) and fired(batken_1999) and not by_ballot(CSTO, use_of_force) and not
+      troops_allowed(CSTO, revolt)
     past: {member: true}
-    once: true
     presumes: "fact(alliance)"
     place: Moscow
     speaker: {office: foreign minister}
     title: "One veto stops all help"
-    text: "Since the raid on Batken, members are asking how help could come faster. Any one of them can block the sending of troops. You can propose majority voting, which also ends your own veto, or that troops may be sent against a revolt at home."
+    text: >-
+      Since the raid on Batken, members are asking how help could come faster. Any one of them can block the sending of troops.
+      You can propose majority voting, which also ends your own veto, or that troops may be sent against a revolt at home.
     stake: "How the alliance decides on troops"
     answers:
       majority:
         title: "Propose majority voting"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -510,7 +523,7 @@ cards:
             - propose_amendment: {organisation: CSTO, by: me, set: {votes: {use_of_force: majority}}}
       revolts:
         title: "Propose troops against revolts"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -521,7 +534,7 @@ cards:
             - propose_amendment: {organisation: CSTO, by: me, set: {in_case_of: {revolt: force}}}
       veto:
         title: "Defend the veto"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -535,21 +548,22 @@ cards:
   a-runway-at-kant:
     bookmark: who-renews
     seats: [KGZ]
-    calls: trust
+    meter: trust
     since: 2000-03-01
     until: 2001-03-31
-    when: 'member(KGZ, CSTO) and fired(batken_1999) and not base_open(kant)'
+    if: 'member(KGZ, CSTO) and fired(batken_1999) and not base_open(kant)'
     past: {member: true}
-    once: true
     place: Bishkek
     speaker: {office: ambassador, of: RUS}
     title: "A Russian airfield at Kant"
-    text: "Russia offers to station aircraft at Kant, near Bishkek, in case the raiders return. It will pay no rent. Uzbekistan does not want Russian aircraft so near the Fergana Valley, and Washington would prefer you unattached."
+    text: >-
+      Russia offers to station aircraft at Kant, near Bishkek, in case the raiders return. It will pay no rent. Uzbekistan does
+      not want Russian aircraft so near the Fergana Valley, and Washington would prefer you unattached.
     stake: "A Russian base in your country"
     answers:
       open:
         title: "Give Russia the airfield"
-        act: pledge
+        icon: pledge
         costs: {influence: 2}
         days: 0
         works:
@@ -562,7 +576,7 @@ cards:
             - shift: {affinity: [KGZ, USA], by: -0.06, lasting: true}
       never:
         title: "Rule out a Russian base"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -575,7 +589,7 @@ cards:
             - shift: {grievance: [RUS, KGZ], by: 0.2}
       later:
         title: "Ask for time"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -588,20 +602,25 @@ cards:
   gas-for-water:
     bookmark: who-renews
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 1999-10-01
     until: 2001-02-28
-    when: 'month >= 10 or month <= 2'
-    once: true
+    if: 'month >= 10 or month <= 2'
     place: Tashkent
-    speaker: {office: minister, of: UZB, called: "Minister of Energy of Uzbekistan", line: "You owe us a winter. We shall take a summer."}
+    speaker:
+      office: minister
+      of: UZB
+      title: "Minister of Energy of Uzbekistan"
+      line: "You owe us a winter. We shall take a summer."
     title: "Gas for water"
-    text: "Uzbekistan has cut your gas over unpaid bills. You can make electricity by emptying the Toktogul reservoir this winter, but then Uzbek and Kazakh cotton will have no water in summer."
+    text: >-
+      Uzbekistan has cut your gas over unpaid bills. You can make electricity by emptying the Toktogul reservoir this winter, but
+      then Uzbek and Kazakh cotton will have no water in summer.
     stake: "A warm winter, or two friendly neighbours"
     answers:
       dam:
         title: "Open the dam"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -613,7 +632,7 @@ cards:
             - shift: {grievance: [KAZ, KGZ], by: 0.1}
       pay:
         title: "Pay the gas bill"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -627,20 +646,21 @@ cards:
   mines-without-a-map:
     bookmark: who-renews
     seats: [KGZ]
-    calls: threat
+    meter: threat
     since: 2000-03-01
     until: 2001-03-31
-    when: 'disputed(KGZ, UZB) and fired(batken_1999)'
-    once: true
+    if: 'disputed(KGZ, UZB) and fired(batken_1999)'
     place: Batken
-    speaker: {office: envoy, called: "Shepherd with one boot", line: "Nobody told the sheep, either."}
+    speaker: {office: envoy, title: "Shepherd with one boot", line: "Nobody told the sheep, either."}
     title: "Mines without a map"
-    text: "Uzbekistan has mined the undefined border against raiders, and your shepherds are dying on the mines. Tashkent offers to clear them and fix the whole border if you grant it a road to Sokh, its enclave in Batken."
+    text: >-
+      Uzbekistan has mined the undefined border against raiders, and your shepherds are dying on the mines. Tashkent offers to
+      clear them and fix the whole border if you grant it a road to Sokh, its enclave in Batken.
     stake: "A settled border, at the price of a road"
     answers:
       road:
         title: "Grant the road and fix the border"
-        act: pledge
+        icon: pledge
         costs: {influence: 3}
         days: 0
         works:
@@ -653,7 +673,7 @@ cards:
             - shift: {stability: KGZ, by: -0.05}
       clear:
         title: "Clear the mines yourself"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -664,7 +684,7 @@ cards:
             - shift: {grievance: [UZB, KGZ], by: 0.15}
       signs:
         title: "Put up warning signs"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -678,21 +698,22 @@ cards:
   half-a-glacier:
     bookmark: who-renews
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 1999-08-01
     until: 2000-12-31
-    when: 'disputed(KGZ, CHN)'
-    once: true
-    calm: true
+    if: 'disputed(KGZ, CHN)'
+    peacetime: true
     place: Karakol
-    speaker: {office: envoy, of: CHN, called: "Envoy from Peking", line: "It is only ice. We should like it in writing."}
+    speaker: {office: envoy, of: CHN, title: "Envoy from Peking", line: "It is only ice. We should like it in writing."}
     title: "A border with China"
-    text: "China offers to end an old border dispute if it gets a third of the contested land, most of it ice and wild sheep. It would add military aid. The opposition has discovered a deep love of that glacier."
+    text: >-
+      China offers to end an old border dispute if it gets a third of the contested land, most of it ice and wild sheep. It would
+      add military aid. The opposition has discovered a deep love of that glacier.
     stake: "A quiet border and a second friend"
     answers:
       sign:
         title: "Sign the border treaty"
-        act: pledge
+        icon: pledge
         costs: {influence: 1, treasury: -1}
         days: 0
         works:
@@ -705,7 +726,7 @@ cards:
             - shift: {readiness: KGZ, by: 0.04}
       refuse:
         title: "Give up nothing"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -719,20 +740,21 @@ cards:
   biscuits-at-kordai:
     bookmark: who-renews
     seats: [KGZ]
-    calls: trust
+    meter: trust
     since: 1999-05-01
     until: 2001-03-31
-    once: true
-    calm: true
+    peacetime: true
     place: Almaty
-    speaker: {office: minister, of: KAZ, called: "Minister of Trade of Kazakhstan", line: "We are allies. Your biscuits are not."}
+    speaker: {office: minister, of: KAZ, title: "Minister of Trade of Kazakhstan", line: "We are allies. Your biscuits are not."}
     title: "A tariff on your biscuits"
-    text: "You joined the World Trade Organization before your neighbours, and Kazakhstan has answered with a tariff of 200 per cent. It will relent if you cede four holiday resorts on Lake Issyk-Kul that it has long claimed."
+    text: >-
+      You joined the World Trade Organization before your neighbours, and Kazakhstan has answered with a tariff of 200 per cent.
+      It will relent if you cede four holiday resorts on Lake Issyk-Kul that it has long claimed.
     stake: "Kazakhstan's market, and its vote"
     answers:
       resorts:
         title: "Hand over the resorts"
-        act: talk
+        icon: talk
         costs: {influence: 1, treasury: -1}
         days: 0
         works:
@@ -744,7 +766,7 @@ cards:
             - shift: {debt: [KAZ, KGZ], by: 0.2}
       refuse:
         title: "Keep the beaches"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -759,17 +781,19 @@ cards:
   seven-hundred-in-a-cupboard:
     bookmark: who-renews
     seats: [KGZ]
-    calls: home
-    comes: 2000-10-12
+    meter: home
+    at: 2000-10-12
     place: Jalal-Abad
-    speaker: {office: envoy, called: "Headmistress with a key", line: "I was looking for chalk."}
+    speaker: {office: envoy, title: "Headmistress with a key", line: "I was looking for chalk."}
     title: "Ballots in a cupboard"
-    text: "Two weeks before the election, a headmistress looking for chalk has found 700 ballots already marked for you. Western observers want an inquiry. Moscow's observers have already drafted their praise."
+    text: >-
+      Two weeks before the election, a headmistress looking for chalk has found 700 ballots already marked for you. Western
+      observers want an inquiry. Moscow's observers have already drafted their praise.
     stake: "Your officials, or your reputation"
     answers:
       inquiry:
         title: "Dismiss the governor"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -781,7 +805,7 @@ cards:
             - shift: {stability: KGZ, by: -0.04}
       governor:
         title: "Transfer the headmistress"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -798,22 +822,23 @@ cards:
   the-country-knits:
     bookmark: who-renews
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 1999-09-01
     until: 1999-12-31
-    when: 'fired(batken_1999)'
-    once: true
-    calm: true
+    if: 'fired(batken_1999)'
+    peacetime: true
     minor: true
     place: Bishkek
-    speaker: {office: minister, called: "Woman who reads the news", line: "He stood on a glacier, in galoshes. We showed it."}
+    speaker: {office: minister, title: "Woman who reads the news", line: "He stood on a glacier, in galoshes. We showed it."}
     title: "The country knits"
-    text: "Television has shown your soldiers on the passes, some in galoshes and one in his mother's scarf. Since then the whole country has been knitting. Nine tons of socks are waiting in Bishkek."
+    text: >-
+      Television has shown your soldiers on the passes, some in galoshes and one in his mother's scarf. Since then the whole
+      country has been knitting. Nine tons of socks are waiting in Bishkek.
     stake: "Nine tons of goodwill"
     answers:
       fly:
         title: "Fly the socks south"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -822,7 +847,7 @@ cards:
           home: 5
       knit:
         title: "Knit a pair on television"
-        act: home
+        icon: home
         costs: {influence: 1}
         days: 0
         works:
@@ -834,22 +859,23 @@ cards:
   he-still-rings-at-nine:
     bookmark: who-renews
     seats: [KGZ, UZB, GEO]
-    calls: trust
+    meter: trust
     since: 1999-10-01
     until: 2001-03-31
-    when: 'in_force(CSTO) and not member(me, CSTO) and status(me, CSTO) != "applicant" and status(me, CSTO) != "signatory"'
+    if: 'in_force(CSTO) and not member(me, CSTO) and status(me, CSTO) != "applicant" and status(me, CSTO) != "signatory"'
     past: {left: true}
-    once: true
     presumes: "fact(alliance)"
     place: Moscow
-    speaker: {office: commander, of: RUS, called: "Duty officer of the alliance", line: "Testing the line. How do you hear me?"}
+    speaker: {office: commander, of: RUS, title: "Duty officer of the alliance", line: "Testing the line. How do you hear me?"}
     title: "The door is still open"
-    text: "The alliance's duty officer still rings every evening to test the line; nobody has told him that you left. Now Moscow rings too. Since you left you pay full price for spare parts. It suggests that you apply again."
+    text: >-
+      The alliance's duty officer still rings every evening to test the line; nobody has told him that you left. Now Moscow rings
+      too. Since you left you pay full price for spare parts. It suggests that you apply again.
     stake: "Returning to the alliance"
     answers:
       apply:
         title: "Apply to rejoin"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         order: {kind: membership, option: "apply"}
@@ -861,7 +887,7 @@ cards:
             - shift: {affinity: [me, USA], by: -0.1, lasting: true}
       west:
         title: "Buy Western equipment instead"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -873,7 +899,7 @@ cards:
             - shift: {readiness: me, by: 0.03}
       out:
         title: "Stay out and make do"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -886,19 +912,20 @@ cards:
   six-bombs-in-february:
     bookmark: who-renews
     seats: [UZB]
-    calls: home
+    meter: home
     until: 1999-07-31
-    when: 'fired(tashkent_1999)'
-    once: true
+    if: 'fired(tashkent_1999)'
     place: Tashkent
-    speaker: {office: minister, called: "Head of your security"}
+    speaker: {office: minister, title: "Head of your security"}
     title: "After the February bombs"
-    text: "Six car bombs in Tashkent nearly killed you. Your security service wants to arrest thousands of devout Muslims. Washington warns that mass arrests will cost you its friendship and send young men to the rebels."
+    text: >-
+      Six car bombs in Tashkent nearly killed you. Your security service wants to arrest thousands of devout Muslims. Washington
+      warns that mass arrests will cost you its friendship and send young men to the rebels.
     stake: "Order now, or fewer enemies later"
     answers:
       sweep:
         title: "Order mass arrests"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -911,7 +938,7 @@ cards:
             - shift: {affinity: [UZB, RUS], by: 0.05, lasting: true}
       trial:
         title: "Try only the suspects"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -926,20 +953,21 @@ cards:
   the-general-next-door:
     bookmark: who-renews
     seats: [UZB]
-    calls: threat
+    meter: threat
     since: 1999-06-01
     until: 2001-03-31
-    when: 'fired(taliban_1998)'
-    once: true
+    if: 'fired(taliban_1998)'
     place: Termez
-    speaker: {office: armed, called: "General on the other bank", line: "They are at my gate. Then they are at yours."}
+    speaker: {office: armed, title: "General on the other bank", line: "They are at my gate. Then they are at yours."}
     title: "The Taliban at the bridge"
-    text: "The Taliban hold the far end of the bridge at Termez and shelter your Islamist rebels. Russia and Iran ask you to help arm their Afghan opponents. The Taliban offer a quiet border if you stay out."
+    text: >-
+      The Taliban hold the far end of the bridge at Termez and shelter your Islamist rebels. Russia and Iran ask you to help arm
+      their Afghan opponents. The Taliban offer a quiet border if you stay out.
     stake: "A common front, or a separate peace"
     answers:
       arm:
         title: "Arm the Northern Alliance"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -952,7 +980,7 @@ cards:
             - shift: {affinity: [UZB, TJK], by: 0.1, lasting: true}
       deal:
         title: "Talk to the Taliban"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -967,18 +995,20 @@ cards:
   he-has-your-number:
     bookmark: who-renews
     seats: [UZB]
-    calls: threat
-    comes: 1999-09-09
-    when: 'crisis_open(batken_1999)'
+    meter: threat
+    at: 1999-09-09
+    if: 'crisis_open(batken_1999)'
     place: Batken
-    speaker: {office: minister, of: KGZ, called: "Minister of Defence in Bishkek"}
+    speaker: {office: minister, of: KGZ, title: "Minister of Defence in Bishkek"}
     title: "Your rebels are in Batken"
-    text: "Uzbek Islamists hold villages in Kyrgyzstan and want to march on to you. Bishkek's army is struggling and asks for help. Your air force would rather bomb their camps in Tajikistan, without asking Dushanbe."
+    text: >-
+      Uzbek Islamists hold villages in Kyrgyzstan and want to march on to you. Bishkek's army is struggling and asks for help.
+      Your air force would rather bomb their camps in Tajikistan, without asking Dushanbe.
     stake: "Helping a neighbour, or acting alone"
     answers:
       troops:
         title: "Send troops under Kyrgyz command"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -990,7 +1020,7 @@ cards:
             - shift: {affinity: [UZB, KGZ], by: 0.12, lasting: true}
       bomb:
         title: "Bomb the camps in Tajikistan"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -1004,7 +1034,7 @@ cards:
             - shift: {grievance: [RUS, UZB], by: 0.1}
       seal:
         title: "Seal your own border"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1019,20 +1049,21 @@ cards:
   a-border-drawn-with-a-plough:
     bookmark: who-renews
     seats: [UZB]
-    calls: threat
+    meter: threat
     since: 1999-10-01
     until: 2000-10-31
-    when: 'fired(batken_1999) and disputed(KGZ, UZB)'
-    once: true
+    if: 'fired(batken_1999) and disputed(KGZ, UZB)'
     place: Andijan
-    speaker: {office: minister, of: KGZ, called: "Governor of Osh"}
+    speaker: {office: minister, of: KGZ, title: "Governor of Osh"}
     title: "Mines along the border"
-    text: "Your generals want to mine the mountain borders before the raiders return. Nobody has agreed where those borders run, so some mines would lie in Kyrgyz and Tajik pastures. Joint patrols would be slower and dearer."
+    text: >-
+      Your generals want to mine the mountain borders before the raiders return. Nobody has agreed where those borders run, so
+      some mines would lie in Kyrgyz and Tajik pastures. Joint patrols would be slower and dearer.
     stake: "Your safety, at your neighbours' expense"
     answers:
       mines:
         title: "Lay the mines"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1044,7 +1075,7 @@ cards:
             - shift: {grievance: [TJK, UZB], by: 0.2}
       patrols:
         title: "Pay for joint patrols"
-        act: talk
+        icon: talk
         costs: {influence: 1, treasury: 1}
         days: 0
         works:
@@ -1059,20 +1090,21 @@ cards:
   an-island-in-their-mountains:
     bookmark: who-renews
     seats: [UZB]
-    calls: trust
+    meter: trust
     since: 2000-06-01
     until: 2001-03-31
-    when: 'disputed(KGZ, UZB)'
-    once: true
+    if: 'disputed(KGZ, UZB)'
     place: Batken
     speaker: {office: commander, line: "We are surrounded by a friendly country. And by others."}
     title: "A road to Sokh"
-    text: "Your enclave of Sokh lies wholly inside Kyrgyzstan, and you want a road to it. Bishkek will trade land for one and fix the whole border, but only if you chose joint patrols over mines. You could also turn off its gas."
+    text: >-
+      Your enclave of Sokh lies wholly inside Kyrgyzstan, and you want a road to it. Bishkek will trade land for one and fix the
+      whole border, but only if you chose joint patrols over mines. You could also turn off its gas.
     stake: "A settled border, or a frightened neighbour"
     answers:
       swap:
         title: "Trade good land for the road"
-        act: pledge
+        icon: pledge
         costs: {influence: 2, treasury: 1}
         days: 0
         past: {answered: {a-border-drawn-with-a-plough: patrols}}
@@ -1085,7 +1117,7 @@ cards:
             - shift: {affinity: [UZB, KGZ], by: 0.2, lasting: true}
       gas:
         title: "Turn off Kyrgyzstan's gas"
-        act: money
+        icon: money
         costs: {treasury: -1}
         days: 0
         works:
@@ -1098,7 +1130,7 @@ cards:
             - shift: {affinity: [KGZ, RUS], by: 0.08, lasting: true}
       drop:
         title: "Drop the demand"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1112,20 +1144,21 @@ cards:
   a-colonel-takes-the-waters:
     bookmark: who-renews
     seats: [UZB]
-    calls: trust
+    meter: trust
     since: 1999-05-01
     until: 2001-03-31
-    when: 'disputed(TJK, UZB) and fired(khujand_1998)'
-    once: true
+    if: 'disputed(TJK, UZB) and fired(khujand_1998)'
     place: Samarkand
     speaker: {office: ambassador, of: TJK, line: "He took our north for a week. He is said to have a cough."}
     title: "A Tajik colonel in hiding"
-    text: "A rebel colonel raided northern Tajikistan last year and then vanished in your direction. Officially you have never heard of him. Dushanbe offers to settle all its quarrels with you if you hand him over and reopen the railway."
+    text: >-
+      A rebel colonel raided northern Tajikistan last year and then vanished in your direction. Officially you have never heard of
+      him. Dushanbe offers to settle all its quarrels with you if you hand him over and reopen the railway.
     stake: "A hold on Tajikistan, or peace with it"
     answers:
       hand:
         title: "Hand him over"
-        act: pledge
+        icon: pledge
         costs: {influence: 3}
         days: 0
         works:
@@ -1138,7 +1171,7 @@ cards:
             - shift: {stability: UZB, by: -0.04}
       keep:
         title: "Keep him in reserve"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1153,20 +1186,21 @@ cards:
   almaty-is-cold:
     bookmark: who-renews
     seats: [UZB]
-    calls: trust
+    meter: trust
     since: 1999-11-01
     until: 2001-02-28
-    when: 'month >= 11 or month <= 2'
-    once: true
+    if: 'month >= 11 or month <= 2'
     place: Almaty
     speaker: {office: minister of energy, of: KAZ, line: "We shall pay. We only need to be warm enough to count."}
     title: "Kazakhstan has not paid"
-    text: "Southern Kazakhstan runs on your gas and has not paid since summer. It is twenty below in Almaty. Your treasury wants the valve shut. Astana asks for credit until spring, as one regional leader to another."
+    text: >-
+      Southern Kazakhstan runs on your gas and has not paid since summer. It is twenty below in Almaty. Your treasury wants the
+      valve shut. Astana asks for credit until spring, as one regional leader to another.
     stake: "Money now, or a friend in the region"
     answers:
       shut:
         title: "Shut the valve until they pay"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -1177,7 +1211,7 @@ cards:
             - shift: {grievance: [KAZ, UZB], by: 0.15}
       credit:
         title: "Give credit until spring"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         days: 0
         works:
@@ -1191,18 +1225,20 @@ cards:
   a-guest-with-spare-parts:
     bookmark: who-renews
     seats: [UZB]
-    calls: trust
-    comes: 2000-05-18
-    when: 'fired(putin_2000)'
+    meter: trust
+    at: 2000-05-18
+    if: 'fired(putin_2000)'
     place: Tashkent
     speaker: {office: ambassador, of: RUS, line: "He will not mention the treaty. He will mention rotors."}
     title: "Russia's new president calls"
-    text: "Russia's new president has made Tashkent one of his first visits. He offers helicopters and ammunition at Russian prices. He wants joint air defence in return, and no American soldiers on your soil."
+    text: >-
+      Russia's new president has made Tashkent one of his first visits. He offers helicopters and ammunition at Russian prices. He
+      wants joint air defence in return, and no American soldiers on your soil.
     stake: "Moscow's arms, or Washington's interest"
     answers:
       accept:
         title: "Accept his terms"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         works:
@@ -1216,7 +1252,7 @@ cards:
             - cancel: {event: us_bases_uzbekistan_2001}
       buy:
         title: "Pay full price, without conditions"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1226,7 +1262,7 @@ cards:
             - shift: {readiness: UZB, by: 0.07}
       decline:
         title: "Give him dinner and nothing else"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1240,20 +1276,25 @@ cards:
   a-man-with-a-tape-measure:
     bookmark: who-renews
     seats: [UZB]
-    calls: trust
+    meter: trust
     since: 2000-07-01
     until: 2001-03-31
-    when: 'not base_open(k2) and affinity(UZB, USA) > 0'
-    once: true
+    if: 'not base_open(k2) and affinity(UZB, USA) > 0'
     place: Tashkent
-    speaker: {office: envoy, of: USA, called: "Man with a tape measure", line: "Just out of interest. How long is it when it rains?"}
+    speaker:
+      office: envoy
+      of: USA
+      title: "Man with a tape measure"
+      line: "Just out of interest. How long is it when it rains?"
     title: "Americans at Khanabad"
-    text: "An American in shorts is measuring your runway at Khanabad. Washington wants to watch Afghanistan from there, and will pay and train your troops. Moscow regards any American base in Central Asia as a hostile act."
+    text: >-
+      An American in shorts is measuring your runway at Khanabad. Washington wants to watch Afghanistan from there, and will pay
+      and train your troops. Moscow regards any American base in Central Asia as a hostile act.
     stake: "The first American base in Central Asia"
     answers:
       open:
         title: "Lease the airfield"
-        act: pledge
+        icon: pledge
         costs: {influence: 2, treasury: -2}
         days: 0
         works:
@@ -1267,7 +1308,7 @@ cards:
             - shift: {grievance: [RUS, UZB], by: 0.15}
       refuse:
         title: "Refuse, and tell Moscow"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1281,20 +1322,21 @@ cards:
   the-best-school-in-samarkand:
     bookmark: who-renews
     seats: [UZB]
-    calls: home
+    meter: home
     since: 1999-06-01
     until: 2000-12-31
-    once: true
-    calm: true
+    peacetime: true
     place: Samarkand
     speaker: {office: ambassador, of: TUR, line: "They win your physics olympiads. Is that the charge?"}
     title: "The Turkish schools"
-    text: "Turkey shelters your best-known opponent and refuses to extradite him. Your security service wants to close the Turkish schools in reply. They are the best in the country, and your ministers' children attend them."
+    text: >-
+      Turkey shelters your best-known opponent and refuses to extradite him. Your security service wants to close the Turkish
+      schools in reply. They are the best in the country, and your ministers' children attend them.
     stake: "A friend outside Moscow's circle"
     answers:
       close:
         title: "Close the schools"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1306,7 +1348,7 @@ cards:
             - shift: {stability: UZB, by: 0.03}
       keep:
         title: "Keep them, and ask for army training"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -1321,21 +1363,25 @@ cards:
   the-cabinet-plays-tennis:
     bookmark: who-renews
     seats: [UZB]
-    calls: home
+    meter: home
     since: 1999-06-01
     until: 2001-03-31
-    once: true
-    calm: true
+    peacetime: true
     minor: true
     place: Tashkent
-    speaker: {office: minister, called: "Minister of Agriculture, in shorts", line: "I have a backhand. I no longer have any wheat."}
+    speaker:
+      office: minister
+      title: "Minister of Agriculture, in shorts"
+      line: "I have a backhand. I no longer have any wheat."
     title: "The cabinet plays tennis"
-    text: "You play tennis, so the whole government does. Every governor has built a floodlit court, in some towns next to a school without a roof. The newspapers may not mention it, but everybody does."
+    text: >-
+      You play tennis, so the whole government does. Every governor has built a floodlit court, in some towns next to a school
+      without a roof. The newspapers may not mention it, but everybody does.
     stake: "What people say at the bazaar"
     answers:
       roofs:
         title: "Pay for the school roofs"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -1344,7 +1390,7 @@ cards:
           home: 5
       children:
         title: "Open the courts to schoolchildren"
-        act: home
+        icon: home
         costs: {influence: 1}
         days: 0
         works:
@@ -1356,17 +1402,19 @@ cards:
   a-mistake-over-omalo:
     bookmark: who-renews
     seats: [GEO]
-    calls: threat
-    comes: 1999-08-11
+    meter: threat
+    at: 1999-08-11
     place: Omalo
-    speaker: {office: envoy, called: "Shepherd from Omalo", line: "If it was not there, who pays for the cheese?"}
+    speaker: {office: envoy, title: "Shepherd from Omalo", line: "If it was not there, who pays for the cheese?"}
     title: "Russian bombs near Omalo"
-    text: "Russian aircraft on their way to Dagestan have dropped mines on a Georgian village. Moscow first denied it and now offers a quiet apology. Parliament wants you to take the fragments to Washington."
+    text: >-
+      Russian aircraft on their way to Dagestan have dropped mines on a Georgian village. Moscow first denied it and now offers a
+      quiet apology. Parliament wants you to take the fragments to Washington.
     stake: "A favour in Moscow, or sympathy in the West"
     answers:
       quiet:
         title: "Accept the apology"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1378,7 +1426,7 @@ cards:
             - shift: {affinity: [GEO, RUS], by: 0.05, lasting: true}
       protest:
         title: "Make it an international case"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -1393,20 +1441,21 @@ cards:
   seven-thousand-guests:
     bookmark: who-renews
     seats: [GEO]
-    calls: threat
+    meter: threat
     since: 1999-10-01
     until: 2000-09-30
-    when: 'fired(chechnya_1999)'
-    once: true
+    if: 'fired(chechnya_1999)'
     place: Pankisi
-    speaker: {office: envoy, called: "Head of a village school", line: "We had forty pupils. Some of the new ones shave."}
+    speaker: {office: envoy, title: "Head of a village school", line: "We had forty pupils. Some of the new ones shave."}
     title: "Chechens in the Pankisi Gorge"
-    text: "Seven thousand Chechen refugees have crossed into the Pankisi Gorge, with some hundreds of fighters among them. Moscow demands that you clear the gorge. Your police have not dared to enter it for months."
+    text: >-
+      Seven thousand Chechen refugees have crossed into the Pankisi Gorge, with some hundreds of fighters among them. Moscow
+      demands that you clear the gorge. Your police have not dared to enter it for months.
     stake: "Whether Russia has a reason to cross the border"
     answers:
       clear:
         title: "Send in the army"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -1418,7 +1467,7 @@ cards:
             - shift: {engaged: GEO, by: 0.08}
       monitors:
         title: "Invite Western border monitors"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         days: 0
         works:
@@ -1430,7 +1479,7 @@ cards:
             - shift: {grievance: [RUS, GEO], by: 0.05}
       deny:
         title: "Deny that there are any fighters"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1444,18 +1493,20 @@ cards:
   one-road-please:
     bookmark: who-renews
     seats: [GEO]
-    calls: trust
-    comes: 1999-11-06
-    when: 'fired(chechnya_1999) and base_open(georgian-bases)'
+    meter: trust
+    at: 1999-11-06
+    if: 'fired(chechnya_1999) and base_open(georgian-bases)'
     place: Kazbegi
     speaker: {office: ambassador, of: RUS, line: "Only through. We would wipe our boots."}
     title: "Moscow asks for a road"
-    text: "Russia wants to attack Chechnya from the south, using its bases in Georgia and one of your mountain roads. It offers cheap gas and a new attitude to Abkhazia. The Chechens would treat you as an enemy."
+    text: >-
+      Russia wants to attack Chechnya from the south, using its bases in Georgia and one of your mountain roads. It offers cheap
+      gas and a new attitude to Abkhazia. The Chechens would treat you as an enemy.
     stake: "Russia's friendship, at the price of its war"
     answers:
       road:
         title: "Open the road"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         works:
@@ -1469,7 +1520,7 @@ cards:
             - shift: {affinity: [GEO, USA], by: -0.1, lasting: true}
       refuse:
         title: "Refuse"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1484,21 +1535,22 @@ cards:
   walnuts-at-vaziani:
     bookmark: who-renews
     seats: [GEO]
-    calls: trust
+    meter: trust
     since: 1999-12-01
     until: 2000-10-31
-    when: 'base_open(georgian-bases)'
+    if: 'base_open(georgian-bases)'
     opens: true
-    once: true
     place: Vaziani
     speaker: {office: commander, of: RUS, line: "We are leaving. These bear fruit in ten years."}
     title: "Four Russian bases"
-    text: "At the Istanbul summit Russia agreed to negotiate on its four bases in Georgia. You can insist that all of them close now, and Moscow says that you will pay for it in gas. It offers to write off your debts for a long lease."
+    text: >-
+      At the Istanbul summit Russia agreed to negotiate on its four bases in Georgia. You can insist that all of them close now,
+      and Moscow says that you will pay for it in gas. It offers to write off your debts for a long lease.
     stake: "Russian troops on your soil"
     answers:
       close:
         title: "Close all four now"
-        act: law
+        icon: law
         costs: {influence: 3, treasury: 1}
         days: 0
         works:
@@ -1512,7 +1564,7 @@ cards:
             - shift: {affinity: [GEO, USA], by: 0.1, lasting: true}
       lease:
         title: "Grant a long lease"
-        act: pledge
+        icon: pledge
         costs: {influence: 1, treasury: -3}
         days: 0
         works:
@@ -1525,7 +1577,7 @@ cards:
             - shift: {debt: [RUS, GEO], by: 0.2}
       talks:
         title: "Let the talks take years"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1539,19 +1591,20 @@ cards:
   pipe-past-the-spring:
     bookmark: who-renews
     seats: [GEO]
-    calls: trust
+    meter: trust
     since: 1999-10-01
     until: 2000-12-31
-    once: true
     place: Tbilisi
-    speaker: {office: envoy, of: USA, called: "Envoy from Washington", line: "It is signed. Now we need somewhere to put it."}
+    speaker: {office: envoy, of: USA, title: "Envoy from Washington", line: "It is signed. Now we need somewhere to put it."}
     title: "A pipeline around Russia"
-    text: "Washington, Baku and Ankara want to pipe Caspian oil through Georgia to the Mediterranean, avoiding Russia. You would earn fees and powerful friends. Moscow asks you to refuse, and Armenia fears being left out."
+    text: >-
+      Washington, Baku and Ankara want to pipe Caspian oil through Georgia to the Mediterranean, avoiding Russia. You would earn
+      fees and powerful friends. Moscow asks you to refuse, and Armenia fears being left out.
     stake: "A Western stake in your survival"
     answers:
       sign:
         title: "Sign for the pipeline"
-        act: pledge
+        icon: pledge
         costs: {treasury: -2}
         days: 0
         works:
@@ -1564,7 +1617,7 @@ cards:
             - shift: {grievance: [RUS, GEO], by: 0.15}
       refuse:
         title: "Refuse the route"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -1579,23 +1632,24 @@ cards:
   a-knock-in-five-years:
     bookmark: who-renews
     seats: [GEO]
-    calls: trust
+    meter: trust
     since: 2001-01-01
     until: 2001-03-31
-    when: 'not member(GEO, CSTO) and not member(GEO, NATO) and status(GEO, NATO) != "applicant"'
-    once: true
+    if: 'not member(GEO, CSTO) and not member(GEO, NATO) and status(GEO, NATO) != "applicant"'
     place: Tbilisi
-    speaker: {office: envoy, flag: be, called: "Envoy from Brussels"}
+    speaker: {office: envoy, flag: be, title: "Envoy from Brussels"}
     title: "Knocking on NATO's door"
-    text: "You told a newspaper that Georgia would knock on NATO's door in 2005. Parliament asks why not now. NATO will not consider a country with Russian bases or an open dispute over its land. Moscow would take even an application as a threat."
+    text: >-
+      You told a newspaper that Georgia would knock on NATO's door in 2005. Parliament asks why not now. NATO will not consider a
+      country with Russian bases or an open dispute over its land. Moscow would take even an application as a threat.
     stake: "A guarantee, or a quarrel without one"
     answers:
       apply:
         title: "Apply now"
-        act: pledge
+        icon: pledge
         costs: {influence: 2}
         days: 0
-        when: 'not base_open(georgian-bases) and not disputed(RUS, GEO)'
+        if: 'not base_open(georgian-bases) and not disputed(RUS, GEO)'
         order: {kind: membership, option: "apply", organisation: NATO}
         works:
           says: "You have applied to NATO. Relations with Moscow are much worse."
@@ -1605,7 +1659,7 @@ cards:
             - shift: {grievance: [RUS, GEO], by: 0.15}
       reform:
         title: "Reform the army first"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -1616,7 +1670,7 @@ cards:
             - shift: {affinity: [GEO, USA], by: 0.1, lasting: true}
       neutral:
         title: "Speak of neutrality instead"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1631,20 +1685,25 @@ cards:
   half-a-million-stamps:
     bookmark: who-renews
     seats: [GEO]
-    calls: home
+    meter: home
     since: 2000-11-01
     until: 2001-03-31
-    when: 'affinity(GEO, RUS) < 0.2'
-    once: true
+    if: 'affinity(GEO, RUS) < 0.2'
     place: Moscow
-    speaker: {office: minister, of: RUS, called: "Head of the visa office", line: "It is not against you. The form is the same for all. Nearly."}
+    speaker:
+      office: minister
+      of: RUS
+      title: "Head of the visa office"
+      line: "It is not against you. The form is the same for all. Nearly."
     title: "Visas for Georgians"
-    text: "Half a million Georgians work in Russia and send home more than you collect in taxes. Moscow will require visas of them, though not of Abkhazians, unless you accept Russian guards on the Chechen border."
+    text: >-
+      Half a million Georgians work in Russia and send home more than you collect in taxes. Moscow will require visas of them,
+      though not of Abkhazians, unless you accept Russian guards on the Chechen border.
     stake: "Your people's income, or your own border"
     answers:
       guards:
         title: "Accept joint border posts"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         works:
@@ -1656,7 +1715,7 @@ cards:
             - shift: {dependence: [GEO, RUS], by: 0.06, lasting: true}
       visas:
         title: "Refuse, and bear the visas"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1671,20 +1730,21 @@ cards:
   light-from-seven-to-nine:
     bookmark: who-renews
     seats: [GEO]
-    calls: home
+    meter: home
     since: 1999-11-01
     until: 2001-02-28
-    when: 'month >= 11 or month <= 2'
-    once: true
+    if: 'month >= 11 or month <= 2'
     place: Tbilisi
     speaker: {office: minister of energy, line: "They have sent bills. People are beside themselves."}
     title: "Light from seven to nine"
-    text: "Tbilisi has electricity for two hours a day, and you owe Russia for last winter's gas. A Russian company will forgive the debt in return for your gas network. The American owners of the grid want you to make people pay their bills."
+    text: >-
+      Tbilisi has electricity for two hours a day, and you owe Russia for last winter's gas. A Russian company will forgive the
+      debt in return for your gas network. The American owners of the grid want you to make people pay their bills.
     stake: "Who owns your winter"
     answers:
       sell:
         title: "Hand over the gas network"
-        act: money
+        icon: money
         costs: {treasury: -1}
         days: 0
         works:
@@ -1697,7 +1757,7 @@ cards:
             - shift: {affinity: [GEO, USA], by: -0.05, lasting: true}
       bills:
         title: "Make everybody pay"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1712,20 +1772,21 @@ cards:
   the-lord-of-the-harbour:
     bookmark: who-renews
     seats: [GEO]
-    calls: home
+    meter: home
     since: 1999-05-01
     until: 2001-03-31
-    once: true
-    calm: true
+    peacetime: true
     place: Batumi
-    speaker: {office: envoy, called: "The lord of the harbour", line: "I would visit you. I have heard about your roads."}
+    speaker: {office: envoy, title: "The lord of the harbour", line: "I would visit you. I have heard about your roads."}
     title: "The lord of Batumi"
-    text: "The ruler of Adjara keeps Batumi's customs revenue, a private army and forty dogs. He is on good terms with Moscow. He offers you his region's votes if you leave him alone. Your treasury needs his customs."
+    text: >-
+      The ruler of Adjara keeps Batumi's customs revenue, a private army and forty dogs. He is on good terms with Moscow. He
+      offers you his region's votes if you leave him alone. Your treasury needs his customs.
     stake: "Revenue, or quiet"
     answers:
       customs:
         title: "Take over the customs"
-        act: law
+        icon: law
         costs: {influence: 2, treasury: -3}
         days: 0
         works:
@@ -1737,7 +1798,7 @@ cards:
             - shift: {grievance: [RUS, GEO], by: 0.1}
       deal:
         title: "Leave him alone"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1751,20 +1812,21 @@ cards:
   a-legion-that-is-not-there:
     bookmark: who-renews
     seats: [GEO]
-    calls: threat
+    meter: threat
     since: 1999-05-01
     until: 2000-10-31
-    when: 'disputed(RUS, GEO)'
-    once: true
+    if: 'disputed(RUS, GEO)'
     place: Zugdidi
-    speaker: {office: armed, called: "Commander of a legion", line: "We do not exist. We need batteries."}
+    speaker: {office: armed, title: "Commander of a legion", line: "We do not exist. We need batteries."}
     title: "Partisans across the Inguri"
-    text: "Georgian partisans are mining roads in Abkhazia and have killed Russian peacekeepers. You tell the United Nations that you do not know them, but your interior ministry pays them. Moscow will not discuss Abkhazia until they stop."
+    text: >-
+      Georgian partisans are mining roads in Abkhazia and have killed Russian peacekeepers. You tell the United Nations that you
+      do not know them, but your interior ministry pays them. Moscow will not discuss Abkhazia until they stop.
     stake: "Whether a settlement is possible"
     answers:
       disband:
         title: "Disband them"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -1776,7 +1838,7 @@ cards:
             - shift: {boldness: GEO, by: -0.1}
       pay:
         title: "Go on not knowing them"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1791,21 +1853,22 @@ cards:
   eight-sentences:
     bookmark: who-renews
     seats: [GEO]
-    calls: threat
+    meter: threat
     since: 2000-11-01
     until: 2001-03-31
-    when: 'disputed(RUS, GEO)'
+    if: 'disputed(RUS, GEO)'
     opens: true
-    once: true
     place: Sukhumi
     speaker: {office: ambassador, of: RUS}
     title: "A plan for Abkhazia"
-    text: "A UN envoy proposes that Abkhazia be a self-governing state within Georgia. It needs Moscow to press the Abkhaz. Moscow will consider it only if you have disbanded the partisans, and its answer depends on your relations."
+    text: >-
+      A UN envoy proposes that Abkhazia be a self-governing state within Georgia. It needs Moscow to press the Abkhaz. Moscow will
+      consider it only if you have disbanded the partisans, and its answer depends on your relations.
     stake: "Ending the dispute that leads to war"
     answers:
       offer:
         title: "Offer a federation"
-        act: pledge
+        icon: pledge
         costs: {influence: 3}
         days: 14
         chance: judged
@@ -1825,7 +1888,7 @@ cards:
             - shift: {affinity: [GEO, RUS], by: 0.04, lasting: true}
       army:
         title: "Build an army to retake it"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -1838,7 +1901,7 @@ cards:
             - shift: {grievance: [RUS, GEO], by: 0.12}
       wait:
         title: "Send the plan to a commission"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1851,20 +1914,21 @@ cards:
   ankara-mends-your-runway:
     bookmark: who-renews
     seats: [GEO]
-    calls: trust
+    meter: trust
     since: 2000-01-01
     until: 2001-03-31
-    once: true
-    calm: true
+    peacetime: true
     place: Tbilisi
     speaker: {office: ambassador, of: TUR, line: "It had grass on it. And two cows, from the Soviet Union."}
     title: "Turkey offers a runway"
-    text: "Hay has been made on your airfield at Marneuli for eight years. Turkey will rebuild it for nothing if its own aircraft may land there. Armenia, a short flight away, asks you to refuse."
+    text: >-
+      Hay has been made on your airfield at Marneuli for eight years. Turkey will rebuild it for nothing if its own aircraft may
+      land there. Armenia, a short flight away, asks you to refuse.
     stake: "Turkey's help, or Armenia's trust"
     answers:
       accept:
         title: "Accept the offer"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1877,7 +1941,7 @@ cards:
             - shift: {grievance: [RUS, GEO], by: 0.08}
       refuse:
         title: "Keep the hay"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1892,21 +1956,25 @@ cards:
   seven-dollars:
     bookmark: who-renews
     seats: [GEO]
-    calls: home
+    meter: home
     since: 1999-05-01
     until: 2001-03-31
-    once: true
-    calm: true
+    peacetime: true
     minor: true
     place: Tbilisi
-    speaker: {office: envoy, called: "Retired conductor of an orchestra", line: "It was paid in March. It was the one for November."}
+    speaker:
+      office: envoy
+      title: "Retired conductor of an orchestra"
+      line: "It was paid in March. It was the one for November."
     title: "Seven dollars a month"
-    text: "Six hundred pensioners are sitting on the tramlines in Tbilisi. They are owed five months' pension, at seven dollars a month. No policeman dares to move them: each has recognised a former teacher."
+    text: >-
+      Six hundred pensioners are sitting on the tramlines in Tbilisi. They are owed five months' pension, at seven dollars a
+      month. No policeman dares to move them: each has recognised a former teacher.
     stake: "The patience of the old"
     answers:
       pay:
         title: "Pay the arrears"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1915,7 +1983,7 @@ cards:
           home: 7
       sit:
         title: "Go and sit with them"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:

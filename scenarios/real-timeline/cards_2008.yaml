@@ -6,21 +6,22 @@ cards:
   forty-kilometres:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: threat
+    meter: threat
     until: 2008-08-31
-    when: 'crisis_open(georgia_war_2008)'
+    if: 'crisis_open(georgia_war_2008)'
     opens: true
-    once: true
     presumes: "fact(allies)"
     place: Gori
     speaker: {office: commander, line: "They found our column by its smoke. I mean the cigarettes."}
     title: "The road to Tbilisi"
-    text: "Your army is fighting Georgia in South Ossetia, and the generals want to drive on to Tbilisi. France brings a ceasefire that Georgia has accepted. Your allies have said nothing, and each of them is counting its own Russians."
+    text: >-
+      Your army is fighting Georgia in South Ossetia, and the generals want to drive on to Tbilisi. France brings a ceasefire that
+      Georgia has accepted. Your allies have said nothing, and each of them is counting its own Russians.
     stake: "How much your allies fear you"
     answers:
       stop:
         title: "Accept the ceasefire today"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -33,7 +34,7 @@ cards:
             - shift: {affinity: [RUS, BLR], by: 0.06, lasting: true}
       days:
         title: "Fight for a few more days"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -45,7 +46,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: -0.08, lasting: true}
       on:
         title: "Send in every reserve"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -64,19 +65,21 @@ cards:
   two-new-countries:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
-    comes: 2008-08-24
-    when: 'outcome(georgia_war_2008) == "held" and not fired(russia_recognises_2008)'
+    meter: trust
+    at: 2008-08-24
+    if: 'outcome(georgia_war_2008) == "held" and not fired(russia_recognises_2008)'
     presumes: "fact(allies)"
     place: Tskhinvali
-    speaker: {office: envoy, called: "President of a small place", line: "We have a flag. We lack only the others."}
+    speaker: {office: envoy, title: "President of a small place", line: "We have a flag. We lack only the others."}
     title: "Two new countries?"
-    text: "Parliament asks you to recognise Abkhazia and South Ossetia. You would then ask your allies to follow, and each of them has a province that it fears to lose. So has China. Holding back would anger your own public."
+    text: >-
+      Parliament asks you to recognise Abkhazia and South Ossetia. You would then ask your allies to follow, and each of them has
+      a province that it fears to lose. So has China. Holding back would anger your own public.
     stake: "A test of loyalty that your allies dread"
     answers:
       sign:
         title: "Recognise both"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -89,7 +92,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: -0.08, lasting: true}
       hold:
         title: "Leave their status open"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         days: 0
         works:
@@ -106,23 +109,24 @@ cards:
   a-word-of-support:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2008-09-01
     until: 2008-10-31
-    when: 'fired(georgia_war_2008) and not crisis_open(georgia_war_2008)'
+    if: 'fired(georgia_war_2008) and not crisis_open(georgia_war_2008)'
     past: {member: true}
     opens: true
-    once: true
     presumes: "fact(alliance) and fact(allies)"
     place: Moscow
     speaker: {office: foreign minister, line: "They understand us completely. They will not say so."}
     title: "Six silent allies"
-    text: "None of your allies has spoken for your war in its own name. Armenia's only railway runs through Georgia, and Kazakhstan has investments there. You can ask the council to blame Georgia by name, or to pass a text that blames nobody."
+    text: >-
+      None of your allies has spoken for your war in its own name. Armenia's only railway runs through Georgia, and Kazakhstan has
+      investments there. You can ask the council to blame Georgia by name, or to pass a text that blames nobody.
     stake: "A strong text, or one that passes"
     answers:
       blame:
         title: "Ask them to condemn Georgia"
-        act: appeal
+        icon: appeal
         costs: {influence: 2}
         days: 0
         works:
@@ -134,7 +138,7 @@ cards:
             - shift: {grievance: [ARM, RUS], by: 0.08}
       mild:
         title: "Ask only for deep concern"
-        act: appeal
+        icon: appeal
         costs: {influence: 1}
         days: 0
         works:
@@ -145,7 +149,7 @@ cards:
             - propose: {organisation: CSTO, by: RUS, matter: statement, about: RUS, falls_short: 0.6}
       spare:
         title: "Ask for nothing"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -160,20 +164,21 @@ cards:
   radios-from-the-shop:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: threat
+    meter: threat
     since: 2008-10-01
     until: 2009-09-30
-    when: 'fired(georgia_war_2008) and not crisis_open(georgia_war_2008)'
-    once: true
+    if: 'fired(georgia_war_2008) and not crisis_open(georgia_war_2008)'
     place: Vladikavkaz
     speaker: {office: chief of staff, line: "We led the column with a journalist's telephone."}
     title: "An army without radios"
-    text: "In Georgia your officers gave orders on journalists' mobile phones, and tanks broke down on the road. The defence minister wants to dismiss half the officers and build brigades that can move within a day. The generals object."
+    text: >-
+      In Georgia your officers gave orders on journalists' mobile phones, and tanks broke down on the road. The defence minister
+      wants to dismiss half the officers and build brigades that can move within a day. The generals object.
     stake: "How fast your troops can reach an ally"
     answers:
       reform:
         title: "Reform the army"
-        act: arms
+        icon: arms
         costs: {influence: 1, treasury: 3}
         days: 0
         works:
@@ -184,7 +189,7 @@ cards:
             - shift: {readiness: RUS, by: 0.15}
       radios:
         title: "Just buy radios"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -194,7 +199,7 @@ cards:
             - shift: {readiness: RUS, by: 0.04}
       parade:
         title: "Hold a victory parade"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -208,19 +213,20 @@ cards:
   forty-dollars:
     bookmark: five-days-in-august
     seats: [RUS, KAZ]
-    calls: home
+    meter: home
     since: 2008-11-01
     until: 2009-05-31
-    once: true
     place: capital
-    speaker: {office: minister, called: "Minister of Finance"}
+    speaker: {office: minister, title: "Minister of Finance"}
     title: "Oil at forty dollars"
-    text: "Oil has fallen from 147 dollars a barrel to 40, and your reserves are melting. You cannot protect the banks, the pensions and the army all at once. China offers a large loan against twenty years of oil deliveries."
+    text: >-
+      Oil has fallen from 147 dollars a barrel to 40, and your reserves are melting. You cannot protect the banks, the pensions
+      and the army all at once. China offers a large loan against twenty years of oil deliveries.
     stake: "Who pays for the crisis"
     answers:
       spend:
         title: "Spend the reserves"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 0
         works:
@@ -231,7 +237,7 @@ cards:
             - shift: {stability: me, by: 0.05}
       cut:
         title: "Cut the army's budget"
-        act: money
+        icon: money
         costs: {treasury: -1}
         days: 0
         works:
@@ -241,7 +247,7 @@ cards:
             - shift: {readiness: me, by: -0.08}
       china:
         title: "Take the Chinese loan"
-        act: money
+        icon: money
         costs: {influence: 1, treasury: -3}
         days: 0
         works:
@@ -256,21 +262,22 @@ cards:
   three-presidents-in-a-castle:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2008-11-01
     until: 2010-06-30
-    when: 'disputed(ARM, AZE) and not at_war(ARM, AZE)'
-    once: true
+    if: 'disputed(ARM, AZE) and not at_war(ARM, AZE)'
     presumes: "fact(alliance) and fact(allies) and fact(armenian-ally)"
     place: Moscow
     speaker: {office: foreign minister, of: AZE}
     title: "Both sides want your weapons"
-    text: "Azerbaijan offers billions for Russian tanks and missiles. Armenia, your ally, knows where they will be pointed. You could instead invite both presidents to a castle near Moscow and press them to talk."
+    text: >-
+      Azerbaijan offers billions for Russian tanks and missiles. Armenia, your ally, knows where they will be pointed. You could
+      instead invite both presidents to a castle near Moscow and press them to talk.
     stake: "Profit, or Armenia's faith in the alliance"
     answers:
       sell:
         title: "Sell to Baku"
-        act: money
+        icon: money
         costs: {treasury: -3}
         days: 0
         works:
@@ -283,7 +290,7 @@ cards:
             - shift: {grievance_with: [ARM, CSTO], by: 0.2}
       castle:
         title: "Refuse the sale and mediate"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         days: 0
         works:
@@ -299,20 +306,21 @@ cards:
   gas-in-january:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2008-12-01
     until: 2008-12-31
     opens: true
-    once: true
     place: Kyiv
     speaker: {office: minister of energy, line: "Somebody takes it out on the way. It is dark in a pipe."}
     title: "Ukraine's gas bill"
-    text: "Ukraine has not paid for its gas, and the contract ends on New Year's Day. If you close the valve, half of Europe freezes too. Minsk and Yerevan, which live on your gas, are watching how you treat a debtor."
+    text: >-
+      Ukraine has not paid for its gas, and the contract ends on New Year's Day. If you close the valve, half of Europe freezes
+      too. Minsk and Yerevan, which live on your gas, are watching how you treat a debtor.
     stake: "Revenue, or a name for reliability"
     answers:
       shut:
         title: "Close the valve in January"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -324,7 +332,7 @@ cards:
             - shift: {grievance: [BLR, RUS], by: 0.08}
       credit:
         title: "Extend credit for a year"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -339,21 +347,22 @@ cards:
   two-billion-for-a-gate:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2009-02-01
     until: 2009-12-31
-    when: 'base_open(manas) and member(KGZ, CSTO)'
-    once: true
+    if: 'base_open(manas) and member(KGZ, CSTO)'
     presumes: "fact(alliance) and fact(allies)"
     place: Bishkek
-    speaker: {office: president, of: KGZ, called: "Envoy from Bishkek"}
+    speaker: {office: president, of: KGZ, title: "Envoy from Bishkek"}
     title: "Two billion for Manas"
-    text: "Kyrgyzstan's president offers to close the American air base at Manas for two billion dollars. He is also talking to Washington about a higher rent. If you pay in advance, you have only his word."
+    text: >-
+      Kyrgyzstan's president offers to close the American air base at Manas for two billion dollars. He is also talking to
+      Washington about a higher rent. If you pay in advance, you have only his word.
     stake: "An American base inside your alliance"
     answers:
       pay:
         title: "Pay in advance"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 14
         chance: judged
@@ -372,7 +381,7 @@ cards:
             - shift: {affinity: [RUS, KGZ], by: -0.2, lasting: true}
       rule:
         title: "Propose a veto on foreign bases"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -384,7 +393,7 @@ cards:
             - shift: {grievance: [KGZ, RUS], by: 0.08}
       leave:
         title: "Tolerate the base"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -398,23 +407,24 @@ cards:
   a-force-with-teeth:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2009-02-01
     until: 2009-05-31
-    when: 'member(UZB, CSTO) and not fired(ksor_signed_2009)'
+    if: 'member(UZB, CSTO) and not fired(ksor_signed_2009)'
     past: {member: true}
     opens: true
-    once: true
     presumes: "fact(alliance)"
     place: Astana
     speaker: {office: secretary general}
     title: "A rapid reaction force"
-    text: "You want the June summit to create a rapid reaction force. Uzbekistan fears that it could be used inside a member state, and demands that every deployment need every member's consent. Overruling it may drive it out of the alliance."
+    text: >-
+      You want the June summit to create a rapid reaction force. Uzbekistan fears that it could be used inside a member state, and
+      demands that every deployment need every member's consent. Overruling it may drive it out of the alliance.
     stake: "A usable force, or Uzbekistan's membership"
     answers:
       majority:
         title: "Propose deployment by majority"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -425,7 +435,7 @@ cards:
             - shift: {grievance_with: [UZB, CSTO], by: 0.25}
       court:
         title: "Reassure Tashkent and buy its gas"
-        act: talk
+        icon: talk
         costs: {influence: 1, treasury: 2}
         days: 0
         works:
@@ -437,7 +447,7 @@ cards:
             - shift: {grievance: [TJK, RUS], by: 0.08}
       ahead:
         title: "Go ahead without Tashkent"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -451,21 +461,22 @@ cards:
   two-names-for-half-a-billion:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2009-04-01
     until: 2009-05-31
-    when: 'fired(recognition_2008) and member(BLR, CSTO) and not fired(milk_war_2009)'
+    if: 'fired(recognition_2008) and member(BLR, CSTO) and not fired(milk_war_2009)'
     opens: true
-    once: true
     place: Minsk
     speaker: {office: ambassador, of: BLR, line: "Parliament is ready. It only lacks half a billion."}
     title: "Minsk keeps postponing"
-    text: "Belarus took your loan and is courting Brussels instead of helping you over Abkhazia. Your chief sanitary inspector is ready to find fault with its milk. The summit that creates your new force is in June, and needs Minsk."
+    text: >-
+      Belarus took your loan and is courting Brussels instead of helping you over Abkhazia. Your chief sanitary inspector is ready
+      to find fault with its milk. The summit that creates your new force is in June, and needs Minsk.
     stake: "Punishing an ally before a summit"
     answers:
       milk:
         title: "Withhold the loan and ban the milk"
-        act: money
+        icon: money
         costs: {treasury: -1}
         days: 0
         works:
@@ -477,7 +488,7 @@ cards:
             - shift: {affinity: [BLR, USA], by: 0.06, lasting: true}
       loan:
         title: "Pay the last half billion"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -491,21 +502,22 @@ cards:
   dushanbe-asks-for-rent:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2009-02-01
     until: 2010-06-30
-    when: 'base_open(base-201) and member(UZB, CSTO)'
-    once: true
-    calm: true
+    if: 'base_open(base-201) and member(UZB, CSTO)'
+    peacetime: true
     place: Dushanbe
     speaker: {office: ambassador, of: TJK, line: "We accept brotherhood. The baker does not."}
     title: "Dushanbe asks for a dam"
-    text: "Tajikistan hosts your largest foreign base for nothing. In return it wants you to finance the Rogun dam, as you once promised. Uzbekistan says that the dam would dry out its cotton, and that you must choose."
+    text: >-
+      Tajikistan hosts your largest foreign base for nothing. In return it wants you to finance the Rogun dam, as you once
+      promised. Uzbekistan says that the dam would dry out its cotton, and that you must choose.
     stake: "Tajikistan's loyalty, or Uzbekistan's"
     answers:
       dam:
         title: "Finance the dam"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 0
         works:
@@ -517,7 +529,7 @@ cards:
             - shift: {grievance: [UZB, RUS], by: 0.25}
       uzbek:
         title: "Say that all neighbours must agree"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -531,22 +543,23 @@ cards:
   a-reset-button:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2009-03-01
     until: 2010-03-31
-    when: 'fired(obama_2009)'
-    once: true
-    calm: true
+    if: 'fired(obama_2009)'
+    peacetime: true
     presumes: "fact(allies)"
     place: Moscow
     speaker: {office: foreign minister, line: "It says overload. She thinks that it says reset."}
     title: "The reset button"
-    text: "Washington has presented you with a reset button, misspelt. It wants to supply its war in Afghanistan across Russia and Central Asia. Your allies would earn transit fees and get used to American money."
+    text: >-
+      Washington has presented you with a reset button, misspelt. It wants to supply its war in Afghanistan across Russia and
+      Central Asia. Your allies would earn transit fees and get used to American money.
     stake: "Better relations, and a rival in your region"
     answers:
       transit:
         title: "Allow the transit"
-        act: talk
+        icon: talk
         costs: {treasury: -1}
         days: 0
         works:
@@ -558,7 +571,7 @@ cards:
             - shift: {affinity: [KGZ, USA], by: 0.06, lasting: true}
       refuse:
         title: "Refuse"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -573,22 +586,23 @@ cards:
   ten-billion-for-friends:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2009-06-01
     until: 2010-03-31
-    when: 'member(KGZ, CSTO) and member(ARM, CSTO) and not fired(kyrgyz_april_2010)'
+    if: 'member(KGZ, CSTO) and member(ARM, CSTO) and not fired(kyrgyz_april_2010)'
     past: {member: true}
-    once: true
     presumes: "fact(alliance) and fact(allies)"
     place: Moscow
-    speaker: {office: minister, called: "Minister of Finance", line: "They want a loan. One has asked what the word means."}
+    speaker: {office: minister, title: "Minister of Finance", line: "They want a loan. One has asked what the word means."}
     title: "A fund for friends"
-    text: "The crisis has hit your allies hard. Armenia's economy has shrunk by a seventh. In Kyrgyzstan, migrants' wages have stopped arriving and anger is rising. You can afford one serious rescue."
+    text: >-
+      The crisis has hit your allies hard. Armenia's economy has shrunk by a seventh. In Kyrgyzstan, migrants' wages have stopped
+      arriving and anger is rising. You can afford one serious rescue.
     stake: "Which ally stays on its feet"
     answers:
       bishkek:
         title: "Rescue Kyrgyzstan"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         days: 0
         works:
@@ -600,7 +614,7 @@ cards:
             - shift: {debt: [KGZ, RUS], by: 0.2}
       yerevan:
         title: "Rescue Armenia"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         days: 0
         works:
@@ -612,7 +626,7 @@ cards:
             - shift: {opinion: [ARM, CSTO], by: 0.08}
       home:
         title: "Keep the money at home"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -628,21 +642,22 @@ cards:
   harbour-for-a-discount:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2010-04-01
     until: 2010-07-31
-    when: 'base_open(sevastopol) and fired(yanukovych_2010)'
-    once: true
+    if: 'base_open(sevastopol) and fired(yanukovych_2010)'
     presumes: "fact(belarusian-ally)"
     place: Sevastopol
     speaker: {office: ambassador, of: UKR, line: "A third off the gas, and you may stay."}
     title: "Sevastopol until 2042"
-    text: "Your lease on Sevastopol ends in 2017. Ukraine's new president offers 25 more years for a discount of 30 per cent on gas. Belarus, an actual ally, has just been refused a smaller discount."
+    text: >-
+      Your lease on Sevastopol ends in 2017. Ukraine's new president offers 25 more years for a discount of 30 per cent on gas.
+      Belarus, an actual ally, has just been refused a smaller discount.
     stake: "The fleet's harbour, and an ally's envy"
     answers:
       sign:
         title: "Pay with the discount"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 0
         works:
@@ -655,7 +670,7 @@ cards:
             - shift: {grievance: [BLR, RUS], by: 0.1}
       refuse:
         title: "Refuse the price"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -669,23 +684,24 @@ cards:
   a-word-for-revolts:
     bookmark: five-days-in-august
     seats: [RUS, KAZ, BLR]
-    calls: trust
+    meter: trust
     since: 2010-04-01
     until: 2010-07-31
-    when: 'fired(kyrgyz_april_2010) and not fired(amendments_2010) and member(me, CSTO) and not troops_allowed(CSTO, revolt)'
+    if: 'fired(kyrgyz_april_2010) and not fired(amendments_2010) and member(me, CSTO) and not troops_allowed(CSTO, revolt)'
     past: {member: true}
     opens: true
-    once: true
     presumes: "fact(alliance)"
     place: Bishkek
     speaker: {office: foreign minister}
     title: "The treaty and revolts"
-    text: "Crowds have risen against the government of Kyrgyzstan. The treaty allows troops only if the council finds a foreign hand. You can propose to drop that condition. Troops that could save your government could also be sent to your capital."
+    text: >-
+      Crowds have risen against the government of Kyrgyzstan. The treaty allows troops only if the council finds a foreign hand.
+      You can propose to drop that condition. Troops that could save your government could also be sent to your capital.
     stake: "Whether allies may intervene in a revolt"
     answers:
       amend:
         title: "Propose troops against revolts"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -696,7 +712,7 @@ cards:
             - shift: {grievance: [UZB, me], by: 0.12}
       oppose:
         title: "Defend non-interference"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -710,20 +726,21 @@ cards:
   eleven-thousand-lines:
     bookmark: five-days-in-august
     seats: [KAZ, BLR]
-    calls: trust
+    meter: trust
     since: 2009-11-01
     until: 2010-06-30
-    once: true
-    calm: true
+    peacetime: true
     place: Moscow
-    speaker: {office: minister, called: "Negotiator for line 8703", line: "We are at cars. We have been at cars since March."}
+    speaker: {office: minister, title: "Negotiator for line 8703", line: "We are at cars. We have been at cars since March."}
     title: "A customs union"
-    text: "Moscow wants one customs border for Russia, Belarus and Kazakhstan, with a tariff of 11,000 lines, nearly all of them Russia's. You would get its market and its goodwill. Imported cars would double in price."
+    text: >-
+      Moscow wants one customs border for Russia, Belarus and Kazakhstan, with a tariff of 11,000 lines, nearly all of them
+      Russia's. You would get its market and its goodwill. Imported cars would double in price.
     stake: "Russia's market, and dependence on it"
     answers:
       join:
         title: "Join"
-        act: pledge
+        icon: pledge
         costs: {treasury: -1}
         days: 0
         works:
@@ -736,7 +753,7 @@ cards:
             - shift: {dependence: [me, RUS], by: 0.1, lasting: true}
       out:
         title: "Stay out"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -752,20 +769,21 @@ cards:
   say-it-for-them:
     bookmark: five-days-in-august
     seats: [BLR, KAZ]
-    calls: trust
+    meter: trust
     until: 2008-09-30
-    when: 'fired(georgia_war_2008)'
+    if: 'fired(georgia_war_2008)'
     opens: true
-    once: true
     place: Moscow
     speaker: {office: ambassador, of: RUS, line: "One sentence. You may choose the adjective."}
     title: "Moscow wants a word"
-    text: "Russia has sent its army into Georgia, and its ambassador complains that you are silent. Washington hints that your silence will be rewarded. Whatever you say will be quoted if Russia ever comes to protect Russians in your country."
+    text: >-
+      Russia has sent its army into Georgia, and its ambassador complains that you are silent. Washington hints that your silence
+      will be rewarded. Whatever you say will be quoted if Russia ever comes to protect Russians in your country.
     stake: "Moscow's gratitude, or the West's"
     answers:
       back:
         title: "Back Russia in public"
-        act: pledge
+        icon: pledge
         costs: {}
         days: 0
         works:
@@ -777,7 +795,7 @@ cards:
             - shift: {affinity: [me, GEO], by: -0.2, lasting: true}
       silent:
         title: "Express concern for all sides"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -788,7 +806,7 @@ cards:
             - shift: {grievance: [RUS, me], by: 0.1}
       borders:
         title: "Speak up for Georgia's borders"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -805,20 +823,21 @@ cards:
   a-letter-from-brussels:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: trust
+    meter: trust
     since: 2008-11-01
     until: 2009-12-31
-    once: true
-    calm: true
+    peacetime: true
     place: Minsk
-    speaker: {office: envoy, flag: be, called: "Envoy from Brussels", line: "We have a programme. It has a logo already."}
+    speaker: {office: envoy, flag: be, title: "Envoy from Brussels", line: "We have a programme. It has a logo already."}
     title: "An offer from the West"
-    text: "Since the war in Georgia the West is courting you. It offers loans and a place in the European Union's Eastern Partnership if you free your political prisoners. Moscow calls the partnership a hostile sphere of influence."
+    text: >-
+      Since the war in Georgia the West is courting you. It offers loans and a place in the European Union's Eastern Partnership
+      if you free your political prisoners. Moscow calls the partnership a hostile sphere of influence.
     stake: "A second door, and a looser grip"
     answers:
       accept:
         title: "Free them and join"
-        act: pledge
+        icon: pledge
         costs: {influence: 2, treasury: -2}
         days: 0
         works:
@@ -832,7 +851,7 @@ cards:
             - shift: {stability: BLR, by: -0.04}
       decline:
         title: "Show the letter to Moscow"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -846,17 +865,19 @@ cards:
   a-hundred-and-ten-to-nil:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: home
-    comes: 2008-09-17
+    meter: home
+    at: 2008-09-17
     place: Minsk
-    speaker: {office: minister, called: "Head of the election board", line: "The result is ready. May the voters come in?"}
+    speaker: {office: minister, title: "Head of the election board", line: "The result is ready. May the voters come in?"}
     title: "An election with observers"
-    text: "You elect a parliament of 110 this month. The West will ease its sanctions if the count is honest and a few opponents win seats. Your officials have already prepared a result of 110 to nil."
+    text: >-
+      You elect a parliament of 110 this month. The West will ease its sanctions if the count is honest and a few opponents win
+      seats. Your officials have already prepared a result of 110 to nil.
     stake: "Sanctions, or an opposition with seats"
     answers:
       five:
         title: "Let five opponents win"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -868,7 +889,7 @@ cards:
             - shift: {stability: BLR, by: -0.03}
       nil:
         title: "Keep the prepared result"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -883,17 +904,19 @@ cards:
   on-the-second-of-january:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: home
-    comes: 2009-01-03
+    meter: home
+    at: 2009-01-03
     place: Minsk
-    speaker: {office: envoy, called: "Man with three refrigerators", line: "I live alone. But I know you."}
+    speaker: {office: envoy, title: "Man with three refrigerators", line: "I live alone. But I know you."}
     title: "Two lenders"
-    text: "Your reserves are nearly gone. The International Monetary Fund will lend if you devalue the rouble by a fifth. Moscow will lend without a devaluation, if it can buy into your refineries."
+    text: >-
+      Your reserves are nearly gone. The International Monetary Fund will lend if you devalue the rouble by a fifth. Moscow will
+      lend without a devaluation, if it can buy into your refineries.
     stake: "People's savings, or your refineries"
     answers:
       fund:
         title: "Devalue for the Fund's loan"
-        act: money
+        icon: money
         costs: {treasury: -3}
         days: 0
         works:
@@ -905,7 +928,7 @@ cards:
             - shift: {affinity: [BLR, USA], by: 0.08, lasting: true}
       moscow:
         title: "Take Moscow's loan"
-        act: money
+        icon: money
         costs: {treasury: -3}
         days: 0
         promise: {to: RUS, give: support, months: 12}
@@ -920,20 +943,21 @@ cards:
   a-sky-with-two-keys:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: threat
+    meter: threat
     since: 2009-02-01
     until: 2010-03-31
     past: {member: true}
-    once: true
     place: Minsk
     speaker: {office: chief of staff, of: RUS, line: "It is one sky. We have had it measured."}
     title: "One air defence for two"
-    text: "Moscow offers new missiles for a joint air defence system. In peacetime both of you would give the orders; in war, a general in Moscow would. Your own generals want the missiles, but not the general."
+    text: >-
+      Moscow offers new missiles for a joint air defence system. In peacetime both of you would give the orders; in war, a general
+      in Moscow would. Your own generals want the missiles, but not the general.
     stake: "Stronger defences, under Moscow's command"
     answers:
       sign:
         title: "Sign"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         works:
@@ -947,7 +971,7 @@ cards:
             - shift: {affinity: [BLR, USA], by: -0.08, lasting: true}
       stall:
         title: "Keep your own sky"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -962,21 +986,22 @@ cards:
   nothing-is-connected:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: trust
+    meter: trust
     since: 2009-03-01
     until: 2009-05-31
-    when: 'fired(recognition_2008) and not fired(milk_war_2009)'
+    if: 'fired(recognition_2008) and not fired(milk_war_2009)'
     opens: true
-    once: true
     place: Minsk
     speaker: {office: ambassador, of: RUS, line: "There is no connection. When do you vote?"}
     title: "Half a billion for two names"
-    text: "Moscow is holding back half a billion dollars until you speak up for Abkhazia and South Ossetia, and its inspectors are taking an interest in your milk. The West says that doing so would end its courtship of you."
+    text: >-
+      Moscow is holding back half a billion dollars until you speak up for Abkhazia and South Ossetia, and its inspectors are
+      taking an interest in your milk. The West says that doing so would end its courtship of you.
     stake: "Moscow's money, or the door to the West"
     answers:
       vote:
         title: "Take Moscow's side"
-        act: law
+        icon: law
         costs: {influence: 1, treasury: -3}
         days: 0
         works:
@@ -989,7 +1014,7 @@ cards:
             - shift: {affinity: [BLR, GEO], by: -0.3, lasting: true}
       wait:
         title: "Postpone until after the haymaking"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1003,20 +1028,22 @@ cards:
   milk-at-the-border:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: trust
-    comes: 2009-06-08
-    when: 'fired(milk_war_2009) and status(BLR, CSTO) == "member"'
+    meter: trust
+    at: 2009-06-08
+    if: 'fired(milk_war_2009) and status(BLR, CSTO) == "member"'
     past: {member: true}
     presumes: "fact(alliance)"
     place: Minsk
-    speaker: {office: president, called: "Director of a dairy", line: "It was healthy on Friday. What has it done?"}
+    speaker: {office: president, title: "Director of a dairy", line: "It was healthy on Friday. What has it done?"}
     title: "The milk war"
-    text: "Russia has banned 500 Belarusian dairy products. In six days the alliance meets in Moscow to create its rapid reaction force, and you are due to take the chair. You can boycott the summit, or sell Russia the dairies that it wants."
+    text: >-
+      Russia has banned 500 Belarusian dairy products. In six days the alliance meets in Moscow to create its rapid reaction
+      force, and you are due to take the chair. You can boycott the summit, or sell Russia the dairies that it wants.
     stake: "Your dairies, or your seat at the table"
     answers:
       boycott:
         title: "Boycott the alliance"
-        act: law
+        icon: law
         costs: {}
         days: 0
         order: {kind: membership, option: "boycott"}
@@ -1028,7 +1055,7 @@ cards:
             - shift: {cohesion: CSTO, by: -0.05}
       sell:
         title: "Sell the dairies"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -1040,7 +1067,7 @@ cards:
             - shift: {dependence: [BLR, RUS], by: 0.06, lasting: true}
       attend:
         title: "Attend and say nothing"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1055,23 +1082,24 @@ cards:
   it-was-your-turn:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: trust
+    meter: trust
     since: 2009-07-01
     until: 2009-09-30
-    when: 'fired(ksor_signed_2009) and not fired(blr_signs_ksor_2009)'
+    if: 'fired(ksor_signed_2009) and not fired(blr_signs_ksor_2009)'
     past: {member: true}
     opens: true
-    once: true
     presumes: "fact(alliance)"
     place: Moscow
     speaker: {office: secretary general}
     title: "Troops for the new force"
-    text: "Five allies have signed up to the rapid reaction force, and Moscow is waiting for your brigade. Belarusians remember their dead in Afghanistan, and you have promised that their sons will never fight abroad."
+    text: >-
+      Five allies have signed up to the rapid reaction force, and Moscow is waiting for your brigade. Belarusians remember their
+      dead in Afghanistan, and you have promised that their sons will never fight abroad.
     stake: "Whether your soldiers can be sent abroad"
     answers:
       full:
         title: "Commit the brigade fully"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         works:
@@ -1085,7 +1113,7 @@ cards:
             - shift: {debt: [KAZ, BLR], by: 0.15}
       case:
         title: "Join, but decide each case yourself"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1097,7 +1125,7 @@ cards:
             - shift: {grievance: [RUS, BLR], by: 0.04}
       never:
         title: "Stay out of the force"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -1113,18 +1141,20 @@ cards:
   the-west-is-two-kilometres-away:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: threat
-    comes: 2009-09-18
+    meter: threat
+    at: 2009-09-18
     past: {member: true}
     place: Brest
-    speaker: {office: commander, of: RUS, called: "Umpire of the exercise", line: "The town has a code name. It is its name."}
+    speaker: {office: commander, of: RUS, title: "Umpire of the exercise", line: "The town has a code name. It is its name."}
     title: "Exercise West 2009"
-    text: "Moscow wants to rehearse a war against NATO on your western border, with 12,000 troops. Your army would learn a great deal. The Western governments that have just begun to talk to you would be watching from across the fence."
+    text: >-
+      Moscow wants to rehearse a war against NATO on your western border, with 12,000 troops. Your army would learn a great deal.
+      The Western governments that have just begun to talk to you would be watching from across the fence.
     stake: "A trained army, or a thaw with the West"
     answers:
       full:
         title: "Hold it at full size"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -1137,7 +1167,7 @@ cards:
             - shift: {affinity: [BLR, USA], by: -0.1, lasting: true}
       small:
         title: "Halve it and invite observers"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1151,19 +1181,20 @@ cards:
   a-third-of-the-budget:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: home
+    meter: home
     since: 2010-01-01
     until: 2010-05-31
-    once: true
     place: Gomel
-    speaker: {office: minister, called: "Director of a refinery", line: "We are not an industry. We are a difference."}
+    speaker: {office: minister, title: "Director of a refinery", line: "We are not an industry. We are a difference."}
     title: "A duty on Russian oil"
-    text: "You bought Russian oil free of duty and sold petrol to Europe; the difference was a third of your budget. Moscow has ended that. It will relent if you sell it your pipelines. Venezuela offers oil by sea, at a painful price."
+    text: >-
+      You bought Russian oil free of duty and sold petrol to Europe; the difference was a third of your budget. Moscow has ended
+      that. It will relent if you sell it your pipelines. Venezuela offers oil by sea, at a painful price.
     stake: "Your last hold over Moscow"
     answers:
       sell:
         title: "Sell the pipelines"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -1176,7 +1207,7 @@ cards:
             - cancel: {event: gas_cut_2010}
       tankers:
         title: "Ship oil from Venezuela"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 0
         works:
@@ -1189,7 +1220,7 @@ cards:
             - shift: {grievance: [RUS, BLR], by: 0.1}
       pay:
         title: "Pay the duty and freeze wages"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -1204,20 +1235,25 @@ cards:
   a-president-needs-a-room:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: trust
+    meter: trust
     since: 2010-04-01
     until: 2010-07-31
-    when: 'outcome(kyrgyz_april_2010) == "government_fallen"'
-    once: true
+    if: 'outcome(kyrgyz_april_2010) == "government_fallen"'
     place: Minsk
-    speaker: {office: envoy, of: KGZ, called: "Guest with a great deal of luggage", line: "Only until things have calmed down. Or I have."}
+    speaker:
+      office: envoy
+      of: KGZ
+      title: "Guest with a great deal of luggage"
+      line: "Only until things have calmed down. Or I have."
     title: "A president needs a room"
-    text: "Kyrgyzstan's ousted president asks for asylum. His guards shot dozens of protesters, and the new government wants him for trial. Moscow was glad to see him fall. Other presidents would like to know that there is somewhere to go."
+    text: >-
+      Kyrgyzstan's ousted president asks for asylum. His guards shot dozens of protesters, and the new government wants him for
+      trial. Moscow was glad to see him fall. Other presidents would like to know that there is somewhere to go.
     stake: "Solidarity among presidents"
     answers:
       asylum:
         title: "Give him a villa"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         works:
@@ -1230,7 +1266,7 @@ cards:
             - shift: {grievance: [RUS, BLR], by: 0.08}
       refuse:
         title: "Turn him away"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1244,23 +1280,24 @@ cards:
   moscow-does-not-take-pies:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: trust
+    meter: trust
     since: 2010-06-01
     until: 2010-07-31
-    when: 'fired(gas_cut_2010) and status(BLR, CSTO) == "member"'
+    if: 'fired(gas_cut_2010) and status(BLR, CSTO) == "member"'
     past: {member: true}
     opens: true
-    once: true
     presumes: "fact(alliance)"
     place: Minsk
-    speaker: {office: minister, called: "Minister of Energy"}
+    speaker: {office: minister, title: "Minister of Energy"}
     title: "Moscow does not take pies"
-    text: "Russia has cut your gas over a debt of 200 million dollars. You offered to pay in machinery and cheese, and were refused in public. You can borrow the money from Azerbaijan, or ask what an alliance with such an ally is for."
+    text: >-
+      Russia has cut your gas over a debt of 200 million dollars. You offered to pay in machinery and cheese, and were refused in
+      public. You can borrow the money from Azerbaijan, or ask what an alliance with such an ally is for.
     stake: "Paying up, or walking out"
     answers:
       baku:
         title: "Borrow from Baku and pay"
-        act: money
+        icon: money
         costs: {}
         days: 0
         works:
@@ -1273,7 +1310,7 @@ cards:
             - shift: {grievance: [ARM, BLR], by: 0.12}
       pay:
         title: "Pay from your reserves"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1284,7 +1321,7 @@ cards:
             - shift: {grievance: [RUS, BLR], by: -0.1}
       notice:
         title: "Give notice to the alliance"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         order: {kind: membership, option: "give_notice"}
@@ -1299,21 +1336,22 @@ cards:
   the-ice-and-the-plaster:
     bookmark: five-days-in-august
     seats: [BLR]
-    calls: home
+    meter: home
     since: 2008-10-01
     until: 2010-06-30
-    once: true
-    calm: true
+    peacetime: true
     minor: true
     place: Vitebsk
-    speaker: {office: envoy, called: "Goalkeeper of the other team", line: "I let in what I can."}
+    speaker: {office: envoy, title: "Goalkeeper of the other team", line: "I let in what I can."}
     title: "Another ice palace"
-    text: "You play ice hockey twice a week and have never lost, so every town gets an ice palace. The next is due in a town whose hospital ceiling has just fallen in. The chief doctor has written to you."
+    text: >-
+      You play ice hockey twice a week and have never lost, so every town gets an ice palace. The next is due in a town whose
+      hospital ceiling has just fallen in. The chief doctor has written to you.
     stake: "What one town thinks of you"
     answers:
       both:
         title: "Repair the hospital too"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -1322,7 +1360,7 @@ cards:
           home: 5
       scold:
         title: "Scold the governor on television"
-        act: home
+        icon: home
         costs: {influence: 1}
         days: 0
         works:
@@ -1334,20 +1372,21 @@ cards:
   a-queue-in-the-north:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: threat
+    meter: threat
     since: 2008-09-01
     until: 2009-08-31
-    when: 'fired(georgia_war_2008)'
-    once: true
+    if: 'fired(georgia_war_2008)'
     place: Petropavl
-    speaker: {office: envoy, called: "Headmaster in the north", line: "Half of my staff stood there. Only to ask, they say."}
+    speaker: {office: envoy, title: "Headmaster in the north", line: "Half of my staff stood there. Only to ask, they say."}
     title: "Russian passports in the north"
-    text: "In South Ossetia, Moscow first handed out passports and then came to protect their holders. Now there is a queue at its consulate in your north, where most people are Russian. You can ban dual citizenship or compete for their loyalty."
+    text: >-
+      In South Ossetia, Moscow first handed out passports and then came to protect their holders. Now there is a queue at its
+      consulate in your north, where most people are Russian. You can ban dual citizenship or compete for their loyalty.
     stake: "The loyalty of your north"
     answers:
       ban:
         title: "Punish dual citizenship"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1359,7 +1398,7 @@ cards:
             - shift: {stability: KAZ, by: -0.02}
       invest:
         title: "Invest in the north and its schools"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1374,20 +1413,21 @@ cards:
   a-harbour-in-the-way:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2008-09-01
     until: 2009-06-30
-    when: 'fired(georgia_war_2008)'
-    once: true
+    if: 'fired(georgia_war_2008)'
     place: Batumi
-    speaker: {office: envoy, of: GEO, called: "Harbour master of Batumi", line: "The view is as it was. There is a warship in it."}
+    speaker: {office: envoy, of: GEO, title: "Harbour master of Batumi", line: "The view is as it was. There is a warship in it."}
     title: "Your harbour in Georgia"
-    text: "You own the oil terminal at Batumi, your one export route that avoids Russia. Since the war Moscow has been asking you to drop your plans in Georgia. Washington and Baku want you to ship more through it."
+    text: >-
+      You own the oil terminal at Batumi, your one export route that avoids Russia. Since the war Moscow has been asking you to
+      drop your plans in Georgia. Washington and Baku want you to ship more through it.
     stake: "An export route that Moscow cannot close"
     answers:
       expand:
         title: "Expand the route"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1400,7 +1440,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.12}
       drop:
         title: "Drop the plans"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1415,17 +1455,19 @@ cards:
   take-it-out-pass-it-on:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: home
-    comes: 2009-02-11
+    meter: home
+    at: 2009-02-11
     place: Almaty
-    speaker: {office: envoy, called: "Man with seven messages", line: "One is from my mother. One is from my bank."}
+    speaker: {office: envoy, title: "Man with seven messages", line: "One is from my mother. One is from my bank."}
     title: "A run on the banks"
-    text: "Your largest bank is insolvent, and a text message telling everybody to withdraw their money is going round the country. You can rescue it from the oil fund, or make its Western creditors take the loss."
+    text: >-
+      Your largest bank is insolvent, and a text message telling everybody to withdraw their money is going round the country. You
+      can rescue it from the oil fund, or make its Western creditors take the loss.
     stake: "Your savings, or your credit abroad"
     answers:
       rescue:
         title: "Rescue it from the oil fund"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 0
         works:
@@ -1437,7 +1479,7 @@ cards:
             - shift: {affinity: [KAZ, USA], by: 0.05, lasting: true}
       default:
         title: "Make foreign creditors pay"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1451,22 +1493,23 @@ cards:
   a-brigade-in-new-uniforms:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2009-07-01
     until: 2010-03-31
-    when: 'fired(ksor_signed_2009)'
+    if: 'fired(ksor_signed_2009)'
     past: {member: true}
-    once: true
     presumes: "fact(alliance)"
     place: Almaty
     speaker: {office: chief of staff}
     title: "Your share of the new force"
-    text: "You have promised an airborne brigade to the rapid reaction force. Equipping it properly would make you the alliance's second military power, and your neighbours would notice. The same money could train a battalion with NATO."
+    text: >-
+      You have promised an airborne brigade to the rapid reaction force. Equipping it properly would make you the alliance's
+      second military power, and your neighbours would notice. The same money could train a battalion with NATO.
     stake: "Weight in the alliance, or a second option"
     answers:
       brigade:
         title: "Equip the brigade"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -1479,7 +1522,7 @@ cards:
             - shift: {debt: [KGZ, KAZ], by: 0.15}
       nato:
         title: "Train a battalion with NATO"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -1491,7 +1534,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.1}
       paper:
         title: "Leave the brigade on paper"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1505,17 +1548,19 @@ cards:
   five-presidents-one-river:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: trust
-    comes: 2009-04-28
+    meter: trust
+    at: 2009-04-28
     place: Almaty
     speaker: {office: minister of energy}
     title: "Five presidents, one river"
-    text: "You are hosting a summit on water. Kyrgyzstan and Tajikistan want new dams for winter electricity. Uzbekistan wants the water for its summer crops, as do your own farmers. A compromise needs somebody to pay for winter fuel."
+    text: >-
+      You are hosting a summit on water. Kyrgyzstan and Tajikistan want new dams for winter electricity. Uzbekistan wants the
+      water for its summer crops, as do your own farmers. A compromise needs somebody to pay for winter fuel.
     stake: "Peace among your southern allies"
     answers:
       pay:
         title: "Pay for the mountain states' fuel"
-        act: aid
+        icon: aid
         costs: {influence: 1, treasury: 3}
         days: 0
         works:
@@ -1528,7 +1573,7 @@ cards:
             - shift: {debt: [KGZ, KAZ], by: 0.2}
       down:
         title: "Side with Uzbekistan"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1544,20 +1589,21 @@ cards:
   a-judge-before-vienna:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2009-09-01
     until: 2009-12-31
-    once: true
-    calm: true
+    peacetime: true
     place: Almaty
-    speaker: {office: envoy, flag: at, called: "Envoy from Vienna", line: "We do not interfere. We are only counting the days."}
+    speaker: {office: envoy, flag: at, title: "Envoy from Vienna", line: "We do not interfere. We are only counting the days."}
     title: "A trial before your presidency"
-    text: "In January you take the chair of the OSCE, having promised reforms. Your best-known human rights lawyer has just been given four years for a road accident. Washington asks for a pardon; your prosecutors want an example."
+    text: >-
+      In January you take the chair of the OSCE, having promised reforms. Your best-known human rights lawyer has just been given
+      four years for a road accident. Washington asks for a pardon; your prosecutors want an example.
     stake: "Your standing in the West"
     answers:
       pardon:
         title: "Pardon him"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -1569,7 +1615,7 @@ cards:
             - shift: {stability: KAZ, by: -0.02}
       jail:
         title: "Let the sentence stand"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -1584,20 +1630,21 @@ cards:
   a-million-hectares-of-beans:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2009-12-01
     until: 2010-07-31
-    once: true
-    calm: true
+    peacetime: true
     place: Almaty
     speaker: {office: foreign minister, of: CHN, line: "You have steppe. We have people who know beans."}
     title: "A million hectares for China"
-    text: "China's new gas pipeline crosses your steppe, and now Beijing asks to lease a million hectares for soybeans. It pays well and would balance Russia. Nothing brings Kazakhs into the streets faster than land for China."
+    text: >-
+      China's new gas pipeline crosses your steppe, and now Beijing asks to lease a million hectares for soybeans. It pays well
+      and would balance Russia. Nothing brings Kazakhs into the streets faster than land for China.
     stake: "A counterweight to Moscow"
     answers:
       lease:
         title: "Lease the land"
-        act: money
+        icon: money
         costs: {treasury: -3}
         days: 0
         works:
@@ -1610,7 +1657,7 @@ cards:
             - shift: {stability: KAZ, by: -0.04}
       refuse:
         title: "Refuse"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -1624,19 +1671,20 @@ cards:
   day-nineteen:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2010-03-01
     until: 2010-07-31
-    once: true
     place: Zhanaozen
-    speaker: {office: envoy, called: "Drilling foreman", line: "We pump your oil. Our water comes by lorry."}
+    speaker: {office: envoy, title: "Drilling foreman", line: "We pump your oil. Our water comes by lorry."}
     title: "The strike at Zhanaozen"
-    text: "Thousands of oil workers in Zhanaozen have been on strike for nineteen days over their pay. The company wants the police to clear the square. The west of the country produces your wealth and sees little of it."
+    text: >-
+      Thousands of oil workers in Zhanaozen have been on strike for nineteen days over their pay. The company wants the police to
+      clear the square. The west of the country produces your wealth and sees little of it.
     stake: "Whether the oil towns rise again"
     answers:
       pay:
         title: "Meet their demands"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1647,7 +1695,7 @@ cards:
             - shift: {stability: KAZ, by: 0.06}
       clear:
         title: "Clear the square"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1662,21 +1710,22 @@ cards:
   cabbages-at-kordai:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2010-04-01
     until: 2010-05-31
-    when: 'fired(kyrgyz_april_2010) and not fired(kyrgyz_june_2010)'
+    if: 'fired(kyrgyz_april_2010) and not fired(kyrgyz_june_2010)'
     opens: true
-    once: true
     place: Almaty
-    speaker: {office: envoy, of: KGZ, called: "Envoy from Bishkek", line: "We have a revolution, and cabbages. The cabbages rot."}
+    speaker: {office: envoy, of: KGZ, title: "Envoy from Bishkek", line: "We have a revolution, and cabbages. The cabbages rot."}
     title: "The border at Kordai"
-    text: "You closed the border when Bishkek rose. Thousands of lorries are waiting, and Kyrgyzstan's economy is choking. Its south is close to violence. Your security service fears that open gates will let the unrest in."
+    text: >-
+      You closed the border when Bishkek rose. Thousands of lorries are waiting, and Kyrgyzstan's economy is choking. Its south is
+      close to violence. Your security service fears that open gates will let the unrest in.
     stake: "Your neighbour's stability, or your own"
     answers:
       open:
         title: "Open it, and send fuel and seed"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         days: 0
         works:
@@ -1689,7 +1738,7 @@ cards:
             - shift: {stability: KAZ, by: -0.02}
       shut:
         title: "Keep it shut"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1704,20 +1753,22 @@ cards:
   policemen-for-osh:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: trust
-    comes: 2010-06-13
-    when: 'crisis_open(kyrgyz_june_2010)'
+    meter: trust
+    at: 2010-06-13
+    if: 'crisis_open(kyrgyz_june_2010)'
     past: {member: true}
     presumes: "fact(alliance)"
     place: Astana
-    speaker: {office: envoy, flag: at, called: "Envoy from Vienna"}
+    speaker: {office: envoy, flag: at, title: "Envoy from Vienna"}
     title: "Osh is burning"
-    text: "Kyrgyz and Uzbeks are killing each other in Osh. You chair the OSCE and are Kyrgyzstan's richest neighbour. You can ask the alliance to send peacekeepers, or send your own police. Tashkent wants no foreign troops near its border."
+    text: >-
+      Kyrgyz and Uzbeks are killing each other in Osh. You chair the OSCE and are Kyrgyzstan's richest neighbour. You can ask the
+      alliance to send peacekeepers, or send your own police. Tashkent wants no foreign troops near its border.
     stake: "Whether anybody goes to Osh"
     answers:
       alliance:
         title: "Call for alliance peacekeepers"
-        act: appeal
+        icon: appeal
         costs: {influence: 2}
         days: 0
         works:
@@ -1729,7 +1780,7 @@ cards:
             - shift: {grievance: [UZB, KAZ], by: 0.12}
       police:
         title: "Send your own police"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -1741,7 +1792,7 @@ cards:
             - shift: {debt: [KGZ, KAZ], by: 0.3}
       envoy:
         title: "Send an envoy"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1754,21 +1805,22 @@ cards:
   the-grandfather-of-apples:
     bookmark: five-days-in-august
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2008-10-01
     until: 2010-06-30
-    once: true
-    calm: true
+    peacetime: true
     minor: true
     place: Almaty
-    speaker: {office: envoy, called: "Botanist under a tree", line: "Every apple you have ever eaten comes from this slope."}
+    speaker: {office: envoy, title: "Botanist under a tree", line: "Every apple you have ever eaten comes from this slope."}
     title: "The grandfather of apples"
-    text: "All the world's apples descend from a wild forest above Almaty. Most of it has been cleared for villas, several of them your ministers'. A botanist of eighty has chained herself to one of the last trees."
+    text: >-
+      All the world's apples descend from a wild forest above Almaty. Most of it has been cleared for villas, several of them your
+      ministers'. A botanist of eighty has chained herself to one of the last trees.
     stake: "A forest, and a city's affection"
     answers:
       buy:
         title: "Buy the land for a reserve"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -1777,7 +1829,7 @@ cards:
           home: 5
       villa:
         title: "Pull down one minister's villa"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:

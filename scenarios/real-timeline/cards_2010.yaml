@@ -6,21 +6,22 @@ cards:
   osh-burns:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: threat
+    meter: threat
     until: 2010-06-30
-    when: 'crisis_open(kyrgyz_june_2010)'
+    if: 'crisis_open(kyrgyz_june_2010)'
     opens: true
-    once: true
     presumes: "fact(alliance) and fact(allies)"
     place: Osh
     speaker: {office: commander, line: "I have one battalion, and two halves of a city."}
     title: "Osh burns"
-    text: "Kyrgyz and Uzbek crowds are killing each other in Osh, and your army cannot separate them. The treaty promises troops only against an attack from outside. You can ask for peacekeepers anyway, ask for equipment, or rely on your own reservists."
+    text: >-
+      Kyrgyz and Uzbek crowds are killing each other in Osh, and your army cannot separate them. The treaty promises troops only
+      against an attack from outside. You can ask for peacekeepers anyway, ask for equipment, or rely on your own reservists.
     stake: "Whether anybody comes to Osh"
     answers:
       call:
         title: "Ask the council for peacekeepers"
-        act: appeal
+        icon: appeal
         costs: {}
         days: 0
         chance: judged
@@ -31,18 +32,18 @@ cards:
           says: "The council has not granted peacekeepers."
       aid:
         title: "Ask only for helicopters and fuel"
-        act: appeal
+        icon: appeal
         costs: {}
         days: 0
         chance: judged
-        order: {kind: appeal, option: "material_aid"}
+        order: {kind: appeal, option: "aid"}
         works:
           says: "The council has voted for your request."
         fails:
           says: "The council has not granted the aid."
       volunteers:
         title: "Call up reservists instead"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -53,25 +54,29 @@ cards:
             - shift: {grievance: [UZB, KGZ], by: 0.12}
     leave: {answer: call, says: "Ask the council for peacekeepers."}
     variants:
-      - when: "troops_allowed(CSTO, revolt)"
-        text: "Kyrgyz and Uzbek crowds are killing each other in Osh, and your army cannot separate them. The amended charter allows troops in a crisis at home. You can ask for peacekeepers, ask for equipment, or rely on your own reservists."
+      - if: "troops_allowed(CSTO, revolt)"
+        text: >-
+          Kyrgyz and Uzbek crowds are killing each other in Osh, and your army cannot separate them. The amended charter allows
+          troops in a crisis at home. You can ask for peacekeepers, ask for equipment, or rely on your own reservists.
 
   a-vote-in-the-ashes:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: home
-    comes: 2010-06-20
-    when: 'outcome(kyrgyz_april_2010) == "government_fallen"'
+    meter: home
+    at: 2010-06-20
+    if: 'outcome(kyrgyz_april_2010) == "government_fallen"'
     presumes: "fact(allies)"
     place: Bishkek
-    speaker: {office: president, called: "Chair of the election board", line: "In the south we have ballot boxes, and no streets."}
+    speaker: {office: president, title: "Chair of the election board", line: "In the south we have ballot boxes, and no streets."}
     title: "A referendum in the ashes"
-    text: "Nobody elected your government. A referendum next week would make it lawful and create the region's first parliamentary republic. The south is still smoking. Moscow and Astana think that parliaments cause chaos, and advise you to wait."
+    text: >-
+      Nobody elected your government. A referendum next week would make it lawful and create the region's first parliamentary
+      republic. The south is still smoking. Moscow and Astana think that parliaments cause chaos, and advise you to wait.
     stake: "A lawful government, or your allies' approval"
     answers:
       hold:
         title: "Hold the referendum"
-        act: law
+        icon: law
         costs: {treasury: 1}
         days: 0
         works:
@@ -84,7 +89,7 @@ cards:
             - shift: {grievance: [KAZ, KGZ], by: 0.08}
       decree:
         title: "Postpone it and rule by decree"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -99,20 +104,21 @@ cards:
   the-mayor-of-osh:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 2010-08-01
     until: 2011-06-30
-    when: 'fired(kyrgyz_june_2010)'
-    once: true
+    if: 'fired(kyrgyz_june_2010)'
     place: Osh
-    speaker: {office: minister, called: "Mayor of Osh", line: "Your decrees have no force in the south."}
+    speaker: {office: minister, title: "Mayor of Osh", line: "Your decrees have no force in the south."}
     title: "The mayor of Osh"
-    text: "The nationalist mayor of Osh has a boxing club, thousands of followers and no intention of obeying you. The city's Uzbeks are afraid of him, and Tashkent wants him gone. Removing him could set off new riots."
+    text: >-
+      The nationalist mayor of Osh has a boxing club, thousands of followers and no intention of obeying you. The city's Uzbeks
+      are afraid of him, and Tashkent wants him gone. Removing him could set off new riots.
     stake: "Who governs the south"
     answers:
       dismiss:
         title: "Dismiss him"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -124,7 +130,7 @@ cards:
             - shift: {stability: KGZ, by: -0.05}
       keep:
         title: "Leave him in office"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -139,20 +145,21 @@ cards:
   roofs-before-october:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 2010-07-01
     until: 2010-12-31
-    when: 'fired(kyrgyz_june_2010) and not crisis_open(kyrgyz_june_2010)'
-    once: true
+    if: 'fired(kyrgyz_june_2010) and not crisis_open(kyrgyz_june_2010)'
     place: Jalal-Abad
-    speaker: {office: minister, called: "Minister of Housing", line: "Two rooms each. They had eleven, and a courtyard."}
+    speaker: {office: minister, title: "Minister of Housing", line: "Two rooms each. They had eleven, and a courtyard."}
     title: "Two thousand roofs"
-    text: "Two thousand burnt houses, most of them Uzbek, have no roofs, and the frost comes in October. The mayor wants to clear them for blocks of flats. The owners sleep in the ruins to stop him. Tashkent is watching."
+    text: >-
+      Two thousand burnt houses, most of them Uzbek, have no roofs, and the frost comes in October. The mayor wants to clear them
+      for blocks of flats. The owners sleep in the ruins to stop him. Tashkent is watching.
     stake: "Whether Osh's Uzbeks stay"
     answers:
       tents:
         title: "Hand out tents"
-        act: aid
+        icon: aid
         costs: {}
         days: 0
         works:
@@ -162,7 +169,7 @@ cards:
             - shift: {stability: KGZ, by: -0.03}
       build:
         title: "Build two rooms for each family"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -174,7 +181,7 @@ cards:
             - shift: {affinity: [KGZ, UZB], by: 0.1, lasting: true}
       bank:
         title: "Ask Western donors to pay"
-        act: appeal
+        icon: appeal
         costs: {influence: 2}
         days: 0
         works:
@@ -186,7 +193,7 @@ cards:
             - shift: {grievance: [RUS, KGZ], by: 0.06}
       flats:
         title: "Let the mayor build, for a share"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -200,21 +207,22 @@ cards:
   foreign-police-for-the-south:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: threat
+    meter: threat
     since: 2010-07-01
     until: 2010-09-30
-    when: 'crisis_open(kyrgyz_police_2010)'
+    if: 'crisis_open(kyrgyz_police_2010)'
     opens: true
-    once: true
     place: Osh
     speaker: {office: commander}
     title: "Foreign police for the south?"
-    text: "Unrest is flaring again, and the south's Uzbeks do not trust your police. The OSCE offers 52 unarmed officers. Nationalists say that this is how Kosovo began. Moscow offers riot gear and instructors instead."
+    text: >-
+      Unrest is flaring again, and the south's Uzbeks do not trust your police. The OSCE offers 52 unarmed officers. Nationalists
+      say that this is how Kosovo began. Moscow offers riot gear and instructors instead.
     stake: "Who keeps order in Osh"
     answers:
       osce:
         title: "Admit the OSCE police"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -226,7 +234,7 @@ cards:
             - shift: {affinity: [KGZ, USA], by: 0.08, lasting: true}
       russia:
         title: "Take Russia's equipment"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -241,22 +249,23 @@ cards:
   june-arrives-in-october:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: trust
+    meter: trust
     since: 2010-09-01
     until: 2011-03-31
-    when: 'fired(kyrgyz_june_2010) and granted(kyrgyz_june_2010) < "peacekeepers" and status(KGZ, CSTO) == "member"'
+    if: 'fired(kyrgyz_june_2010) and granted(kyrgyz_june_2010) < "peacekeepers" and status(KGZ, CSTO) == "member"'
     past: {member: true}
-    once: true
     presumes: "fact(alliance)"
     place: Bishkek
     speaker: {office: ambassador, of: RUS, line: "Better late. In Russian that is a whole sentence."}
     title: "What is the alliance for?"
-    text: "No allied soldier came when Osh burned. Parliament asks why you pay dues to such an alliance. Moscow, embarrassed, offers armoured cars if you let the matter rest. Washington suggests that you have other friends."
+    text: >-
+      No allied soldier came when Osh burned. Parliament asks why you pay dues to such an alliance. Moscow, embarrassed, offers
+      armoured cars if you let the matter rest. Washington suggests that you have other friends.
     stake: "Your place in the alliance"
     answers:
       cars:
         title: "Take the armoured cars"
-        act: aid
+        icon: aid
         costs: {}
         days: 0
         works:
@@ -268,7 +277,7 @@ cards:
             - shift: {opinion: [KGZ, CSTO], by: -0.05}
       dues:
         title: "Stop paying dues"
-        act: law
+        icon: law
         costs: {treasury: -1}
         days: 0
         order: {kind: membership, option: "stop_dues"}
@@ -279,7 +288,7 @@ cards:
             - shift: {grievance: [RUS, KGZ], by: 0.15}
       leave:
         title: "Give notice to leave"
-        act: law
+        icon: law
         costs: {influence: 3}
         days: 0
         order: {kind: membership, option: "give_notice"}
@@ -294,23 +303,29 @@ cards:
   the-small-print:
     bookmark: four-nights-in-june
     seats: [KGZ, RUS]
-    calls: trust
+    meter: trust
     since: 2010-08-01
     until: 2010-11-30
-    when: 'fired(kyrgyz_june_2010) and not fired(amendments_2010) and member(me, CSTO) and not by_ballot(CSTO, use_of_force) and not troops_allowed(CSTO, revolt)'
+    if: >-
+      fired(kyrgyz_june_2010) and not fired(amendments_2010) and member(me, CSTO) and not by_ballot(CSTO, use_of_force) and not
+      troops_allowed(CSTO, revolt)
     past: {member: true}
     opens: true
-    once: true
     presumes: "fact(alliance)"
     place: Yerevan
-    speaker: {office: secretary general, called: "Secretary General of the alliance", line: "We were not idle in June. We were reading."}
+    speaker:
+      office: secretary general
+      title: "Secretary General of the alliance"
+      line: "We were not idle in June. We were reading."
     title: "The gap in the treaty"
-    text: "When Osh burned, the treaty allowed no troops without proof of a foreign hand. A draft for the December summit would change that. You can put it to the vote now, or go further and propose to end the veto. Uzbekistan opposes both."
+    text: >-
+      When Osh burned, the treaty allowed no troops without proof of a foreign hand. A draft for the December summit would change
+      that. You can put it to the vote now, or go further and propose to end the veto. Uzbekistan opposes both.
     stake: "Who comes next time, and who can stop them"
     answers:
       now:
         title: "Propose troops for internal crises"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -321,7 +336,7 @@ cards:
             - shift: {grievance: [UZB, me], by: 0.1}
       majority:
         title: "Propose majority voting on troops"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -332,7 +347,7 @@ cards:
             - shift: {grievance_with: [UZB, CSTO], by: 0.2}
       wait:
         title: "Wait for December"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -346,23 +361,24 @@ cards:
   a-president-in-minsk:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: trust
+    meter: trust
     since: 2010-08-01
     until: 2011-10-31
-    when: 'member(BLR, CSTO) and outcome(kyrgyz_april_2010) == "government_fallen"'
+    if: 'member(BLR, CSTO) and outcome(kyrgyz_april_2010) == "government_fallen"'
     past: {member: true}
-    once: true
-    calm: true
+    peacetime: true
     presumes: "fact(allies)"
     place: Minsk
     speaker: {office: ambassador, of: BLR, line: "He is our guest. He likes the potatoes."}
     title: "Your ex-president in Minsk"
-    text: "The president whom you overthrew lives in a villa in Belarus, your ally, which refuses to hand him over. The families of those shot in April demand that you expel its ambassador. Belarus has a veto on any help for you."
+    text: >-
+      The president whom you overthrew lives in a villa in Belarus, your ally, which refuses to hand him over. The families of
+      those shot in April demand that you expel its ambassador. Belarus has a veto on any help for you.
     stake: "Justice, or Minsk's vote"
     answers:
       expel:
         title: "Expel the ambassador"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -374,7 +390,7 @@ cards:
             - shift: {grievance: [BLR, KGZ], by: 0.2}
       drop:
         title: "Try him in his absence"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -385,26 +401,29 @@ cards:
             - shift: {debt: [BLR, KGZ], by: 0.2}
     leave: {answer: drop, says: "Try him in his absence."}
     variants:
-      - when: "by_ballot(CSTO, use_of_force) or by_ballot(CSTO, aid)"
-        text: "The president whom you overthrew lives in a villa in Belarus, your ally, which refuses to hand him over. The families of those shot in April demand that you expel its ambassador. Belarus can be outvoted now, but you may still need its vote."
+      - if: "by_ballot(CSTO, use_of_force) or by_ballot(CSTO, aid)"
+        text: >-
+          The president whom you overthrew lives in a villa in Belarus, your ally, which refuses to hand him over. The families of
+          those shot in April demand that you expel its ambassador. Belarus can be outvoted now, but you may still need its vote.
 
   a-finn-counts-the-dead:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 2011-05-01
     until: 2011-10-31
-    when: 'fired(kyrgyz_june_2010)'
-    once: true
+    if: 'fired(kyrgyz_june_2010)'
     place: Osh
-    speaker: {office: secretary general, called: "Head of the inquiry"}
+    speaker: {office: secretary general, title: "Head of the inquiry"}
     title: "The report on Osh"
-    text: "An international inquiry has found that most of June's dead were Uzbeks, and that some of your soldiers handed weapons to the crowds. Parliament wants its Finnish chairman banned. Tashkent wants prosecutions."
+    text: >-
+      An international inquiry has found that most of June's dead were Uzbeks, and that some of your soldiers handed weapons to
+      the crowds. Parliament wants its Finnish chairman banned. Tashkent wants prosecutions.
     stake: "Reconciliation, or the majority's pride"
     answers:
       accept:
         title: "Accept it and prosecute"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -417,7 +436,7 @@ cards:
             - shift: {readiness: KGZ, by: -0.03}
       ban:
         title: "Ban the chairman"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -432,20 +451,21 @@ cards:
   fuel-for-the-other-base:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: trust
+    meter: trust
     since: 2010-11-01
     until: 2012-05-31
-    when: 'base_open(manas)'
-    once: true
+    if: 'base_open(manas)'
     place: Bishkek
-    speaker: {office: envoy, of: USA, called: "Colonel from Manas", line: "We pay by the gallon. To whom, this time?"}
+    speaker: {office: envoy, of: USA, title: "Colonel from Manas", line: "We pay by the gallon. To whom, this time?"}
     title: "The American base at Manas"
-    text: "The American air base pays a good part of your budget. Moscow wants it closed and offers to write off your debts. Washington offers a higher rent for a longer lease. Your last president sold both answers at once, and is now in exile."
+    text: >-
+      The American air base pays a good part of your budget. Moscow wants it closed and offers to write off your debts. Washington
+      offers a higher rent for a longer lease. Your last president sold both answers at once, and is now in exile.
     stake: "Choosing between two patrons"
     answers:
       close:
         title: "Close the base"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -458,7 +478,7 @@ cards:
             - shift: {affinity: [KGZ, USA], by: -0.25, lasting: true}
       extend:
         title: "Extend the lease"
-        act: money
+        icon: money
         costs: {influence: 1, treasury: -3}
         days: 0
         works:
@@ -470,7 +490,7 @@ cards:
             - shift: {grievance: [RUS, KGZ], by: 0.25}
       fuel:
         title: "Give Russia the fuel contract"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -485,20 +505,21 @@ cards:
   gas-is-turned-off:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 2010-11-01
     until: 2012-02-29
-    when: 'month >= 11 or month <= 2'
-    once: true
+    if: 'month >= 11 or month <= 2'
     place: Osh
     speaker: {office: minister of energy, line: "Tashkent has closed it for repairs. It is repairing us."}
     title: "No gas in Osh"
-    text: "Uzbekistan has cut off the south's gas over unpaid bills, in the first frost. Gazprom offers to buy your whole gas network for one dollar, debts included, and to deal with Tashkent itself."
+    text: >-
+      Uzbekistan has cut off the south's gas over unpaid bills, in the first frost. Gazprom offers to buy your whole gas network
+      for one dollar, debts included, and to deal with Tashkent itself.
     stake: "Which neighbour holds the valve"
     answers:
       pay:
         title: "Pay Tashkent"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -509,7 +530,7 @@ cards:
             - shift: {affinity: [KGZ, UZB], by: 0.1, lasting: true}
       sell:
         title: "Sell the network for a dollar"
-        act: money
+        icon: money
         costs: {}
         days: 0
         works:
@@ -522,7 +543,7 @@ cards:
             - shift: {grievance: [UZB, KGZ], by: 0.08}
       coal:
         title: "Tell people to burn coal"
-        act: home
+        icon: home
         costs: {}
         days: 0
         works:
@@ -536,19 +557,20 @@ cards:
   forty-seconds:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: threat
+    meter: threat
     since: 2011-01-01
     until: 2011-05-31
-    once: true
     place: Bishkek
     speaker: {office: commander, line: "I am inside in forty seconds. She cannot be outside."}
     title: "A siege near Bishkek"
-    text: "Militants have shot three policemen in the capital. Your special unit has surrounded their house; the mother of one of them is inside, cooking. Moscow offers a permanent team of advisers if you treat this as international terrorism."
+    text: >-
+      Militants have shot three policemen in the capital. Your special unit has surrounded their house; the mother of one of them
+      is inside, cooking. Moscow offers a permanent team of advisers if you treat this as international terrorism.
     stake: "A war on terror, or a police matter"
     answers:
       storm:
         title: "Storm it, and take the advisers"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -561,7 +583,7 @@ cards:
             - shift: {debt: [RUS, KGZ], by: -0.1}
       bread:
         title: "Negotiate through the mother"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -576,20 +598,21 @@ cards:
   trousers-by-weight:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: trust
+    meter: trust
     since: 2011-04-01
     until: 2012-05-31
-    once: true
-    calm: true
+    peacetime: true
     place: Bishkek
-    speaker: {office: envoy, called: "Woman in container 1142", line: "I was a physicist. Now I know what a zip weighs."}
+    speaker: {office: envoy, title: "Woman in container 1142", line: "I was a physicist. Now I know what a zip weighs."}
     title: "The bazaar or the customs union"
-    text: "Half of Central Asia buys Chinese trousers at your Dordoi bazaar. Joining Russia's customs union would ruin that trade. Staying out puts at risk the work permits of half a million Kyrgyz in Russia."
+    text: >-
+      Half of Central Asia buys Chinese trousers at your Dordoi bazaar. Joining Russia's customs union would ruin that trade.
+      Staying out puts at risk the work permits of half a million Kyrgyz in Russia.
     stake: "Traders, or migrants"
     answers:
       join:
         title: "Ask to join the union"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         works:
@@ -602,7 +625,7 @@ cards:
             - shift: {dependence: [KGZ, RUS], by: 0.08, lasting: true}
       out:
         title: "Protect the bazaar"
-        act: money
+        icon: money
         costs: {treasury: -1}
         days: 0
         works:
@@ -617,20 +640,21 @@ cards:
   a-line-through-vorukh:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: threat
+    meter: threat
     since: 2011-03-01
     until: 2012-05-31
-    when: 'disputed(KGZ, TJK) and not at_war(KGZ, TJK)'
-    once: true
+    if: 'disputed(KGZ, TJK) and not at_war(KGZ, TJK)'
     place: Batken
     speaker: {office: envoy, of: TJK}
     title: "A line through Vorukh"
-    text: "Kyrgyz and Tajik villagers are throwing stones over a canal near Vorukh. Half of the border is unmarked, and each side has its own Soviet map. You can offer to swap land and share the water. Batken's deputies would call it treason."
+    text: >-
+      Kyrgyz and Tajik villagers are throwing stones over a canal near Vorukh. Half of the border is unmarked, and each side has
+      its own Soviet map. You can offer to swap land and share the water. Batken's deputies would call it treason.
     stake: "Stones now, or artillery in ten years"
     answers:
       swap:
         title: "Offer a land swap"
-        act: pledge
+        icon: pledge
         costs: {influence: 3, treasury: 1}
         days: 14
         chance: judged
@@ -649,7 +673,7 @@ cards:
             - shift: {affinity: [KGZ, TJK], by: 0.05, lasting: true}
       road:
         title: "Build a road around Vorukh"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -661,7 +685,7 @@ cards:
             - shift: {grievance: [TJK, KGZ], by: 0.2}
       commission:
         title: "Leave it to the commission"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -674,20 +698,21 @@ cards:
   a-rent-in-arrears:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: trust
+    meter: trust
     since: 2011-12-01
     until: 2012-05-31
-    when: 'base_open(kant)'
-    once: true
+    if: 'base_open(kant)'
     place: Kant
     speaker: {office: commander, of: RUS, line: "Money is a detail. We have defended you for eight years."}
     title: "Four years' rent for Kant"
-    text: "Russia has not paid for its military sites in your country for four years. It offers to settle up if the air base at Kant may stay until 2032. Some of your deputies ask what the base did for Osh."
+    text: >-
+      Russia has not paid for its military sites in your country for four years. It offers to settle up if the air base at Kant
+      may stay until 2032. Some of your deputies ask what the base did for Osh.
     stake: "Russia's base in your country"
     answers:
       extend:
         title: "Extend the lease"
-        act: pledge
+        icon: pledge
         costs: {treasury: -2}
         days: 0
         works:
@@ -699,7 +724,7 @@ cards:
             - shift: {affinity: [KGZ, USA], by: -0.05, lasting: true}
       demand:
         title: "Demand the money in public"
-        act: talk
+        icon: talk
         costs: {influence: 1, treasury: -1}
         days: 0
         works:
@@ -710,7 +735,7 @@ cards:
             - shift: {grievance: [RUS, KGZ], by: 0.15}
       close:
         title: "Close the base"
-        act: law
+        icon: law
         costs: {influence: 3}
         days: 0
         works:
@@ -726,21 +751,22 @@ cards:
   seven-rams:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 2011-04-01
     until: 2011-09-30
-    once: true
-    calm: true
+    peacetime: true
     minor: true
     place: Bishkek
-    speaker: {office: president, called: "Speaker of the parliament", line: "We have tried everything else. Well, not work."}
+    speaker: {office: president, title: "Speaker of the parliament", line: "We have tried everything else. Well, not work."}
     title: "Seven rams"
-    text: "After a spring of fistfights, the deputies have sacrificed seven rams outside parliament to drive out evil spirits. The public has suggestions about where the evil spirits sit. The meat is still on the lawn."
+    text: >-
+      After a spring of fistfights, the deputies have sacrificed seven rams outside parliament to drive out evil spirits. The
+      public has suggestions about where the evil spirits sit. The meat is still on the lawn.
     stake: "The dignity of the republic"
     answers:
       feast:
         title: "Add rice and feed the orphanages"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -749,7 +775,7 @@ cards:
           home: 5
       fine:
         title: "Fine the deputies for each fight"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -761,20 +787,24 @@ cards:
   a-hundred-thousand-at-the-wire:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: threat
+    meter: threat
     until: 2010-06-30
-    when: 'crisis_open(kyrgyz_june_2010)'
+    if: 'crisis_open(kyrgyz_june_2010)'
     opens: true
-    once: true
     place: Andijan
-    speaker: {office: minister, called: "Minister of Emergencies", line: "We have beds for ten thousand. They say thank you for each."}
+    speaker:
+      office: minister
+      title: "Minister of Emergencies"
+      line: "We have beds for ten thousand. They say thank you for each."
     title: "Uzbeks are dying in Osh"
-    text: "Ethnic Uzbeks are being killed across the border, and 100,000 are at your fence. Your generals could be in Osh in two hours. That would be an attack on an ally. Opening the border brings in people whom your police do not know."
+    text: >-
+      Ethnic Uzbeks are being killed across the border, and 100,000 are at your fence. Your generals could be in Osh in two hours.
+      That would be an attack on an ally. Opening the border brings in people whom your police do not know.
     stake: "A war between two allies"
     answers:
       open:
         title: "Take in the refugees, and stay out"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         days: 0
         works:
@@ -787,7 +817,7 @@ cards:
             - shift: {stability: UZB, by: -0.03}
       seal:
         title: "Seal the border"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -799,7 +829,7 @@ cards:
             - shift: {affinity: [UZB, USA], by: -0.08, lasting: true}
       march:
         title: "Send the army into Osh"
-        act: arms
+        icon: arms
         costs: {influence: 2, treasury: 2}
         days: 0
         works:
@@ -816,19 +846,21 @@ cards:
   back-by-sunday:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: trust
-    comes: 2010-06-22
-    when: 'not at_war(UZB, KGZ)'
+    meter: trust
+    at: 2010-06-22
+    if: 'not at_war(UZB, KGZ)'
     past: {answered: {a-hundred-thousand-at-the-wire: open}}
     place: Andijan
     speaker: {office: ambassador, of: KGZ, line: "Until Sunday they are voters. After that, refugees."}
     title: "Buses at the border"
-    text: "Bishkek wants the refugees back before its referendum on Sunday, and has sent buses. Your police want them gone too. Many have no house to return to, and the United Nations asks you to let them stay."
+    text: >-
+      Bishkek wants the refugees back before its referendum on Sunday, and has sent buses. Your police want them gone too. Many
+      have no house to return to, and the United Nations asks you to let them stay.
     stake: "A calm valley, or a good name"
     answers:
       send:
         title: "Put them on the buses"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -841,7 +873,7 @@ cards:
             - shift: {affinity: [UZB, USA], by: -0.05, lasting: true}
       keep:
         title: "Let them stay until spring"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         days: 0
         works:
@@ -856,20 +888,21 @@ cards:
   a-dam-that-would-drown-you:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: threat
+    meter: threat
     since: 2010-07-01
     until: 2011-10-31
-    when: 'disputed(TJK, UZB) and not fired(rogun_2011)'
-    once: true
+    if: 'disputed(TJK, UZB) and not fired(rogun_2011)'
     place: Termez
     speaker: {office: chief of staff, line: "It would be the tallest in the world. We are below it."}
     title: "The Rogun dam"
-    text: "Tajikistan is building the world's tallest dam on the river that waters your cotton. All its cement arrives on your railway. You can stop the trains, or accept an independent study and the risk that it approves the dam."
+    text: >-
+      Tajikistan is building the world's tallest dam on the river that waters your cotton. All its cement arrives on your railway.
+      You can stop the trains, or accept an independent study and the risk that it approves the dam.
     stake: "Your water, or peace with a neighbour"
     answers:
       trains:
         title: "Stop the trains"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -881,7 +914,7 @@ cards:
             - shift: {grievance: [TJK, UZB], by: 0.25}
       study:
         title: "Accept an independent study"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         days: 0
         works:
@@ -896,21 +929,22 @@ cards:
   a-smelter-goes-cold:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: trust
+    meter: trust
     since: 2012-01-01
     until: 2012-05-31
-    when: 'disputed(TJK, UZB)'
+    if: 'disputed(TJK, UZB)'
     opens: true
-    once: true
     place: Dushanbe
     speaker: {office: ambassador, of: TJK, line: "One cannot warm up aluminium again. It is a statue then."}
     title: "Gas for Tajikistan"
-    text: "Your gas contract with Tajikistan is ending, and China pays more. Without it, Dushanbe's one big factory stops. If you accepted the study of its dam, Dushanbe will now trade water guarantees for gas and settle the border too."
+    text: >-
+      Your gas contract with Tajikistan is ending, and China pays more. Without it, Dushanbe's one big factory stops. If you
+      accepted the study of its dam, Dushanbe will now trade water guarantees for gas and settle the border too.
     stake: "Ending a twenty-year feud"
     answers:
       treaty:
         title: "Sign a treaty on gas and water"
-        act: pledge
+        icon: pledge
         costs: {influence: 2, treasury: 1}
         days: 0
         past: {answered: {a-dam-that-would-drown-you: study}}
@@ -923,7 +957,7 @@ cards:
             - shift: {affinity: [UZB, TJK], by: 0.25, lasting: true}
       renew:
         title: "Renew for one year"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -934,7 +968,7 @@ cards:
             - shift: {affinity: [UZB, CHN], by: -0.05, lasting: true}
       china:
         title: "Sell the gas to China"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -949,23 +983,24 @@ cards:
   troops-for-internal-crises:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: trust
+    meter: trust
     since: 2010-10-01
     until: 2010-11-30
-    when: 'member(UZB, CSTO) and not fired(amendments_2010)'
+    if: 'member(UZB, CSTO) and not fired(amendments_2010)'
     past: {member: true}
     opens: true
-    once: true
     presumes: "fact(alliance)"
     place: Moscow
     speaker: {office: ambassador, of: RUS}
     title: "Troops for internal crises"
-    text: "In December the allies mean to allow troops for crises inside a member state, and to act without those who object. You fear Russian soldiers in the Fergana Valley. Until then you still have a veto. Moscow will pay for your silence."
+    text: >-
+      In December the allies mean to allow troops for crises inside a member state, and to act without those who object. You fear
+      Russian soldiers in the Fergana Valley. Until then you still have a veto. Moscow will pay for your silence.
     stake: "The alliance's biggest reform"
     answers:
       veto:
         title: "Veto the reform"
-        act: law
+        icon: law
         costs: {influence: 3}
         days: 0
         works:
@@ -979,7 +1014,7 @@ cards:
             - shift: {grievance: [KAZ, UZB], by: 0.1}
       price:
         title: "Accept it, for a better gas price"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -992,7 +1027,7 @@ cards:
             - shift: {grievance_with: [UZB, CSTO], by: -0.15}
       absent:
         title: "Neither sign nor block it"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1003,26 +1038,30 @@ cards:
             - shift: {opinion: [UZB, CSTO], by: -0.05}
     leave: {answer: absent, says: "Neither sign nor block it."}
     variants:
-      - when: "troops_allowed(CSTO, revolt)"
-        text: "The charter already allows troops for crises inside a member state. In December the allies mean to go further, and act without those who object. You fear Russian soldiers in the Fergana Valley, and can still veto that reform. Moscow will pay for your silence."
+      - if: "troops_allowed(CSTO, revolt)"
+        text: >-
+          The charter already allows troops for crises inside a member state. In December the allies mean to go further, and act
+          without those who object. You fear Russian soldiers in the Fergana Valley, and can still veto that reform. Moscow will
+          pay for your silence.
 
   twenty-five-men-in-uniform:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: threat
+    meter: threat
     since: 2010-09-01
     until: 2011-01-31
-    when: 'crisis_open(rasht_2010)'
-    once: true
+    if: 'crisis_open(rasht_2010)'
     place: Dushanbe
     speaker: {office: chief of staff}
     title: "Fighting in the Rasht Valley"
-    text: "Islamist fighters, some of them Uzbek, have ambushed the Tajik army in the Rasht Valley. Your intelligence service knows their camps. Sharing that would help a government that you would like to see weakened."
+    text: >-
+      Islamist fighters, some of them Uzbek, have ambushed the Tajik army in the Rasht Valley. Your intelligence service knows
+      their camps. Sharing that would help a government that you would like to see weakened.
     stake: "A common enemy, or an old rival"
     answers:
       share:
         title: "Share what you know"
-        act: aid
+        icon: aid
         costs: {influence: 1}
         days: 0
         works:
@@ -1034,7 +1073,7 @@ cards:
             - shift: {debt: [TJK, UZB], by: 0.2}
       seal:
         title: "Close the border and watch"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1048,21 +1087,22 @@ cards:
   a-bride-in-a-washtub:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: home
+    meter: home
     since: 2010-09-01
     until: 2011-12-31
-    when: 'fired(kyrgyz_june_2010) and not at_war(UZB, KGZ)'
-    once: true
-    calm: true
+    if: 'fired(kyrgyz_june_2010) and not at_war(UZB, KGZ)'
+    peacetime: true
     place: Kara-Suu
-    speaker: {office: commander, called: "Sergeant at the bridge", line: "I have confiscated the tub. They have more tubs."}
+    speaker: {office: commander, title: "Sergeant at the bridge", line: "I have confiscated the tub. They have more tubs."}
     title: "The bridge at Kara-Suu"
-    text: "The valley's largest bazaar lies on both banks of a border canal, and you have kept the bridge shut since Osh. Goods now cross on ropes, and last week a bride crossed in a washtub. Your police like the bridge shut."
+    text: >-
+      The valley's largest bazaar lies on both banks of a border canal, and you have kept the bridge shut since Osh. Goods now
+      cross on ropes, and last week a bride crossed in a washtub. Your police like the bridge shut.
     stake: "Trade, or control"
     answers:
       open:
         title: "Open the bridge"
-        act: talk
+        icon: talk
         costs: {influence: 1, treasury: -1}
         days: 0
         works:
@@ -1075,7 +1115,7 @@ cards:
             - shift: {stability: UZB, by: -0.03}
       shut:
         title: "Dig a ditch as well"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -1091,20 +1131,21 @@ cards:
   an-island-without-a-sea:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: threat
+    meter: threat
     since: 2011-06-01
     until: 2012-05-31
-    when: 'disputed(KGZ, UZB) and not at_war(UZB, KGZ)'
-    once: true
+    if: 'disputed(KGZ, UZB) and not at_war(UZB, KGZ)'
     place: Sokh
-    speaker: {office: envoy, called: "Elder from Sokh", line: "We are Uzbekistan. On clear days one can see it."}
+    speaker: {office: envoy, title: "Elder from Sokh", line: "We are Uzbekistan. On clear days one can see it."}
     title: "The enclave of Sokh"
-    text: "Sixty thousand of your citizens live in Sokh, surrounded by Kyrgyzstan, and villagers keep blocking their only road. If you have reopened the bridge at Kara-Suu, Bishkek will fix the whole border. Your generals prefer armoured cars."
+    text: >-
+      Sixty thousand of your citizens live in Sokh, surrounded by Kyrgyzstan, and villagers keep blocking their only road. If you
+      have reopened the bridge at Kara-Suu, Bishkek will fix the whole border. Your generals prefer armoured cars.
     stake: "A settled border, or a show of force"
     answers:
       treaty:
         title: "Trade pastures for a border treaty"
-        act: pledge
+        icon: pledge
         costs: {influence: 3}
         days: 0
         past: {answered: {a-bride-in-a-washtub: open}}
@@ -1117,7 +1158,7 @@ cards:
             - shift: {affinity: [UZB, KGZ], by: 0.2, lasting: true}
       armour:
         title: "Send armour into Sokh"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -1129,7 +1170,7 @@ cards:
             - shift: {grievance: [KGZ, UZB], by: 0.25}
       wait:
         title: "Send a note of protest"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1143,21 +1184,22 @@ cards:
   turkeys-for-a-war:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: trust
+    meter: trust
     since: 2010-09-01
     until: 2011-09-30
-    once: true
-    calm: true
+    peacetime: true
     presumes: "fact(alliance)"
     place: Termez
-    speaker: {office: envoy, of: USA, called: "Colonel with a timetable", line: "On your line we lose the fewest turkeys."}
+    speaker: {office: envoy, of: USA, title: "Colonel with a timetable", line: "On your line we lose the fewest turkeys."}
     title: "The railway to Afghanistan"
-    text: "America supplies its war in Afghanistan through Termez: cement, fuel and frozen turkeys. It wants to double the traffic, and will stop mentioning Andijan if you agree. Moscow wants such deals to go through the alliance."
+    text: >-
+      America supplies its war in Afghanistan through Termez: cement, fuel and frozen turkeys. It wants to double the traffic, and
+      will stop mentioning Andijan if you agree. Moscow wants such deals to go through the alliance.
     stake: "Your own deal, or the alliance's"
     answers:
       alone:
         title: "Deal with Washington directly"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -1168,7 +1210,7 @@ cards:
             - shift: {grievance: [RUS, UZB], by: 0.12}
       joint:
         title: "Go through the alliance"
-        act: talk
+        icon: talk
         costs: {treasury: -1}
         days: 0
         works:
@@ -1182,20 +1224,21 @@ cards:
   the-second-pipe:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: home
+    meter: home
     since: 2010-10-01
     until: 2012-03-31
-    once: true
-    calm: true
+    peacetime: true
     place: Tashkent
     speaker: {office: minister of energy, line: "It is cold in Tashkent, and warm in Shanghai. Same gas."}
     title: "Three buyers for your gas"
-    text: "You have promised gas to Russia and to China, and there is not enough for both. Your own villages, which were promised it first, are burning dung. Somebody must go without this winter."
+    text: >-
+      You have promised gas to Russia and to China, and there is not enough for both. Your own villages, which were promised it
+      first, are burning dung. Somebody must go without this winter.
     stake: "Which customer you disappoint"
     answers:
       china:
         title: "Put China first"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -1208,7 +1251,7 @@ cards:
             - shift: {grievance: [RUS, UZB], by: 0.1}
       russia:
         title: "Put Russia first"
-        act: money
+        icon: money
         costs: {treasury: -1}
         days: 0
         works:
@@ -1219,7 +1262,7 @@ cards:
             - shift: {debt: [RUS, UZB], by: 0.15}
       home:
         title: "Put the villages first"
-        act: home
+        icon: home
         costs: {treasury: 1}
         days: 0
         works:
@@ -1235,22 +1278,23 @@ cards:
   a-host-needs-six-signatures:
     bookmark: four-nights-in-june
     seats: [UZB, KGZ]
-    calls: trust
+    meter: trust
     since: 2011-10-01
     until: 2011-11-30
-    when: 'member(me, CSTO) and not fired(bases_rule_2011)'
+    if: 'member(me, CSTO) and not fired(bases_rule_2011)'
     past: {member: true}
     opens: true
-    once: true
     place: Moscow
     speaker: {office: ambassador, of: RUS}
     title: "A veto on foreign bases"
-    text: "Moscow wants the December summit to rule that no member may host a foreign base without the consent of all. That gives Russia a veto over any deal that you make with Washington. You can still block the rule."
+    text: >-
+      Moscow wants the December summit to rule that no member may host a foreign base without the consent of all. That gives
+      Russia a veto over any deal that you make with Washington. You can still block the rule.
     stake: "Who decides on bases in your country"
     answers:
       block:
         title: "Block the rule"
-        act: law
+        icon: law
         costs: {influence: 3}
         days: 0
         works:
@@ -1263,7 +1307,7 @@ cards:
             - shift: {grievance: [RUS, me], by: 0.25}
       accept:
         title: "Accept the rule"
-        act: pledge
+        icon: pledge
         costs: {}
         days: 0
         works:
@@ -1278,21 +1322,22 @@ cards:
   something-with-a-battery:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: trust
+    meter: trust
     since: 2011-09-01
     until: 2012-05-31
-    when: 'not base_open(k2) and affinity(UZB, USA) > 0'
-    once: true
+    if: 'not base_open(k2) and affinity(UZB, USA) > 0'
     presumes: "fact(alliance)"
     place: Tashkent
     speaker: {office: envoy, of: USA, line: "We may not sell you weapons. This is a pair of glasses."}
     title: "Washington wants to return"
-    text: "You expelled the Americans from Khanabad in 2005. Now they are leaving Afghanistan and want the airfield back, in return for armoured vehicles. If the alliance has adopted its rule on bases, every member must consent."
+    text: >-
+      You expelled the Americans from Khanabad in 2005. Now they are leaving Afghanistan and want the airfield back, in return for
+      armoured vehicles. If the alliance has adopted its rule on bases, every member must consent.
     stake: "An American base, and Moscow's anger"
     answers:
       base:
         title: "Invite a formal request"
-        act: pledge
+        icon: pledge
         costs: {influence: 2, treasury: -1}
         days: 0
         works:
@@ -1304,7 +1349,7 @@ cards:
             - shift: {grievance: [RUS, UZB], by: 0.25}
       vehicles:
         title: "Buy the vehicles, and offer no base"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -1315,7 +1360,7 @@ cards:
             - shift: {grievance: [RUS, UZB], by: 0.05}
       refuse:
         title: "Refuse, and tell Moscow"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1329,20 +1374,22 @@ cards:
   a-coat-on-your-chair:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: trust
-    comes: 2011-12-21
-    when: 'status(UZB, CSTO) == "member"'
+    meter: trust
+    at: 2011-12-21
+    if: 'status(UZB, CSTO) == "member"'
     past: {member: true}
     presumes: "fact(alliance)"
     place: Moscow
     speaker: {office: secretary general, line: "There is a coat on your chair. Whose is it?"}
     title: "Sign, or go"
-    text: "You belong to the alliance but attend none of its exercises and have not joined its force. At today's summit Belarus said that those who sign nothing should leave. Moscow did not disagree. Washington is ready with aid."
+    text: >-
+      You belong to the alliance but attend none of its exercises and have not joined its force. At today's summit Belarus said
+      that those who sign nothing should leave. Moscow did not disagree. Washington is ready with aid.
     stake: "Your membership"
     answers:
       all:
         title: "Join the force in full"
-        act: pledge
+        icon: pledge
         costs: {influence: 2}
         days: 0
         works:
@@ -1356,7 +1403,7 @@ cards:
             - shift: {grievance_with: [UZB, CSTO], by: -0.2}
       go:
         title: "Ask to suspend your membership"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         order: {kind: membership, option: "suspend"}
@@ -1368,7 +1415,7 @@ cards:
             - shift: {affinity: [UZB, RUS], by: -0.15, lasting: true}
       one:
         title: "Sign the paper on floods"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1382,22 +1429,23 @@ cards:
   they-leave-in-2014:
     bookmark: four-nights-in-june
     seats: [KGZ, UZB, RUS]
-    calls: threat
+    meter: threat
     since: 2011-07-01
     until: 2012-05-31
-    when: 'member(me, CSTO) and member(TJK, CSTO)'
+    if: 'member(me, CSTO) and member(TJK, CSTO)'
     past: {member: true}
-    once: true
     presumes: "fact(alliance)"
     place: Termez
     speaker: {office: ambassador, of: AFG, line: "They have watches. The others have time."}
     title: "America is leaving Afghanistan"
-    text: "Washington will withdraw from Afghanistan by 2014. Everybody expects the Taliban back at the river. Tajikistan, with the longest border and the least money, asks its allies to share the cost of guarding it."
+    text: >-
+      Washington will withdraw from Afghanistan by 2014. Everybody expects the Taliban back at the river. Tajikistan, with the
+      longest border and the least money, asks its allies to share the cost of guarding it.
     stake: "A common border, or your own"
     answers:
       share:
         title: "Help guard the Tajik border"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         days: 0
         works:
@@ -1409,7 +1457,7 @@ cards:
             - shift: {credibility: CSTO, by: 0.03}
       own:
         title: "Strengthen your own forces"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         days: 0
         works:
@@ -1420,7 +1468,7 @@ cards:
             - shift: {grievance: [TJK, me], by: 0.08}
       wait:
         title: "Call a conference"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1433,21 +1481,22 @@ cards:
   nine-hundred-guests:
     bookmark: four-nights-in-june
     seats: [UZB]
-    calls: home
+    meter: home
     since: 2010-09-01
     until: 2012-05-31
-    once: true
-    calm: true
+    peacetime: true
     minor: true
     place: Samarkand
-    speaker: {office: envoy, called: "Father of four daughters", line: "For the first I sold the car. The fourth is nineteen."}
+    speaker: {office: envoy, title: "Father of four daughters", line: "For the first I sold the car. The fourth is nineteen."}
     title: "Nine hundred wedding guests"
-    text: "A respectable wedding means plov for nine hundred, three singers and five years of debt. Everybody longs to hold a smaller one, and nobody dares to be first. The elders beg you to forbid large weddings."
+    text: >-
+      A respectable wedding means plov for nine hundred, three singers and five years of debt. Everybody longs to hold a smaller
+      one, and nobody dares to be first. The elders beg you to forbid large weddings.
     stake: "Every father's savings"
     answers:
       limit:
         title: "Limit weddings to 200 guests"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -1456,7 +1505,7 @@ cards:
           home: 3
       halls:
         title: "Open free wedding halls"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -1468,21 +1517,23 @@ cards:
   a-call-from-osh:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: threat
+    meter: threat
     until: 2010-06-30
-    when: 'crisis_open(kyrgyz_june_2010)'
+    if: 'crisis_open(kyrgyz_june_2010)'
     opens: true
-    once: true
     presumes: "fact(alliance) and fact(allies)"
     place: Osh
     speaker: {office: ambassador, of: KGZ, line: "We ask for soldiers. It is a new sentence for us."}
     title: "Bishkek asks for paratroopers"
-    text: "Kyrgyzstan cannot stop the killing in Osh and asks for Russian troops. The treaty covers riots only if the council finds a foreign hand. You can ask it, or go alone. Uzbekistan wants no Russian soldiers on its border, and your public wants none in Osh."
+    text: >-
+      Kyrgyzstan cannot stop the killing in Osh and asks for Russian troops. The treaty covers riots only if the council finds a
+      foreign hand. You can ask it, or go alone. Uzbekistan wants no Russian soldiers on its border, and your public wants none in
+      Osh.
     stake: "Whether the alliance is worth calling"
     answers:
       ring:
         title: "Call for alliance peacekeepers"
-        act: appeal
+        icon: appeal
         costs: {influence: 2}
         days: 0
         works:
@@ -1494,7 +1545,7 @@ cards:
             - shift: {grievance: [UZB, RUS], by: 0.12}
       alone:
         title: "Send paratroopers on your own"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -1507,7 +1558,7 @@ cards:
             - shift: {grievance_with: [UZB, CSTO], by: 0.25}
       lawyers:
         title: "Call it an internal matter"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1519,27 +1570,31 @@ cards:
             - shift: {credibility: CSTO, by: -0.05}
     leave: {answer: lawyers, says: "Call it an internal matter."}
     variants:
-      - when: "troops_allowed(CSTO, revolt)"
-        text: "Kyrgyzstan cannot stop the killing in Osh and asks for Russian troops. The amended charter allows troops against riots. You can ask the council, or go alone. Uzbekistan wants no Russian soldiers on its border, and your public wants none in Osh."
+      - if: "troops_allowed(CSTO, revolt)"
+        text: >-
+          Kyrgyzstan cannot stop the killing in Osh and asks for Russian troops. The amended charter allows troops against riots.
+          You can ask the council, or go alone. Uzbekistan wants no Russian soldiers on its border, and your public wants none in
+          Osh.
 
   the-fence-at-kant:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2010-08-01
     until: 2011-08-31
-    when: 'base_open(kant) and member(KGZ, CSTO) and member(UZB, CSTO)'
-    once: true
+    if: 'base_open(kant) and member(KGZ, CSTO) and member(UZB, CSTO)'
     presumes: "fact(alliance)"
     place: Osh
     speaker: {office: chief of staff}
     title: "More troops for Kyrgyzstan?"
-    text: "Bishkek invites you to keep a battalion in the south, as well as your aircraft at Kant. It would steady the country and let you act within hours. It would also stand at Uzbekistan's border, and Tashkent says that it would leave the alliance."
+    text: >-
+      Bishkek invites you to keep a battalion in the south, as well as your aircraft at Kant. It would steady the country and let
+      you act within hours. It would also stand at Uzbekistan's border, and Tashkent says that it would leave the alliance.
     stake: "Kyrgyzstan's safety, or Uzbekistan's membership"
     answers:
       send:
         title: "Station the battalion"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -1552,7 +1607,7 @@ cards:
             - shift: {grievance_with: [UZB, CSTO], by: 0.25}
       decline:
         title: "Decline, and tell Tashkent"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1567,21 +1622,26 @@ cards:
   one-customs-for-three:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2010-07-01
     until: 2010-12-31
-    when: 'member(BLR, CSTO)'
+    if: 'member(BLR, CSTO)'
     past: {member: true}
-    once: true
     place: Minsk
-    speaker: {office: minister, of: BLR, called: "Minister of Finance of Belarus", line: "One union, one tariff. On oil there are two."}
+    speaker:
+      office: minister
+      of: BLR
+      title: "Minister of Finance of Belarus"
+      line: "One union, one tariff. On oil there are two."
     title: "Minsk wants duty-free oil"
-    text: "Belarus will join your customs union only if it gets oil free of duty, which costs you four billion dollars a year. Its president faces an election in December. Your television has a hostile film about him ready."
+    text: >-
+      Belarus will join your customs union only if it gets oil free of duty, which costs you four billion dollars a year. Its
+      president faces an election in December. Your television has a hostile film about him ready.
     stake: "The price of Belarus's loyalty"
     answers:
       oil:
         title: "Give him the oil"
-        act: money
+        icon: money
         costs: {treasury: 3}
         days: 0
         works:
@@ -1593,7 +1653,7 @@ cards:
             - shift: {debt: [BLR, RUS], by: 0.2}
       film:
         title: "Show the film"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1609,20 +1669,21 @@ cards:
   grain-with-your-stamp:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: home
+    meter: home
     since: 2010-08-01
     until: 2010-12-31
-    once: true
     presumes: "fact(alliance) and fact(allies)"
     place: Rostov-on-Don
     speaker: {office: ambassador, of: ARM, line: "We can pay. We cannot eat the contract."}
     title: "Drought and bread"
-    text: "Drought and fires have destroyed a third of your harvest. Banning grain exports would hold down the price of bread at home. Armenia, Kyrgyzstan and Tajikistan live on that grain and ask to be exempted."
+    text: >-
+      Drought and fires have destroyed a third of your harvest. Banning grain exports would hold down the price of bread at home.
+      Armenia, Kyrgyzstan and Tajikistan live on that grain and ask to be exempted.
     stake: "Your bread prices, or your allies'"
     answers:
       ban:
         title: "Ban all exports"
-        act: law
+        icon: law
         costs: {}
         days: 0
         works:
@@ -1635,7 +1696,7 @@ cards:
             - shift: {grievance: [ARM, RUS], by: 0.1}
       exempt:
         title: "Exempt the allies"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         days: 0
         works:
@@ -1651,21 +1712,22 @@ cards:
   gyumri-until-2044:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2010-08-01
     until: 2011-04-30
-    when: 'base_open(gyumri) and member(ARM, CSTO) and disputed(ARM, AZE)'
-    once: true
+    if: 'base_open(gyumri) and member(ARM, CSTO) and disputed(ARM, AZE)'
     presumes: "fact(alliance)"
     place: Gyumri
     speaker: {office: ambassador, of: ARM}
     title: "Gyumri until 2044"
-    text: "Armenia will extend your base at Gyumri to 2044 if you pledge to defend all its borders, not only the Turkish one. Azerbaijan is about to place a large order for your missiles, and would cancel it."
+    text: >-
+      Armenia will extend your base at Gyumri to 2044 if you pledge to defend all its borders, not only the Turkish one.
+      Azerbaijan is about to place a large order for your missiles, and would cancel it.
     stake: "A real guarantee, or a good customer"
     answers:
       pledge:
         title: "Give the guarantee"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         promise: {to: ARM, give: troops, months: 24}
@@ -1679,7 +1741,7 @@ cards:
             - shift: {affinity: [RUS, AZE], by: -0.15, lasting: true}
       both:
         title: "Sign vaguely, and sell the missiles"
-        act: money
+        icon: money
         costs: {treasury: -2}
         days: 0
         works:
@@ -1694,18 +1756,20 @@ cards:
   a-summit-in-kazan:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: threat
-    comes: 2011-06-24
-    when: 'disputed(ARM, AZE) and not at_war(ARM, AZE)'
+    meter: threat
+    at: 2011-06-24
+    if: 'disputed(ARM, AZE) and not at_war(ARM, AZE)'
     place: Kazan
     speaker: {office: foreign minister}
     title: "A Karabakh summit in Kazan"
-    text: "The Armenian and Azerbaijani presidents are closer to a deal than ever, and each wants the other to move first. Armenia would risk it only with your guarantee for Gyumri behind it. A settlement would also leave both needing you less."
+    text: >-
+      The Armenian and Azerbaijani presidents are closer to a deal than ever, and each wants the other to move first. Armenia
+      would risk it only with your guarantee for Gyumri behind it. A settlement would also leave both needing you less.
     stake: "Preventing the next Karabakh war"
     answers:
       press:
         title: "Press both sides for a treaty"
-        act: pledge
+        icon: pledge
         costs: {influence: 3, treasury: 2}
         days: 0
         past: {answered: {gyumri-until-2044: pledge}}
@@ -1727,7 +1791,7 @@ cards:
             - shift: {grievance: [AZE, RUS], by: 0.1}
       snipers:
         title: "Settle for a pullback of snipers"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         days: 0
         works:
@@ -1737,7 +1801,7 @@ cards:
             - shift: {affinity: [ARM, AZE], by: 0.06, lasting: true}
       photo:
         title: "Settle for a photograph"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1750,22 +1814,27 @@ cards:
   boots-for-the-panj:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: threat
+    meter: threat
     since: 2011-02-01
     until: 2011-10-31
-    when: 'member(TJK, CSTO) and base_open(base-201)'
+    if: 'member(TJK, CSTO) and base_open(base-201)'
     past: {member: true}
-    once: true
-    calm: true
+    peacetime: true
     place: Panj
-    speaker: {office: envoy, of: TJK, called: "Sergeant on the Panj", line: "In spring we were given boots. All of them left ones."}
+    speaker:
+      office: envoy
+      of: TJK
+      title: "Sergeant on the Panj"
+      line: "In spring we were given boots. All of them left ones."
     title: "Back to the Panj?"
-    text: "Afghan heroin crosses Tajikistan on its way to your cities. You want your border guards back on the river. Dushanbe refuses, and asks for rent for your base instead. A million Tajiks work in Russia."
+    text: >-
+      Afghan heroin crosses Tajikistan on its way to your cities. You want your border guards back on the river. Dushanbe refuses,
+      and asks for rent for your base instead. A million Tajiks work in Russia.
     stake: "Paying an ally, or squeezing it"
     answers:
       equip:
         title: "Equip the Tajik guards"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1777,7 +1846,7 @@ cards:
             - shift: {debt: [TJK, RUS], by: 0.2}
       squeeze:
         title: "Start deporting Tajik workers"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -1790,7 +1859,7 @@ cards:
             - shift: {affinity: [TJK, CHN], by: 0.1, lasting: true}
       drop:
         title: "Let the matter drop"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1804,22 +1873,23 @@ cards:
   would-you-abstain:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2011-04-01
     until: 2011-11-30
-    when: 'member(KAZ, CSTO) and member(BLR, CSTO)'
+    if: 'member(KAZ, CSTO) and member(BLR, CSTO)'
     past: {member: true}
-    once: true
     presumes: "fact(alliance) and fact(allies)"
     place: Astana
     speaker: {office: foreign minister, of: KAZ, line: "He had a tent. We have palaces. Is that safer?"}
     title: "After the Arab Spring"
-    text: "Arab presidents are falling, and you did not veto the bombing of Libya. Your allies' presidents have been in office about as long. Minsk and Astana want your word that you would save them from their own crowds."
+    text: >-
+      Arab presidents are falling, and you did not veto the bombing of Libya. Your allies' presidents have been in office about as
+      long. Minsk and Astana want your word that you would save them from their own crowds.
     stake: "An alliance of states, or of presidents"
     answers:
       word:
         title: "Give them your word"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         days: 0
         promise: {to: KAZ, give: troops, months: 24}
@@ -1833,7 +1903,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: -0.1, lasting: true}
       reform:
         title: "Advise them to reform"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1848,20 +1918,25 @@ cards:
   a-pipe-from-minsk:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2011-06-01
     until: 2011-12-31
-    when: 'member(BLR, CSTO)'
-    once: true
+    if: 'member(BLR, CSTO)'
     place: Minsk
-    speaker: {office: minister, of: BLR, called: "Minister of Finance of Belarus", line: "It is our last silver. Please use it carefully."}
+    speaker:
+      office: minister
+      of: BLR
+      title: "Minister of Finance of Belarus"
+      line: "It is our last silver. Please use it carefully."
     title: "Belarus runs out of money"
-    text: "The Belarusian rouble has collapsed, and people are buying refrigerators as savings. Minsk asks for a rescue. You can make it a gift, or demand the rest of its gas pipelines, its last hold over you."
+    text: >-
+      The Belarusian rouble has collapsed, and people are buying refrigerators as savings. Minsk asks for a rescue. You can make
+      it a gift, or demand the rest of its gas pipelines, its last hold over you.
     stake: "A grateful ally, or a dependent one"
     answers:
       gift:
         title: "Lend without conditions"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         days: 0
         works:
@@ -1872,7 +1947,7 @@ cards:
             - shift: {debt: [BLR, RUS], by: 0.35}
       pipes:
         title: "Buy the pipelines"
-        act: money
+        icon: money
         costs: {treasury: 2}
         days: 0
         works:
@@ -1884,7 +1959,7 @@ cards:
             - shift: {grievance: [BLR, RUS], by: 0.12}
       wait:
         title: "Let it wait"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1899,22 +1974,23 @@ cards:
   an-ally-who-signs-nothing:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2011-09-01
     until: 2012-05-31
-    when: 'status(UZB, CSTO) == "member"'
+    if: 'status(UZB, CSTO) == "member"'
     past: {member: true}
-    once: true
     presumes: "fact(alliance)"
     place: Tashkent
     speaker: {office: foreign minister}
     title: "An ally who signs nothing"
-    text: "Uzbekistan skips the exercises, signs no decisions and is talking to Washington. Minsk wants it pushed out. Keeping it would take arms at Russian prices and your opposition to Tajikistan's dam."
+    text: >-
+      Uzbekistan skips the exercises, signs no decisions and is talking to Washington. Minsk wants it pushed out. Keeping it would
+      take arms at Russian prices and your opposition to Tajikistan's dam.
     stake: "A larger alliance, or a more united one"
     answers:
       keep:
         title: "Pay to keep Uzbekistan"
-        act: money
+        icon: money
         costs: {influence: 1, treasury: 3}
         days: 0
         works:
@@ -1927,7 +2003,7 @@ cards:
             - shift: {grievance: [TJK, RUS], by: 0.2}
       push:
         title: "Tell it to sign or go"
-        act: law
+        icon: law
         costs: {influence: 1}
         days: 0
         works:
@@ -1939,7 +2015,7 @@ cards:
             - shift: {debt: [BLR, RUS], by: 0.1}
       wait:
         title: "Leave its chair empty"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1953,21 +2029,22 @@ cards:
   they-practise-june:
     bookmark: four-nights-in-june
     seats: [KGZ, RUS]
-    calls: threat
+    meter: threat
     since: 2011-06-01
     until: 2011-10-31
-    when: 'member(me, CSTO) and member(KGZ, CSTO) and fired(kyrgyz_june_2010)'
+    if: 'member(me, CSTO) and member(KGZ, CSTO) and fired(kyrgyz_june_2010)'
     past: {member: true}
-    once: true
     place: Balykchy
     speaker: {office: secretary general, line: "In the plan it is over by breakfast."}
     title: "Rehearsing for another Osh"
-    text: "The staff wants to rehearse in Kyrgyzstan what it could not do in 2010: separating crowds in a burning town. You would pay for it. Uzbekistan regards the exercise as practice for entering its side of the valley."
+    text: >-
+      The staff wants to rehearse in Kyrgyzstan what it could not do in 2010: separating crowds in a burning town. You would pay
+      for it. Uzbekistan regards the exercise as practice for entering its side of the valley.
     stake: "A force that is ready next time"
     answers:
       hold:
         title: "Hold the exercise"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         days: 0
         works:
@@ -1978,7 +2055,7 @@ cards:
             - shift: {grievance: [UZB, me], by: 0.1}
       maps:
         title: "Rehearse on maps only"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:
@@ -1992,18 +2069,20 @@ cards:
   a-hundred-and-forty-six-per-cent:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: home
-    comes: 2011-12-11
+    meter: home
+    at: 2011-12-11
     presumes: "fact(allies)"
     place: Moscow
-    speaker: {office: envoy, called: "Teacher with a calculator", line: "I have told them for thirty years: one hundred."}
+    speaker: {office: envoy, title: "Teacher with a calculator", line: "I have told them for thirty years: one hundred."}
     title: "146 per cent"
-    text: "State television showed election results that added up to 146 per cent. Tens of thousands are protesting in Moscow. You can offer reforms, or blame Washington and make arrests. Your allies' presidents are watching for a sign of weakness."
+    text: >-
+      State television showed election results that added up to 146 per cent. Tens of thousands are protesting in Moscow. You can
+      offer reforms, or blame Washington and make arrests. Your allies' presidents are watching for a sign of weakness.
     stake: "Russia's course for a decade"
     answers:
       reform:
         title: "Offer reforms"
-        act: law
+        icon: law
         costs: {influence: 2}
         days: 0
         works:
@@ -2016,7 +2095,7 @@ cards:
             - shift: {grievance_with: [BLR, CSTO], by: 0.08}
       blame:
         title: "Blame Washington"
-        act: arms
+        icon: arms
         costs: {}
         days: 0
         works:
@@ -2032,21 +2111,22 @@ cards:
   a-uniform-by-a-couturier:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: home
+    meter: home
     since: 2010-12-01
     until: 2011-03-31
-    once: true
-    calm: true
+    peacetime: true
     minor: true
     place: Saint Petersburg
-    speaker: {office: envoy, called: "Mother of a recruit", line: "I have knitted him something. It is against regulations."}
+    speaker: {office: envoy, title: "Mother of a recruit", line: "I have knitted him something. It is against regulations."}
     title: "A uniform by a couturier"
-    text: "The army's new uniform was drawn by a fashion designer and looks splendid. It is thirty below, and half a regiment is in hospital with pneumonia. The soldiers' mothers have brought a uniform to your office, with a thermometer in it."
+    text: >-
+      The army's new uniform was drawn by a fashion designer and looks splendid. It is thirty below, and half a regiment is in
+      hospital with pneumonia. The soldiers' mothers have brought a uniform to your office, with a thermometer in it.
     stake: "The soldiers' mothers"
     answers:
       coats:
         title: "Reissue the old sheepskins"
-        act: money
+        icon: money
         costs: {treasury: 1}
         days: 0
         works:
@@ -2055,7 +2135,7 @@ cards:
           home: 5
       generals:
         title: "Make the generals wear it"
-        act: home
+        icon: home
         costs: {influence: 1}
         days: 0
         works:
@@ -2067,21 +2147,23 @@ cards:
   a-duty-on-kyrgyz-fuel:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2010-11-01
     until: 2012-03-31
-    when: 'base_open(manas) and member(KGZ, CSTO)'
-    once: true
+    if: 'base_open(manas) and member(KGZ, CSTO)'
     presumes: "fact(allies)"
     place: Bishkek
     speaker: {office: ambassador, of: KGZ}
     title: "The Americans at Manas"
-    text: "Kyrgyzstan's new leaders have kept the American air base, whose aircraft fly on Russian fuel. You can offer to write off their debts if they close it. Whether they agree depends on your relations. A duty on fuel would hurt them and the base alike."
+    text: >-
+      Kyrgyzstan's new leaders have kept the American air base, whose aircraft fly on Russian fuel. You can offer to write off
+      their debts if they close it. Whether they agree depends on your relations. A duty on fuel would hurt them and the base
+      alike.
     stake: "An American base inside your alliance"
     answers:
       offer:
         title: "Offer debt relief for its closure"
-        act: money
+        icon: money
         costs: {influence: 2, treasury: 3}
         days: 14
         chance: judged
@@ -2100,7 +2182,7 @@ cards:
             - shift: {affinity: [RUS, KGZ], by: 0.05, lasting: true}
       duty:
         title: "Put a duty on fuel"
-        act: money
+        icon: money
         costs: {treasury: -1}
         days: 0
         works:
@@ -2113,7 +2195,7 @@ cards:
             - shift: {grievance: [KGZ, RUS], by: 0.15}
       leave:
         title: "Tolerate the base"
-        act: talk
+        icon: talk
         costs: {}
         days: 0
         works:

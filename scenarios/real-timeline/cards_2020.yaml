@@ -7,20 +7,21 @@ cards:
   asked-appeal-yerevan:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: threat
+    meter: threat
     until: 2020-09-30
-    when: "crisis_open(karabakh_2020) and member(ARM, CSTO)"
-    once: true
+    if: "crisis_open(karabakh_2020) and member(ARM, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: Stepanakert
     speaker: {office: foreign minister, line: "Our allies ask for the coordinates. To the second."}
     title: "Does the treaty cover Karabakh?"
-    text: "Azerbaijan has attacked in Karabakh, which no ally recognises as yours. The treaty covers only Armenia itself, and several allies are friends of Baku. You can ask for troops and risk a refusal, ask for less, or fight alone."
+    text: >-
+      Azerbaijan has attacked in Karabakh, which no ally recognises as yours. The treaty covers only Armenia itself, and several
+      allies are friends of Baku. You can ask for troops and risk a refusal, ask for less, or fight alone.
     stake: "Help, or proof that there is none"
     answers:
       troops:
         title: "Ask for peacekeepers"
-        act: appeal
+        icon: appeal
         days: 3
         chance: judged
         order: {kind: appeal, option: peacekeepers}
@@ -32,10 +33,10 @@ cards:
           home: -3
       aid:
         title: "Ask only for supplies"
-        act: appeal
+        icon: appeal
         days: 3
         chance: judged
-        order: {kind: appeal, option: material_aid}
+        order: {kind: appeal, option: aid}
         works:
           says: "The council has granted supplies."
           home: 1
@@ -44,7 +45,7 @@ cards:
           home: -2
       alone:
         title: "Ask nobody, and mobilise"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         order: {kind: appeal, option: none}
         works:
@@ -57,20 +58,24 @@ cards:
   sixteen-year-olds-at-the-station:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: threat
+    meter: threat
     until: 2020-11-09
     opens: true
-    when: "crisis_open(karabakh_2020)"
-    once: true
+    if: "crisis_open(karabakh_2020)"
     place: Yerevan
-    speaker: {office: envoy, called: "Grandmother at the station", line: "He is sixteen. He says eighteen, and stands on his toes."}
+    speaker:
+      office: envoy
+      title: "Grandmother at the station"
+      line: "He is sixteen. He says eighteen, and stands on his toes."
     title: "What to tell the country"
-    text: "Drones are destroying your armour, while television says that you are winning. Good news brings volunteers. The truth would bring fewer, but it would prepare people for a peace that you may have to sign."
+    text: >-
+      Drones are destroying your armour, while television says that you are winning. Good news brings volunteers. The truth would
+      bring fewer, but it would prepare people for a peace that you may have to sign.
     stake: "Volunteers now, or forgiveness later"
     answers:
       cheer:
         title: "Say that you are winning"
-        act: home
+        icon: home
         works:
           says: "5,000 volunteers go to the front. A defeat would now shake the country harder."
           narrative: "the Armenian government claimed to be winning, and 5,000 volunteers went to the front"
@@ -80,7 +85,7 @@ cards:
             - shift: {stability: ARM, by: -0.04}
       truth:
         title: "Say how it stands"
-        act: home
+        icon: home
         works:
           says: "1,500 volunteers still come. The country is sobered, and could bear a compromise."
           narrative: "{leader} told Armenians how badly the war was going"
@@ -93,18 +98,20 @@ cards:
   a-timetable-please:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: threat
-    comes: 2020-10-05
-    when: "crisis_open(karabakh_2020)"
+    meter: threat
+    at: 2020-10-05
+    if: "crisis_open(karabakh_2020)"
     place: Baku
     speaker: {office: envoy, of: AZE}
     title: "Baku wants a timetable"
-    text: "Baku says it will stop if you give dates for leaving the seven districts around Karabakh, held since the 1990s. It may not keep its word while it is winning. Your generals would rather bring down the troops who guard the north."
+    text: >-
+      Baku says it will stop if you give dates for leaving the seven districts around Karabakh, held since the 1990s. It may not
+      keep its word while it is winning. Your generals would rather bring down the troops who guard the north.
     stake: "Land now, or lives later"
     answers:
       seven:
         title: "Offer the seven districts"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         chance: 0.5
         works:
@@ -125,7 +132,7 @@ cards:
             - shift: {affinity: [ARM, AZE], by: 0.1}
       north:
         title: "Refuse, and bring down the northern corps"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         works:
           says: "9,000 men join the front. The rest of your army is stretched thin."
@@ -138,19 +145,21 @@ cards:
   a-ceasefire-at-noon:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: threat
-    comes: 2020-10-10
-    when: "crisis_open(karabakh_2020)"
+    meter: threat
+    at: 2020-10-10
+    if: "crisis_open(karabakh_2020)"
     presumes: "fact(allies)"
     place: Moscow
     speaker: {office: foreign minister, of: RUS}
     title: "A ceasefire of five minutes"
-    text: "The truce signed in Moscow last night broke down at five past noon. Your generals want to answer with missiles on Ganja, a city far from the front. Holding fire would cost you at home, but allies help a victim more readily."
+    text: >-
+      The truce signed in Moscow last night broke down at five past noon. Your generals want to answer with missiles on Ganja, a
+      city far from the front. Holding fire would cost you at home, but allies help a victim more readily.
     stake: "Revenge, or sympathy"
     answers:
       dead:
         title: "Keep the truce for a day, alone"
-        act: talk
+        icon: talk
         works:
           says: "The fighting slackens. Moscow owes you for honouring its truce, and other allies are warmer."
           narrative: "Armenia kept a broken truce for a day on its own"
@@ -162,7 +171,7 @@ cards:
             - shift: {affinity: [ARM, BLR], by: 0.08}
       strike:
         title: "Strike Ganja"
-        act: arms
+        icon: arms
         works:
           says: "Civilians are killed in their beds. The war grows fiercer, and your allies recoil."
           narrative: "Armenian missiles killed civilians in Ganja after a truce had broken down"
@@ -176,7 +185,7 @@ cards:
             - shift: {grievance: [RUS, ARM], by: 0.12}
       film:
         title: "Complain to Paris and Washington"
-        act: talk
+        icon: talk
         works:
           says: "Washington sympathises. Moscow dislikes the competition."
           narrative: "Armenia complained to Paris and Washington of a broken truce"
@@ -188,20 +197,22 @@ cards:
   stop-where-you-stand:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: threat
-    comes: 2020-10-19
+    meter: threat
+    at: 2020-10-19
     past: {stands: [shusha]}
-    when: "crisis_open(karabakh_2020)"
+    if: "crisis_open(karabakh_2020)"
     place: Stepanakert
-    speaker: {office: envoy, of: RUS, called: "Envoy from Moscow", line: "He would stop tonight. Tomorrow he will not."}
+    speaker: {office: envoy, of: RUS, title: "Envoy from Moscow", line: "He would stop tonight. Tomorrow he will not."}
     title: "Moscow's plan for a ceasefire"
-    text: "Moscow has a plan that Baku would accept: both armies stop where they stand, Russian peacekeepers come in, and Azerbaijani refugees return to Shusha. You still hold the town. Accepting would be called treason."
+    text: >-
+      Moscow has a plan that Baku would accept: both armies stop where they stand, Russian peacekeepers come in, and Azerbaijani
+      refugees return to Shusha. You still hold the town. Accepting would be called treason.
     stake: "Shusha, and your government"
     answers:
       accept:
         title: "Accept: the country knows the truth"
         past: {answered: {sixteen-year-olds-at-the-station: truth}}
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "The war stops on today's line. People grieve, but they understand. You depend more on Russia."
@@ -215,7 +226,7 @@ cards:
       shock:
         title: "Accept, after promising victory"
         past: {answered: {sixteen-year-olds-at-the-station: cheer}}
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The war stops on today's line. People who were told of victory fill the square."
@@ -229,7 +240,7 @@ cards:
             - shift: {stability: ARM, by: -0.05}
       refuse:
         title: "Refuse, and fight on"
-        act: arms
+        icon: arms
         works:
           says: "2,000 more men go to the front. Moscow resents the fate of its plan."
           narrative: "{leader} rejected Moscow's plan to stop both armies where they stood"
@@ -242,18 +253,20 @@ cards:
   nine-points-at-midnight:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: threat
-    comes: 2020-11-09
-    when: "crisis_open(karabakh_2020)"
+    meter: threat
+    at: 2020-11-09
+    if: "crisis_open(karabakh_2020)"
     place: Yerevan
-    speaker: {office: envoy, of: RUS, called: "Envoy from Moscow", line: "Nine points. You may change the commas."}
+    speaker: {office: envoy, of: RUS, title: "Envoy from Moscow", line: "Nine points. You may change the commas."}
     title: "Nine points at midnight"
-    text: "Moscow has drafted nine points, and Baku will sign. You would give up the districts around Karabakh and all that you have lost in it; Russian peacekeepers would guard the rest. If you refuse, the armies will decide."
+    text: >-
+      Moscow has drafted nine points, and Baku will sign. You would give up the districts around Karabakh and all that you have
+      lost in it; Russian peacekeepers would guard the rest. If you refuse, the armies will decide.
     stake: "A defeat now, or the risk of a worse one"
     answers:
       sign:
         title: "Sign"
-        act: law
+        icon: law
         works:
           says: "The war is over and the land is lost. You depend on Russia more than ever."
           narrative: "{leader} accepted Moscow's nine points, which ended the war at the price of the lost land"
@@ -263,7 +276,7 @@ cards:
             - shift: {dependence: [ARM, RUS], by: 0.08}
       wait:
         title: "Refuse, and fight to the end"
-        act: arms
+        icon: arms
         works:
           says: "There is no ceasefire. The fighting will decide, and Moscow resents your refusal."
           narrative: "{leader} rejected Moscow's nine points and fought on"
@@ -276,22 +289,23 @@ cards:
   visitors-in-your-office:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: home
+    meter: home
     since: 2020-11-10
     until: 2021-02-28
     opens: true
-    when: 'outcome(karabakh_2020) == "territory_lost" or flag(line-of-october)'
-    once: true
+    if: 'outcome(karabakh_2020) == "territory_lost" or flag(line-of-october)'
     presumes: "fact(alliance) and fact(allies)"
     place: capital
     speaker: {office: minister}
     title: "Somebody must be to blame"
-    text: "A crowd has broken into your office and wants to know who gave the land away. You can take the blame, put it on the generals, or put it on your allies. Whichever you choose, people will believe it for years."
+    text: >-
+      A crowd has broken into your office and wants to know who gave the land away. You can take the blame, put it on the
+      generals, or put it on your allies. Whichever you choose, people will believe it for years.
     stake: "What Armenia learns from the war"
     answers:
       own:
         title: "Take the blame, and thank Russia"
-        act: home
+        icon: home
         works:
           says: "The country is calmer and you are less loved. Moscow owes you."
           narrative: "{leader} took the blame for the defeat, and thanked Russia"
@@ -302,7 +316,7 @@ cards:
             - shift: {opinion: [ARM, CSTO], by: 0.05}
       generals:
         title: "Blame the generals"
-        act: arms
+        icon: arms
         works:
           says: "Your standing recovers. The army is demoralised."
           narrative: "{leader} blamed the defeat on the generals"
@@ -312,7 +326,7 @@ cards:
             - shift: {stability: ARM, by: -0.02}
       allies:
         title: "Blame the allies"
-        act: talk
+        icon: talk
         works:
           says: "The anger turns on the alliance. Moscow resents it."
           narrative: "{leader} blamed the defeat on Armenia's allies"
@@ -326,20 +340,21 @@ cards:
   letters-from-baku:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: home
+    meter: home
     since: 2020-12-01
     until: 2021-10-31
-    when: "fired(karabakh_2020) and not crisis_open(karabakh_2020) and disputed(ARM, AZE)"
-    once: true
+    if: "fired(karabakh_2020) and not crisis_open(karabakh_2020) and disputed(ARM, AZE)"
     place: capital
     speaker: {office: minister}
     title: "Prisoners and minefields"
-    text: "Azerbaijan still holds your prisoners of war. You hold the maps of the minefields in the districts that it claims, where its people are being killed. Your generals call the maps their last card."
+    text: >-
+      Azerbaijan still holds your prisoners of war. You hold the maps of the minefields in the districts that it claims, where its
+      people are being killed. Your generals call the maps their last card.
     stake: "A first step towards peace"
     answers:
       maps:
         title: "Hand over the maps"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Relations with Baku improve a little. Some call you naive."
@@ -351,7 +366,7 @@ cards:
             - shift: {boldness: AZE, by: -0.05}
       moscow:
         title: "Ask Moscow to plead for the prisoners"
-        act: pledge
+        icon: pledge
         works:
           says: "The families are grateful that you tried. You owe Moscow a favour."
           narrative: "Armenia asked Moscow to plead for its prisoners of war"
@@ -361,7 +376,7 @@ cards:
             - shift: {dependence: [ARM, RUS], by: 0.03}
       keep:
         title: "Keep the maps"
-        act: arms
+        icon: arms
         works:
           says: "Baku is angrier, and readier to use force."
           narrative: "Armenia refused Azerbaijan its maps of the minefields"
@@ -373,18 +388,20 @@ cards:
   forty-generals:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: home
-    comes: 2021-02-25
-    when: 'outcome(karabakh_2020) == "territory_lost" or flag(line-of-october)'
+    meter: home
+    at: 2021-02-25
+    if: 'outcome(karabakh_2020) == "territory_lost" or flag(line-of-october)'
     place: capital
     speaker: {office: commander}
     title: "Forty officers sign a letter"
-    text: "The chief of the general staff and some forty senior officers demand your resignation. They have moved no tanks yet. You can dismiss them, let the voters decide between you, or ask Moscow to have a word with them."
+    text: >-
+      The chief of the general staff and some forty senior officers demand your resignation. They have moved no tanks yet. You can
+      dismiss them, let the voters decide between you, or ask Moscow to have a word with them.
     stake: "Who commands the army"
     answers:
       dismiss:
         title: "Dismiss them all"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "The army obeys you, and has lost its most experienced officers."
@@ -394,7 +411,7 @@ cards:
             - shift: {readiness: ARM, by: -0.08}
       election:
         title: "Appeal to the voters"
-        act: home
+        icon: home
         costs: {treasury: 2, influence: 2}
         works:
           says: "The campaign restores your standing. Baku sees a country busy with itself."
@@ -405,7 +422,7 @@ cards:
             - shift: {boldness: AZE, by: 0.08}
       moscow:
         title: "Ask Moscow to call them off"
-        act: pledge
+        icon: pledge
         works:
           says: "The barracks are calmer. You owe Moscow, and depend on it more."
           narrative: "{leader} asked Moscow to restrain Armenia's rebellious generals"
@@ -418,21 +435,22 @@ cards:
   a-road-through-the-south:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: threat
+    meter: threat
     since: 2021-01-01
     until: 2021-05-10
     opens: true
-    when: 'outcome(karabakh_2020) == "territory_lost" and disputed(ARM, AZE)'
-    once: true
+    if: 'outcome(karabakh_2020) == "territory_lost" and disputed(ARM, AZE)'
     place: edge
     speaker: {office: foreign minister}
     title: "A road through Syunik"
-    text: "Azerbaijan demands a road to Nakhchivan across your southern province, without your customs, and hints that it could take one. Russia offers to guard the road. Your border there has never been marked or fortified."
+    text: >-
+      Azerbaijan demands a road to Nakhchivan across your southern province, without your customs, and hints that it could take
+      one. Russia offers to guard the road. Your border there has never been marked or fortified.
     stake: "Whether Baku tries force this spring"
     answers:
       open:
         title: "Offer the road, under your own law"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Baku has less reason to use force. The opposition says that you are selling Syunik."
@@ -444,7 +462,7 @@ cards:
             - shift: {affinity: [ARM, TUR], by: 0.1}
       russians:
         title: "Invite Russian border guards"
-        act: pledge
+        icon: pledge
         works:
           says: "Baku is warier and Moscow owes you. You depend on it much more."
           narrative: "Armenia invited Russian border guards into Syunik"
@@ -455,7 +473,7 @@ cards:
             - shift: {boldness: AZE, by: -0.12}
       fortify:
         title: "Refuse, and fortify the border"
-        act: arms
+        icon: arms
         costs: {treasury: 3}
         works:
           says: "Your army is readier. Baku is impatient."
@@ -472,21 +490,22 @@ cards:
   asked-appeal-black-lake:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: threat
+    meter: threat
     since: 2021-05-12
     until: 2021-05-20
-    when: "crisis_open(syunik_2021) and member(ARM, CSTO)"
-    once: true
+    if: "crisis_open(syunik_2021) and member(ARM, CSTO)"
     presumes: "fact(alliance)"
     place: Jermuk
     speaker: {office: commander, line: "They have put up tents. On our side of the lake."}
     title: "Soldiers at the Black Lake"
-    text: "Azerbaijani troops have walked three kilometres into Armenia and pitched tents. This time it is your own soil. But the border was never marked, so troops can come only if the council first rules that this is an attack."
+    text: >-
+      Azerbaijani troops have walked three kilometres into Armenia and pitched tents. This time it is your own soil. But the
+      border was never marked, so troops can come only if the council first rules that this is an attack.
     stake: "A test of the treaty"
     answers:
       soldiers:
         title: "Ask for peacekeepers"
-        act: appeal
+        icon: appeal
         days: 3
         chance: judged
         order: {kind: appeal, option: peacekeepers}
@@ -498,7 +517,7 @@ cards:
           home: -3
       observers:
         title: "Ask only for observers"
-        act: appeal
+        icon: appeal
         days: 3
         chance: judged
         order: {kind: appeal, option: mission}
@@ -510,7 +529,7 @@ cards:
           home: -2
       stand:
         title: "Ask nobody, and send your own men"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         order: {kind: appeal, option: none}
         works:
@@ -519,28 +538,33 @@ cards:
             - enlist: {of: syunik_2021, men: 600}
     leave: {says: "The foreign minister decides whom to ask.", threat: 3}
     variants:
-      - when: "troops_allowed(CSTO, border)"
-        text: "Azerbaijani troops have walked three kilometres into Armenia and pitched tents. This time it is your own soil. The border was never marked, but the amended charter allows troops even there. Now the council must vote to send them."
+      - if: "troops_allowed(CSTO, border)"
+        text: >-
+          Azerbaijani troops have walked three kilometres into Armenia and pitched tents. This time it is your own soil. The
+          border was never marked, but the amended charter allows troops even there. Now the council must vote to send them.
 
   a-third-friend:
     bookmark: forty-four-days
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 2021-09-01
     until: 2021-12-31
     opens: true
-    when: 'status(ARM, CSTO) == "member" and fired(karabakh_2020) and not crisis_open(karabakh_2020) and not troops_allowed(CSTO, border)'
-    once: true
+    if: >-
+      status(ARM, CSTO) == "member" and fired(karabakh_2020) and not crisis_open(karabakh_2020) and not troops_allowed(CSTO,
+      border)
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
     title: "What Armenia wants changed"
-    text: "This autumn is your best chance to set the alliance's agenda. Troops for an unmarked border need a ruling of the council, and you could propose to drop it. Or you could stop hoping, and spend the year on Paris, Delhi and Washington."
+    text: >-
+      This autumn is your best chance to set the alliance's agenda. Troops for an unmarked border need a ruling of the council,
+      and you could propose to drop it. Or you could stop hoping, and spend the year on Paris, Delhi and Washington.
     stake: "Mend the alliance, or replace it"
     answers:
       clause:
         title: "Propose troops for border attacks"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council."
@@ -549,7 +573,7 @@ cards:
             - propose_amendment: {organisation: CSTO, by: ARM, set: {in_case_of: {border: force}}}
       court:
         title: "Do favours for the smaller allies first"
-        act: talk
+        icon: talk
         costs: {treasury: 2, influence: 1}
         works:
           says: "Four allies owe you a favour, which counts when you next need their votes."
@@ -561,7 +585,7 @@ cards:
             - shift: {debt: [TJK, ARM], by: 0.2}
       west:
         title: "Look for other friends"
-        act: talk
+        icon: talk
         works:
           says: "You are closer to the West and freer of Russia, which resents it."
           narrative: "Armenia began to look for friends in Paris, Delhi and Washington"
@@ -577,21 +601,22 @@ cards:
   both-are-your-customers:
     bookmark: forty-four-days
     seats: [RUS]
-    calls: trust
+    meter: trust
     until: 2020-11-08
     opens: true
-    when: "crisis_open(karabakh_2020) and member(ARM, CSTO)"
-    once: true
+    if: "crisis_open(karabakh_2020) and member(ARM, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: capital
     speaker: {office: foreign minister}
     title: "Both are your customers"
-    text: "Armenia, your ally, is losing a war in Karabakh to Azerbaijan, which pays full price for your weapons and has Turkey behind it. The treaty does not cover Karabakh. Armenia will judge the alliance by what you do all the same."
+    text: >-
+      Armenia, your ally, is losing a war in Karabakh to Azerbaijan, which pays full price for your weapons and has Turkey behind
+      it. The treaty does not cover Karabakh. Armenia will judge the alliance by what you do all the same.
     stake: "An ally, or a partner"
     answers:
       arm:
         title: "Fly in jammers and air defence"
-        act: arms
+        icon: arms
         costs: {treasury: 2, influence: 1}
         works:
           says: "Armenia's army is much stronger, and its people grateful. Baku and Ankara are angry."
@@ -604,7 +629,7 @@ cards:
             - shift: {affinity: [RUS, TUR], by: -0.1}
       neutral:
         title: "Say that the treaty does not apply"
-        act: talk
+        icon: talk
         works:
           says: "Baku is grateful. Armenia begins to doubt the alliance."
           narrative: "{leader} declared that the treaty did not cover Karabakh"
@@ -614,7 +639,7 @@ cards:
             - shift: {affinity: [RUS, AZE], by: 0.12, lasting: true}
       mediate:
         title: "Summon both to Moscow"
-        act: talk
+        icon: talk
         order: {kind: mediate, of: karabakh_2020}
         works:
           says: "You have offered to mediate. Armenia had hoped for an ally, not a referee."
@@ -625,19 +650,21 @@ cards:
   a-helicopter-over-the-wrong-valley:
     bookmark: forty-four-days
     seats: [RUS]
-    calls: threat
-    comes: 2020-10-28
-    when: "crisis_open(karabakh_2020) and base_open(gyumri) and member(ARM, CSTO)"
+    meter: threat
+    at: 2020-10-28
+    if: "crisis_open(karabakh_2020) and base_open(gyumri) and member(ARM, CSTO)"
     presumes: "fact(alliance)"
     place: edge
     speaker: {office: commander}
     title: "The war nears Armenia's border"
-    text: "Azerbaijan's advance has reached Armenia's own border, where the treaty does apply. Yerevan asks what you will do if it is crossed. A few tents under your flag would deter Baku, and commit you if it is not deterred."
+    text: >-
+      Azerbaijan's advance has reached Armenia's own border, where the treaty does apply. Yerevan asks what you will do if it is
+      crossed. A few tents under your flag would deter Baku, and commit you if it is not deterred.
     stake: "Where your red line runs"
     answers:
       posts:
         title: "Put Russian posts on the border"
-        act: arms
+        icon: arms
         costs: {treasury: 1, influence: 1}
         works:
           says: "Baku is much warier of Armenia itself. The alliance is more credible."
@@ -650,7 +677,7 @@ cards:
             - shift: {affinity: [RUS, AZE], by: -0.1}
       vague:
         title: "Promise all necessary assistance"
-        act: talk
+        icon: talk
         works:
           says: "Nobody knows what that means. Baku is bolder, and Armenia doubtful."
           narrative: "Russia gave Armenia only a vague promise to defend its border"
@@ -662,19 +689,21 @@ cards:
   two-thousand-men-by-morning:
     bookmark: forty-four-days
     seats: [RUS]
-    calls: trust
-    comes: 2020-11-09
-    when: "crisis_open(karabakh_2020) and member(ARM, CSTO)"
+    meter: trust
+    at: 2020-11-09
+    if: "crisis_open(karabakh_2020) and member(ARM, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: Stepanakert
     speaker: {office: chief of staff, line: "They sit in the aircraft. They have done so since Monday."}
     title: "Who will keep the peace?"
-    text: "A ceasefire in Karabakh is near, and somebody must guard it. Your own 2,000 men would give you a hold on both sides, and the blame for whatever follows. You could offer the task to the alliance instead, or stay out."
+    text: >-
+      A ceasefire in Karabakh is near, and somebody must guard it. Your own 2,000 men would give you a hold on both sides, and the
+      blame for whatever follows. You could offer the task to the alliance instead, or stay out.
     stake: "A foothold in Karabakh"
     answers:
       alone:
         title: "Ready your own brigade"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         works:
           says: "Your brigade stands by. Both sides depend more on you; your allies were not asked."
@@ -687,7 +716,7 @@ cards:
             - shift: {cohesion: CSTO, by: -0.03}
       centre:
         title: "Offer the alliance's peacekeepers"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The offer goes to Armenia and the council. Baku dislikes it."
@@ -698,7 +727,7 @@ cards:
             - shift: {affinity: [RUS, AZE], by: -0.15}
       wait:
         title: "Send nobody"
-        act: talk
+        icon: talk
         works:
           says: "There will be no Russian peacekeepers. Baku is bolder, and Armenia feels abandoned."
           narrative: "Russia declined to guard a ceasefire in Karabakh"
@@ -713,21 +742,22 @@ cards:
   a-protest-with-a-long-breath:
     bookmark: forty-four-days
     seats: [RUS]
-    calls: trust
+    meter: trust
     until: 2021-01-31
     opens: true
-    when: "member(BLR, CSTO) and fired(minsk_2020)"
-    once: true
+    if: "member(BLR, CSTO) and fired(minsk_2020)"
     presumes: "fact(alliance)"
     place: Minsk
     speaker: {office: ambassador}
     title: "The price of saving Minsk"
-    text: "Belarus's president has faced mass protests since his rigged election, and has nobody left but you. You can save him and collect, or press him to hand over power to someone whom Belarusians would not hate you for."
+    text: >-
+      Belarus's president has faced mass protests since his rigged election, and has nobody left but you. You can save him and
+      collect, or press him to hand over power to someone whom Belarusians would not hate you for.
     stake: "A ruler's loyalty, or a people's"
     answers:
       save:
         title: "Send money and a police reserve"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         works:
           says: "His rule is steadier and he owes you everything. Belarusians like the alliance less."
@@ -740,7 +770,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: -0.05}
       press:
         title: "Press him to share power"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "He resents it. Belarusians think better of the alliance."
@@ -752,7 +782,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: 0.05}
       wait:
         title: "Wait and see who wins"
-        act: talk
+        icon: talk
         works:
           says: "Belarus is less stable, and its president will remember your silence."
           narrative: "Russia waited to see who would prevail in Belarus"
@@ -764,21 +794,22 @@ cards:
   a-coup-in-bishkek:
     bookmark: forty-four-days
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2020-10-17
     until: 2021-02-28
-    when: "fired(japarov_2020) and member(KGZ, CSTO)"
-    once: true
+    if: "fired(japarov_2020) and member(KGZ, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: Bishkek
     speaker: {office: ambassador}
     title: "From prison to the presidency"
-    text: "A crowd in Bishkek has freed a politician from prison, and ten days later he runs Kyrgyzstan. He says that he is your friend. His treasury is empty. Rewarding him buys a vote; it also tells every ally how power can be won."
+    text: >-
+      A crowd in Bishkek has freed a politician from prison, and ten days later he runs Kyrgyzstan. He says that he is your
+      friend. His treasury is empty. Rewarding him buys a vote; it also tells every ally how power can be won.
     stake: "A vote in the council"
     answers:
       pay:
         title: "Fund his budget"
-        act: aid
+        icon: aid
         order: {kind: pay, option: aid, whom: KGZ, value: 0.5}
         works:
           says: "Kyrgyzstan is in your debt. Its neighbours dislike the example."
@@ -787,7 +818,7 @@ cards:
             - shift: {grievance: [TJK, RUS], by: 0.08}
       freeze:
         title: "Freeze your aid"
-        act: talk
+        icon: talk
         costs: {treasury: -1}
         works:
           says: "You save money. Bishkek resents it and turns towards China."
@@ -801,20 +832,21 @@ cards:
   the-second-ampoule:
     bookmark: forty-four-days
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2021-01-01
     until: 2021-09-30
-    when: "members(CSTO) >= 4 and member(RUS, CSTO)"
-    once: true
+    if: "members(CSTO) >= 4 and member(RUS, CSTO)"
     place: capital
     speaker: {office: minister}
     title: "Who gets the vaccine?"
-    text: "Your vaccine works, and your factories make far too little of it. Your own regions are waiting. So are your allies, to whom China is offering its own, with a photographer at the airport."
+    text: >-
+      Your vaccine works, and your factories make far too little of it. Your own regions are waiting. So are your allies, to whom
+      China is offering its own, with a photographer at the airport.
     stake: "Your clinics, or your allies"
     answers:
       allies:
         title: "Supply the allies first"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         works:
           says: "Four allies owe you a favour. Your own governors are furious."
@@ -828,7 +860,7 @@ cards:
             - shift: {opinion: [ARM, CSTO], by: 0.05}
       home:
         title: "Keep it for Russia"
-        act: home
+        icon: home
         works:
           says: "Russians are served first. Central Asia moves towards China."
           narrative: "Russia kept its scarce vaccine, and Central Asia turned to China"
@@ -842,19 +874,21 @@ cards:
   a-camera-on-a-pole:
     bookmark: forty-four-days
     seats: [RUS]
-    calls: trust
-    comes: 2021-04-29
-    when: "crisis_open(kyrgyz_tajik_2021) and member(KGZ, CSTO) and member(TJK, CSTO)"
+    meter: trust
+    at: 2021-04-29
+    if: "crisis_open(kyrgyz_tajik_2021) and member(KGZ, CSTO) and member(TJK, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: Batken
     speaker: {office: foreign minister}
     title: "Two allies and a sluice"
-    text: "Kyrgyzstan and Tajikistan are fighting over a water intake, while the alliance's security chiefs meet in Dushanbe. The border was never drawn. Your archives hold the Soviet maps, and a serious effort now might prevent a larger war."
+    text: >-
+      Kyrgyzstan and Tajikistan are fighting over a water intake, while the alliance's security chiefs meet in Dushanbe. The
+      border was never drawn. Your archives hold the Soviet maps, and a serious effort now might prevent a larger war.
     stake: "The next war between your allies"
     answers:
       maps:
         title: "Fund a border commission, and chair it"
-        act: talk
+        icon: talk
         costs: {influence: 3, treasury: 2}
         works:
           says: "The fighting slackens and their relations improve greatly. Each suspects you of bias."
@@ -866,8 +900,8 @@ cards:
             - shift: {grievance: [KGZ, RUS], by: 0.05}
       clause:
         title: "Propose peacekeepers for such quarrels"
-        when: "not troops_allowed(CSTO, quarrel)"
-        act: law
+        if: "not troops_allowed(CSTO, quarrel)"
+        icon: law
         costs: {influence: 1}
         works:
           says: "Your amendment is before the council. Dushanbe is offended."
@@ -877,7 +911,7 @@ cards:
             - shift: {grievance: [TJK, RUS], by: 0.1}
       theirs:
         title: "Leave it to them"
-        act: talk
+        icon: talk
         works:
           says: "Bishkek doubts the alliance. Dushanbe is bolder."
           narrative: "Russia left Kyrgyzstan and Tajikistan to settle their own quarrel"
@@ -889,19 +923,21 @@ cards:
   a-map-from-your-archive:
     bookmark: forty-four-days
     seats: [RUS]
-    calls: trust
-    comes: 2021-05-14
-    when: "crisis_open(syunik_2021) and member(ARM, CSTO)"
+    meter: trust
+    at: 2021-05-14
+    if: "crisis_open(syunik_2021) and member(ARM, CSTO)"
     presumes: "fact(alliance)"
     place: edge
     speaker: {office: foreign minister}
     title: "Tents inside Armenia"
-    text: "Azerbaijani troops have camped three kilometres inside Armenia. Your general staff's Soviet maps show the ground as Armenian. Saying so would commit the alliance. If you call the border unclear, Baku will try again, further in."
+    text: >-
+      Azerbaijani troops have camped three kilometres inside Armenia. Your general staff's Soviet maps show the ground as
+      Armenian. Saying so would commit the alliance. If you call the border unclear, Baku will try again, further in.
     stake: "Whether the treaty has a border"
     answers:
       publish:
         title: "Publish the maps, and name the intruder"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your text is before the council. Armenia is reassured; Baku is warier, and offended."
@@ -913,7 +949,7 @@ cards:
             - shift: {affinity: [RUS, AZE], by: -0.2, lasting: true}
       unclear:
         title: "Call the border unclear"
-        act: talk
+        icon: talk
         works:
           says: "Baku is grateful, and bolder. Armenia doubts the alliance."
           narrative: "Russia called the border that Azerbaijani troops had crossed unclear"
@@ -926,19 +962,21 @@ cards:
   a-thousand-over-the-river:
     bookmark: forty-four-days
     seats: [RUS]
-    calls: threat
-    comes: 2021-07-07
-    when: "crisis_open(tajik_afghan_2021) and member(TJK, CSTO) and base_open(base-201)"
+    meter: threat
+    at: 2021-07-07
+    if: "crisis_open(tajik_afghan_2021) and member(TJK, CSTO) and base_open(base-201)"
     presumes: "fact(alliance)"
     place: Dushanbe
     speaker: {office: commander}
     title: "The Taliban reach the river"
-    text: "A thousand Afghan soldiers have fled into Tajikistan, and the Taliban hold the far bank of the Panj. Dushanbe asks what your base is for. Washington, on its way out of Kabul, is asking Dushanbe for an airfield."
+    text: >-
+      A thousand Afghan soldiers have fled into Tajikistan, and the Taliban hold the far bank of the Panj. Dushanbe asks what your
+      base is for. Washington, on its way out of Kabul, is asking Dushanbe for an airfield.
     stake: "Who protects Central Asia"
     answers:
       division:
         title: "Move your troops to the river"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         works:
           says: "Tajikistan is safer and owes you. The alliance looks useful, even from Tashkent."
@@ -951,7 +989,7 @@ cards:
             - shift: {opinion: [UZB, CSTO], by: 0.06}
       post:
         title: "Call an allied exercise on the border"
-        act: arms
+        icon: arms
         costs: {treasury: 1, influence: 1}
         works:
           says: "The exercise is called. Each ally decides whether to come."
@@ -961,7 +999,7 @@ cards:
             - intensify: {of: tajik_afghan_2021, by: -0.05}
       guests:
         title: "Receive the Taliban in Moscow"
-        act: talk
+        icon: talk
         works:
           says: "The border is calmer. Dushanbe resents it and turns towards China."
           narrative: "Russia received the Taliban in Moscow, to the anger of Dushanbe"
@@ -975,20 +1013,21 @@ cards:
   a-base-in-belarus:
     bookmark: forty-four-days
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2021-10-01
     until: 2022-02-09
-    when: "member(BLR, CSTO) and affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR)"
-    once: true
+    if: "member(BLR, CSTO) and affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR)"
     place: Minsk
     speaker: {office: commander}
     title: "Calling in Minsk's debt"
-    text: "Belarus's president owes you his office. Your staff wants his territory for an exercise in February, a short drive from Kyiv. Your economists would rather take his refineries. Your diplomats would save the debt for a vote."
+    text: >-
+      Belarus's president owes you his office. Your staff wants his territory for an exercise in February, a short drive from
+      Kyiv. Your economists would rather take his refineries. Your diplomats would save the debt for a vote.
     stake: "What you use Belarus for"
     answers:
       staging:
         title: "Plan on using his territory"
-        act: arms
+        icon: arms
         works:
           says: "Your army is better placed. Minsk's debt is largely spent, and Belarusians are uneasy."
           narrative: "Russia called in Belarus's debt by claiming its territory as a staging ground"
@@ -999,7 +1038,7 @@ cards:
             - shift: {affinity: [BLR, UKR], by: -0.2}
       refineries:
         title: "Take the refineries instead"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "No troops will be staged in Belarus. It depends on you more, and resents it."
@@ -1010,7 +1049,7 @@ cards:
             - shift: {grievance: [BLR, RUS], by: 0.2}
       save:
         title: "Ask for nothing yet"
-        act: talk
+        icon: talk
         works:
           says: "No troops will be staged in Belarus. Minsk owes you all the more."
           narrative: "Russia asked nothing yet of the Belarusian president whom it had saved"
@@ -1025,20 +1064,21 @@ cards:
   sunday-in-minsk:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: home
+    meter: home
     until: 2020-12-31
     opens: true
-    when: "fired(minsk_2020)"
-    once: true
+    if: "fired(minsk_2020)"
     place: Minsk
-    speaker: {office: envoy, called: "Woman with a flower", line: "I have counted your police. I have more neighbours."}
+    speaker: {office: envoy, title: "Woman with a flower", line: "I have counted your police. I have more neighbours."}
     title: "Sunday, at two o'clock"
-    text: "Every Sunday a hundred thousand people march against your rigged election. They take off their shoes before standing on a bench. Crushing them would leave you no friend but Moscow. Talking to them might be the beginning of your end."
+    text: >-
+      Every Sunday a hundred thousand people march against your rigged election. They take off their shoes before standing on a
+      bench. Crushing them would leave you no friend but Moscow. Talking to them might be the beginning of your end.
     stake: "Your power, and your room to manoeuvre"
     answers:
       vans:
         title: "Arrest them by the thousand"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         works:
           says: "The streets are quieter. The West is closed to you, and you depend more on Russia."
@@ -1050,7 +1090,7 @@ cards:
             - shift: {dependence: [BLR, RUS], by: 0.06}
       count:
         title: "Free the prisoners, and open talks"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Your grip is looser and your standing higher. The West is listening; Moscow is suspicious."
@@ -1063,7 +1103,7 @@ cards:
             - shift: {grievance: [RUS, BLR], by: 0.15}
       constitution:
         title: "Promise a new constitution, some day"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "It buys a little calm. The idea was Moscow's, and you owe it for that."
@@ -1077,21 +1117,22 @@ cards:
   a-hand-from-the-east:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: trust
+    meter: trust
     until: 2021-01-31
     opens: true
-    when: "member(BLR, CSTO) and affinity(BLR, RUS) > 0.3"
-    once: true
+    if: "member(BLR, CSTO) and affinity(BLR, RUS) > 0.3"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: ambassador, of: RUS}
     title: "A reserve that waits at Smolensk"
-    text: "Russia has a reserve of riot police ready for you, and will roll over your debts. In return it expects your vote when it next needs one. You could rely on the whole alliance instead, but its troops may stay for only a month."
+    text: >-
+      Russia has a reserve of riot police ready for you, and will roll over your debts. In return it expects your vote when it
+      next needs one. You could rely on the whole alliance instead, but its troops may stay for only a month.
     stake: "Who guarantees your rule"
     answers:
       accept:
         title: "Accept, and promise Moscow your vote"
-        act: pledge
+        icon: pledge
         costs: {treasury: -2}
         promise: {to: RUS, give: support, months: 12}
         works:
@@ -1103,7 +1144,7 @@ cards:
             - shift: {dependence: [BLR, RUS], by: 0.05}
       clause:
         title: "Propose mandates of half a year"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council."
@@ -1112,7 +1153,7 @@ cards:
             - propose_amendment: {organisation: CSTO, by: BLR, set: {mandate_days: 180}}
       alone:
         title: "Pay your own police and your own debts"
-        act: money
+        icon: money
         costs: {treasury: 2}
         works:
           says: "It is expensive. You owe Moscow less, and depend on it less."
@@ -1126,22 +1167,23 @@ cards:
   rockets-for-baku:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: trust
+    meter: trust
     since: 2020-10-01
     until: 2020-11-09
     opens: true
-    when: "crisis_open(karabakh_2020) and member(BLR, CSTO) and member(ARM, CSTO)"
-    once: true
+    if: "crisis_open(karabakh_2020) and member(BLR, CSTO) and member(ARM, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: capital
     speaker: {office: ambassador, of: ARM}
     title: "Your rockets, your ally"
-    text: "Azerbaijan is at war with your ally Armenia, and some of its rocket launchers were made in Belarus. Baku pays on time and sends oil when Moscow will not. It has ordered spare parts. Armenia's ambassador has the order form."
+    text: >-
+      Azerbaijan is at war with your ally Armenia, and some of its rocket launchers were made in Belarus. Baku pays on time and
+      sends oil when Moscow will not. It has ordered spare parts. Armenia's ambassador has the order form.
     stake: "A customer, or an ally"
     answers:
       deliver:
         title: "Deliver"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "Baku pays and is your friend. Armenia resents you, and the alliance with you."
@@ -1153,7 +1195,7 @@ cards:
             - shift: {grievance_with: [ARM, CSTO], by: 0.1}
       halt:
         title: "Halt deliveries"
-        act: pledge
+        icon: pledge
         costs: {treasury: 1}
         works:
           says: "Armenia owes you a favour. You have lost a good customer."
@@ -1167,20 +1209,21 @@ cards:
   two-thousand-desks:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: home
+    meter: home
     since: 2020-12-01
     until: 2021-08-31
-    when: "fired(minsk_2020)"
-    once: true
+    if: "fired(minsk_2020)"
     place: capital
     speaker: {office: minister}
     title: "The programmers are leaving"
-    text: "Software is your one export that does not go through Russia, and the people who write it marched against you. They are moving to Vilnius, an office at a time. They would stay if your police left them alone."
+    text: >-
+      Software is your one export that does not go through Russia, and the people who write it marched against you. They are
+      moving to Vilnius, an office at a time. They would stay if your police left them alone.
     stake: "An economy of your own"
     answers:
       amnesty:
         title: "Call off the police"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "You depend less on Russia. Your opponents have jobs and time."
@@ -1192,7 +1235,7 @@ cards:
             - shift: {affinity: [BLR, USA], by: 0.08}
       raid:
         title: "Let them go, and search their offices"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         works:
           says: "The country is quieter and poorer. You depend more on Russia."
@@ -1205,21 +1248,25 @@ cards:
   a-lecture-on-bees:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: home
+    meter: home
     since: 2021-03-01
     until: 2021-09-30
     minor: true
-    when: "fired(minsk_2020)"
-    once: true
+    if: "fired(minsk_2020)"
     place: Minsk
-    speaker: {office: envoy, called: "Mistress of a dance group in a courtyard", line: "We only danced. They filmed it from a helicopter."}
+    speaker:
+      office: envoy
+      title: "Mistress of a dance group in a courtyard"
+      line: "We only danced. They filmed it from a helicopter."
     title: "Spring in the courtyards"
-    text: "The great marches are over, but neighbours still meet in their courtyards for tea, a concert or a lecture on bees. Your security service calls it preparatory activity. The lecture on bees was very well attended."
+    text: >-
+      The great marches are over, but neighbours still meet in their courtyards for tea, a concert or a lecture on bees. Your
+      security service calls it preparatory activity. The lecture on bees was very well attended.
     stake: "How afraid you are of bees"
     answers:
       bees:
         title: "Fine the whole courtyard"
-        act: law
+        icon: law
         costs: {treasury: -1}
         works:
           says: "The treasury gains. The lecturer has moved on to wasps."
@@ -1227,7 +1274,7 @@ cards:
           home: -3
       official:
         title: "Pay for official courtyard festivals"
-        act: home
+        icon: home
         costs: {treasury: 1}
         works:
           says: "There is a stage, a mascot and free sausage."
@@ -1238,18 +1285,20 @@ cards:
   an-aeroplane-lands-in-minsk:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: home
-    comes: 2021-05-23
-    when: "fired(minsk_2020)"
+    meter: home
+    at: 2021-05-23
+    if: "fired(minsk_2020)"
     place: capital
     speaker: {office: commander}
     title: "An airliner overhead"
-    text: "An opposition journalist is aboard a flight from Athens to Vilnius, now crossing your airspace. Your service proposes a false bomb warning to make it land. Europe would close its skies to you, leaving only the road to Moscow."
+    text: >-
+      An opposition journalist is aboard a flight from Athens to Vilnius, now crossing your airspace. Your service proposes a
+      false bomb warning to make it land. Europe would close its skies to you, leaving only the road to Moscow.
     stake: "One arrest, and your last door west"
     answers:
       land:
         title: "Force it down"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         works:
           says: "Your opponents are frightened. You are an outcast in the West, and depend more on Russia."
@@ -1261,7 +1310,7 @@ cards:
             - shift: {dependence: [BLR, RUS], by: 0.08}
       pass:
         title: "Let it fly on"
-        act: talk
+        icon: talk
         works:
           says: "He goes on writing, and your service sulks. The door west stays ajar."
           narrative: "{leader} rejected a plan to force down an airliner carrying an opposition journalist"
@@ -1274,21 +1323,22 @@ cards:
   tents-in-the-forest:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: threat
+    meter: threat
     since: 2021-08-01
     until: 2021-12-31
-    when: "affinity(BLR, USA) < 0 and member(BLR, CSTO)"
-    once: true
+    if: "affinity(BLR, USA) < 0 and member(BLR, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: edge
     speaker: {office: commander}
     title: "Migrants as a weapon"
-    text: "To punish Europe for its sanctions, your service proposes to fly in migrants from Iraq and lead them to the Polish fence. Winter is coming. If Poland sends its army, you could ask your allies to call that a threat to them all."
+    text: >-
+      To punish Europe for its sanctions, your service proposes to fly in migrants from Iraq and lead them to the Polish fence.
+      Winter is coming. If Poland sends its army, you could ask your allies to call that a threat to them all.
     stake: "Dragging the alliance into your quarrel"
     answers:
       push:
         title: "Do it, and ask the allies to back you"
-        act: arms
+        icon: arms
         costs: {influence: 1}
         works:
           says: "People freeze at the fence. Your text is before the council, and two allies resent it."
@@ -1302,7 +1352,7 @@ cards:
             - shift: {grievance: [ARM, BLR], by: 0.1}
       bargain:
         title: "Offer Europe a quiet border instead"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Relations with the West thaw a little. Moscow is suspicious."
@@ -1317,21 +1367,22 @@ cards:
   twenty-eight-programmes:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: trust
+    meter: trust
     since: 2021-09-01
     until: 2022-01-31
     opens: true
-    when: "affinity(BLR, RUS) > 0.3"
-    once: true
+    if: "affinity(BLR, RUS) > 0.3"
     place: capital
     speaker: {office: envoy, of: RUS}
     title: "Twenty-eight programmes"
-    text: "Moscow offers cheap gas if you sign 28 programmes that merge your taxes, customs and energy markets with Russia's. You have dodged this for twenty years. After it you would hardly be able to refuse Moscow anything."
+    text: >-
+      Moscow offers cheap gas if you sign 28 programmes that merge your taxes, customs and energy markets with Russia's. You have
+      dodged this for twenty years. After it you would hardly be able to refuse Moscow anything.
     stake: "A partner, or a province"
     answers:
       sign:
         title: "Sign all twenty-eight"
-        act: pledge
+        icon: pledge
         costs: {treasury: -3}
         works:
           says: "The money is here, and the country is steadier. You depend on Russia for almost everything."
@@ -1343,7 +1394,7 @@ cards:
             - shift: {stability: BLR, by: 0.03}
       stall:
         title: "Sign, and lose them in committees"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "You have kept your freedom for now. Moscow knows this trick."
@@ -1353,7 +1404,7 @@ cards:
             - shift: {dependence: [BLR, RUS], by: -0.02}
       china:
         title: "Refuse, and borrow from China"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "It is costly, and you depend much less on Russia. Moscow resents it."
@@ -1368,19 +1419,21 @@ cards:
   a-call-from-almaty:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: trust
-    comes: 2022-01-05
-    when: "crisis_open(kazakhstan_2022) and member(BLR, CSTO) and member(KAZ, CSTO)"
+    meter: trust
+    at: 2022-01-05
+    if: "crisis_open(kazakhstan_2022) and member(BLR, CSTO) and member(KAZ, CSTO)"
     presumes: "fact(alliance)"
     place: Almaty
     speaker: {office: ambassador, of: KAZ}
     title: "Another president in trouble"
-    text: "Kazakhstan's government faces the kind of rising that you faced in 2020. If the alliance saves it, there is a precedent for saving you. If you speak first and loudest, Kazakhstan will owe you as well as Moscow."
+    text: >-
+      Kazakhstan's government faces the kind of rising that you faced in 2020. If the alliance saves it, there is a precedent for
+      saving you. If you speak first and loudest, Kazakhstan will owe you as well as Moscow.
     stake: "A precedent that you may need"
     answers:
       alert:
         title: "Put your peacekeepers on alert"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         works:
           says: "Your troops are readier to move. Kazakhstan owes you a favour."
@@ -1391,7 +1444,7 @@ cards:
             - shift: {readiness: BLR, by: 0.04}
       plot:
         title: "Move a statement that blames the West"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Your text is before the council. Moscow is obliged to you, and Washington colder."
@@ -1406,18 +1459,20 @@ cards:
   other-peoples-tanks:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: threat
-    comes: 2022-01-18
-    when: "affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and not fired(belarus_staging_2022)"
+    meter: threat
+    at: 2022-01-18
+    if: "affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and not fired(belarus_staging_2022)"
     place: Gomel
     speaker: {office: chief of staff}
     title: "Thirty thousand guests"
-    text: "Russia wants to bring 30,000 troops to your border with Ukraine for an exercise, with bridges and field hospitals. If they march on Kyiv from your land, you will share the blame. You can refuse only if you can live without Moscow's money."
+    text: >-
+      Russia wants to bring 30,000 troops to your border with Ukraine for an exercise, with bridges and field hospitals. If they
+      march on Kyiv from your land, you will share the blame. You can refuse only if you can live without Moscow's money.
     stake: "Whether Belarus becomes a launching pad"
     answers:
       exercise:
         title: "Let them come"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow owes you a great deal. Kyiv and Washington treat you as its accomplice."
           narrative: "Belarus admitted 30,000 Russian troops to its border with Ukraine"
@@ -1429,8 +1484,8 @@ cards:
             - shift: {opinion: [BLR, CSTO], by: -0.06}
       refuse:
         title: "Refuse: you can afford to"
-        when: "dependence(BLR, RUS) < 0.8"
-        act: law
+        if: "dependence(BLR, RUS) < 0.8"
+        icon: law
         costs: {influence: 2}
         works:
           says: "No Russian army will be staged in Belarus. Kyiv is grateful, and Moscow furious."
@@ -1443,8 +1498,8 @@ cards:
             - shift: {affinity: [BLR, USA], by: 0.2, lasting: true}
       defy:
         title: "Refuse, though you live on its money"
-        when: "dependence(BLR, RUS) >= 0.8"
-        act: law
+        if: "dependence(BLR, RUS) >= 0.8"
+        icon: law
         costs: {influence: 3, treasury: 3}
         works:
           says: "No Russian army will be staged in Belarus. Moscow is furious, and your rule is shaken."
@@ -1461,21 +1516,22 @@ cards:
   a-sentence-is-taken-out:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: trust
+    meter: trust
     since: 2022-02-01
     until: 2022-06-30
-    when: "member(BLR, CSTO) and base_open(hantsavichy)"
-    once: true
+    if: "member(BLR, CSTO) and base_open(hantsavichy)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: minister}
     title: "Neutral and non-nuclear?"
-    text: "Your constitution says that Belarus aims to be neutral and free of nuclear weapons. Moscow would like that sentence gone from the new draft. You could also take it seriously: the leases of Russia's two stations are up for renewal."
+    text: >-
+      Your constitution says that Belarus aims to be neutral and free of nuclear weapons. Moscow would like that sentence gone
+      from the new draft. You could also take it seriously: the leases of Russia's two stations are up for renewal.
     stake: "What kind of ally you are"
     answers:
       delete:
         title: "Delete the sentence"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow owes you, and the joint air defence is stronger. The West is alarmed."
           narrative: "Belarus struck neutrality from its constitution"
@@ -1487,7 +1543,7 @@ cards:
             - shift: {affinity: [BLR, USA], by: -0.1, lasting: true}
       keep:
         title: "Keep the sentence"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Belarusians are relieved. Moscow is annoyed."
@@ -1498,7 +1554,7 @@ cards:
             - shift: {affinity: [BLR, USA], by: 0.08}
       close:
         title: "Close the Russian stations"
-        act: law
+        icon: law
         costs: {influence: 3, treasury: 2}
         works:
           says: "The stations are closed. Much less now ties you to the alliance, and Moscow is furious."
@@ -1516,21 +1572,22 @@ cards:
   the-river-wants-two-regiments:
     bookmark: forty-four-days
     seats: [BLR]
-    calls: threat
+    meter: threat
     since: 2022-03-01
     opens: true
-    when: "crisis_open(ukraine_2022) and member(BLR, CSTO)"
-    once: true
+    if: "crisis_open(ukraine_2022) and member(BLR, CSTO)"
     presumes: "fact(allies)"
     place: Mozyr
     speaker: {office: commander}
     title: "Moscow wants your army"
-    text: "Russia's war is going badly, and it would like your brigades to join in. Your officers say that the men would not go, and somebody is already burning railway signals. You could offer a negotiating table instead."
+    text: >-
+      Russia's war is going badly, and it would like your brigades to join in. Your officers say that the men would not go, and
+      somebody is already burning railway signals. You could offer a negotiating table instead.
     stake: "Belarusian lives in Russia's war"
     answers:
       join:
         title: "Send the brigades"
-        act: arms
+        icon: arms
         works:
           says: "10,000 Belarusians join the war. Moscow is in your debt; your country and your allies are appalled."
           narrative: "Belarus sent 10,000 men into Russia's war in Ukraine"
@@ -1545,7 +1602,7 @@ cards:
             - shift: {grievance_with: [ARM, CSTO], by: 0.1}
       shells:
         title: "Send shells, but no men"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         works:
           says: "Moscow owes you a little. Your own depots are empty."
@@ -1556,7 +1613,7 @@ cards:
             - shift: {affinity: [BLR, UKR], by: -0.1}
       talks:
         title: "Refuse, and offer to host talks"
-        act: talk
+        icon: talk
         order: {kind: mediate, of: ukraine_2022}
         works:
           says: "You have offered to mediate. Moscow had asked for soldiers."

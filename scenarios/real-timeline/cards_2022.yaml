@@ -7,21 +7,22 @@ cards:
   the-airport-is-gone:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: threat
+    meter: threat
     until: 2022-01-31
     opens: true
-    when: "crisis_open(kazakhstan_2022) and member(KAZ, CSTO)"
-    once: true
+    if: "crisis_open(kazakhstan_2022) and member(KAZ, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: Almaty
     speaker: {office: commander, line: "I have forty men, and a very large airport."}
     title: "The airport is gone"
-    text: "Protests over fuel prices have become a rising. Armed men are in Almaty's airport, and some police have gone home. The alliance has never sent troops to anyone. You can ask for them tonight, but you would owe your office to Moscow."
+    text: >-
+      Protests over fuel prices have become a rising. Armed men are in Almaty's airport, and some police have gone home. The
+      alliance has never sent troops to anyone. You can ask for them tonight, but you would owe your office to Moscow.
     stake: "Your government, or your independence"
     answers:
       call:
         title: "Call the council, ask for peacekeepers"
-        act: appeal
+        icon: appeal
         days: 3
         chance: judged
         order: {kind: appeal, option: peacekeepers}
@@ -38,7 +39,7 @@ cards:
             - shift: {grievance_with: [KAZ, CSTO], by: 0.1}
       words:
         title: "Ask for a statement of support only"
-        act: appeal
+        icon: appeal
         days: 2
         chance: judged
         order: {kind: appeal, option: statement}
@@ -51,7 +52,7 @@ cards:
           home: -2
       alone:
         title: "Call nobody, and send your own guard"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         order: {kind: appeal, option: none}
         works:
@@ -65,20 +66,21 @@ cards:
   the-order:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: home
+    meter: home
     until: 2022-01-31
     opens: true
-    when: "crisis_open(kazakhstan_2022)"
-    once: true
+    if: "crisis_open(kazakhstan_2022)"
     place: Taraz
     speaker: {office: commander, line: "Three nights, if I may leave out the warning."}
     title: "Fire without warning?"
-    text: "Your commander wants an order to shoot without warning. It would empty the streets, and it would kill people who only went for bread. The protesters' first demand was cheap gas, and you could still pay for that."
+    text: >-
+      Your commander wants an order to shoot without warning. It would empty the streets, and it would kill people who only went
+      for bread. The protesters' first demand was cheap gas, and you could still pay for that.
     stake: "A quick end, and who pays for it"
     answers:
       hold:
         title: "Read out the order on television"
-        act: arms
+        icon: arms
         works:
           says: "The rising weakens sharply. Washington is appalled, and so are many of your people."
           narrative: "{leader} ordered troops to shoot without warning"
@@ -89,7 +91,7 @@ cards:
             - shift: {affinity: [KAZ, RUS], by: 0.04}
       speak:
         title: "Cap the price of gas, and offer an amnesty"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "Those who came for cheap gas are going home. Those with rifles are not."
@@ -99,7 +101,7 @@ cards:
             - intensify: {of: kazakhstan_2022, by: -0.1}
       back:
         title: "Keep the rules, and double the patrols"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         works:
           says: "1,500 soldiers join the patrols. The army is less ready for anything else."
@@ -113,18 +115,20 @@ cards:
   the-service-that-slept:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: home
-    comes: 2022-01-06
-    when: "crisis_open(kazakhstan_2022)"
+    meter: home
+    at: 2022-01-06
+    if: "crisis_open(kazakhstan_2022)"
     place: capital
     speaker: {office: minister}
     title: "The service that slept"
-    text: "Your security service left its armouries open and warned you of nothing. Its chiefs belong to the former president's circle. You can arrest them in mid-crisis and lose their officers, or buy their loyalty by leaving the family its fortune."
+    text: >-
+      Your security service left its armouries open and warned you of nothing. Its chiefs belong to the former president's circle.
+      You can arrest them in mid-crisis and lose their officers, or buy their loyalty by leaving the family its fortune.
     stake: "Whose state it is afterwards"
     answers:
       arrest:
         title: "Arrest the chiefs for treason"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "The state is more firmly yours. This week, with nobody in command, the rising grows."
@@ -136,7 +140,7 @@ cards:
             - shift: {readiness: KAZ, by: -0.04}
       bargain:
         title: "Strike a bargain with the family"
-        act: talk
+        icon: talk
         works:
           says: "2,500 men of the service report for duty. The old clan keeps its hold on the state."
           narrative: "{leader} bought the security service's loyalty through a deal with the former president's family"
@@ -146,7 +150,7 @@ cards:
             - shift: {stability: KAZ, by: -0.04}
       vet:
         title: "Have Russian officers vet the service"
-        act: pledge
+        icon: pledge
         works:
           says: "The service is more reliable. Moscow now has a copy of every file."
           narrative: "{leader} had Russian officers vet Kazakhstan's security service"
@@ -159,23 +163,24 @@ cards:
   nobody-came:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2022-02-01
     until: 2022-09-30
     opens: true
     past: {member: true, called: true, stayed_away: [RUS, BLR]}
-    when: 'fired(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers" and not by_ballot(CSTO, use_of_force)'
-    once: true
+    if: 'fired(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers" and not by_ballot(CSTO, use_of_force)'
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
     title: "Nobody came"
-    text: "In January you called the alliance, and no soldier came. Any one member can stop troops from being sent. You can try to end that veto, or conclude that the treaty is worth little and look to Beijing and Ankara."
+    text: >-
+      In January you called the alliance, and no soldier came. Any one member can stop troops from being sent. You can try to end
+      that veto, or conclude that the treaty is worth little and look to Beijing and Ankara.
     stake: "Mend the alliance, or outgrow it"
     answers:
       mend:
         title: "Propose majority voting on troops"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council."
@@ -184,7 +189,7 @@ cards:
             - propose_amendment: {organisation: CSTO, by: KAZ, set: {votes: {use_of_force: majority}}}
       say:
         title: "Say it aloud, and find other friends"
-        act: talk
+        icon: talk
         works:
           says: "You are closer to Beijing and Ankara, and much closer to the door. Moscow resents it."
           narrative: "Kazakhstan, left without help in January, turned to Beijing and Ankara"
@@ -197,7 +202,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.15}
       smile:
         title: "Smile for the photograph"
-        act: talk
+        icon: talk
         works:
           says: "You let it pass. Moscow owes you for your silence."
           narrative: "{leader} passed over the alliance's failure to help in silence"
@@ -210,22 +215,23 @@ cards:
   the-guests-have-gone:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2022-02-01
     until: 2022-12-31
     past: {member: true, came: [RUS]}
-    when: "fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022) and not by_ballot(CSTO, use_of_force)"
-    once: true
+    if: "fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022) and not by_ballot(CSTO, use_of_force)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: secretary general}
     title: "The January precedent"
-    text: "Allied troops came to you in January because every member agreed. Moscow would like a majority to be enough next time, which would end your veto too. Your diplomats fear the next visit, and would cut every mandate to two weeks."
+    text: >-
+      Allied troops came to you in January because every member agreed. Moscow would like a majority to be enough next time, which
+      would end your veto too. Your diplomats fear the next visit, and would cut every mandate to two weeks.
     stake: "How easily troops come, and how soon they go"
     answers:
       rule:
         title: "Propose majority voting on troops"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Your amendment is before the council. It repays part of what you owe Moscow."
@@ -236,7 +242,7 @@ cards:
             - shift: {debt: [KAZ, RUS], by: -0.2}
       limit:
         title: "Propose mandates of fourteen days"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Your amendment is before the council. Moscow finds it ungrateful."
@@ -247,7 +253,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.12}
       thanks:
         title: "Pay for the airlift, and change nothing"
-        act: money
+        icon: money
         costs: {treasury: 1}
         works:
           says: "You have paid the bill, and owe Moscow a little less."
@@ -260,22 +266,23 @@ cards:
   names-of-the-dead:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2022-02-01
     until: 2022-10-31
     past: {dead: 30}
-    when: "fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022)"
-    once: true
+    if: "fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022)"
     presumes: "fact(alliance)"
     place: Almaty
     speaker: {office: minister}
     title: "The names of the dead"
-    text: "{dead} people died in January, and their families want the list published. It would show that hardly any were foreign terrorists. That is awkward: you blamed an attack from abroad, and Moscow has repeated it ever since."
+    text: >-
+      {dead} people died in January, and their families want the list published. It would show that hardly any were foreign
+      terrorists. That is awkward: you blamed an attack from abroad, and Moscow has repeated it ever since.
     stake: "The truth, or the official story"
     answers:
       read:
         title: "Publish every name"
-        act: home
+        icon: home
         costs: {influence: 1}
         works:
           says: "The story of a foreign attack is dead. Your people think more of you and less of the alliance."
@@ -287,7 +294,7 @@ cards:
             - shift: {affinity: [KAZ, USA], by: 0.06}
       sealed:
         title: "Keep to the story of foreign terrorists"
-        act: talk
+        icon: talk
         works:
           says: "Moscow is obliged to you. The families still come every Monday."
           narrative: "Kazakhstan withheld the names of January's dead, and kept to its story of foreign terrorists"
@@ -297,7 +304,7 @@ cards:
             - shift: {opinion: [KAZ, CSTO], by: 0.03}
       pay:
         title: "Pay pensions, and publish nothing"
-        act: money
+        icon: money
         costs: {treasury: 2}
         works:
           says: "Policemen's widows and rioters' mothers share a queue. The country is calmer."
@@ -310,21 +317,22 @@ cards:
   an-empty-desk-in-taraz:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2022-02-01
     until: 2022-08-31
     past: {answered: {the-order: hold}}
-    when: "not crisis_open(kazakhstan_2022)"
-    once: true
+    if: "not crisis_open(kazakhstan_2022)"
     place: Taraz
-    speaker: {office: envoy, called: "Teacher in Taraz", line: "He had gone for bread. It was his turn."}
+    speaker: {office: envoy, title: "Teacher in Taraz", line: "He had gone for bread. It was his turn."}
     title: "An empty desk"
-    text: "Your order to fire without warning is still in force. A school class in Taraz has written to you about its empty desk. Putting the patrol on trial would satisfy them and the West. Your officers say that they only obeyed you."
+    text: >-
+      Your order to fire without warning is still in force. A school class in Taraz has written to you about its empty desk.
+      Putting the patrol on trial would satisfy them and the West. Your officers say that they only obeyed you.
     stake: "Justice, or an army that obeys next time"
     answers:
       court:
         title: "Put the patrol on trial"
-        act: law
+        icon: law
         works:
           says: "Your order is read out in evidence. Washington approves; the army will be slower next time."
           narrative: "Kazakhstan put on trial a patrol that had fired on civilians in Taraz"
@@ -334,7 +342,7 @@ cards:
             - shift: {affinity: [KAZ, USA], by: 0.08}
       answer:
         title: "Grant the soldiers an amnesty"
-        act: arms
+        icon: arms
         works:
           says: "The army trusts you more. The class has not written again."
           narrative: "Kazakhstan amnestied the soldiers who had fired on civilians"
@@ -347,23 +355,24 @@ cards:
   a-word-on-the-war:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2022-03-01
     until: 2022-08-31
     opens: true
     past: {member: true}
-    when: "crisis_open(ukraine_2022)"
-    once: true
+    if: "crisis_open(ukraine_2022)"
     presumes: "fact(allies) and fact(russian-ally)"
     place: Moscow
     speaker: {office: ambassador, of: RUS, line: "You were alone in January. We admired it. Now we call."}
     title: "Moscow wants a battalion"
-    text: "Russia has invaded Ukraine and would like five hundred of your engineers behind its front. The treaty does not oblige you. Sending them would put Moscow in your debt and cost you the West, which buys your oil."
+    text: >-
+      Russia has invaded Ukraine and would like five hundred of your engineers behind its front. The treaty does not oblige you.
+      Sending them would put Moscow in your debt and cost you the West, which buys your oil.
     stake: "Your ally, or your customers"
     answers:
       battalion:
         title: "Send the battalion"
-        act: arms
+        icon: arms
         works:
           says: "Moscow owes you a great deal. Washington and Kyiv count you as its accomplice."
           narrative: "Kazakhstan sent a battalion of engineers to support Russia's war"
@@ -376,7 +385,7 @@ cards:
             - shift: {opinion: [KAZ, CSTO], by: -0.08}
       rations:
         title: "Send medicine to both sides instead"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         works:
           says: "Kyiv is grateful. Moscow had not asked for aspirin."
@@ -386,7 +395,7 @@ cards:
             - shift: {affinity: [KAZ, UKR], by: 0.05}
       form:
         title: "Refuse in public"
-        act: talk
+        icon: talk
         works:
           says: "Washington is warmer, and so are your people. Moscow resents it."
           narrative: "{leader} publicly refused Russia troops for its war"
@@ -397,7 +406,7 @@ cards:
       january:
         title: "Remind Moscow that it did not come"
         past: {called: true, stayed_away: [RUS]}
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Moscow has no ground to resent this refusal. Washington is warmer."
@@ -414,20 +423,21 @@ cards:
   the-pipeline-is-shut:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2022-04-01
     until: 2023-06-30
-    when: "crisis_open(ukraine_2022) and grievance(RUS, KAZ) > 0.03"
-    once: true
+    if: "crisis_open(ukraine_2022) and grievance(RUS, KAZ) > 0.03"
     place: Novorossiysk
     speaker: {office: minister of energy}
     title: "The pipeline is shut"
-    text: "Four fifths of your oil exports leave through Russia's port of Novorossiysk. Since you displeased Moscow, the port has suffered a storm, then old mines, then paperwork. A route across the Caspian would cost dearly, and free you for good."
+    text: >-
+      Four fifths of your oil exports leave through Russia's port of Novorossiysk. Since you displeased Moscow, the port has
+      suffered a storm, then old mines, then paperwork. A route across the Caspian would cost dearly, and free you for good.
     stake: "Who controls your income"
     answers:
       baku:
         title: "Build up the route through Baku"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "You depend much less on Russia, and are closer to Azerbaijan. Armenia has noticed."
@@ -438,7 +448,7 @@ cards:
             - shift: {grievance: [ARM, KAZ], by: 0.08}
       moscow:
         title: "Promise Moscow your next vote"
-        act: talk
+        icon: talk
         promise: {to: RUS, give: support, months: 12}
         works:
           says: "Moscow's resentment fades, like the storm. You have promised to back its next motion."
@@ -448,7 +458,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: -0.15}
       ahead:
         title: "Sell next year's oil to China"
-        act: money
+        icon: money
         costs: {treasury: -1}
         works:
           says: "The money is here. You depend a little less on Russia, and more on China."
@@ -463,21 +473,24 @@ cards:
   a-question-on-a-stage:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: trust
-    comes: 2022-06-17
-    when: "crisis_open(ukraine_2022)"
+    meter: trust
+    at: 2022-06-17
+    if: "crisis_open(ukraine_2022)"
     place: capital
     speaker: {office: foreign minister}
     title: "A question on a stage"
-    text: "At a forum in St Petersburg, seated beside Russia's president, you are asked whether you will recognise the republics of Donetsk and Luhansk. Your own north has many Russian speakers, and the broadcast is live."
+    text: >-
+      At a forum in St Petersburg, seated beside Russia's president, you are asked whether you will recognise the republics of
+      Donetsk and Luhansk. Your own north has many Russian speakers, and the broadcast is live.
     stake: "Borders, including yours"
     answers:
       refuse:
         title: "Say no, to his face"
-        act: talk
+        icon: talk
         works:
           says: "The clip is on every phone at home. Beijing and Washington approve. Moscow resents it deeply."
-          narrative: "{leader} told Russia's president on live television that Kazakhstan would not recognise the Donbas republics"
+          narrative: >-
+            {leader} told Russia's president on live television that Kazakhstan would not recognise the Donbas republics
           home: 7
           do:
             - shift: {grievance: [RUS, KAZ], by: 0.2}
@@ -486,7 +499,7 @@ cards:
             - shift: {cohesion: CSTO, by: -0.04}
       evade:
         title: "Talk about something else for ten minutes"
-        act: talk
+        icon: talk
         works:
           says: "Moscow is mollified. Washington wonders where you stand."
           narrative: "{leader} evaded a public question on recognising the Donbas republics"
@@ -496,7 +509,7 @@ cards:
             - shift: {affinity: [KAZ, USA], by: -0.05}
       side:
         title: "Say that Russia has a case"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow owes you a great deal. Your people and Washington are alarmed."
           narrative: "{leader} publicly allowed that Russia had a case in the Donbas"
@@ -510,21 +523,22 @@ cards:
   water-for-taraz:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2022-06-01
     until: 2023-09-30
-    when: "present(KGZ) and month >= 5 and month <= 9"
-    once: true
+    if: "present(KGZ) and month >= 5 and month <= 9"
     presumes: "fact(alliance) and fact(allies)"
     place: Taraz
     speaker: {office: minister}
     title: "Water for Taraz"
-    text: "The fields round Taraz are drying out, and the reservoir that waters them is in Kyrgyzstan. Bishkek is short of electricity and sends its lorries through your customs. You can pay for the water, or squeeze it out."
+    text: >-
+      The fields round Taraz are drying out, and the reservoir that waters them is in Kyrgyzstan. Bishkek is short of electricity
+      and sends its lorries through your customs. You can pay for the water, or squeeze it out.
     stake: "A harvest, and a vote in the council"
     answers:
       light:
         title: "Offer electricity for water"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         works:
           says: "Bishkek owes you a favour, which counts when you need its vote."
@@ -535,7 +549,7 @@ cards:
             - shift: {affinity: [KAZ, KGZ], by: 0.08}
       lorries:
         title: "Hold Kyrgyz lorries at the border"
-        act: law
+        icon: law
         order: {kind: press, option: trade_ban, whom: KGZ, value: 0.3}
         works:
           says: "The queue is ten kilometres long. Your farmers cheer; Bishkek will remember it."
@@ -547,19 +561,23 @@ cards:
   two-allies-shoot:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: trust
-    comes: 2022-09-16
-    when: "crisis_open(kyrgyz_tajik_sept_2022) and member(KAZ, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO) and not troops_allowed(CSTO, quarrel)"
+    meter: trust
+    at: 2022-09-16
+    if: >-
+      crisis_open(kyrgyz_tajik_sept_2022) and member(KAZ, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO) and not
+      troops_allowed(CSTO, quarrel)
     presumes: "fact(alliance) and fact(allies)"
     place: Batken
     speaker: {office: foreign minister}
     title: "Two allies at war"
-    text: "Kyrgyzstan and Tajikistan, both your allies, are shelling each other's villages. For a quarrel between members the charter offers only observers. If Moscow does not lead, you could, and both would remember how."
+    text: >-
+      Kyrgyzstan and Tajikistan, both your allies, are shelling each other's villages. For a quarrel between members the charter
+      offers only observers. If Moscow does not lead, you could, and both would remember how.
     stake: "Who leads in Central Asia"
     answers:
       mediate:
         title: "Mediate, without Moscow"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "The fighting slackens. Both owe you a favour, and Moscow feels passed over."
@@ -571,7 +589,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.05}
       clause:
         title: "Propose peacekeepers for such quarrels"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Your amendment is before the council. Dushanbe takes it personally."
@@ -581,7 +599,7 @@ cards:
             - shift: {grievance: [TJK, KAZ], by: 0.1}
       quiet:
         title: "Call on both sides to show restraint"
-        act: talk
+        icon: talk
         works:
           says: "Bishkek had expected more of a neighbour. The alliance is looser."
           narrative: "Kazakhstan merely urged restraint on Kyrgyzstan and Tajikistan"
@@ -593,19 +611,21 @@ cards:
   yerevan-calls:
     bookmark: bloody-january
     seats: [KAZ, KGZ]
-    calls: trust
-    comes: 2022-09-13
-    when: "crisis_open(armenia_sept_2022) and member(ARM, CSTO) and member(me, CSTO)"
+    meter: trust
+    at: 2022-09-13
+    if: "crisis_open(armenia_sept_2022) and member(ARM, CSTO) and member(me, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: Yerevan
     speaker: {office: ambassador, of: ARM}
     title: "An ally, and a brother nation"
-    text: "Azerbaijan is shelling towns inside Armenia. Armenia is your ally by treaty; Azerbaijan is your partner in the Organization of Turkic States. Both ambassadors are in your waiting room, at opposite ends of the sofa."
+    text: >-
+      Azerbaijan is shelling towns inside Armenia. Armenia is your ally by treaty; Azerbaijan is your partner in the Organization
+      of Turkic States. Both ambassadors are in your waiting room, at opposite ends of the sofa.
     stake: "Whether Armenia has a reason to stay"
     answers:
       ally:
         title: "Move a statement that names Azerbaijan"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         works:
           says: "Your text is before the council. Armenia owes you; Baku and Ankara are offended."
@@ -619,7 +639,7 @@ cards:
             - shift: {grievance_with: [ARM, CSTO], by: -0.08}
       brother:
         title: "Rule out sending troops, in public"
-        act: talk
+        icon: talk
         works:
           says: "Baku and Ankara are pleased. Armenia is a step closer to leaving."
           narrative: "{state} publicly ruled out sending troops to Armenia"
@@ -631,7 +651,7 @@ cards:
             - shift: {grievance_with: [ARM, CSTO], by: 0.12}
       tents:
         title: "Send tents, and say nothing"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         works:
           says: "Armenia thanks you for the tents, and thinks a little less of the alliance."
@@ -644,20 +664,21 @@ cards:
   a-guest-from-beijing:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2022-09-01
     until: 2023-06-30
-    when: "affinity(KAZ, CHN) > 0"
-    once: true
+    if: "affinity(KAZ, CHN) > 0"
     place: capital
     speaker: {office: envoy, of: CHN}
     title: "A guest from Beijing"
-    text: "China offers public support for your borders, which everyone will read as a warning to Moscow. It wants a second railway and long leases along the line. Your farmers have rioted over land leases before."
+    text: >-
+      China offers public support for your borders, which everyone will read as a warning to Moscow. It wants a second railway and
+      long leases along the line. Your farmers have rioted over land leases before.
     stake: "A second protector"
     answers:
       lease:
         title: "Grant the railway and the leases"
-        act: pledge
+        icon: pledge
         costs: {treasury: -2}
         works:
           says: "You lean on China now, and less on Russia. Moscow and your farmers both resent it."
@@ -670,7 +691,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.1}
       rails:
         title: "Build the railway with your own money"
-        act: money
+        icon: money
         costs: {treasury: 2}
         works:
           says: "You are closer to China and a little freer of Russia. The land stays yours."
@@ -680,7 +701,7 @@ cards:
             - shift: {dependence: [KAZ, RUS], by: -0.04}
       tea:
         title: "Thank him, and show him the river"
-        act: talk
+        icon: talk
         works:
           says: "Beijing is cooler. Moscow is reassured."
           narrative: "Kazakhstan declined China's offer to stand behind its borders"
@@ -692,20 +713,21 @@ cards:
   minus-thirty:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2022-12-01
     until: 2023-03-31
-    when: "affinity(KAZ, RUS) > 0.2"
-    once: true
+    if: "affinity(KAZ, RUS) > 0.2"
     place: Ekibastuz
     speaker: {office: minister of energy}
     title: "Minus thirty"
-    text: "The heating plant at Ekibastuz has failed at thirty below zero, and the others are just as old. Russia, which has gas to spare, proposes a gas union. It would be cheap, and the tap would be in Moscow."
+    text: >-
+      The heating plant at Ekibastuz has failed at thirty below zero, and the others are just as old. Russia, which has gas to
+      spare, proposes a gas union. It would be cheap, and the tap would be in Moscow.
     stake: "Warm homes, and who holds the tap"
     answers:
       union:
         title: "Join the gas union"
-        act: pledge
+        icon: pledge
         works:
           says: "The north is warm. You depend much more on Russia, and will feel it in every vote."
           narrative: "Kazakhstan joined a gas union with Russia after its heating had failed in midwinter"
@@ -715,7 +737,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: -0.1}
       rebuild:
         title: "Rebuild the plants yourself"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "It costs a fortune. The country is steadier and a little freer of Russia."
@@ -729,20 +751,21 @@ cards:
   a-bailiff-at-the-launch-pad:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2023-03-01
     opens: true
-    when: "base_open(baikonur)"
-    once: true
+    if: "base_open(baikonur)"
     place: Baikonur
     speaker: {office: minister}
     title: "A bailiff at the launch pad"
-    text: "Russia's space agency owes you two billion roubles, and your bailiff has impounded its property at Baikonur. The lease of the cosmodrome and the missile ranges is your strongest tie to Moscow. Your ministers ask how far you want to go."
+    text: >-
+      Russia's space agency owes you two billion roubles, and your bailiff has impounded its property at Baikonur. The lease of
+      the cosmodrome and the missile ranges is your strongest tie to Moscow. Your ministers ask how far you want to go.
     stake: "Russia's foothold in your country"
     answers:
       end:
         title: "End the lease"
-        act: law
+        icon: law
         costs: {influence: 3, treasury: 2}
         works:
           says: "Russia's ranges are closed and the rent is lost. Moscow will not forgive it soon."
@@ -755,7 +778,7 @@ cards:
             - shift: {dependence: [KAZ, RUS], by: -0.08}
       crane:
         title: "Auction what the bailiff has seized"
-        act: money
+        icon: money
         costs: {treasury: -1}
         works:
           says: "You have your money, and somebody has a rocket crane. Moscow resents it."
@@ -764,7 +787,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.12}
       forgive:
         title: "Forgive the debt"
-        act: talk
+        icon: talk
         works:
           says: "Moscow owes you a favour instead of money."
           narrative: "Kazakhstan forgave the debt of Russia's space agency"
@@ -776,19 +799,20 @@ cards:
   two-million-antelopes:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2023-01-01
     minor: true
-    once: true
     place: Uralsk
-    speaker: {office: minister, called: "Farmer in the west", line: "They eat standing. Then they lie down on what is left."}
+    speaker: {office: minister, title: "Farmer in the west", line: "They eat standing. Then they lie down on what is left."}
     title: "Two million antelopes"
-    text: "Twenty years ago only twenty thousand saiga were left. Protection has worked: two million are now eating their way across the wheat of the west. The farmers want rifles or compensation."
+    text: >-
+      Twenty years ago only twenty thousand saiga were left. Protection has worked: two million are now eating their way across
+      the wheat of the west. The farmers want rifles or compensation.
     stake: "The price of a success"
     answers:
       shoot:
         title: "Sell hunting permits"
-        act: law
+        icon: law
         costs: {treasury: -1}
         works:
           says: "The treasury gains. A film star has cried about you."
@@ -796,7 +820,7 @@ cards:
           home: -3
       pay:
         title: "Pay for the wheat"
-        act: money
+        icon: money
         costs: {treasury: 1}
         works:
           says: "Going by the claims, the saiga ate more than was sown."
@@ -809,21 +833,22 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: trust
+    meter: trust
     until: 2022-01-31
     opens: true
-    when: "crisis_open(kazakhstan_2022) and member(KAZ, CSTO)"
-    once: true
+    if: "crisis_open(kazakhstan_2022) and member(KAZ, CSTO)"
     presumes: "fact(alliance)"
     place: Almaty
     speaker: {office: commander}
     title: "Your terms for Kazakhstan"
-    text: "Kazakhstan's government is fighting a rising and may need the alliance's troops. It fears that yours would never leave. You can reassure it, or name a price while it cannot refuse. Your general has packed for a whole season."
+    text: >-
+      Kazakhstan's government is fighting a rising and may need the alliance's troops. It fears that yours would never leave. You
+      can reassure it, or name a price while it cannot refuse. Your general has packed for a whole season.
     stake: "Gratitude, or leverage"
     answers:
       day:
         title: "Offer help without conditions"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         works:
           says: "Kazakhs think better of Russia and of the alliance. You have asked for nothing."
@@ -834,7 +859,7 @@ cards:
             - shift: {credibility: CSTO, by: 0.03}
       stay:
         title: "Make clear that help has a price"
-        act: talk
+        icon: talk
         works:
           says: "Kazakhstan is in your debt, and resents it."
           narrative: "Russia made clear to Kazakhstan that its help would have a price"
@@ -845,7 +870,7 @@ cards:
             - shift: {opinion: [KAZ, CSTO], by: -0.08}
       needed:
         title: "Say nothing, and ready the aircraft"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         works:
           says: "Your troops are ready to move sooner."
@@ -858,21 +883,22 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: threat
+    meter: threat
     since: 2022-01-01
     until: 2022-02-15
     opens: true
-    when: "disputed(RUS, UKR) and not fired(ukraine_2022)"
-    once: true
+    if: "disputed(RUS, UKR) and not fired(ukraine_2022)"
     place: capital
     speaker: {office: foreign minister}
     title: "Talks in Geneva"
-    text: "You have demanded that NATO withdraw to where it stood in 1997. Washington refuses, but offers limits on missiles and exercises. Your army is gathering near Ukraine. A small bargain now would let you send it home without losing face."
+    text: >-
+      You have demanded that NATO withdraw to where it stood in 1997. Washington refuses, but offers limits on missiles and
+      exercises. Your army is gathering near Ukraine. A small bargain now would let you send it home without losing face.
     stake: "A way back from the brink"
     answers:
       second:
         title: "Take the talks on missiles"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Relations with Washington improve. In February you will have something to call a victory."
@@ -883,7 +909,7 @@ cards:
             - shift: {boldness: RUS, by: -0.1}
       all:
         title: "Demand all of it or nothing"
-        act: talk
+        icon: talk
         works:
           says: "Relations with Washington worsen. Backing down will now cost you more."
           narrative: "Russia rejected a partial deal and insisted that NATO withdraw to its lines of 1997"
@@ -893,7 +919,7 @@ cards:
             - shift: {boldness: RUS, by: 0.1}
       exercise:
         title: "Drill the army while they read"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         works:
           says: "Your army is readier. Ukraine, forewarned, is readier too."
@@ -908,19 +934,23 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: threat
-    comes: 2022-02-21
-    when: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled" and affinity(RUS, UKR) < 0.2 and not member(UKR, NATO) and not flag(no-order-of-february)'
+    meter: threat
+    at: 2022-02-21
+    if: >-
+      fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled" and affinity(RUS, UKR) < 0.2 and
+      not member(UKR, NATO) and not flag(no-order-of-february)
     presumes: "fact(alliance) and fact(allies)"
     place: Moscow
     speaker: {office: chief of staff, line: "Three days. A week, if they are rude."}
     title: "The order to invade"
-    text: "190,000 men stand at Ukraine's border. The plan ends with a parade and has no page for a long war. A war would tie down the army on which your allies rely, and none of them has been asked. Calling it off would humiliate you."
+    text: >-
+      190,000 men stand at Ukraine's border. The plan ends with a parade and has no page for a long war. A war would tie down the
+      army on which your allies rely, and none of them has been asked. Calling it off would humiliate you.
     stake: "A war, and the alliance behind you"
     answers:
       sign:
         title: "Sign the order"
-        act: arms
+        icon: arms
         works:
           says: "The invasion is set for 24 February. Your allies will learn of it from the news, and resent that."
           narrative: "{leader} signed the order to invade Ukraine, without telling the allies"
@@ -933,7 +963,7 @@ cards:
             - shift: {cohesion: CSTO, by: -0.05}
       barracks:
         title: "Send the army back to barracks"
-        act: home
+        icon: home
         works:
           says: "There will be no invasion. Your hawks call it surrender, and your hold on power is weaker."
           narrative: "{leader} called off the invasion of Ukraine"
@@ -946,7 +976,7 @@ cards:
       letter:
         title: "Declare victory in Geneva, and stand down"
         past: {answered: {a-treaty-signed-by-one: second}}
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "There will be no invasion. Television explains that this was always the plan."
@@ -962,19 +992,21 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: threat
-    comes: 2022-03-30
+    meter: threat
+    at: 2022-03-30
     past: {stands: [kyiv]}
-    when: "crisis_open(ukraine_2022)"
+    if: "crisis_open(ukraine_2022)"
     place: Istanbul
     speaker: {office: envoy, of: TUR, line: "I have ordered lunch for both. Neither has left yet."}
     title: "A draft from Istanbul"
-    text: "Kyiv has not fallen. In Istanbul its negotiators offer neutrality if you withdraw to the lines of February. Guarantees are still unsettled, so the draft may fail. Your generals ask for another month; your television has promised victory."
+    text: >-
+      Kyiv has not fallen. In Istanbul its negotiators offer neutrality if you withdraw to the lines of February. Guarantees are
+      still unsettled, so the draft may fail. Your generals ask for another month; your television has promised victory.
     stake: "The last cheap way out"
     answers:
       lines:
         title: "Accept the draft"
-        act: talk
+        icon: talk
         costs: {influence: 3}
         chance: 0.5
         works:
@@ -993,7 +1025,7 @@ cards:
             - shift: {affinity: [RUS, TUR], by: 0.05}
       month:
         title: "Give the generals their month"
-        act: arms
+        icon: arms
         works:
           says: "More of your army is tied down. The generals have asked for a second month."
           narrative: "{leader} passed over a draft peace and gave the generals another month"
@@ -1007,20 +1039,22 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: trust
-    comes: 2022-04-04
+    meter: trust
+    at: 2022-04-04
     past: {stands: [kyiv]}
-    when: "crisis_open(ukraine_2022) and member(KAZ, CSTO)"
+    if: "crisis_open(ukraine_2022) and member(KAZ, CSTO)"
     presumes: "fact(allies)"
     place: Kyiv
     speaker: {office: foreign minister, of: KAZ, line: "We have seen it too. What shall I tell them at home?"}
     title: "The dead of Bucha"
-    text: "Your troops have left Bucha, near Kyiv. Civilians lie dead in the street, some with their hands tied. Your ministry calls it staged; satellite pictures show the bodies there while you held the town. Your allies are asked what they think."
+    text: >-
+      Your troops have left Bucha, near Kyiv. Civilians lie dead in the street, some with their hands tied. Your ministry calls it
+      staged; satellite pictures show the bodies there while you held the town. Your allies are asked what they think.
     stake: "Whether allies can be seen with you"
     answers:
       actors:
         title: "Stand by the denial"
-        act: talk
+        icon: talk
         works:
           says: "In Kazakhstan, Armenia and Kyrgyzstan fewer people want to be your allies."
           narrative: "Russia denied that its troops had killed civilians in Bucha, despite the evidence"
@@ -1031,7 +1065,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: -0.1, lasting: true}
       court:
         title: "Recall the brigade and put it on trial"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "The trial admits the crime. Your army is shaken; Kazakhstan finds it easier to stand beside you."
@@ -1047,21 +1081,22 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: threat
+    meter: threat
     since: 2022-03-01
     past: {fallen: [kyiv]}
-    when: "crisis_open(ukraine_2022)"
-    once: true
+    if: "crisis_open(ukraine_2022)"
     presumes: "fact(alliance) and fact(allies)"
     place: Kyiv
-    speaker: {office: commander, called: "Colonel in the town hall", line: "I was trained for bridges. They ask me about lifts."}
+    speaker: {office: commander, title: "Colonel in the town hall", line: "I was trained for bridges. They ask me about lifts."}
     title: "Holding Kyiv"
-    text: "You hold Kyiv: two million people without water, and officials who have gone home with the keys. A garrison for the city must come from somewhere. The nearest spare troops are those that guard your allies."
+    text: >-
+      You hold Kyiv: two million people without water, and officials who have gone home with the keys. A garrison for the city
+      must come from somewhere. The nearest spare troops are those that guard your allies.
     stake: "An occupation, or an alliance"
     answers:
       curfew:
         title: "Strip the southern garrisons"
-        act: arms
+        icon: arms
         works:
           says: "More of your army is tied down. The alliance is less credible, and Baku bolder."
           narrative: "Russia stripped its southern garrisons to hold Kyiv"
@@ -1071,7 +1106,7 @@ cards:
             - shift: {boldness: AZE, by: 0.1}
       officials:
         title: "Recruit at home, at double pay"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "20,000 more men join the war. Their families had been told that it was over."
@@ -1085,22 +1120,23 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: threat
+    meter: threat
     since: 2022-03-01
     opens: true
     past: {fallen: [kyiv]}
-    when: "crisis_open(ukraine_2022)"
-    once: true
+    if: "crisis_open(ukraine_2022)"
     presumes: "fact(alliance) and fact(allies)"
     place: Lviv
     speaker: {office: foreign minister}
     title: "The war goes on without Kyiv"
-    text: "You have taken Kyiv, but Ukraine's government has moved west and fights on. You could offer a ceasefire while you are ahead. Or you could install a government of your own, which would show your allies what can happen to theirs."
+    text: >-
+      You have taken Kyiv, but Ukraine's government has moved west and fights on. You could offer a ceasefire while you are ahead.
+      Or you could install a government of your own, which would show your allies what can happen to theirs.
     stake: "An end to the war, or a warning to allies"
     answers:
       offer:
         title: "Offer a ceasefire on the present line"
-        act: talk
+        icon: talk
         costs: {influence: 3}
         chance: 0.4
         works:
@@ -1118,7 +1154,7 @@ cards:
             - shift: {affinity: [RUS, TUR], by: 0.05}
       other:
         title: "Appoint an occupation government"
-        act: law
+        icon: law
         works:
           says: "Guarding it ties down more of your army. Kazakhs and Armenians fear the alliance more."
           narrative: "Russia installed an occupation government in Kyiv"
@@ -1134,21 +1170,22 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2022-04-01
     until: 2022-12-31
-    when: "crisis_open(ukraine_2022) and member(KAZ, CSTO) and member(ARM, CSTO)"
-    once: true
+    if: "crisis_open(ukraine_2022) and member(KAZ, CSTO) and member(ARM, CSTO)"
     presumes: "fact(allies)"
     place: capital
-    speaker: {office: envoy, flag: ie, called: "Lessor from Dublin", line: "I have five hundred aeroplanes with you. I miss them."}
+    speaker: {office: envoy, flag: ie, title: "Lessor from Dublin", line: "I have five hundred aeroplanes with you. I miss them."}
     title: "Five hundred leased airliners"
-    text: "Your airlines fly five hundred aircraft that belong to leasing firms, mostly in Dublin, and sanctions require their return. If you keep them, your allies must either impound them or risk sanctions by letting them land."
+    text: >-
+      Your airlines fly five hundred aircraft that belong to leasing firms, mostly in Dublin, and sanctions require their return.
+      If you keep them, your allies must either impound them or risk sanctions by letting them land.
     stake: "Making your allies choose"
     answers:
       keep:
         title: "Keep them, by law"
-        act: law
+        icon: law
         works:
           says: "Russians can still fly. Kazakhstan and Armenia resent being made accomplices."
           narrative: "Russia seized 500 leased airliners, which made its allies accomplices"
@@ -1159,7 +1196,7 @@ cards:
             - shift: {affinity: [RUS, USA], by: -0.05, lasting: true}
       pay:
         title: "Buy out those that fly to your allies"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "Kazakhstan and Armenia are spared the choice, and owe you for it."
@@ -1173,20 +1210,21 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2022-05-01
     until: 2023-06-30
-    when: "crisis_open(ukraine_2022) and member(KAZ, CSTO)"
-    once: true
+    if: "crisis_open(ukraine_2022) and member(KAZ, CSTO)"
     place: Astana
     speaker: {office: ambassador}
     title: "Kazakhstan keeps its distance"
-    text: "Your war makes Kazakhstan nervous about its own north, and it is courting China and the West. Most of its oil leaves through your port at Novorossiysk, where an inspector can always find something."
+    text: >-
+      Your war makes Kazakhstan nervous about its own north, and it is courting China and the West. Most of its oil leaves through
+      your port at Novorossiysk, where an inspector can always find something.
     stake: "Obedience now, or an ally later"
     answers:
       port:
         title: "Close the port for inspection"
-        act: law
+        icon: law
         order: {kind: press, option: trade_ban, whom: KAZ, value: 0.5}
         works:
           says: "Kazakhstan is losing money. It resents you and moves towards China."
@@ -1196,7 +1234,7 @@ cards:
             - shift: {opinion: [KAZ, CSTO], by: -0.08}
       border:
         title: "Reaffirm its borders, and curb your pundits"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         works:
           says: "Kazakhstan is reassured. Your nationalists are not."
@@ -1208,7 +1246,7 @@ cards:
             - shift: {opinion: [KAZ, CSTO], by: 0.06}
       gas:
         title: "Sell it cheap gas"
-        act: money
+        icon: money
         order: {kind: pay, option: price_discount, whom: KAZ, value: 0.3}
         works:
           says: "Kazakhstan depends more on you, and has more reason to vote your way."
@@ -1220,19 +1258,22 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: trust
-    comes: 2022-09-13
-    when: "crisis_open(armenia_sept_2022) and member(ARM, CSTO) and base_open(gyumri)"
+    meter: trust
+    at: 2022-09-13
+    if: "crisis_open(armenia_sept_2022) and member(ARM, CSTO) and base_open(gyumri)"
     presumes: "fact(alliance) and fact(allies)"
     place: Jermuk
     speaker: {office: commander}
     title: "Article 4, by name"
-    text: "Azerbaijan is shelling Jermuk, Goris and Sotk: not disputed Karabakh, but Armenia itself. If the council calls it an attack, Article 4 binds you. You have a regiment at Gyumri, and you need Baku and Ankara for your trade. The other allies are watching."
+    text: >-
+      Azerbaijan is shelling Jermuk, Goris and Sotk: not disputed Karabakh, but Armenia itself. If the council calls it an attack,
+      Article 4 binds you. You have a regiment at Gyumri, and you need Baku and Ankara for your trade. The other allies are
+      watching.
     stake: "Armenia's faith in the treaty"
     answers:
       regiment:
         title: "Send the regiment from Gyumri"
-        act: arms
+        icon: arms
         costs: {treasury: 2, influence: 1}
         works:
           says: "2,500 Russians join the defence. Armenia believes in the treaty again; Baku and Ankara are furious."
@@ -1247,7 +1288,7 @@ cards:
             - shift: {affinity: [RUS, TUR], by: -0.15}
       baku:
         title: "Lean on Baku in private"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "The fighting slackens. You owe Baku a favour, and Armenia has seen nothing of your help."
@@ -1258,7 +1299,7 @@ cards:
             - shift: {grievance_with: [ARM, CSTO], by: 0.05}
       delegation:
         title: "Say that the border is unclear"
-        act: talk
+        icon: talk
         works:
           says: "Baku is grateful, and bolder. Armenia is much closer to leaving."
           narrative: "Russia answered the attack on Armenia by calling its border unclear"
@@ -1273,19 +1314,21 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: trust
-    comes: 2022-09-16
-    when: "crisis_open(kyrgyz_tajik_sept_2022) and member(KGZ, CSTO) and member(TJK, CSTO)"
+    meter: trust
+    at: 2022-09-16
+    if: "crisis_open(kyrgyz_tajik_sept_2022) and member(KGZ, CSTO) and member(TJK, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: Batken
     speaker: {office: foreign minister}
     title: "Both are your allies"
-    text: "Kyrgyz and Tajik troops are fighting over a road and a water intake. Both countries are your allies, and both presidents are at the same summit as you today. Forcing a truce would use up favours; taking a side would cost you the other."
+    text: >-
+      Kyrgyz and Tajik troops are fighting over a road and a water intake. Both countries are your allies, and both presidents are
+      at the same summit as you today. Forcing a truce would use up favours; taking a side would cost you the other.
     stake: "An alliance whose members shoot at each other"
     answers:
       table:
         title: "Put both at your table tonight"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "The fighting slackens, and Bishkek thinks better of the alliance. You owe Dushanbe."
@@ -1297,8 +1340,8 @@ cards:
             - shift: {cohesion: CSTO, by: 0.04}
       observers:
         title: "Propose peacekeepers for such quarrels"
-        when: "not troops_allowed(CSTO, quarrel)"
-        act: law
+        if: "not troops_allowed(CSTO, quarrel)"
+        icon: law
         costs: {influence: 1}
         works:
           says: "Your amendment is before the council. Dushanbe thinks that you have taken sides."
@@ -1309,7 +1352,7 @@ cards:
             - shift: {grievance_with: [KGZ, CSTO], by: -0.05}
       theirs:
         title: "Say that it is between the two of them"
-        act: talk
+        icon: talk
         works:
           says: "Bishkek asks what the alliance is for."
           narrative: "Russia left Kyrgyzstan and Tajikistan to settle their own quarrel"
@@ -1322,21 +1365,22 @@ cards:
   men-from-osh-in-uniform:
     bookmark: bloody-january
     seats: [RUS]
-    calls: threat
+    meter: threat
     since: 2022-10-01
     until: 2023-12-31
-    when: "crisis_open(ukraine_2022) and fired(mobilisation_2022) and base_open(base-201)"
-    once: true
+    if: "crisis_open(ukraine_2022) and fired(mobilisation_2022) and base_open(base-201)"
     presumes: "fact(allies)"
     place: capital
     speaker: {office: commander}
     title: "The front needs men"
-    text: "Mobilisation has not filled the ranks. The staff sees three sources: your garrisons in Tajikistan and Armenia, migrant workers from Central Asia who want a passport, or a second call-up in your own cities."
+    text: >-
+      Mobilisation has not filled the ranks. The staff sees three sources: your garrisons in Tajikistan and Armenia, migrant
+      workers from Central Asia who want a passport, or a second call-up in your own cities.
     stake: "Who pays for your war"
     answers:
       garrisons:
         title: "Thin out the bases abroad"
-        act: arms
+        icon: arms
         works:
           says: "4,000 men go to the front. Your allies feel unguarded, and Baku is bolder."
           narrative: "Russia thinned out its bases in allied states to fill the front"
@@ -1348,7 +1392,7 @@ cards:
             - shift: {grievance_with: [ARM, CSTO], by: 0.08}
       migrants:
         title: "Press migrants to enlist"
-        act: law
+        icon: law
         costs: {treasury: 1}
         works:
           says: "10,000 men go to the front. Kyrgyzstan and Tajikistan resent every one."
@@ -1361,7 +1405,7 @@ cards:
             - shift: {opinion: [TJK, CSTO], by: -0.08}
       cities:
         title: "Call up your own cities"
-        act: home
+        icon: home
         costs: {treasury: 2}
         works:
           says: "40,000 men go to the front. The war has reached Moscow's kitchens."
@@ -1375,22 +1419,23 @@ cards:
   a-camera-on-the-lachin-road:
     bookmark: bloody-january
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2022-12-13
     until: 2023-09-01
     opens: true
-    when: "base_open(karabakh-peacekeepers) and affinity(ARM, AZE) < 0.2 and member(ARM, CSTO) and not fired(karabakh_2023)"
-    once: true
+    if: "base_open(karabakh-peacekeepers) and affinity(ARM, AZE) < 0.2 and member(ARM, CSTO) and not fired(karabakh_2023)"
     presumes: "fact(alliance)"
     place: Lachin
     speaker: {office: commander}
     title: "Your peacekeepers' road"
-    text: "Azerbaijani activists have blocked the only road to Karabakh, which your peacekeepers are there to keep open. Food is running short behind them. Clearing the road would be easy. Baku would treat it as a hostile act."
+    text: >-
+      Azerbaijani activists have blocked the only road to Karabakh, which your peacekeepers are there to keep open. Food is
+      running short behind them. Clearing the road would be easy. Baku would treat it as a hostile act.
     stake: "Armenia, or Azerbaijan"
     answers:
       clear:
         title: "Clear the road"
-        act: arms
+        icon: arms
         costs: {influence: 2, treasury: 1}
         works:
           says: "Armenians trust the alliance more. Baku is more cautious, and no longer your friend."
@@ -1403,7 +1448,7 @@ cards:
             - shift: {engaged: RUS, by: 0.03}
       watch:
         title: "Stand by and watch"
-        act: talk
+        icon: talk
         works:
           says: "Baku is grateful, and bolder. Armenia blames you by name."
           narrative: "Russian peacekeepers stood by while Azerbaijan blockaded the Lachin road"
@@ -1415,7 +1460,7 @@ cards:
             - shift: {boldness: AZE, by: 0.1}
       leave:
         title: "Withdraw the peacekeepers"
-        act: law
+        icon: law
         works:
           says: "Your post in Karabakh is closed. Baku is delighted; Armenia feels betrayed."
           narrative: "Russia withdrew its peacekeepers from blockaded Karabakh"
@@ -1432,22 +1477,23 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: trust
+    meter: trust
     since: 2021-06-01
     opens: true
-    when: "member(ARM, CSTO) and grievance_with(ARM, CSTO) > 0.42"
-    once: true
+    if: "member(ARM, CSTO) and grievance_with(ARM, CSTO) > 0.42"
     presumes: "fact(alliance)"
     place: Yerevan
     speaker: {office: ambassador}
     title: "Armenia is slipping away"
-    text: "Your ambassador reports that Armenia may freeze its membership. It wants the treaty to cover its border without a ruling, and the weapons that it has paid for. You could also remind it who sells it gas."
+    text: >-
+      Your ambassador reports that Armenia may freeze its membership. It wants the treaty to cover its border without a ruling,
+      and the weapons that it has paid for. You could also remind it who sells it gas.
     stake: "Six members, or five"
     answers:
       border:
         title: "Propose troops for border attacks"
-        when: "not troops_allowed(CSTO, border)"
-        act: law
+        if: "not troops_allowed(CSTO, border)"
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council. Armenia is less bitter; Baku is offended."
@@ -1459,7 +1505,7 @@ cards:
             - shift: {affinity: [RUS, AZE], by: -0.15, lasting: true}
       arms:
         title: "Deliver the weapons from your own stocks"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "Armenia is better armed and less bitter. Your own army goes short."
@@ -1471,7 +1517,7 @@ cards:
             - shift: {dependence: [ARM, RUS], by: 0.05}
       gas:
         title: "Cut its gas"
-        act: money
+        icon: money
         order: {kind: press, option: gas_cut, whom: ARM, value: 0.5}
         works:
           says: "Armenia learns what depending on you means, and resents it."
@@ -1483,19 +1529,21 @@ cards:
   the-cook-turns-round:
     bookmark: bloody-january
     seats: [RUS]
-    calls: home
-    comes: 2023-06-25
-    when: "fired(wagner_2023)"
+    meter: home
+    at: 2023-06-25
+    if: "fired(wagner_2023)"
     presumes: "fact(alliance) and fact(allies)"
     place: Rostov-on-Don
     speaker: {office: chief of staff, line: "He had two hundred kilometres to go. The road is very good."}
     title: "After the mutiny"
-    text: "The Wagner mercenaries took Rostov and drove towards Moscow. Their chief, once your caterer, still has 25,000 men. Belarus is willing to take them off your hands, and will not let you forget it."
+    text: >-
+      The Wagner mercenaries took Rostov and drove towards Moscow. Their chief, once your caterer, still has 25,000 men. Belarus
+      is willing to take them off your hands, and will not let you forget it.
     stake: "Your authority, at home and among allies"
     answers:
       minsk:
         title: "Let them go to Belarus"
-        act: talk
+        icon: talk
         works:
           says: "Russia is calmer. You owe Minsk a great deal, and your allies have seen you bargain."
           narrative: "Russia let the Wagner mutineers go to Belarus"
@@ -1506,7 +1554,7 @@ cards:
             - shift: {stability: RUS, by: 0.03}
       contract:
         title: "Buy his men, one contract at a time"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "Your army gains hardened soldiers, at their price."
@@ -1516,7 +1564,7 @@ cards:
             - shift: {stability: RUS, by: 0.02}
       clause:
         title: "Demand an end to the allies' veto on troops"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council. Kazakhstan does not want your quarrels."
@@ -1531,19 +1579,21 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: trust
-    comes: 2022-03-01
-    when: "flag(no-order-of-february) and member(ARM, CSTO)"
+    meter: trust
+    at: 2022-03-01
+    if: "flag(no-order-of-february) and member(ARM, CSTO)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: commander}
     title: "An army with time to spare"
-    text: "The army that did not invade Ukraine is home, trained and idle. The staff proposes to use it on the alliance: a brigade on Armenia's border, or joint drills with everybody. The finance ministry proposes to stop paying for it."
+    text: >-
+      The army that did not invade Ukraine is home, trained and idle. The staff proposes to use it on the alliance: a brigade on
+      Armenia's border, or joint drills with everybody. The finance ministry proposes to stop paying for it.
     stake: "What peace is good for"
     answers:
       armenia:
         title: "Guard Armenia's border"
-        act: arms
+        icon: arms
         costs: {treasury: 3, influence: 1}
         works:
           says: "Armenia is readier and trusts the alliance more. Baku is warier, and hostile."
@@ -1557,7 +1607,7 @@ cards:
             - shift: {engaged: RUS, by: 0.05}
       drills:
         title: "Train the joint force properly"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         works:
           says: "The allied contingents work much better together."
@@ -1567,7 +1617,7 @@ cards:
             - shift: {credibility: CSTO, by: 0.04}
       save:
         title: "Cut the budget and raise pensions"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "Pensioners are pleased. The army is less ready."
@@ -1581,20 +1631,21 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: threat
+    meter: threat
     since: 2022-07-01
-    when: "flag(no-order-of-february) and disputed(RUS, UKR) and not at_war(RUS, UKR)"
-    once: true
+    if: "flag(no-order-of-february) and disputed(RUS, UKR) and not at_war(RUS, UKR)"
     presumes: "fact(alliance) and fact(allies)"
     place: edge
     speaker: {office: foreign minister}
     title: "The line in the Donbas"
-    text: "There was no invasion, but the old front in the Donbas still ties down your troops and worries your allies. Paris and Berlin propose a withdrawal of heavy guns. Your nationalists want the two republics recognised by the whole alliance."
+    text: >-
+      There was no invasion, but the old front in the Donbas still ties down your troops and worries your allies. Paris and Berlin
+      propose a withdrawal of heavy guns. Your nationalists want the two republics recognised by the whole alliance.
     stake: "A frozen war, and nervous allies"
     answers:
       guns:
         title: "Pull back the guns"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Relations with Kyiv thaw a little. Your army is freer, and Kazakhstan calmer."
@@ -1607,7 +1658,7 @@ cards:
             - shift: {affinity: [KAZ, RUS], by: 0.05}
       recognise:
         title: "Ask the allies to recognise the republics"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Your request is before the council. Kazakhstan thinks of its own north."
@@ -1622,21 +1673,25 @@ cards:
   a-hundred-and-fifty-men:
     bookmark: bloody-january
     seats: [KGZ]
-    calls: trust
+    meter: trust
     until: 2022-01-31
     opens: true
-    when: "crisis_open(kazakhstan_2022) and member(KGZ, CSTO) and member(KAZ, CSTO)"
-    once: true
+    if: "crisis_open(kazakhstan_2022) and member(KGZ, CSTO) and member(KAZ, CSTO)"
     presumes: "fact(alliance)"
     place: Bishkek
-    speaker: {office: president, called: "Deputy of the opposition", line: "In June 2010 nobody flew. I was there. I have a question."}
+    speaker:
+      office: president
+      title: "Deputy of the opposition"
+      line: "In June 2010 nobody flew. I was there. I have a question."
     title: "Soldiers against neighbours?"
-    text: "Kazakhstan is in revolt, and the alliance may want your soldiers there. Protesters outside parliament recall 2010, when you asked for help and got none. But your trade runs through Kazakhstan, and its government will remember this week."
+    text: >-
+      Kazakhstan is in revolt, and the alliance may want your soldiers there. Protesters outside parliament recall 2010, when you
+      asked for help and got none. But your trade runs through Kazakhstan, and its government will remember this week.
     stake: "A favour from your richest neighbour"
     answers:
       station:
         title: "Put a company on alert, and tell Kazakhstan"
-        act: pledge
+        icon: pledge
         works:
           says: "Your troops are readier to move. Kazakhstan owes you a favour."
           narrative: "Kyrgyzstan put a company on alert for Kazakhstan"
@@ -1646,7 +1701,7 @@ cards:
             - shift: {readiness: KGZ, by: 0.04}
       debate:
         title: "Let parliament debate it at length"
-        act: home
+        icon: home
         works:
           says: "Your people approve. Kazakhstan resents the speeches, and your troops stand down."
           narrative: "Kyrgyzstan let its parliament talk out a request for troops for Kazakhstan"
@@ -1657,7 +1712,7 @@ cards:
             - shift: {readiness: KGZ, by: -0.03}
       buses:
         title: "Send buses for your own citizens"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         works:
           says: "Your people come home. Kazakhstan notes whom you chose to rescue."
@@ -1671,21 +1726,22 @@ cards:
   a-pump-at-golovnoi:
     bookmark: bloody-january
     seats: [KGZ]
-    calls: threat
+    meter: threat
     since: 2022-02-01
     until: 2022-08-31
     opens: true
-    when: "disputed(KGZ, TJK) and not at_war(KGZ, TJK)"
-    once: true
+    if: "disputed(KGZ, TJK) and not at_war(KGZ, TJK)"
     place: Batken
     speaker: {office: commander, line: "Four cameras, one pump. Each films the other camera."}
     title: "The water intake at Golovnoi"
-    text: "Last April dozens of your people died in a clash with Tajikistan over this sluice. Both sides are digging in again. Sharing it would anger Batken but open the way to a border treaty. Turkish drones would prepare you for the next round."
+    text: >-
+      Last April dozens of your people died in a clash with Tajikistan over this sluice. Both sides are digging in again. Sharing
+      it would anger Batken but open the way to a border treaty. Turkish drones would prepare you for the next round.
     stake: "Prepare for peace, or for war"
     answers:
       pump:
         title: "Offer to run the sluice jointly"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Relations with Dushanbe improve. A border treaty has become thinkable."
@@ -1696,7 +1752,7 @@ cards:
             - shift: {affinity: [KGZ, TJK], by: 0.22, lasting: true}
       drones:
         title: "Buy drones in Ankara"
-        act: arms
+        icon: arms
         costs: {treasury: 3}
         works:
           says: "Your army is much readier, and closer to Turkey. Dushanbe is alarmed."
@@ -1708,7 +1764,7 @@ cards:
             - shift: {affinity: [KGZ, TJK], by: -0.1}
       fifth:
         title: "Ask Moscow to warn Dushanbe"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         promise: {to: RUS, give: support, months: 12}
         works:
@@ -1721,20 +1777,21 @@ cards:
   ninety-per-cent-of-a-border:
     bookmark: bloody-january
     seats: [KGZ]
-    calls: threat
+    meter: threat
     since: 2022-06-01
     opens: true
-    when: "disputed(KGZ, TJK) and affinity(KGZ, TJK) > 0.17 and not at_war(KGZ, TJK)"
-    once: true
+    if: "disputed(KGZ, TJK) and affinity(KGZ, TJK) > 0.17 and not at_war(KGZ, TJK)"
     place: Batken
     speaker: {office: envoy, of: TJK}
     title: "A border treaty within reach"
-    text: "Relations with Tajikistan are good enough to draw the border at last. It would mean swapping villages and sharing the road to Vorukh. Governments here have fallen over less, and Dushanbe may still refuse."
+    text: >-
+      Relations with Tajikistan are good enough to draw the border at last. It would mean swapping villages and sharing the road
+      to Vorukh. Governments here have fallen over less, and Dushanbe may still refuse.
     stake: "Peace, for a few villages"
     answers:
       half:
         title: "Offer the swap"
-        act: law
+        icon: law
         costs: {influence: 2}
         chance: judged
         works:
@@ -1754,7 +1811,7 @@ cards:
             - shift: {affinity: [KGZ, TJK], by: 0.05}
       buy:
         title: "Offer it, and rehouse every family"
-        act: money
+        icon: money
         costs: {influence: 2, treasury: 4}
         chance: judged
         works:
@@ -1773,7 +1830,7 @@ cards:
             - shift: {affinity: [KGZ, TJK], by: 0.05}
       whole:
         title: "Give up not one metre"
-        act: home
+        icon: home
         works:
           says: "Batken cheers. Dushanbe concludes that talking is useless."
           narrative: "{leader} refused to give Tajikistan a metre of the disputed border"
@@ -1786,18 +1843,20 @@ cards:
   a-classroom-without-a-wall:
     bookmark: bloody-january
     seats: [KGZ]
-    calls: threat
-    comes: 2022-09-15
-    when: "crisis_open(kyrgyz_tajik_sept_2022)"
+    meter: threat
+    at: 2022-09-15
+    if: "crisis_open(kyrgyz_tajik_sept_2022)"
     place: Batken
     speaker: {office: commander}
     title: "Batken under fire"
-    text: "Tajik armour has crossed the border, and Batken is being shelled. Volunteers are gathering in Bishkek and demanding rifles. They would strengthen the line and make the fighting harder to stop. Your villagers need buses."
+    text: >-
+      Tajik armour has crossed the border, and Batken is being shelled. Volunteers are gathering in Bishkek and demanding rifles.
+      They would strengthen the line and make the fighting harder to stop. Your villagers need buses.
     stake: "Villages, and the peace afterwards"
     answers:
       arm:
         title: "Arm the volunteers"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         works:
           says: "2,000 volunteers join the line. The fighting grows fiercer."
@@ -1809,7 +1868,7 @@ cards:
             - shift: {affinity: [KGZ, TJK], by: -0.15}
       evacuate:
         title: "Evacuate, and fire only in reply"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         works:
           says: "The fighting slackens, and talks stay possible. The volunteers call you a coward."
@@ -1823,19 +1882,21 @@ cards:
   an-exercise-on-monday:
     bookmark: bloody-january
     seats: [KGZ]
-    calls: trust
-    comes: 2022-10-07
-    when: "fired(kyrgyz_tajik_sept_2022) and member(TJK, CSTO) and member(KGZ, CSTO)"
+    meter: trust
+    at: 2022-10-07
+    if: "fired(kyrgyz_tajik_sept_2022) and member(TJK, CSTO) and member(KGZ, CSTO)"
     presumes: "fact(alliance)"
     place: Balykchy
     speaker: {office: secretary general, line: "The exercise is called Indestructible Brotherhood."}
     title: "Indestructible Brotherhood"
-    text: "Next week you are to host the alliance's exercise, Indestructible Brotherhood. Among the guests is the Tajik army, which was here three weeks ago without an invitation. Batken is still burying its dead."
+    text: >-
+      Next week you are to host the alliance's exercise, Indestructible Brotherhood. Among the guests is the Tajik army, which was
+      here three weeks ago without an invitation. Batken is still burying its dead.
     stake: "Your place in the alliance"
     answers:
       cancel:
         title: "Refuse to host it"
-        act: home
+        icon: home
         works:
           says: "Your people approve. You are further from the alliance, and Moscow resents it."
           narrative: "Kyrgyzstan refused to host an allied exercise that would include the Tajik army"
@@ -1847,7 +1908,7 @@ cards:
             - shift: {grievance: [RUS, KGZ], by: 0.1}
       host:
         title: "Offer to host it all the same"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow owes you a favour, and Dushanbe is less hostile. Batken will not forgive it."
           narrative: "Kyrgyzstan agreed to host an allied exercise with the Tajik army that had just attacked it"
@@ -1858,8 +1919,8 @@ cards:
             - shift: {affinity: [KGZ, TJK], by: 0.12}
       clause:
         title: "Demand peacekeepers for such quarrels"
-        when: "not troops_allowed(CSTO, quarrel)"
-        act: law
+        if: "not troops_allowed(CSTO, quarrel)"
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council. Dushanbe knows whom you mean."
@@ -1873,19 +1934,20 @@ cards:
   parcels-from-moscow:
     bookmark: bloody-january
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 2022-04-01
-    when: "crisis_open(ukraine_2022)"
-    once: true
+    if: "crisis_open(ukraine_2022)"
     place: Osh
-    speaker: {office: envoy, called: "Postwoman in a village", line: "I used to bring money. Now some of it comes with a uniform."}
+    speaker: {office: envoy, title: "Postwoman in a village", line: "I used to bring money. Now some of it comes with a uniform."}
     title: "Your workers in Russia's war"
-    text: "A million Kyrgyz work in Russia, and their wages are nearly a third of your economy. Russian recruiters now offer them a passport for a year at the front. The first coffin has come home as freight."
+    text: >-
+      A million Kyrgyz work in Russia, and their wages are nearly a third of your economy. Russian recruiters now offer them a
+      passport for a year at the front. The first coffin has come home as freight.
     stake: "Lives, or remittances"
     answers:
       warn:
         title: "Prosecute those who enlist"
-        act: law
+        icon: law
         works:
           says: "Mothers thank you. Moscow resents it."
           narrative: "Kyrgyzstan began to prosecute citizens who enlisted in Russia's army"
@@ -1896,7 +1958,7 @@ cards:
             - shift: {opinion: [KGZ, CSTO], by: -0.04}
       work:
         title: "Pay for jobs in the south"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "Some workers come home. You depend less on Russia."
@@ -1907,7 +1969,7 @@ cards:
             - shift: {stability: KGZ, by: 0.02}
       quiet:
         title: "Look the other way"
-        act: talk
+        icon: talk
         works:
           says: "Moscow owes you a favour. The families have noticed your silence."
           narrative: "Kyrgyzstan kept silent while Russia recruited its migrants for the front"
@@ -1919,21 +1981,22 @@ cards:
   a-lake-for-a-border:
     bookmark: bloody-january
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 2022-10-15
     until: 2023-01-30
     opens: true
-    when: "disputed(KGZ, UZB)"
-    once: true
+    if: "disputed(KGZ, UZB)"
     place: Uzgen
-    speaker: {office: envoy, called: "Farmer by the reservoir", line: "We dug it. They drink from it. Now they own it?"}
+    speaker: {office: envoy, title: "Farmer by the reservoir", line: "We dug it. They drink from it. Now they own it?"}
     title: "A reservoir for a border"
-    text: "Uzbekistan offers to settle the whole border: it gets the Kempir-Abad reservoir, and you get four times as much pasture. The villages by the water are protesting, and the opposition has joined them."
+    text: >-
+      Uzbekistan offers to settle the whole border: it gets the Kempir-Abad reservoir, and you get four times as much pasture. The
+      villages by the water are protesting, and the opposition has joined them.
     stake: "One neighbour fewer to fear"
     answers:
       jail:
         title: "Sign, and jail the protest leaders"
-        act: law
+        icon: law
         works:
           says: "The dispute with Uzbekistan is over. Washington asks about the prisoners."
           narrative: "Kyrgyzstan ceded a reservoir to settle its border with Uzbekistan, and jailed those who protested"
@@ -1944,7 +2007,7 @@ cards:
             - shift: {affinity: [KGZ, USA], by: -0.06}
       fish:
         title: "Sign, and compensate the villages"
-        act: money
+        icon: money
         costs: {treasury: 3}
         works:
           says: "The dispute with Uzbekistan is over. Two inspectors will count the fish."
@@ -1955,7 +2018,7 @@ cards:
             - shift: {affinity: [KGZ, UZB], by: 0.2, lasting: true}
       map:
         title: "Refuse to sign"
-        act: home
+        icon: home
         works:
           says: "The villages cheer. Tashkent resents it."
           narrative: "Kyrgyzstan refused to cede a reservoir for a border treaty with Uzbekistan"
@@ -1968,21 +2031,22 @@ cards:
   who-opens-the-gate-at-kant:
     bookmark: bloody-january
     seats: [KGZ]
-    calls: trust
+    meter: trust
     since: 2023-02-01
     opens: true
-    when: "base_open(kant)"
-    once: true
+    if: "base_open(kant)"
     presumes: "fact(alliance)"
     place: Kant
     speaker: {office: ambassador, of: RUS}
     title: "The air base at Kant"
-    text: "Russia wants more land for its air base at Kant, and a joint air defence, and offers to write off debt. Some deputies ask what the base has ever done for Kyrgyzstan. Without it, much less would hold you in the alliance."
+    text: >-
+      Russia wants more land for its air base at Kant, and a joint air defence, and offers to write off debt. Some deputies ask
+      what the base has ever done for Kyrgyzstan. Without it, much less would hold you in the alliance.
     stake: "Russia's foothold in your country"
     answers:
       enlarge:
         title: "Grant the land and the air defence"
-        act: pledge
+        icon: pledge
         costs: {treasury: -2}
         works:
           says: "The joint air defence is stronger. You depend more on Moscow, and it owes you."
@@ -1995,7 +2059,7 @@ cards:
             - shift: {grievance_with: [KGZ, CSTO], by: -0.1}
       rent:
         title: "Triple the rent"
-        act: money
+        icon: money
         costs: {treasury: -3}
         works:
           says: "You have the money. Moscow resents it."
@@ -2004,7 +2068,7 @@ cards:
             - shift: {grievance: [RUS, KGZ], by: 0.2}
       close:
         title: "Close the base"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "Kant is closed. You are freer of Russia, and can expect little from it."
@@ -2021,19 +2085,20 @@ cards:
   a-railway-after-twenty-six-years:
     bookmark: bloody-january
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 2022-09-01
-    when: "affinity(KGZ, CHN) > 0"
-    once: true
+    if: "affinity(KGZ, CHN) > 0"
     place: capital
     speaker: {office: envoy, of: CHN}
     title: "A railway from China"
-    text: "After a quarter of a century of talks, China is ready to build a railway across your mountains to Uzbekistan, bypassing Russia. You cannot afford your share. Beijing would lend it, and it already holds much of your debt."
+    text: >-
+      After a quarter of a century of talks, China is ready to build a railway across your mountains to Uzbekistan, bypassing
+      Russia. You cannot afford your share. Beijing would lend it, and it already holds much of your debt.
     stake: "Which giant you depend on"
     answers:
       borrow:
         title: "Borrow, and build"
-        act: pledge
+        icon: pledge
         works:
           says: "You depend less on Russia and much more on China. Moscow has noticed."
           narrative: "Kyrgyzstan borrowed from China to build a railway that bypassed Russia"
@@ -2045,7 +2110,7 @@ cards:
             - shift: {grievance: [RUS, KGZ], by: 0.08}
       gold:
         title: "Pay your share from the gold mine"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "The treasury pays. You depend less on Russia, and owe China nothing new."
@@ -2056,7 +2121,7 @@ cards:
             - shift: {affinity: [KGZ, UZB], by: 0.1, lasting: true}
       wait:
         title: "Order another feasibility study"
-        act: talk
+        icon: talk
         works:
           says: "Moscow is obliged to you. Beijing is tired of you."
           narrative: "Kyrgyzstan pleased Moscow by shelving a railway to China"
@@ -2069,20 +2134,22 @@ cards:
   the-sun-looks-like-a-sunflower:
     bookmark: bloody-january
     seats: [KGZ]
-    calls: home
+    meter: home
     since: 2023-09-01
     until: 2023-12-31
     minor: true
-    once: true
     place: Bishkek
-    speaker: {office: president, called: "Speaker of the parliament", line: "A sunflower turns with the sun. We turn as well."}
+    speaker: {office: president, title: "Speaker of the parliament", line: "A sunflower turns with the sun. We turn as well."}
     title: "The sun looks like a sunflower"
-    text: "On your flag the sun has wavy rays. A deputy has found that it looks like a sunflower, and that this is why the country always turns with somebody. With straight rays it would at last become independent. A tailor has offered to change all flags, at cost price."
+    text: >-
+      On your flag the sun has wavy rays. A deputy has found that it looks like a sunflower, and that this is why the country
+      always turns with somebody. With straight rays it would at last become independent. A tailor has offered to change all
+      flags, at cost price.
     stake: "Forty rays"
     answers:
       straight:
         title: "Straighten the rays"
-        act: law
+        icon: law
         costs: {treasury: 1}
         works:
           says: "They are straight. Strangers take it for a cogwheel."
@@ -2090,7 +2157,7 @@ cards:
           home: 3
       tailor:
         title: "Sell the tailor the contract"
-        act: money
+        icon: money
         costs: {treasury: -1}
         works:
           says: "The treasury gains. The tailor turns out to be the deputy's brother."
@@ -2103,21 +2170,22 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [ARM]
-    calls: trust
+    meter: trust
     until: 2022-01-31
     opens: true
-    when: "crisis_open(kazakhstan_2022) and member(ARM, CSTO) and member(KAZ, CSTO) and chairs(ARM, CSTO)"
-    once: true
+    if: "crisis_open(kazakhstan_2022) and member(ARM, CSTO) and member(KAZ, CSTO) and chairs(ARM, CSTO)"
     presumes: "fact(alliance)"
     place: Yerevan
     speaker: {office: secretary general, line: "You chair us. It is your signature, and their aircraft."}
     title: "You are in the chair"
-    text: "Kazakhstan is in revolt, and you chair the alliance. If Kazakhstan asks for troops, you must announce the answer. You came to power through street protests, and the alliance has never sent you a soldier. This is the moment to name a price."
+    text: >-
+      Kazakhstan is in revolt, and you chair the alliance. If Kazakhstan asks for troops, you must announce the answer. You came
+      to power through street protests, and the alliance has never sent you a soldier. This is the moment to name a price.
     stake: "A favour to call in when you are attacked"
     answers:
       sign:
         title: "Sign a pledge of support to Kazakhstan"
-        act: pledge
+        icon: pledge
         works:
           says: "Kazakhstan and Russia owe you a favour. Your own voters are ashamed of you."
           narrative: "{leader} pledged Armenia's support to Kazakhstan's government"
@@ -2127,8 +2195,8 @@ cards:
             - shift: {debt: [RUS, ARM], by: 0.15}
       minutes:
         title: "Demand troops for border attacks too"
-        when: "not troops_allowed(CSTO, border)"
-        act: law
+        if: "not troops_allowed(CSTO, border)"
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council. Kazakhstan dislikes your timing."
@@ -2138,7 +2206,7 @@ cards:
             - shift: {grievance: [KAZ, ARM], by: 0.08}
       ask:
         title: "Call it Kazakhstan's internal affair"
-        act: talk
+        icon: talk
         works:
           says: "Armenians enjoy the revenge. Kazakhstan and Moscow will remember it."
           narrative: "{leader} called the unrest Kazakhstan's internal affair"
@@ -2153,21 +2221,22 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [ARM]
-    calls: threat
+    meter: threat
     since: 2022-03-01
     until: 2022-08-31
     opens: true
-    when: "disputed(ARM, AZE) and not crisis_open(karabakh_2020) and not crisis_open(armenia_sept_2022) and fired(karabakh_2020)"
-    once: true
+    if: "disputed(ARM, AZE) and not crisis_open(karabakh_2020) and not crisis_open(armenia_sept_2022) and fired(karabakh_2020)"
     place: capital
     speaker: {office: foreign minister}
     title: "Baku's five principles"
-    text: "Azerbaijan proposes a peace in which each side recognises the other's territory. That means Karabakh is theirs. A border commission would be the first step. If you refuse, your generals expect an attack within the year."
+    text: >-
+      Azerbaijan proposes a peace in which each side recognises the other's territory. That means Karabakh is theirs. A border
+      commission would be the first step. If you refuse, your generals expect an attack within the year.
     stake: "Prepare for peace, or for war"
     answers:
       commission:
         title: "Accept them as a basis for talks"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Relations with Baku improve, and a treaty is thinkable. The opposition pitches tents."
@@ -2179,7 +2248,7 @@ cards:
             - shift: {boldness: AZE, by: -0.05}
       dig:
         title: "Refuse, and fortify the heights"
-        act: arms
+        icon: arms
         costs: {treasury: 3}
         works:
           says: "Your army is much readier for the attack that it expects."
@@ -2190,7 +2259,7 @@ cards:
             - shift: {affinity: [ARM, AZE], by: -0.05}
       moscow:
         title: "Leave the talks to Moscow"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow is obliged to you, and you depend on it more. Baku is losing patience."
           narrative: "Armenia left its talks with Azerbaijan to Moscow"
@@ -2204,21 +2273,23 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [ARM]
-    calls: threat
+    meter: threat
     since: 2022-08-01
     until: 2023-09-01
     opens: true
-    when: "disputed(ARM, AZE) and affinity(ARM, AZE) > -0.65 and not crisis_open(armenia_sept_2022) and not crisis_open(karabakh_2020)"
-    once: true
+    if: >-
+      disputed(ARM, AZE) and affinity(ARM, AZE) > -0.65 and not crisis_open(armenia_sept_2022) and not crisis_open(karabakh_2020)
     place: capital
     speaker: {office: foreign minister}
     title: "Peace, without Karabakh"
-    text: "The talks have produced a draft. Armenia's own border would be recognised; Karabakh would be Azerbaijan's, with promises for its Armenians. Signing could bring down your government, and Baku may yet raise its price."
+    text: >-
+      The talks have produced a draft. Armenia's own border would be recognised; Karabakh would be Azerbaijan's, with promises for
+      its Armenians. Signing could bring down your government, and Baku may yet raise its price.
     stake: "Your border, or Karabakh"
     answers:
       sign:
         title: "Offer to sign"
-        act: law
+        icon: law
         costs: {influence: 3}
         chance: 0.6
         works:
@@ -2243,7 +2314,7 @@ cards:
             - shift: {boldness: AZE, by: 0.05}
       refuse:
         title: "Refuse to abandon Karabakh"
-        act: home
+        icon: home
         works:
           says: "The country rallies to you. Baku concludes that force is quicker."
           narrative: "{leader} refused a peace that would have abandoned Karabakh"
@@ -2257,19 +2328,21 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [ARM]
-    calls: threat
-    comes: 2022-09-13
-    when: "crisis_open(armenia_sept_2022)"
+    meter: threat
+    at: 2022-09-13
+    if: "crisis_open(armenia_sept_2022)"
     presumes: "fact(alliance) and fact(allies)"
     place: Jermuk
     speaker: {office: commander}
     title: "Jermuk under fire"
-    text: "Azerbaijan is shelling three of your towns and advancing on the heights above Jermuk. This is not Karabakh: it is Armenia itself. Whatever your allies do will take days. Washington could lean on Baku tonight, and Moscow would take offence."
+    text: >-
+      Azerbaijan is shelling three of your towns and advancing on the heights above Jermuk. This is not Karabakh: it is Armenia
+      itself. Whatever your allies do will take days. Washington could lean on Baku tonight, and Moscow would take offence.
     stake: "The heights, and whom you rely on"
     answers:
       dig:
         title: "Call up the reserves"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         works:
           says: "3,000 reservists join the defence."
@@ -2279,7 +2352,7 @@ cards:
             - enlist: {of: armenia_sept_2022, men: 3000}
       europe:
         title: "Ask Washington to lean on Baku"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "The fighting slackens. You are closer to Washington, and Moscow resents it."
@@ -2290,7 +2363,7 @@ cards:
             - shift: {grievance: [RUS, ARM], by: 0.15}
       tea:
         title: "Offer Moscow control of the southern road"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         works:
           says: "Moscow owes you, which counts in the council. You depend on it more."
@@ -2305,19 +2378,21 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [ARM]
-    calls: trust
-    comes: 2022-11-21
-    when: 'fired(armenia_sept_2022) and status(ARM, CSTO) == "member" and granted(armenia_sept_2022) < "peacekeepers"'
+    meter: trust
+    at: 2022-11-21
+    if: 'fired(armenia_sept_2022) and status(ARM, CSTO) == "member" and granted(armenia_sept_2022) < "peacekeepers"'
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: secretary general}
     title: "A text without an attacker"
-    text: "The allies are coming to Yerevan for their summit. Their draft on September's attack offers you aid and does not say who attacked. You can swallow that, force a vote on a text that names Azerbaijan, or tell your people what you think."
+    text: >-
+      The allies are coming to Yerevan for their summit. Their draft on September's attack offers you aid and does not say who
+      attacked. You can swallow that, force a vote on a text that names Azerbaijan, or tell your people what you think.
     stake: "Whether you still belong here"
     answers:
       name:
         title: "Move a text that names Azerbaijan"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Your text is before the council. Kazakhstan and Minsk resent having to choose."
@@ -2329,7 +2404,7 @@ cards:
             - shift: {grievance: [BLR, ARM], by: 0.08}
       swallow:
         title: "Take the aid, and keep quiet"
-        act: talk
+        icon: talk
         works:
           says: "Your army gets some equipment, and Moscow owes you. Your people feel humiliated."
           narrative: "Armenia accepted the allies' aid, and their silence on who had attacked it"
@@ -2340,7 +2415,7 @@ cards:
             - shift: {readiness: ARM, by: 0.04}
       denounce:
         title: "Denounce the draft on television"
-        act: home
+        icon: home
         works:
           says: "Armenians agree with you. You are a long step closer to leaving."
           narrative: "{leader} denounced the allies on television for not naming Armenia's attacker"
@@ -2354,22 +2429,23 @@ cards:
   the-road-is-shut:
     bookmark: bloody-january
     seats: [ARM]
-    calls: home
+    meter: home
     since: 2022-12-13
     until: 2023-08-31
     opens: true
-    when: "disputed(ARM, AZE) and base_open(karabakh-peacekeepers) and affinity(ARM, AZE) < 0.2"
-    once: true
+    if: "disputed(ARM, AZE) and base_open(karabakh-peacekeepers) and affinity(ARM, AZE) < 0.2"
     presumes: "fact(alliance)"
     place: Lachin
     speaker: {office: minister}
     title: "The Lachin road is shut"
-    text: "Azerbaijan has blocked the only road to Karabakh, and Russia's peacekeepers are standing by. Bread is rationed there. Baku would talk if you acknowledged its borders. Your people want somebody blamed."
+    text: >-
+      Azerbaijan has blocked the only road to Karabakh, and Russia's peacekeepers are standing by. Bread is rationed there. Baku
+      would talk if you acknowledged its borders. Your people want somebody blamed.
     stake: "The people behind the roadblock"
     answers:
       blame:
         title: "Blame Russia in public"
-        act: talk
+        icon: talk
         works:
           says: "Armenians turn against the alliance. You and Moscow resent each other."
           narrative: "{leader} publicly blamed Russia for the blockade of Karabakh"
@@ -2380,7 +2456,7 @@ cards:
             - shift: {opinion: [ARM, CSTO], by: -0.1}
       concede:
         title: "Acknowledge Azerbaijan's borders"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Relations with Baku improve, and a treaty is nearer. Karabakh feels abandoned."
@@ -2390,7 +2466,7 @@ cards:
             - shift: {affinity: [ARM, AZE], by: 0.3, lasting: true}
       convoys:
         title: "Pay the Russians to carry in food"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         works:
           says: "Moscow is mollified. You depend on it for every sack of flour."
@@ -2404,19 +2480,20 @@ cards:
   paid-and-not-delivered:
     bookmark: bloody-january
     seats: [ARM]
-    calls: threat
+    meter: threat
     since: 2022-10-01
-    when: "crisis_open(ukraine_2022) and dependence(ARM, RUS) > 0.3"
-    once: true
+    if: "crisis_open(ukraine_2022) and dependence(ARM, RUS) > 0.3"
     place: Gyumri
     speaker: {office: minister, of: RUS}
     title: "Paid for, not delivered"
-    text: "You paid Russia 400 million dollars for weapons, and it now needs them for its own war. Every month it sends the same photograph of a crate. India would deliver, if you can pay a second time."
+    text: >-
+      You paid Russia 400 million dollars for weapons, and it now needs them for its own war. Every month it sends the same
+      photograph of a crate. India would deliver, if you can pay a second time.
     stake: "Who arms you"
     answers:
       delhi:
         title: "Buy again, in India"
-        act: arms
+        icon: arms
         costs: {treasury: 4}
         works:
           says: "Your army is much readier, and you depend much less on Russia."
@@ -2427,7 +2504,7 @@ cards:
             - shift: {grievance: [RUS, ARM], by: 0.08}
       offset:
         title: "Deduct it from your debt to Russia"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "You have some money back, and no guns."
@@ -2437,7 +2514,7 @@ cards:
             - shift: {grievance: [ARM, RUS], by: 0.1}
       remind:
         title: "Wait, and keep the receipt"
-        act: talk
+        icon: talk
         works:
           says: "Moscow owes you a favour. Your army goes short."
           narrative: "Armenia went on waiting for Russian weapons that it had paid for"
@@ -2450,21 +2527,22 @@ cards:
   blue-waistcoats-at-the-pass:
     bookmark: bloody-january
     seats: [ARM]
-    calls: threat
+    meter: threat
     since: 2023-01-01
     until: 2023-10-31
-    when: "fired(armenia_sept_2022) and member(ARM, CSTO) and disputed(ARM, AZE)"
-    once: true
+    if: "fired(armenia_sept_2022) and member(ARM, CSTO) and disputed(ARM, AZE)"
     presumes: "fact(alliance)"
     place: edge
     speaker: {office: foreign minister}
     title: "Whose observers?"
-    text: "The European Union would send a hundred unarmed observers to your border. The alliance, which will not say where that border runs, offers a mission of its own. Moscow warns that you cannot have both."
+    text: >-
+      The European Union would send a hundred unarmed observers to your border. The alliance, which will not say where that border
+      runs, offers a mission of its own. Moscow warns that you cannot have both.
     stake: "Binoculars, and a direction"
     answers:
       europe:
         title: "Choose the Europeans"
-        act: pledge
+        icon: pledge
         works:
           says: "Baku is a little warier. You are closer to the West, and Moscow resents it."
           narrative: "Armenia chose European observers for its border over the alliance's"
@@ -2476,7 +2554,7 @@ cards:
             - shift: {opinion: [ARM, CSTO], by: -0.06}
       allies:
         title: "Give the alliance another chance"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         works:
           says: "You are more firmly in the alliance, and Moscow owes you. Your voters are doubtful."
@@ -2492,20 +2570,21 @@ cards:
   a-court-that-would-arrest-your-ally:
     bookmark: bloody-january
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 2023-04-01
     until: 2023-12-31
-    when: "crisis_open(ukraine_2022) and member(ARM, CSTO)"
-    once: true
+    if: "crisis_open(ukraine_2022) and member(ARM, CSTO)"
     place: Moscow
     speaker: {office: ambassador, of: RUS}
     title: "The court in The Hague"
-    text: "Joining the International Criminal Court would let you bring cases against Azerbaijan. But the court has issued a warrant for Russia's president, and every member must arrest him at the airport. He likes visiting you."
+    text: >-
+      Joining the International Criminal Court would let you bring cases against Azerbaijan. But the court has issued a warrant
+      for Russia's president, and every member must arrest him at the airport. He likes visiting you.
     stake: "A court, or an ally"
     answers:
       join:
         title: "Ratify the statute"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Moscow takes it as a hostile act. You are closer to the West, and Baku is slightly warier."
@@ -2518,7 +2597,7 @@ cards:
             - shift: {boldness: AZE, by: -0.05}
       later:
         title: "Leave it in committee"
-        act: talk
+        icon: talk
         works:
           says: "Moscow is mollified, and owes you a favour."
           narrative: "Armenia put off joining the International Criminal Court, to please Moscow"
@@ -2531,19 +2610,21 @@ cards:
   a-hundred-thousand-in-a-week:
     bookmark: bloody-january
     seats: [ARM]
-    calls: home
-    comes: 2023-09-28
-    when: 'outcome(karabakh_2023) == "territory_lost"'
+    meter: home
+    at: 2023-09-28
+    if: 'outcome(karabakh_2023) == "territory_lost"'
     presumes: "fact(alliance) and fact(allies)"
     place: edge
     speaker: {office: minister}
     title: "A hundred thousand in a week"
-    text: "Karabakh has fallen, and its entire Armenian population is on the road to Goris. They need homes before winter. Crowds in Yerevan want to know who is to blame: you, or the ally whose peacekeepers watched."
+    text: >-
+      Karabakh has fallen, and its entire Armenian population is on the road to Goris. They need homes before winter. Crowds in
+      Yerevan want to know who is to blame: you, or the ally whose peacekeepers watched.
     stake: "Your government, or your alliance"
     answers:
       house:
         title: "House them all, and blame nobody"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "It takes all that you can spare. The country is steadier."
@@ -2553,7 +2634,7 @@ cards:
             - shift: {stability: ARM, by: 0.05}
       blame:
         title: "Say that Russia failed you"
-        act: talk
+        icon: talk
         works:
           says: "The anger turns on Moscow. Very little now holds you in the alliance."
           narrative: "{leader} blamed Russia for the exodus from Karabakh"
@@ -2565,7 +2646,7 @@ cards:
             - shift: {affinity: [ARM, RUS], by: -0.12, lasting: true}
       west:
         title: "Appeal to Western donors"
-        act: aid
+        icon: aid
         costs: {treasury: -1, influence: 1}
         works:
           says: "Aid arrives. You lean more on the West and less on Russia."
@@ -2580,19 +2661,20 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [ARM]
-    calls: trust
+    meter: trust
     since: 2021-01-01
-    when: 'base_open(gyumri) and (grievance(ARM, RUS) > 0.25 or status(ARM, CSTO) != "member")'
-    once: true
+    if: 'base_open(gyumri) and (grievance(ARM, RUS) > 0.25 or status(ARM, CSTO) != "member")'
     place: Gyumri
     speaker: {office: minister}
     title: "The base at Gyumri"
-    text: "Deputies ask why 3,500 Russian soldiers are stationed at Gyumri if you cannot rely on Russia. Your generals answer that the base is there against Turkey, and that nobody has offered to replace it."
+    text: >-
+      Deputies ask why 3,500 Russian soldiers are stationed at Gyumri if you cannot rely on Russia. Your generals answer that the
+      base is there against Turkey, and that nobody has offered to replace it.
     stake: "Your last tie to Moscow"
     answers:
       close:
         title: "Close the base"
-        act: law
+        icon: law
         costs: {influence: 3}
         works:
           says: "The base is closed. You are far freer of Russia, and Baku is much bolder."
@@ -2607,7 +2689,7 @@ cards:
             - shift: {boldness: AZE, by: 0.2}
       guards:
         title: "Keep it, but take over the border posts"
-        act: law
+        icon: law
         costs: {influence: 1, treasury: 1}
         works:
           says: "Your own guards stamp the passports. You depend a little less on Russia."
@@ -2618,7 +2700,7 @@ cards:
             - shift: {grievance: [RUS, ARM], by: 0.12}
       keep:
         title: "Say that the lease stands"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow is mollified. Your voters are not."
           narrative: "{leader} confirmed Russia's lease on Gyumri, despite calls to end it"

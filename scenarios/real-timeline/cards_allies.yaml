@@ -7,22 +7,26 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [KAZ, KGZ, ARM, BLR]
-    calls: trust
+    meter: trust
     since: 2022-03-01
     until: 2022-04-30
     opens: true
-    when: "crisis_open(ukraine_2022) and member(me, CSTO) and member(RUS, CSTO)"
-    once: true
+    if: "crisis_open(ukraine_2022) and member(me, CSTO) and member(RUS, CSTO)"
     presumes: "fact(allies)"
     place: capital
-    speaker: {office: ambassador, called: "Your ambassador in New York", line: "I have three buttons, and two telephones that ring."}
+    speaker:
+      office: ambassador
+      title: "Your ambassador in New York"
+      line: "I have three buttons, and two telephones that ring."
     title: "Three buttons in New York"
-    text: "The UN General Assembly is voting on a demand that Russia leave Ukraine. Russia is your ally and your largest market. Ukraine has done nothing to you, and you have borders of your own. Your ambassador has three buttons."
+    text: >-
+      The UN General Assembly is voting on a demand that Russia leave Ukraine. Russia is your ally and your largest market.
+      Ukraine has done nothing to you, and you have borders of your own. Your ambassador has three buttons.
     stake: "Whose side you are seen on"
     answers:
       red:
         title: "Vote with Russia"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow owes you. Washington and Kyiv count you on its side."
           narrative: "{state} voted with Russia at the United Nations on Ukraine"
@@ -33,7 +37,7 @@ cards:
             - shift: {affinity: [me, UKR], by: -0.2, lasting: true}
       white:
         title: "Abstain"
-        act: talk
+        icon: talk
         works:
           says: "Nobody thanks you. Moscow is a little disappointed."
           narrative: "{state} abstained at the United Nations on Russia's invasion"
@@ -41,7 +45,7 @@ cards:
             - shift: {grievance: [RUS, me], by: 0.05}
       green:
         title: "Vote against Russia"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Washington and Kyiv are your friends now. Moscow resents it deeply."
@@ -57,19 +61,20 @@ cards:
   other-peoples-chips:
     bookmark: bloody-january
     seats: [KAZ, KGZ, ARM]
-    calls: trust
+    meter: trust
     since: 2022-08-01
-    when: "crisis_open(ukraine_2022)"
-    once: true
+    if: "crisis_open(ukraine_2022)"
     place: edge
     speaker: {office: envoy, of: USA}
     title: "A boom in washing machines"
-    text: "Your exports of washing machines to Russia have soared, although you make none. Russia needs the chips inside, and the duty is good money. An American envoy has brought a list of the goods, and a second list with your banks on it."
+    text: >-
+      Your exports of washing machines to Russia have soared, although you make none. Russia needs the chips inside, and the duty
+      is good money. An American envoy has brought a list of the goods, and a second list with your banks on it.
     stake: "Easy money, and whose friend you are"
     answers:
       pass:
         title: "Let the lorries through"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "The treasury gains and Moscow owes you. Washington is much colder."
@@ -80,7 +85,7 @@ cards:
             - shift: {affinity: [me, USA], by: -0.15, lasting: true}
       stop:
         title: "Enforce the sanctions"
-        act: law
+        icon: law
         costs: {treasury: 1}
         works:
           says: "Washington is much warmer. Moscow resents it."
@@ -94,21 +99,22 @@ cards:
   queue-at-the-border:
     bookmark: bloody-january
     seats: [KAZ, KGZ, ARM]
-    calls: home
+    meter: home
     since: 2022-10-01
     until: 2022-12-31
-    when: "fired(mobilisation_2022) and crisis_open(ukraine_2022)"
-    once: true
+    if: "fired(mobilisation_2022) and crisis_open(ukraine_2022)"
     presumes: "fact(allies) and fact(russian-ally)"
     place: edge
     speaker: {office: minister}
     title: "Russians at the border"
-    text: "Russia has begun to mobilise, and tens of thousands of its young men are arriving with laptops and cats. They bring money and skills, and rents have doubled. Moscow would like a list of them."
+    text: >-
+      Russia has begun to mobilise, and tens of thousands of its young men are arriving with laptops and cats. They bring money
+      and skills, and rents have doubled. Moscow would like a list of them.
     stake: "Guests whom your ally wants back"
     answers:
       welcome:
         title: "Let them stay and work"
-        act: aid
+        icon: aid
         costs: {treasury: -1}
         works:
           says: "The treasury gains and tenants grumble. Moscow resents it."
@@ -120,7 +126,7 @@ cards:
             - shift: {opinion: [me, CSTO], by: -0.04}
       list:
         title: "Shorten their stay, and share the list"
-        act: law
+        icon: law
         works:
           says: "Moscow owes you a favour. Washington disapproves."
           narrative: "{state} gave Moscow a list of the Russians who had fled the call-up"
@@ -134,22 +140,23 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS, KAZ]
-    calls: trust
+    meter: trust
     since: 2021-08-15
     until: 2023-06-30
-    calm: true
-    when: 'fired(taliban_2021) and status(me, CSTO) == "member" and not member(UZB, CSTO)'
-    once: true
+    peacetime: true
+    if: 'fired(taliban_2021) and status(me, CSTO) == "member" and not member(UZB, CSTO)'
     presumes: "fact(alliance)"
     place: Tashkent
     speaker: {office: foreign minister}
     title: "A chair for Uzbekistan"
-    text: "With the Taliban in Kabul, Uzbekistan is worried about its southern border. It has walked out of the alliance twice, and its law forbids military blocs. A long courtship might bring back the region's largest army."
+    text: >-
+      With the Taliban in Kabul, Uzbekistan is worried about its southern border. It has walked out of the alliance twice, and its
+      law forbids military blocs. A long courtship might bring back the region's largest army.
     stake: "One more member"
     answers:
       court:
         title: "Offer arms at members' prices, and invite it"
-        act: money
+        icon: money
         costs: {treasury: 3, influence: 2}
         chance: 0.3
         works:
@@ -167,7 +174,7 @@ cards:
             - shift: {affinity: [UZB, me], by: 0.08, lasting: true}
       drills:
         title: "Train with its army, outside the alliance"
-        act: arms
+        icon: arms
         costs: {treasury: 1}
         works:
           says: "You are closer to Uzbekistan. Others see that one can have the benefits without joining."

@@ -6,19 +6,21 @@ cards:
   osh-has-burned-for-two-nights:
     bookmark: five-days-in-august
     seats: [RUS]
-    calls: trust
-    comes: 2010-06-13
-    when: "crisis_open(kyrgyz_june_2010) and member(KGZ, CSTO) and member(RUS, CSTO)"
+    meter: trust
+    at: 2010-06-13
+    if: "crisis_open(kyrgyz_june_2010) and member(KGZ, CSTO) and member(RUS, CSTO)"
     presumes: "fact(alliance)"
     place: Osh
     speaker: {office: commander}
     title: "Osh is burning"
-    text: "Mobs are killing Uzbeks in southern Kyrgyzstan, and its interim president asks you for troops. The treaty covers only attacks from outside. Your paratroopers could be there in six hours, without the council, and Uzbekistan would object."
+    text: >-
+      Mobs are killing Uzbeks in southern Kyrgyzstan, and its interim president asks you for troops. The treaty covers only
+      attacks from outside. Your paratroopers could be there in six hours, without the council, and Uzbekistan would object.
     stake: "Lives, and a precedent"
     answers:
       paratroopers:
         title: "Send paratroopers without the council"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         works:
           says: "1,500 Russians join the police. Bishkek owes you; Tashkent is closer to leaving the alliance."
@@ -32,8 +34,8 @@ cards:
             - shift: {cohesion: CSTO, by: -0.04}
       clause:
         title: "Propose troops for internal crises"
-        when: "not troops_allowed(CSTO, revolt)"
-        act: law
+        if: "not troops_allowed(CSTO, revolt)"
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council. Tashkent dislikes it."
@@ -43,7 +45,7 @@ cards:
             - shift: {grievance_with: [UZB, CSTO], by: 0.1}
       lawyers:
         title: "Call it an internal affair"
-        act: talk
+        icon: talk
         works:
           says: "Bishkek thinks less of the alliance, and so do others."
           narrative: "Russia called the killing in Osh an internal matter"
@@ -52,25 +54,30 @@ cards:
             - shift: {credibility: CSTO, by: -0.03}
     leave: {says: "Ministers will call it an internal affair.", answer: lawyers}
     variants:
-      - when: "troops_allowed(CSTO, revolt)"
-        text: "Mobs are killing Uzbeks in southern Kyrgyzstan, and its interim president asks you for troops. The amended charter allows them, if the council agrees. Your paratroopers could be there in six hours, without the council, and Uzbekistan would object."
+      - if: "troops_allowed(CSTO, revolt)"
+        text: >-
+          Mobs are killing Uzbeks in southern Kyrgyzstan, and its interim president asks you for troops. The amended charter
+          allows them, if the council agrees. Your paratroopers could be there in six hours, without the council, and Uzbekistan
+          would object.
 
   men-without-badges:
     bookmark: five-days-in-august
     also: [four-nights-in-june, six-signatures]
     seats: [RUS]
-    calls: threat
-    comes: 2014-02-26
-    when: "fired(maidan_2014) and not fired(crimea_2014) and affinity(RUS, UKR) < 0.6"
+    meter: threat
+    at: 2014-02-26
+    if: "fired(maidan_2014) and not fired(crimea_2014) and affinity(RUS, UKR) < 0.6"
     place: Sevastopol
     speaker: {office: chief of staff, line: "They have no badges. They are very polite."}
     title: "Crimea"
-    text: "Ukraine's president has fled, and your general has a plan to seize Crimea with unmarked troops. It would be wildly popular at home. In 1994 you guaranteed Ukraine's borders, and every ally with Russian speakers will think of its own."
+    text: >-
+      Ukraine's president has fled, and your general has a plan to seize Crimea with unmarked troops. It would be wildly popular
+      at home. In 1994 you guaranteed Ukraine's borders, and every ally with Russian speakers will think of its own.
     stake: "A peninsula, and everybody's trust"
     answers:
       go:
         title: "Approve the plan"
-        act: arms
+        icon: arms
         works:
           says: "You have approved the plan. Kazakhstan and Belarus are afraid of you."
           narrative: "{leader} approved a plan to seize Crimea with unmarked troops"
@@ -81,7 +88,7 @@ cards:
             - shift: {grievance: [BLR, RUS], by: 0.1}
       harbour:
         title: "Keep the troops in their base"
-        act: talk
+        icon: talk
         works:
           says: "Crimea stays Ukrainian. Your nationalists will not forgive you."
           narrative: "{leader} rejected a plan to seize Crimea"
@@ -95,18 +102,20 @@ cards:
     bookmark: five-days-in-august
     also: [four-nights-in-june, six-signatures]
     seats: [BLR, KAZ, KGZ, UZB, ARM, TJK]
-    calls: trust
-    comes: 2014-03-27
-    when: "fired(sevastopol_2014)"
+    meter: trust
+    at: 2014-03-27
+    if: "fired(sevastopol_2014)"
     place: capital
     speaker: {office: ambassador}
     title: "A vote on Crimea"
-    text: "Russia has annexed Crimea, and the UN General Assembly is voting on whose it is. You have a border that somebody could redraw, and you need Moscow's goodwill."
+    text: >-
+      Russia has annexed Crimea, and the UN General Assembly is voting on whose it is. You have a border that somebody could
+      redraw, and you need Moscow's goodwill.
     stake: "Moscow's favour, or the rule on borders"
     answers:
       red:
         title: "Vote with Russia"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow owes you. Washington and Kyiv are colder."
           narrative: "{state} voted with Russia at the United Nations on Crimea"
@@ -117,7 +126,7 @@ cards:
             - shift: {affinity: [me, UKR], by: -0.2, lasting: true}
       yellow:
         title: "Abstain"
-        act: talk
+        icon: talk
         works:
           says: "Moscow is a little disappointed."
           narrative: "{state} abstained at the United Nations on Crimea"
@@ -125,7 +134,7 @@ cards:
             - shift: {grievance: [RUS, me], by: 0.05}
       green:
         title: "Vote for Ukraine's borders"
-        act: law
+        icon: law
         costs: {influence: 1}
         works:
           says: "Washington and Kyiv are warmer. Moscow resents it deeply."
@@ -141,27 +150,31 @@ cards:
     bookmark: five-days-in-august
     also: [four-nights-in-june, six-signatures]
     seats: [RUS]
-    calls: trust
-    comes: 2014-03-18
-    when: "flag(no-walk-in-crimea)"
+    meter: trust
+    at: 2014-03-18
+    if: "flag(no-walk-in-crimea)"
     place: Sevastopol
     speaker: {office: foreign minister}
     title: "The fleet stays a tenant"
-    text: "Crimea is still Ukrainian, and Kyiv's new government has not forgotten how close it came. The ministry sees a chance to buy some goodwill. Your hawks want the gas price raised instead."
+    text: >-
+      Crimea is still Ukrainian, and Kyiv's new government has not forgotten how close it came. The ministry sees a chance to buy
+      some goodwill. Your hawks want the gas price raised instead.
     stake: "A neighbour's goodwill"
     answers:
       discount:
         title: "Keep the gas discount"
-        act: money
+        icon: money
         costs: {treasury: 2}
         works:
           says: "Relations with Kyiv improve, and it depends on you more."
           narrative: "Russia kept its gas discount for Ukraine's new government"
           home: -3
-          do: [{shift: {affinity: [RUS, UKR], by: 0.15, lasting: true}}, {shift: {dependence: [UKR, RUS], by: 0.08, lasting: true}}]
+          do:
+            - {shift: {affinity: [RUS, UKR], by: 0.15, lasting: true}}
+            - {shift: {dependence: [UKR, RUS], by: 0.08, lasting: true}}
       market:
         title: "Charge the market price"
-        act: money
+        icon: money
         costs: {treasury: -1}
         works:
           says: "Kyiv resents you and depends on you less."
@@ -173,19 +186,21 @@ cards:
   an-ambush-in-rasht:
     bookmark: four-nights-in-june
     seats: [RUS]
-    calls: trust
-    comes: 2010-09-21
-    when: "crisis_open(rasht_2010) and member(TJK, CSTO)"
+    meter: trust
+    at: 2010-09-21
+    if: "crisis_open(rasht_2010) and member(TJK, CSTO)"
     whom: TJK
     place: Dushanbe
     speaker: {office: commander}
     title: "An ambush in Rasht"
-    text: "Armed groups are fighting the Tajik army in the Rasht Valley. Your largest base abroad is a day's drive away. You can help Dushanbe now, or let it feel how much it needs you."
+    text: >-
+      Armed groups are fighting the Tajik army in the Rasht Valley. Your largest base abroad is a day's drive away. You can help
+      Dushanbe now, or let it feel how much it needs you.
     stake: "An ally's gratitude or its need"
     answers:
       supply:
         title: "Send spares and instructors"
-        act: aid
+        icon: aid
         costs: {treasury: 1}
         works:
           says: "Tajikistan's army is readier, and Dushanbe owes you a favour."
@@ -193,7 +208,7 @@ cards:
           do: [{shift: {readiness: TJK, by: 0.05}}, {shift: {debt: [TJK, RUS], by: 0.15}}]
       wait:
         title: "Let Dushanbe ask twice"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "Dushanbe depends on you more, and resents it."
@@ -205,20 +220,22 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS]
-    calls: trust
-    comes: 2023-09-20
-    when: "fired(karabakh_2023) and member(ARM, CSTO)"
+    meter: trust
+    at: 2023-09-20
+    if: "fired(karabakh_2023) and member(ARM, CSTO)"
     whom: ARM
     presumes: "fact(alliance)"
     place: Yerevan
     speaker: {office: foreign minister}
     title: "Baku strikes in Karabakh"
-    text: "Azerbaijan has attacked Nagorno-Karabakh. The treaty does not cover it, but every Armenian is watching what Moscow says. So is Baku."
+    text: >-
+      Azerbaijan has attacked Nagorno-Karabakh. The treaty does not cover it, but every Armenian is watching what Moscow says. So
+      is Baku.
     stake: "Yerevan or Baku"
     answers:
       condemn:
         title: "Condemn Baku in public"
-        act: talk
+        icon: talk
         costs: {influence: 2}
         works:
           says: "Armenia resents the alliance less. Relations with Baku suffer."
@@ -226,7 +243,7 @@ cards:
           do: [{shift: {grievance_with: [ARM, CSTO], by: -0.1}}, {shift: {affinity: [RUS, AZE], by: -0.15, lasting: true}}]
       blame:
         title: "Blame Yerevan's government"
-        act: talk
+        icon: talk
         works:
           says: "Baku is pleased. Armenia resents you and the alliance."
           narrative: "Russia blamed the attack on Karabakh on Armenia's government"

@@ -6,19 +6,20 @@ cards:
   the-guests-have-packed:
     bookmark: bloody-january
     seats: [KAZ]
-    calls: home
+    meter: home
     after_fight: true
-    when: "member(KAZ, CSTO)"
-    once: true
+    if: "member(KAZ, CSTO)"
     place: Almaty
     speaker: {office: commander, of: RUS, line: "We can go on Thursday. We can also stay."}
     title: "Your guests have packed"
-    text: "The streets are quiet, and allied soldiers still guard your airport and bakeries. If they stay, they will help in the next fight, and every week your people will ask who governs. Their general can be gone by Thursday."
+    text: >-
+      The streets are quiet, and allied soldiers still guard your airport and bakeries. If they stay, they will help in the next
+      fight, and every week your people will ask who governs. Their general can be gone by Thursday.
     stake: "Safety, or being master in your house"
     answers:
       airport:
         title: "Pay their bill, and hold a farewell parade"
-        act: talk
+        icon: talk
         costs: {treasury: 2}
         works:
           says: "They are asked to leave, with flowers. You owe Moscow a little less."
@@ -30,7 +31,7 @@ cards:
             - shift: {opinion: [KAZ, CSTO], by: 0.05}
       stay:
         title: "Ask them to stay out their mandate"
-        act: pledge
+        icon: pledge
         works:
           says: "They stay. The country is steadier, and you depend more on Russia."
           narrative: "{leader} asked the allied troops to stay out their mandate"
@@ -41,7 +42,7 @@ cards:
             - shift: {stability: KAZ, by: 0.05}
       tonight:
         title: "Send them home tonight"
-        act: home
+        icon: home
         works:
           says: "They are told to leave. Your people cheer, and Moscow resents it."
           narrative: "{leader} told the allied troops to leave at once"
@@ -54,19 +55,20 @@ cards:
   the-guests-of-osh:
     bookmark: four-nights-in-june
     seats: [KGZ]
-    calls: home
+    meter: home
     after_fight: true
-    when: "member(KGZ, CSTO)"
-    once: true
+    if: "member(KGZ, CSTO)"
     place: Osh
     speaker: {office: commander, of: RUS, line: "The old women bring us apricots. Both sorts."}
     title: "Soldiers between two streets"
-    text: "The killing has stopped, and allied soldiers stand between the Kyrgyz and Uzbek quarters. The Uzbeks do not trust your police. Nationalists in Bishkek want the foreigners out before the election."
+    text: >-
+      The killing has stopped, and allied soldiers stand between the Kyrgyz and Uzbek quarters. The Uzbeks do not trust your
+      police. Nationalists in Bishkek want the foreigners out before the election.
     stake: "Calm in the south, or votes in the north"
     answers:
       stay:
         title: "Ask them to stay out their mandate"
-        act: pledge
+        icon: pledge
         works:
           says: "They stay. The south is calmer and Tashkent relieved. You depend more on Russia."
           narrative: "{leader} asked the allied troops to stay in Osh"
@@ -78,7 +80,7 @@ cards:
             - shift: {affinity: [KGZ, UZB], by: 0.08}
       tonight:
         title: "Send them home"
-        act: home
+        icon: home
         works:
           says: "They are asked to leave. Bishkek applauds; the south and Tashkent do not."
           narrative: "{leader} asked the allied troops to leave Osh"
@@ -92,19 +94,20 @@ cards:
   the-guests-of-batken:
     bookmark: who-renews
     seats: [KGZ]
-    calls: threat
+    meter: threat
     after_fight: true
-    when: "member(KGZ, CSTO)"
-    once: true
+    if: "member(KGZ, CSTO)"
     place: Batken
     speaker: {office: commander, of: RUS, line: "Snow closes the passes in three weeks. Us in, or out."}
     title: "Allies on the passes"
-    text: "The raiders are gone, but they may be back when the snow melts. Allied troops could hold the passes until their mandate ends, if you feed them. Or you could use the winter to train your own."
+    text: >-
+      The raiders are gone, but they may be back when the snow melts. Allied troops could hold the passes until their mandate
+      ends, if you feed them. Or you could use the winter to train your own.
     stake: "Who meets the next raid"
     answers:
       stay:
         title: "Ask them to stay"
-        act: pledge
+        icon: pledge
         costs: {treasury: 1}
         works:
           says: "They stay. You depend more on Russia."
@@ -115,7 +118,7 @@ cards:
             - shift: {dependence: [KGZ, RUS], by: 0.05}
       own:
         title: "Send them home, and train your own"
-        act: arms
+        icon: arms
         costs: {treasury: 3}
         works:
           says: "They are asked to leave. Your own army is readier."
@@ -126,7 +129,7 @@ cards:
             - shift: {readiness: KGZ, by: 0.08}
       down:
         title: "Send them home, and hope"
-        act: talk
+        icon: talk
         works:
           says: "They are asked to leave. The empty passes are noticed in Afghanistan."
           narrative: "{leader} sent the allied troops home, and left the passes unguarded"
@@ -138,19 +141,20 @@ cards:
   the-guests-of-dushanbe:
     bookmark: six-signatures
     seats: [TJK]
-    calls: home
+    meter: home
     after_fight: true
-    when: "present(TJK)"
-    once: true
+    if: "present(TJK)"
     place: Dushanbe
     speaker: {office: commander, of: RUS, line: "My men have begun to marry here."}
     title: "Who holds the bridges?"
-    text: "The shooting has stopped. Foreign troops hold the bridges, the bakery and the only working petrol pump. Your government may not last without them, and will not be taken seriously with them."
+    text: >-
+      The shooting has stopped. Foreign troops hold the bridges, the bakery and the only working petrol pump. Your government may
+      not last without them, and will not be taken seriously with them.
     stake: "Survival, or independence"
     answers:
       stay:
         title: "Ask them to stay out their mandate"
-        act: pledge
+        icon: pledge
         works:
           says: "They stay. The country is steadier, and you depend more on Russia."
           narrative: "{leader} asked the foreign troops to stay out their mandate"
@@ -161,7 +165,7 @@ cards:
             - shift: {stability: TJK, by: 0.05}
       keys:
         title: "Ask for the keys back"
-        act: home
+        icon: home
         works:
           says: "They are asked to leave. The peace is shakier, and Moscow resents it."
           narrative: "{leader} asked the foreign troops to leave"
@@ -176,21 +180,22 @@ cards:
     bookmark: bloody-january
     also: [forty-four-days]
     seats: [RUS, KGZ, ARM, BLR]
-    calls: trust
+    meter: trust
     after_fight: true
     past: {sent: [KAZ]}
-    when: "member(me, CSTO) and present(KAZ)"
-    once: true
+    if: "member(me, CSTO) and present(KAZ)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: commander, line: "Everybody is here. I have counted twice."}
     title: "Home from Kazakhstan"
-    text: "Your soldiers are back from Kazakhstan. For once the alliance was called and came. You can give it the credit, keep the glory for yourself, or make sure that Kazakhstan remembers who helped."
+    text: >-
+      Your soldiers are back from Kazakhstan. For once the alliance was called and came. You can give it the credit, keep the
+      glory for yourself, or make sure that Kazakhstan remembers who helped.
     stake: "What you make of a success"
     answers:
       allies:
         title: "Give the alliance the credit"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         works:
           says: "The alliance is more credible, and more popular with your people."
@@ -201,7 +206,7 @@ cards:
             - shift: {cohesion: CSTO, by: 0.04}
       medals:
         title: "Hand out medals at home"
-        act: home
+        icon: home
         works:
           says: "Your people are proud. Kazakhs dislike being somebody's victory."
           narrative: "{leader} decorated the soldiers who had returned from Kazakhstan"
@@ -210,7 +215,7 @@ cards:
             - shift: {opinion: [KAZ, CSTO], by: -0.04}
       nothing:
         title: "Remind Kazakhstan of its debt"
-        act: talk
+        icon: talk
         works:
           says: "Kazakhstan owes you a favour, and dislikes being told so."
           narrative: "{leader} reminded Kazakhstan of what it owed its rescuers"

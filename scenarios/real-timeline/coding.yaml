@@ -11,7 +11,9 @@ states: [RUS, ARM, BLR, KAZ, KGZ, TJK, UZB, AZE, GEO, TKM, UKR, MDA, AFG, TUR, C
 # the renewal of 1999, the Uzbek return of 2006, the Kyrgyz summer of 2010, the Uzbek suspension of 2012, and 2020 to 2024.
 knots:
   pairs: [1992-05-15, 1999-04-01, 2001-01-01, 2006-06-01, 2010-06-01, 2011-01-01, 2012-06-01, 2016-01-01, 2020-01-01]
-  states: [1992-05-15, 1994-01-01, 1997-01-01, 1999-04-01, 2002-01-01, 2005-01-01, 2008-01-01, 2010-04-01, 2012-06-01, 2016-01-01, 2020-01-01, 2022-01-01]
+  states:
+    [1992-05-15, 1994-01-01, 1997-01-01, 1999-04-01, 2002-01-01, 2005-01-01, 2008-01-01, 2010-04-01, 2012-06-01, 2016-01-01,
+     2020-01-01, 2022-01-01]
   readiness: [1996-01-01, 2001-01-01, 2006-01-01, 2011-01-01, 2016-01-01, 2020-01-01]
 
 affinity:
@@ -25,16 +27,24 @@ affinity:
   militarised_most: -0.32 # ... down to this
   militarised_years: 10
   war: -0.20              # an interstate war of the Correlates of War list in the same ten years
-  neutrality: 0.10        # a bilateral neutrality pact in ATOP (its defence, consultation and non-aggression entries repeat the treaty of 1992)
+  # a bilateral neutrality pact in ATOP (its defence, consultation and non-aggression entries repeat the treaty of 1992)
+  neutrality: 0.10
   garrison: 0.10          # a base or garrison of one on the other's land, while no dispute between them is open
   most: 0.90              # no pair is coded closer, or further apart, than this
   half_range: 0.15        # half width of the range
   half_range_thin: 0.25   # where the voting record is missing or thin
   thin: [TKM, AFG]        # states that miss many votes or were voted for by a government that did not rule
 
-# Ties by their names in states.yaml. The treaty of 1992 and its organisation are left out: membership is what has to be explained.
+# Ties by their names in states.yaml. The treaty of 1992 and its organisation are left out: membership is what has to be
+# explained.
 ties:
-  left_out: [CST, CST/CSTO, CSTO, "observer in the CSTO Parliamentary Assembly", "permanent neutrality (UN resolution)", "treaty with North Korea"]
+  left_out:
+    - CST
+    - CST/CSTO
+    - CSTO
+    - "observer in the CSTO Parliamentary Assembly"
+    - "permanent neutrality (UN resolution)"
+    - "treaty with North Korea"
   groups:                 # both states belong to it at the knot
     CIS: {names: [CIS, "CIS (associate from 2005)", "CIS (never ratified Charter)"], weight: 0.05}
     SCO: {names: [SCO], weight: 0.05}
@@ -55,10 +65,18 @@ ties:
 # Ties that states.yaml does not list (background, confidence high for the fact and the year).
 further_ties:
   - {between: [AZE, KAZ, KGZ, TUR], since: 2009-10-03, weight: 0.10, name: Organization of Turkic States}
-  - {between: [UZB, AZE, KAZ, KGZ, TUR], of: UZB, since: 2019-10-15, weight: 0.10, name: Uzbekistan joins the Organization of Turkic States}
+  - between: [UZB, AZE, KAZ, KGZ, TUR]
+    of: UZB
+    since: 2019-10-15
+    weight: 0.10
+    name: Uzbekistan joins the Organization of Turkic States
   - {between: [RUS, BLR, KAZ], since: 2010-01-01, weight: 0.10, name: Customs Union and then Eurasian Economic Union}
   - {between: [ARM, RUS, BLR, KAZ], of: ARM, since: 2015-01-02, weight: 0.10, name: Armenia in the Eurasian Economic Union}
-  - {between: [KGZ, RUS, BLR, KAZ, ARM], of: KGZ, since: 2015-08-12, weight: 0.10, name: Kyrgyzstan in the Eurasian Economic Union}
+  - between: [KGZ, RUS, BLR, KAZ, ARM]
+    of: KGZ
+    since: 2015-08-12
+    weight: 0.10
+    name: Kyrgyzstan in the Eurasian Economic Union
   - {between: [RUS, KAZ], since: 1992-05-25, weight: 0.20, name: treaty of friendship and mutual help of 1992}
   - {between: [RUS, KGZ], since: 1992-06-10, weight: 0.15, name: treaty of friendship and mutual help of 1992}
   - {between: [RUS, TJK], since: 1993-05-25, weight: 0.15, name: "treaty of friendship of 1993, of alliance 1999"}
@@ -67,11 +85,23 @@ further_ties:
   - {between: [RUS, UKR], since: 1997-05-31, until: 2014-03-17, weight: 0.10, name: treaty of friendship of 1997}
   - {between: [RUS, AZE], since: 1997-07-03, weight: 0.10, name: treaty of friendship of 1997}
   - {between: [RUS, CHN], since: 2001-07-16, weight: 0.20, name: treaty of good neighbourhood of 2001}
-  - {between: [AZE, TUR], since: 1994-02-09, until: 2010-08-15, weight: 0.25, name: treaty of friendship and mutual help of 1994 (ATOP lists it as defence)}
-  - {between: [KGZ, KAZ, UZB], since: 1997-01-10, until: 2006-01-25, weight: 0.05, name: treaty of eternal friendship and Central Asian Union}
+  - between: [AZE, TUR]
+    since: 1994-02-09
+    until: 2010-08-15
+    weight: 0.25
+    name: treaty of friendship and mutual help of 1994 (ATOP lists it as defence)
+  - between: [KGZ, KAZ, UZB]
+    since: 1997-01-10
+    until: 2006-01-25
+    weight: 0.05
+    name: treaty of eternal friendship and Central Asian Union
   - {between: [GEO, USA], since: 1996-01-01, weight: 0.15, name: "aid, training, charter of 2009"}
   - {between: [AZE, USA], since: 1997-08-01, weight: 0.15, name: oil contracts and the visit of 1997}
-  - {between: [UZB, USA], since: 1996-06-25, until: 2005-05-12, weight: 0.20, name: "partnership until Andijan, declaration of 2002"}
+  - between: [UZB, USA]
+    since: 1996-06-25
+    until: 2005-05-12
+    weight: 0.20
+    name: "partnership until Andijan, declaration of 2002"
   - {between: [UKR, USA], since: 2014-02-22, weight: 0.15, name: aid after 2014}
   - {between: [AFG, USA], since: 2001-12-22, until: 2021-08-15, weight: 0.30, name: the Republic's patron}
   - {between: [ARM, USA], since: 1992-05-15, weight: 0.10, name: aid and diaspora}
@@ -103,21 +133,60 @@ remittances_from_russia:
 # Shares of gas, arms and loans, each from a day on. `of` depends on `on`.
 supplies:
   - {kind: gas, of: BLR, on: RUS, share: 1.00, since: 1992-01-01, source: "dyads.yaml RUS-BLR: 98 to 100 percent (2004)"}
-  - {kind: gas, of: ARM, on: RUS, share: 0.90, since: 1992-01-01, source: "dyads.yaml RUS-ARM: sole supplier from 2003; judgement before"}
+  - kind: gas
+    of: ARM
+    on: RUS
+    share: 0.90
+    since: 1992-01-01
+    source: "dyads.yaml RUS-ARM: sole supplier from 2003; judgement before"
   - {kind: gas, of: MDA, on: RUS, share: 1.00, since: 1992-01-01, source: "dyads.yaml RUS-MDA: 98 to 100 percent (2004)"}
-  - {kind: gas, of: GEO, on: RUS, share: 0.98, since: 1992-01-01, until: 2007-06-30, source: "dyads.yaml RUS-GEO: 98 to 100 percent (2004); judgement: Azerbaijani gas from 2007"}
-  - {kind: gas, of: UKR, on: RUS, share: 0.38, since: 1992-01-01, until: 2015-11-25, source: "dyads.yaml RUS-UKR: about 35 to 40 percent (2006); background: no purchases after November 2015"}
-  - {kind: gas, of: KGZ, on: RUS, share: 0.84, since: 2014-04-10, source: "dyads.yaml RUS-KGZ: 84 percent (2021); judgement: since Gazprom took the network"}
+  - kind: gas
+    of: GEO
+    on: RUS
+    share: 0.98
+    since: 1992-01-01
+    until: 2007-06-30
+    source: "dyads.yaml RUS-GEO: 98 to 100 percent (2004); judgement: Azerbaijani gas from 2007"
+  - kind: gas
+    of: UKR
+    on: RUS
+    share: 0.38
+    since: 1992-01-01
+    until: 2015-11-25
+    source: "dyads.yaml RUS-UKR: about 35 to 40 percent (2006); background: no purchases after November 2015"
+  - kind: gas
+    of: KGZ
+    on: RUS
+    share: 0.84
+    since: 2014-04-10
+    source: "dyads.yaml RUS-KGZ: 84 percent (2021); judgement: since Gazprom took the network"
   - {kind: gas, of: KGZ, on: UZB, share: 0.70, since: 1992-01-01, until: 2014-04-09, source: "judgement: Uzbek gas before"}
   - {kind: gas, of: TJK, on: UZB, share: 0.90, since: 1992-01-01, until: 2012-12-31, source: "judgement: Uzbek gas until 2012"}
   - {kind: arms, of: ARM, on: RUS, share: 0.94, since: 1992-01-01, source: "dyads.yaml RUS-ARM: 94 percent (2016-20)"}
   - {kind: arms, of: KAZ, on: RUS, share: 0.85, since: 1992-01-01, source: "dyads.yaml RUS-KAZ: 85 percent (1991-2020)"}
   - {kind: arms, of: TJK, on: RUS, share: 0.94, since: 1992-01-01, source: "dyads.yaml RUS-TJK: 110 of 117 units (1991-2020)"}
-  - {kind: arms, of: KGZ, on: RUS, share: 0.90, since: 1992-01-01, source: "dyads.yaml RUS-KGZ: leading supplier; the figure is a judgement"}
+  - kind: arms
+    of: KGZ
+    on: RUS
+    share: 0.90
+    since: 1992-01-01
+    source: "dyads.yaml RUS-KGZ: leading supplier; the figure is a judgement"
   - {kind: arms, of: BLR, on: RUS, share: 0.95, since: 1992-01-01, source: "judgement: no share found (dyads README)"}
   - {kind: arms, of: UZB, on: RUS, share: 0.60, since: 1992-01-01, source: "judgement: no share found (dyads README)"}
-  - {kind: arms, of: AZE, on: RUS, share: 0.85, since: 2007-01-01, until: 2014-12-31, source: "dyads.yaml RUS-AZE: 85 percent (2010-14); judgement: since the large orders began"}
-  - {kind: arms, of: AZE, on: RUS, share: 0.51, since: 2015-01-01, until: 2018-12-31, source: "dyads.yaml RUS-AZE: 51 percent (2014-18)"}
+  - kind: arms
+    of: AZE
+    on: RUS
+    share: 0.85
+    since: 2007-01-01
+    until: 2014-12-31
+    source: "dyads.yaml RUS-AZE: 85 percent (2010-14); judgement: since the large orders began"
+  - kind: arms
+    of: AZE
+    on: RUS
+    share: 0.51
+    since: 2015-01-01
+    until: 2018-12-31
+    source: "dyads.yaml RUS-AZE: 51 percent (2014-18)"
   - {kind: arms, of: AZE, on: RUS, share: 0.31, since: 2019-01-01, source: "dyads.yaml RUS-AZE: 31 percent (2015-19)"}
   - {kind: loans, of: BLR, on: RUS, share: 0.50, since: 2009-01-01, source: "dyads.yaml RUS-BLR: 50.4 percent (2009)"}
   - {kind: loans, of: KGZ, on: CHN, share: 0.41, since: 2012-01-01, source: "dyads.yaml KGZ-CHN: 41 percent (2017)"}
@@ -263,16 +332,34 @@ disputes:
   tension_fighting: 0.35
   tension_rivalry: 0.10
   listed:
-    - {id: karabakh, between: [AZE, ARM], over: Nagorno-Karabakh, class: contested, delimited: false, first_initiates: true, why: "Azerbaijan is the side that wants the line moved; the common border was never delimited"}
+    - id: karabakh
+      between: [AZE, ARM]
+      over: Nagorno-Karabakh
+      class: contested
+      delimited: false
+      first_initiates: true
+      why: "Azerbaijan is the side that wants the line moved; the common border was never delimited"
     - {id: armenia-turkey, between: [TUR, ARM], over: closed border, class: border, delimited: true}
     - {id: abkhazia-ossetia, between: [RUS, GEO], over: Abkhazia, class: contested, delimited: false}
-    - {id: transnistria, between: [RUS, MDA], over: Transnistria, class: contested, delimited: true, first_initiates: true, why: Moldova has not sought it by force since 1992}
+    - id: transnistria
+      between: [RUS, MDA]
+      over: Transnistria
+      class: contested
+      delimited: true
+      first_initiates: true
+      why: Moldova has not sought it by force since 1992
     - {id: crimea-donbas, between: [RUS, UKR], over: Crimea, class: contested, delimited: true}
     - {id: belarus-ukraine, between: [BLR, UKR], over: Russian use, class: border, delimited: true}
     - {id: vorukh, between: [KGZ, TJK], over: undemarcated, class: border, delimited: false}
     - {id: fergana-kyrgyz-uzbek, between: [KGZ, UZB], over: Fergana, class: border, delimited: false}
     - {id: fergana-tajik-uzbek, between: [TJK, UZB], over: mines, class: border, delimited: false}
-    - {id: afghan-border, between: [AFG, TJK], over: Taliban, class: border, delimited: true, first_initiates: true, why: the danger crosses from the south}
+    - id: afghan-border
+      between: [AFG, TJK]
+      over: Taliban
+      class: border
+      delimited: true
+      first_initiates: true
+      why: the danger crosses from the south
     - {id: zangezur-iran, between: [AZE, IRN], over: Zangezur, class: border, delimited: true}
     - {id: caspian-field, between: [AZE, TKM], over: Caspian, class: border, delimited: false}
     - {id: uzbek-turkmen-border, between: [UZB, TKM], over: border, class: border, delimited: false}
@@ -292,7 +379,10 @@ additions:
   KAZ: {playable: true}
   KGZ: {playable: true}
   TJK: {playable: true, engaged: 0.60, why: civil war}
-  UZB: {playable: true, troops_at_home: 2012-09-10, doctrine: "concept of foreign policy of 2012: no troops abroad (background, confidence high)"}
+  UZB:
+    playable: true
+    troops_at_home: 2012-09-10
+    doctrine: "concept of foreign policy of 2012: no troops abroad (background, confidence high)"
   AZE: {playable: true, engaged: 0.50, why: Karabakh war}
   GEO: {playable: true, engaged: 0.40, why: South Ossetia and then Abkhazia}
   TKM: {neutral: true}

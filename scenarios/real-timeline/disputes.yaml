@@ -12,7 +12,9 @@ disputes:
     delimited: false
     tension: 0.75
     first_initiates: true
-    source: "states.yaml disputes; dyads.yaml: 7 disputes with force begun 1992 to 2014; judgement: Azerbaijan is the side that wants the line moved; the common border was never delimited"
+    source: >-
+      states.yaml disputes; dyads.yaml: 7 disputes with force begun 1992 to 2014; judgement: Azerbaijan is the side that wants the
+      line moved; the common border was never delimited
 
   armenia-turkey:
     between: [TUR, ARM]
@@ -40,7 +42,9 @@ disputes:
     delimited: true
     tension: 0.3
     first_initiates: true
-    source: "states.yaml disputes; dyads.yaml: 1 disputes with force begun 1992 to 2014; judgement: Moldova has not sought it by force since 1992"
+    source: >-
+      states.yaml disputes; dyads.yaml: 1 disputes with force begun 1992 to 2014; judgement: Moldova has not sought it by force
+      since 1992
 
   crimea-donbas:
     between: [RUS, UKR]
@@ -98,7 +102,8 @@ disputes:
     delimited: true
     tension: 0.3
     first_initiates: true
-    source: "states.yaml disputes; dyads.yaml: 2 disputes with force begun 1992 to 2014; judgement: the danger crosses from the south"
+    source: >-
+      states.yaml disputes; dyads.yaml: 2 disputes with force begun 1992 to 2014; judgement: the danger crosses from the south
 
   zangezur-iran:
     between: [AZE, IRN]

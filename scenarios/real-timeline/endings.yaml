@@ -6,35 +6,41 @@ endings:
   treaty-lapses:
     title: "The Treaty Lapses"
     games_from: 2024-01-01
-    condition: "not in_force(CSTO) or members(CSTO) < 3 or not member(RUS, CSTO)"
-    text: "The alliance that was built around Russia no longer exists. Each former republic looks after its own security, by bilateral agreements or alone."
+    if: "not in_force(CSTO) or members(CSTO) < 3 or not member(RUS, CSTO)"
+    text: >-
+      The alliance that was built around Russia no longer exists. Each former republic looks after its own security, by bilateral
+      agreements or alone.
   wider-alliance:
     title: "The Wider Alliance"
     games_from: 2024-01-01
-    condition: "members(CSTO) >= 7"
-    text: "At least seven states are in the treaty. The alliance covers more of the former Union than it did in our history, and has more quarrels inside it."
+    if: "members(CSTO) >= 7"
+    text: >-
+      At least seven states are in the treaty. The alliance covers more of the former Union than it did in our history, and has
+      more quarrels inside it.
     narrative: "The alliance covers much of the former Union, and contains many of its quarrels."
   inner-circle:
     title: "The Inner Circle"
     games_from: 2024-01-01
-    condition: "members(CSTO) <= 4"
+    if: "members(CSTO) <= 4"
     narrative: "Successive departures have reduced the alliance to Russia and a few close allies."
     text: "Russia is left with two or three allies. The others have concluded that the treaty costs more than it gives."
   armenia-leaves:
     title: "Without Armenia"
     games_from: 2024-01-01
-    condition: "not member(ARM, CSTO)"
+    if: "not member(ARM, CSTO)"
     text: "The alliance goes on without Armenia, which looks for its security elsewhere."
   empty-chair:
     title: "The Empty Chair"
     games_from: 2024-01-01
-    condition: 'any(members(CSTO), status(it, CSTO) != "member")'
-    text: "A member has frozen its participation or given notice. It is still named in the treaty, but the others no longer count on it."
+    if: 'any(members(CSTO), status(it, CSTO) != "member")'
+    text: >-
+      A member has frozen its participation or given notice. It is still named in the treaty, but the others no longer count on
+      it.
     narrative: "The alliance is no longer whole: not all of the states that are named in the treaty still count on it."
   guarantee-believed:
     title: "A Guarantee Believed"
     games_from: 2024-01-01
-    condition: "credibility(CSTO) >= 0.5"
+    if: "credibility(CSTO) >= 0.5"
     text: "The alliance is small, but its members take part and its neighbours expect it to act."
   paper-alliance:
     title: "An Alliance on Paper"

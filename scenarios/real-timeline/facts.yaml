@@ -7,8 +7,10 @@ facts:
     wording: [the CSTO, The members, the alliance, the allies, its allies, the council]
     except: [outside the CSTO, have to ratify the amendments]
   allies:
-    condition: "member(me, CSTO) and members(CSTO) >= 2 or not in_force(CSTO) and (member(me, CSTO) or status(me, CSTO) == 'signatory')"
-    wording: [your allies, our allies, your alliance, your ally, other allies, vote in the council, ask the council, call the council]
+    condition: >-
+      member(me, CSTO) and members(CSTO) >= 2 or not in_force(CSTO) and (member(me, CSTO) or status(me, CSTO) == 'signatory')
+    wording:
+      [your allies, our allies, your alliance, your ally, other allies, vote in the council, ask the council, call the council]
   armenian-ally:
     condition: "member(ARM, CSTO)"
     wording: ["Armenia, your ally", Armenia is your ally, your ally Armenia]

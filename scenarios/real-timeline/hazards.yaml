@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Random crises (`--crises drawn` or `both`): yearly rates with 90 percent intervals from record/hazards.yaml.
-# A rate holds for a state of middling stability, or for a dispute of severity 1. Typical intensity and outside hand are judgements.
+# A rate holds for a state of middling stability, or for a dispute of severity 1. Typical intensity and outside hand are
+# judgements.
 
 hazards:
 
@@ -82,7 +83,9 @@ hazards:
     range: [0.5, 2.0]
     intensity: 0.25
     external: 0.9
-    source: "judgement: of some 30 border clashes a year, mostly with smugglers (hazards.yaml tajik_afghan_border_clashes), one that governments speak of"
+    source: >-
+      judgement: of some 30 border clashes a year, mostly with smugglers (hazards.yaml tajik_afghan_border_clashes), one that
+      governments speak of
 
   trafficking-kyrgyzstan:
     kind: trafficking

@@ -1,10 +1,14 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Who came to the head of a state and how, revolutions and shocks at home, from record/regimes.yaml. The shift of stability: -0.10 and more where the
-# street or the gun decided, -0.02 or nothing for an orderly succession. What a new leader changes abroad is a judgement, made before tuning, and
+# Who came to the head of a state and how, revolutions and shocks at home, from record/regimes.yaml. The shift of stability: -0.10
+# and more where the
+# street or the gun decided, -0.02 or nothing for an orderly succession. What a new leader changes abroad is a judgement, made
+# before tuning, and
 # fades back to the coded course. Nothing here touches Armenia's ties to Russia after 2018 (but see hindsight.yaml).
 #
-# A recorded leader comes while the state is on its recorded course (`on_course`), whoever the predecessor is. A title that names the predecessor
-# `presumes` the recorded one, and has a `plain_title` for any other. Once a state has left its course, the model finds its leaders.
+# A recorded leader comes while the state is on its recorded course (`on_course`), whoever the predecessor is. A title that names
+# the predecessor
+# `presumes` the recorded one, and has a `plain_title` for any other. Once a state has left its course, the model finds its
+# leaders.
 # Years of birth that Archigos lacks, and the Russian spellings, are by background.
 
 events:
@@ -13,7 +17,7 @@ events:
     title: "Abulfaz Elchibey becomes president of Azerbaijan after an election"
     occurs: conditioned
     at: 1992-06-16
-    requires: "on_course(AZE)"
+    if: "on_course(AZE)"
     do:
       - leader: {state: AZE, stability: -0.05, regime: democracy, born: 1938, name: Abulfaz Elchibey}
       - shift: {affinity: [AZE, RUS], by: -0.15}
@@ -26,7 +30,7 @@ events:
     plain_title: "The president of Tajikistan resigns at gunpoint; Akbarsho Iskandarov stands in"
     occurs: conditioned
     at: 1992-09-07
-    requires: "on_course(TJK)"
+    if: "on_course(TJK)"
     do:
       - leader: {state: TJK, stability: -0.1, how: ousted, born: 1951, name: Akbarsho Iskandarov}
     source: "regimes.yaml TJK events 1992-09-07; amounts are judgements"
@@ -35,7 +39,7 @@ events:
     title: "Emomali Rahmonov is made head of Tajikistan by parliament"
     occurs: conditioned
     at: 1992-11-20
-    requires: "on_course(TJK)"
+    if: "on_course(TJK)"
     do:
       - leader: {state: TJK, stability: -0.02, born: 1952, name: Emomali Rahmon}
       - shift: {affinity: [TJK, RUS], by: 0.1}
@@ -46,7 +50,7 @@ events:
     title: "Bill Clinton becomes president of the United States after an election"
     occurs: conditioned
     at: 1993-01-20
-    requires: "on_course(USA)"
+    if: "on_course(USA)"
     do:
       - leader: {state: USA, stability: 0, born: 1946, name: Bill Clinton}
     source: "regimes.yaml USA Archigos"
@@ -57,7 +61,7 @@ events:
     plain_title: "Heydar Aliyev takes power in Azerbaijan after a revolt has driven out the president"
     occurs: conditioned
     at: 1993-06-24
-    requires: "on_course(AZE)"
+    if: "on_course(AZE)"
     do:
       - leader: {state: AZE, stability: -0.1, how: ousted, regime: personal, born: 1923, name: Heydar Aliyev}
       - shift: {affinity: [AZE, RUS], by: 0.2}
@@ -67,7 +71,7 @@ events:
     title: "President and parliament fight each other in the streets of Moscow"
     narrative: "Russia's president and parliament fought each other in the streets of Moscow"
     at: 1993-10-03
-    requires: "on_course(RUS)"
+    if: "on_course(RUS)"
     do:
       - shift: {stability: RUS, by: -0.1}
     source: "regimes.yaml RUS events 1993-10-03; amounts are judgements"
@@ -76,7 +80,7 @@ events:
     title: "Leonid Kuchma becomes president of Ukraine after an election"
     occurs: conditioned
     at: 1994-07-19
-    requires: "on_course(UKR)"
+    if: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: -0.02, born: 1938, name: Leonid Kuchma}
     source: "regimes.yaml UKR Archigos; amounts are judgements"
@@ -85,7 +89,7 @@ events:
     title: "Alexander Lukashenko becomes president of Belarus after an election"
     occurs: conditioned
     at: 1994-07-20
-    requires: "on_course(BLR)"
+    if: "on_course(BLR)"
     do:
       - leader: {state: BLR, stability: -0.02, regime: personal, born: 1954, name: Alexander Lukashenko}
       - shift: {affinity: [BLR, RUS], by: 0.2}
@@ -95,7 +99,7 @@ events:
     title: "Petru Lucinschi becomes president of Moldova after an election"
     occurs: conditioned
     at: 1997-01-15
-    requires: "on_course(MDA)"
+    if: "on_course(MDA)"
     do:
       - leader: {state: MDA, stability: -0.02, born: 1940, name: Petru Lucinschi}
     source: "regimes.yaml MDA Archigos; amounts are judgements"
@@ -104,7 +108,7 @@ events:
     title: "Mohammad Khatami becomes president of Iran after an election"
     occurs: conditioned
     at: 1997-08-03
-    requires: "on_course(IRN)"
+    if: "on_course(IRN)"
     do:
       - leader: {state: IRN, stability: 0, born: 1943, name: Mohammad Khatami}
     source: "regimes.yaml IRN Archigos"
@@ -115,7 +119,7 @@ events:
     plain_title: "The president of Armenia is pressed out by the ministers; Robert Kocharian follows"
     occurs: conditioned
     at: 1998-02-04
-    requires: "on_course(ARM)"
+    if: "on_course(ARM)"
     do:
       - leader: {state: ARM, stability: -0.06, born: 1954, name: Robert Kocharian}
       - shift: {affinity: [ARM, RUS], by: 0.05}
@@ -125,7 +129,7 @@ events:
     title: "Bombs explode in Tashkent"
     narrative: "bombs exploded in Tashkent"
     at: 1999-02-16
-    requires: "on_course(UZB)"
+    if: "on_course(UZB)"
     do:
       - shift: {stability: UZB, by: -0.05}
     source: "regimes.yaml UZB events 1999-02-16; amounts are judgements"
@@ -134,7 +138,7 @@ events:
     title: "Gunmen kill the prime minister and the speaker in the Armenian parliament"
     narrative: "gunmen killed Armenia's prime minister and speaker in parliament"
     at: 1999-10-27
-    requires: "on_course(ARM)"
+    if: "on_course(ARM)"
     do:
       - shift: {stability: ARM, by: -0.08}
     source: "regimes.yaml ARM events 1999-10-27; amounts are judgements"
@@ -146,7 +150,7 @@ events:
     plain_title: "Vladimir Putin becomes president of Russia"
     occurs: conditioned
     at: 1999-12-31
-    requires: "on_course(RUS)"
+    if: "on_course(RUS)"
     do:
       - leader: {state: RUS, stability: 0.02, regime: personal, born: 1952, name: Vladimir Putin}
       - shift: {cohesion: CSTO, by: 0.04}
@@ -156,7 +160,7 @@ events:
     title: "George W. Bush becomes president of the United States after an election"
     occurs: conditioned
     at: 2001-01-20
-    requires: "on_course(USA)"
+    if: "on_course(USA)"
     do:
       - leader: {state: USA, stability: 0, born: 1946, name: George W. Bush}
     source: "regimes.yaml USA Archigos"
@@ -165,7 +169,7 @@ events:
     title: "Vladimir Voronin becomes president of Moldova after the communists have won the election"
     occurs: conditioned
     at: 2001-04-07
-    requires: "on_course(MDA)"
+    if: "on_course(MDA)"
     do:
       - leader: {state: MDA, stability: -0.02, born: 1941, name: Vladimir Voronin}
       - shift: {affinity: [MDA, RUS], by: 0.1}
@@ -174,7 +178,7 @@ events:
   karzai_2001:
     title: "Hamid Karzai heads an interim government in Afghanistan"
     at: 2001-12-22
-    requires: "fired(taliban_fall_2001)"
+    if: "fired(taliban_fall_2001)"
     do:
       - leader: {state: AFG, stability: -0.05, how: ousted, regime: personal, born: 1957, name: Hamid Karzai}
     source: "regimes.yaml AFG Archigos; amounts are judgements"
@@ -183,7 +187,7 @@ events:
     title: "Recep Tayyip Erdogan becomes prime minister of Turkey"
     occurs: conditioned
     at: 2003-03-14
-    requires: "on_course(TUR)"
+    if: "on_course(TUR)"
     do:
       - leader: {state: TUR, stability: 0, born: 1954, name: Recep Tayyip Erdogan}
     source: "regimes.yaml TUR Archigos"
@@ -192,7 +196,7 @@ events:
     title: "Hu Jintao becomes president of China"
     occurs: conditioned
     at: 2003-03-15
-    requires: "on_course(CHN)"
+    if: "on_course(CHN)"
     do:
       - leader: {state: CHN, stability: 0, born: 1942, name: Hu Jintao}
     source: "regimes.yaml CHN Archigos"
@@ -203,7 +207,7 @@ events:
     plain_title: "Ilham Aliyev becomes president of Azerbaijan"
     occurs: conditioned
     at: 2003-10-31
-    requires: "on_course(AZE)"
+    if: "on_course(AZE)"
     do:
       - leader: {state: AZE, stability: -0.03, born: 1961, name: Ilham Aliyev}
     source: "regimes.yaml AZE leaders; amounts are judgements"
@@ -214,7 +218,7 @@ events:
     plain_title: "The president of Georgia resigns in the Rose Revolution; Nino Burjanadze stands in"
     occurs: conditioned
     at: 2003-11-23
-    requires: "on_course(GEO)"
+    if: "on_course(GEO)"
     do:
       - leader: {state: GEO, stability: -0.1, how: ousted, regime: interim, born: 1964, name: Nino Burjanadze}
       - shift: {affinity: [GEO, USA], by: 0.15}
@@ -226,7 +230,7 @@ events:
     title: "Mikheil Saakashvili becomes president of Georgia after an election"
     occurs: conditioned
     at: 2004-01-25
-    requires: "on_course(GEO)"
+    if: "on_course(GEO)"
     do:
       - leader: {state: GEO, stability: 0, regime: democracy, born: 1967, name: Mikheil Saakashvili}
     source: "regimes.yaml GEO Archigos"
@@ -235,7 +239,7 @@ events:
     title: "Viktor Yushchenko becomes president of Ukraine after the Orange Revolution"
     occurs: conditioned
     at: 2005-01-23
-    requires: "on_course(UKR)"
+    if: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: -0.08, born: 1954, name: Viktor Yushchenko}
       - shift: {affinity: [UKR, USA], by: 0.15}
@@ -250,7 +254,7 @@ events:
     plain_title: "The president of Kyrgyzstan flees from a revolution; Kurmanbek Bakiyev takes over"
     occurs: conditioned
     at: 2005-03-24
-    requires: "on_course(KGZ)"
+    if: "on_course(KGZ)"
     do:
       - leader: {state: KGZ, stability: -0.12, how: ousted, born: 1949, name: Kurmanbek Bakiyev}
     source: "regimes.yaml KGZ events 2005-03-24; amounts are judgements"
@@ -259,7 +263,7 @@ events:
     title: "Mahmoud Ahmadinejad becomes president of Iran after an election"
     occurs: conditioned
     at: 2005-08-03
-    requires: "on_course(IRN)"
+    if: "on_course(IRN)"
     do:
       - leader: {state: IRN, stability: 0, born: 1956, name: Mahmoud Ahmadinejad}
     source: "regimes.yaml IRN Archigos"
@@ -270,7 +274,7 @@ events:
     plain_title: "Gurbanguly Berdimuhamedow takes over in Turkmenistan"
     occurs: conditioned
     at: 2006-12-21
-    requires: "on_course(TKM)"
+    if: "on_course(TKM)"
     do:
       - leader: {state: TKM, stability: -0.03, born: 1957, name: Gurbanguly Berdimuhamedow}
     source: "regimes.yaml TKM Archigos; amounts are judgements"
@@ -279,7 +283,7 @@ events:
     title: "Serzh Sargsyan becomes president of Armenia after a protest against the election has been put down"
     occurs: conditioned
     at: 2008-04-09
-    requires: "on_course(ARM)"
+    if: "on_course(ARM)"
     do:
       - leader: {state: ARM, stability: -0.06, born: 1954, name: Serzh Sargsyan}
     source: "regimes.yaml ARM events 2008-03-01; amounts are judgements"
@@ -291,7 +295,7 @@ events:
     plain_title: "Dmitry Medvedev becomes president of Russia"
     occurs: conditioned
     at: 2008-05-07
-    requires: "on_course(RUS)"
+    if: "on_course(RUS)"
     do:
       - leader: {state: RUS, stability: 0, born: 1965, name: Dmitry Medvedev}
     source: "regimes.yaml RUS leaders"
@@ -300,7 +304,7 @@ events:
     title: "Barack Obama becomes president of the United States after an election"
     occurs: conditioned
     at: 2009-01-20
-    requires: "on_course(USA)"
+    if: "on_course(USA)"
     do:
       - leader: {state: USA, stability: 0, born: 1961, name: Barack Obama}
     source: "regimes.yaml USA leaders"
@@ -309,7 +313,7 @@ events:
     title: "Vlad Filat becomes prime minister of Moldova with a majority for Europe"
     occurs: conditioned
     at: 2009-09-25
-    requires: "on_course(MDA)"
+    if: "on_course(MDA)"
     do:
       - leader: {state: MDA, stability: -0.05, born: 1969, name: Vlad Filat}
       - shift: {affinity: [MDA, RUS], by: -0.1}
@@ -320,7 +324,7 @@ events:
     title: "Viktor Yanukovych becomes president of Ukraine after an election"
     occurs: conditioned
     at: 2010-02-25
-    requires: "on_course(UKR)"
+    if: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: 0, born: 1950, name: Viktor Yanukovych}
       - shift: {affinity: [UKR, RUS], by: 0.25}
@@ -334,7 +338,7 @@ events:
     occurs: conditioned
     risk: {kind: succession, target: KGZ}
     at: 2010-04-08  # the day on which the uprising is decided; he fled on the evening before
-    requires: 'outcome(kyrgyz_april_2010) == "government_fallen" and on_course(KGZ)'
+    if: 'outcome(kyrgyz_april_2010) == "government_fallen" and on_course(KGZ)'
     do:
       - leader: {state: KGZ, stability: -0.12, how: ousted, regime: interim, born: 1950, name: Roza Otunbayeva}
       - shift: {affinity: [KGZ, BLR], by: -0.2}
@@ -345,7 +349,7 @@ events:
     title: "Almazbek Atambayev becomes president of Kyrgyzstan after an election"
     occurs: conditioned
     at: 2011-12-01
-    requires: "on_course(KGZ)"
+    if: "on_course(KGZ)"
     do:
       - leader: {state: KGZ, stability: 0.02, regime: party, born: 1956, name: Almazbek Atambayev}
       - shift: {affinity: [KGZ, RUS], by: 0.05}
@@ -358,7 +362,7 @@ events:
     plain_title: "Vladimir Putin begins a term as president of Russia, after an election and a winter of protests"
     occurs: conditioned
     at: 2012-05-07
-    requires: "on_course(RUS)"
+    if: "on_course(RUS)"
     do:
       - leader: {state: RUS, stability: -0.02, born: 1952, name: Vladimir Putin}
       - shift: {affinity: [RUS, USA], by: -0.05}
@@ -368,7 +372,7 @@ events:
     title: "Xi Jinping becomes president of China"
     occurs: conditioned
     at: 2013-03-14
-    requires: "on_course(CHN)"
+    if: "on_course(CHN)"
     do:
       - leader: {state: CHN, stability: 0, born: 1953, name: Xi Jinping}
       - shift: {affinity: [RUS, CHN], by: 0.05}
@@ -378,7 +382,7 @@ events:
     title: "Hassan Rouhani becomes president of Iran after an election"
     occurs: conditioned
     at: 2013-08-03
-    requires: "on_course(IRN)"
+    if: "on_course(IRN)"
     do:
       - leader: {state: IRN, stability: 0, born: 1948, name: Hassan Rouhani}
     source: "regimes.yaml IRN leaders"
@@ -387,7 +391,7 @@ events:
     title: "Irakli Garibashvili becomes prime minister of Georgia; Georgian Dream governs alone"
     occurs: conditioned
     at: 2013-11-20
-    requires: "on_course(GEO)"
+    if: "on_course(GEO)"
     do:
       - leader: {state: GEO, stability: 0, born: 1982, name: Irakli Garibashvili}
       - shift: {affinity: [GEO, RUS], by: 0.1}
@@ -400,7 +404,7 @@ events:
     plain_title: "The president of Ukraine flees after the Maidan; Oleksandr Turchynov stands in"
     occurs: conditioned
     at: 2014-02-22
-    requires: "on_course(UKR)"
+    if: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: -0.15, how: ousted, born: 1964, name: Oleksandr Turchynov}
       - shift: {affinity: [UKR, RUS], by: -0.3}
@@ -411,7 +415,7 @@ events:
     title: "Petro Poroshenko becomes president of Ukraine after an election"
     occurs: conditioned
     at: 2014-06-07
-    requires: "on_course(UKR)"
+    if: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: 0, born: 1965, name: Petro Poroshenko}
     source: "regimes.yaml UKR leaders"
@@ -420,7 +424,7 @@ events:
     title: "Ashraf Ghani becomes president of Afghanistan after a disputed election"
     occurs: conditioned
     at: 2014-09-29
-    requires: "on_course(AFG)"
+    if: "on_course(AFG)"
     do:
       - leader: {state: AFG, stability: -0.02, born: 1949, name: Ashraf Ghani}
     source: "regimes.yaml AFG leaders; amounts are judgements"
@@ -431,7 +435,7 @@ events:
     plain_title: "Shavkat Mirziyoyev takes over in Uzbekistan and opens it to its neighbours"
     occurs: conditioned
     at: 2016-09-08
-    requires: "on_course(UZB)"
+    if: "on_course(UZB)"
     do:
       - leader: {state: UZB, stability: -0.02, born: 1957, name: Shavkat Mirziyoyev}
       - shift: {affinity: [UZB, KGZ], by: 0.15}
@@ -444,7 +448,7 @@ events:
     title: "Igor Dodon becomes president of Moldova after an election"
     occurs: conditioned
     at: 2016-12-23
-    requires: "on_course(MDA)"
+    if: "on_course(MDA)"
     do:
       - leader: {state: MDA, stability: 0, born: 1975, name: Igor Dodon}
       - shift: {affinity: [MDA, RUS], by: 0.1}
@@ -454,7 +458,7 @@ events:
     title: "Donald Trump becomes president of the United States after an election"
     occurs: conditioned
     at: 2017-01-20
-    requires: "on_course(USA)"
+    if: "on_course(USA)"
     do:
       - leader: {state: USA, stability: 0, born: 1946, name: Donald Trump}
     source: "regimes.yaml USA leaders"
@@ -463,7 +467,7 @@ events:
     title: "Sooronbay Jeenbekov becomes president of Kyrgyzstan after an election"
     occurs: conditioned
     at: 2017-11-24
-    requires: "on_course(KGZ)"
+    if: "on_course(KGZ)"
     do:
       - leader: {state: KGZ, stability: 0, born: 1958, name: Sooronbay Jeenbekov}
     source: "regimes.yaml KGZ leaders"
@@ -476,7 +480,7 @@ events:
     occurs: conditioned
     risk: {kind: fall, target: ARM}
     at: 2018-04-23
-    requires: "on_course(ARM)"
+    if: "on_course(ARM)"
     do:
       - leader_exit: {state: ARM, how: resigned, stability: -0.1}
     source: "regimes.yaml ARM events 2018-04-23; amounts are judgements"
@@ -486,7 +490,7 @@ events:
     narrative: "Nikol Pashinyan, who had led the protests, became prime minister of Armenia"
     occurs: conditioned
     at: 2018-05-08
-    requires: "fired(velvet_2018) and on_course(ARM)"
+    if: "fired(velvet_2018) and on_course(ARM)"
     do:
       - leader: {state: ARM, stability: 0, regime: democracy, born: 1975, name: Nikol Pashinyan}
     source: "regimes.yaml ARM leaders"
@@ -495,7 +499,7 @@ events:
     title: "Turkey abolishes the office of prime minister; Recep Tayyip Erdogan rules as president with full powers"
     occurs: conditioned
     at: 2018-07-09
-    requires: "on_course(TUR)"
+    if: "on_course(TUR)"
     do:
       - leader: {state: TUR, stability: 0, regime: personal, born: 1954, name: Recep Tayyip Erdogan}
     source: "background, confidence high; that the slide into personal rule ends on this day is a judgement"
@@ -506,7 +510,7 @@ events:
     plain_title: "Kassym-Jomart Tokayev becomes president of Kazakhstan"
     occurs: conditioned
     at: 2019-03-20
-    requires: "on_course(KAZ)"
+    if: "on_course(KAZ)"
     do:
       - leader: {state: KAZ, stability: -0.02, born: 1953, name: Kassym-Jomart Tokayev}
     source: "regimes.yaml KAZ events 2019-03-20; amounts are judgements"
@@ -515,7 +519,7 @@ events:
     title: "Volodymyr Zelensky becomes president of Ukraine after an election"
     occurs: conditioned
     at: 2019-05-20
-    requires: "on_course(UKR)"
+    if: "on_course(UKR)"
     do:
       - leader: {state: UKR, stability: 0, born: 1978, name: Volodymyr Zelensky}
     source: "regimes.yaml UKR leaders"
@@ -526,7 +530,7 @@ events:
     presumes: "recorded_leader(BLR)"
     plain_title: "Belarus sees its largest protests, against the official result of an election"
     at: 2020-08-09
-    requires: "on_course(BLR)"
+    if: "on_course(BLR)"
     do:
       - shift: {stability: BLR, by: -0.12}
       - shift: {affinity: [BLR, USA], by: -0.15}
@@ -538,7 +542,7 @@ events:
     narrative: "unrest over an election brought Sadyr Japarov to power in Kyrgyzstan"
     occurs: conditioned
     at: 2020-10-16
-    requires: "on_course(KGZ)"
+    if: "on_course(KGZ)"
     do:
       - leader: {state: KGZ, stability: -0.12, how: ousted, regime: personal, born: 1968, name: Sadyr Japarov}
     source: "regimes.yaml KGZ events 2020-10-05: acting, elected 2021-01-10; amounts are judgements"
@@ -547,7 +551,7 @@ events:
     title: "Maia Sandu becomes president of Moldova after an election"
     occurs: conditioned
     at: 2020-12-24
-    requires: "on_course(MDA)"
+    if: "on_course(MDA)"
     do:
       - leader: {state: MDA, stability: 0, born: 1972, name: Maia Sandu}
       - shift: {affinity: [MDA, RUS], by: -0.15}
@@ -558,7 +562,7 @@ events:
     title: "Joe Biden becomes president of the United States after an election"
     occurs: conditioned
     at: 2021-01-20
-    requires: "on_course(USA)"
+    if: "on_course(USA)"
     do:
       - leader: {state: USA, stability: 0, born: 1942, name: Joe Biden}
     source: "regimes.yaml USA leaders"
@@ -567,7 +571,7 @@ events:
     title: "Ebrahim Raisi becomes president of Iran after an election"
     occurs: conditioned
     at: 2021-08-03
-    requires: "on_course(IRN)"
+    if: "on_course(IRN)"
     do:
       - leader: {state: IRN, stability: 0, born: 1960, name: Ebrahim Raisi}
     source: "regimes.yaml IRN leaders"
@@ -577,7 +581,7 @@ events:
     presumes: "recorded_leader(AFG)"
     plain_title: "The government of Afghanistan flees; Hibatullah Akhundzada rules for the Taliban"
     at: 2021-08-15
-    requires: "fired(taliban_2021)"
+    if: "fired(taliban_2021)"
     do:
       - leader: {state: AFG, stability: -0.05, how: ousted, regime: party, born: 1967, name: Hibatullah Akhundzada}
     source: "regimes.yaml AFG leaders; amounts are judgements"
@@ -588,7 +592,7 @@ events:
     plain_title: "Serdar Berdimuhamedow becomes president of Turkmenistan"
     occurs: conditioned
     at: 2022-03-19
-    requires: "on_course(TKM)"
+    if: "on_course(TKM)"
     do:
       - leader: {state: TKM, stability: -0.01, born: 1981, name: Serdar Berdimuhamedow}
     source: "regimes.yaml TKM events 2022-03-19; amounts are judgements"
@@ -597,7 +601,7 @@ events:
     title: "Tajik forces put down protests in Gorno-Badakhshan"
     in_article: false
     at: 2022-05-18
-    requires: "on_course(TJK)"
+    if: "on_course(TJK)"
     do:
       - shift: {stability: TJK, by: -0.05}
     source: "regimes.yaml TJK events 2022-05-18; amounts are judgements"
@@ -606,7 +610,7 @@ events:
     title: "Protests against a new constitution are put down in Nukus, Uzbekistan"
     in_article: false
     at: 2022-07-01
-    requires: "on_course(UZB)"
+    if: "on_course(UZB)"
     do:
       - shift: {stability: UZB, by: -0.05}
     source: "regimes.yaml UZB events 2022-07-01; amounts are judgements"
@@ -615,7 +619,7 @@ events:
     title: "Gunmen kill concert-goers at the Crocus hall near Moscow"
     in_article: false
     at: 2024-03-22
-    requires: "on_course(RUS)"
+    if: "on_course(RUS)"
     do:
       - shift: {stability: RUS, by: -0.03}
       - shift: {affinity: [RUS, TJK], by: -0.1}
@@ -625,7 +629,7 @@ events:
     title: "Ebrahim Raisi dies in a helicopter crash"
     occurs: conditioned
     at: 2024-05-19
-    requires: "on_course(IRN) and recorded_leader(IRN)"
+    if: "on_course(IRN) and recorded_leader(IRN)"
     do:
       - leader_exit: {state: IRN, how: died}
     source: "regimes.yaml IRN leaders; the day by background, confidence high"
@@ -634,36 +638,101 @@ events:
     title: "Masoud Pezeshkian becomes president of Iran after an election"
     occurs: conditioned
     at: 2024-07-28
-    requires: "fired(raisi_dies_2024) and on_course(IRN)"
+    if: "fired(raisi_dies_2024) and on_course(IRN)"
     do:
       - leader: {state: IRN, stability: 0, born: 1954, name: Masoud Pezeshkian}
     source: "regimes.yaml IRN leaders"
 
   # --- changes of leader that need no title
 
-  gambar_1992: {at: 1992-05-19, occurs: conditioned, do: [{leader: {state: AZE, stability: 0, born: 1957, name: Isa Gambar}}], source: "regimes.yaml AZE Archigos"}
-  rabbani_1992: {at: 1992-06-28, occurs: conditioned, do: [{leader: {state: AFG, stability: 0, born: 1940, name: Burhanuddin Rabbani}}], source: "regimes.yaml AFG Archigos"}
-  hryb_1994: {at: 1994-01-28, occurs: conditioned, do: [{leader: {state: BLR, stability: 0, born: 1938, name: Myechyslaw Hryb}}], source: "regimes.yaml BLR Archigos"}
-  ciller_1993: {at: 1993-06-25, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1946, name: Tansu Ciller}}], source: "regimes.yaml TUR Archigos"}
-  yilmaz_1996: {at: 1996-03-06, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1947, name: Mesut Yilmaz}}], source: "regimes.yaml TUR Archigos"}
-  erbakan_1996: {at: 1996-06-28, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1926, name: Necmettin Erbakan}}], source: "regimes.yaml TUR Archigos"}
-  yilmaz_1997: {at: 1997-06-30, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1947, name: Mesut Yilmaz}}], source: "regimes.yaml TUR Archigos"}
-  ecevit_1999: {at: 1999-01-11, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1925, name: Bulent Ecevit}}], source: "regimes.yaml TUR Archigos"}
-  gul_2002: {at: 2002-11-19, occurs: conditioned, do: [{leader: {state: TUR, stability: 0, born: 1950, name: Abdullah Gul}}], source: "regimes.yaml TUR Archigos"}
-  leanca_2013: {at: 2013-04-25, occurs: conditioned, do: [{leader: {state: MDA, stability: 0, born: 1963, name: Iurie Leanca}}], source: "regimes.yaml MDA Archigos; the three brief premiers of 2015 are left out"}
-  filip_2016: {at: 2016-01-20, occurs: conditioned, do: [{leader: {state: MDA, stability: 0, born: 1966, name: Pavel Filip}}], source: "background, confidence high"}
-  kvirikashvili_2015: {at: 2015-12-30, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1967, name: Giorgi Kvirikashvili}}], source: "regimes.yaml GEO leaders"}
-  bakhtadze_2018: {at: 2018-06-20, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1982, name: Mamuka Bakhtadze}}], source: "regimes.yaml GEO leaders"}
-  gakharia_2019: {at: 2019-09-08, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1975, name: Giorgi Gakharia}}], source: "regimes.yaml GEO leaders"}
-  garibashvili_2021: {at: 2021-02-22, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1982, name: Irakli Garibashvili}}], source: "regimes.yaml GEO leaders"}
-  kobakhidze_2024: {at: 2024-02-08, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1978, name: Irakli Kobakhidze}}], source: "regimes.yaml GEO leaders"}
+  gambar_1992:
+    at: 1992-05-19
+    occurs: conditioned
+    do: [{leader: {state: AZE, stability: 0, born: 1957, name: Isa Gambar}}]
+    source: "regimes.yaml AZE Archigos"
+  rabbani_1992:
+    at: 1992-06-28
+    occurs: conditioned
+    do: [{leader: {state: AFG, stability: 0, born: 1940, name: Burhanuddin Rabbani}}]
+    source: "regimes.yaml AFG Archigos"
+  hryb_1994:
+    at: 1994-01-28
+    occurs: conditioned
+    do: [{leader: {state: BLR, stability: 0, born: 1938, name: Myechyslaw Hryb}}]
+    source: "regimes.yaml BLR Archigos"
+  ciller_1993:
+    at: 1993-06-25
+    occurs: conditioned
+    do: [{leader: {state: TUR, stability: 0, born: 1946, name: Tansu Ciller}}]
+    source: "regimes.yaml TUR Archigos"
+  yilmaz_1996:
+    at: 1996-03-06
+    occurs: conditioned
+    do: [{leader: {state: TUR, stability: 0, born: 1947, name: Mesut Yilmaz}}]
+    source: "regimes.yaml TUR Archigos"
+  erbakan_1996:
+    at: 1996-06-28
+    occurs: conditioned
+    do: [{leader: {state: TUR, stability: 0, born: 1926, name: Necmettin Erbakan}}]
+    source: "regimes.yaml TUR Archigos"
+  yilmaz_1997:
+    at: 1997-06-30
+    occurs: conditioned
+    do: [{leader: {state: TUR, stability: 0, born: 1947, name: Mesut Yilmaz}}]
+    source: "regimes.yaml TUR Archigos"
+  ecevit_1999:
+    at: 1999-01-11
+    occurs: conditioned
+    do: [{leader: {state: TUR, stability: 0, born: 1925, name: Bulent Ecevit}}]
+    source: "regimes.yaml TUR Archigos"
+  gul_2002:
+    at: 2002-11-19
+    occurs: conditioned
+    do: [{leader: {state: TUR, stability: 0, born: 1950, name: Abdullah Gul}}]
+    source: "regimes.yaml TUR Archigos"
+  leanca_2013:
+    at: 2013-04-25
+    occurs: conditioned
+    do: [{leader: {state: MDA, stability: 0, born: 1963, name: Iurie Leanca}}]
+    source: "regimes.yaml MDA Archigos; the three brief premiers of 2015 are left out"
+  filip_2016:
+    at: 2016-01-20
+    occurs: conditioned
+    do: [{leader: {state: MDA, stability: 0, born: 1966, name: Pavel Filip}}]
+    source: "background, confidence high"
+  kvirikashvili_2015:
+    at: 2015-12-30
+    occurs: conditioned
+    do: [{leader: {state: GEO, stability: 0, born: 1967, name: Giorgi Kvirikashvili}}]
+    source: "regimes.yaml GEO leaders"
+  bakhtadze_2018:
+    at: 2018-06-20
+    occurs: conditioned
+    do: [{leader: {state: GEO, stability: 0, born: 1982, name: Mamuka Bakhtadze}}]
+    source: "regimes.yaml GEO leaders"
+  gakharia_2019:
+    at: 2019-09-08
+    occurs: conditioned
+    do: [{leader: {state: GEO, stability: 0, born: 1975, name: Giorgi Gakharia}}]
+    source: "regimes.yaml GEO leaders"
+  garibashvili_2021:
+    at: 2021-02-22
+    occurs: conditioned
+    do: [{leader: {state: GEO, stability: 0, born: 1982, name: Irakli Garibashvili}}]
+    source: "regimes.yaml GEO leaders"
+  kobakhidze_2024:
+    at: 2024-02-08
+    occurs: conditioned
+    do: [{leader: {state: GEO, stability: 0, born: 1978, name: Irakli Kobakhidze}}]
+    source: "regimes.yaml GEO leaders"
 
-  # --- offices of the alliance. Where the state of an office holder is no full member, the law's own turn goes on and nobody is named.
+  # --- offices of the alliance. Where the state of an office holder is no full member, the law's own turn goes on and nobody is
+  # named.
 
   bordyuzha_2003:
     title: "Nikolai Bordyuzha becomes the first Secretary General of the CSTO"
     at: 2003-04-28
-    requires: "fired(csto_created_2002) and status(RUS, CSTO) == \"member\" and fact(alliance)"
+    if: "fired(csto_created_2002) and status(RUS, CSTO) == \"member\" and fact(alliance)"
     do:
       - office: {organisation: CSTO, office: secretary, to: RUS, name: Nikolai Bordyuzha}
     source: "charter.yaml secretary_general; the day by background, confidence high"
@@ -671,7 +740,7 @@ events:
   khachaturov_2017:
     title: "Yuri Khachaturov of Armenia becomes Secretary General of the CSTO"
     at: 2017-04-14
-    requires: "fired(bordyuzha_2003) and status(ARM, CSTO) == \"member\" and fact(alliance)"
+    if: "fired(bordyuzha_2003) and status(ARM, CSTO) == \"member\" and fact(alliance)"
     do:
       - office: {organisation: CSTO, office: secretary, to: ARM, name: Yuri Khachaturov}
     source: "charter.yaml secretary_general: in office from May 2017; chosen on 14 April by background, confidence high"
@@ -679,7 +748,7 @@ events:
   zas_2020:
     title: "Stanislav Zas of Belarus becomes Secretary General of the CSTO"
     at: 2020-01-01
-    requires: "fired(khachaturov_2017) and status(BLR, CSTO) == \"member\" and fact(alliance)"
+    if: "fired(khachaturov_2017) and status(BLR, CSTO) == \"member\" and fact(alliance)"
     do:
       - office: {organisation: CSTO, office: secretary, to: BLR, name: Stanislav Zas}
     source: "charter.yaml secretary_general"
@@ -687,36 +756,95 @@ events:
   tasmagambetov_2023:
     title: "Imangali Tasmagambetov of Kazakhstan becomes Secretary General of the CSTO"
     at: 2023-01-01
-    requires: "fired(zas_2020) and status(KAZ, CSTO) == \"member\" and fact(alliance)"
+    if: "fired(zas_2020) and status(KAZ, CSTO) == \"member\" and fact(alliance)"
     do:
       - office: {organisation: CSTO, office: secretary, to: KAZ, name: Imangali Tasmagambetov}
     source: "charter.yaml secretary_general"
 
-  # Who was in the chair, from session to session. Most have no title: it matters who it is when the chair speaks for an ally who has not asked.
+  # Who was in the chair, from session to session. Most have no title: it matters who it is when the chair speaks for an ally who
+  # has not asked.
   chair_2006:
     title: "Belarus takes the chair of the CSTO at Minsk"
     in_article: false
     at: 2006-06-23
-    requires: "in_force(CSTO) and status(BLR, CSTO) == \"member\" and fact(alliance)"
+    if: "in_force(CSTO) and status(BLR, CSTO) == \"member\" and fact(alliance)"
     do:
       - amend: {organisation: CSTO, set: {organs: {chair: {months: 18}}}}
       - office: {organisation: CSTO, office: chair, to: BLR}
-    source: "charter.yaml chairmanship: passes at the session; the day by background, and the longest time between two sessions was 18 months"
+    source: >-
+      charter.yaml chairmanship: passes at the session; the day by background, and the longest time between two sessions was 18
+      months
 
-  chair_2007: {at: 2007-10-06, requires: "in_force(CSTO) and status(KGZ, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: KGZ}}], source: "charter.yaml chairmanship; the day is that of the session (background)"}
-  chair_2008: {at: 2008-09-05, requires: "in_force(CSTO) and status(ARM, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: ARM}}], source: "charter.yaml chairmanship"}
-  chair_2009: {at: 2009-06-14, requires: "in_force(CSTO) and status(RUS, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: RUS}}], source: "charter.yaml chairmanship"}
-  chair_2010: {at: 2010-12-10, requires: "in_force(CSTO) and status(BLR, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: BLR}}], source: "charter.yaml chairmanship: the order; the day by background"}
-  chair_2011: {at: 2011-12-20, requires: "in_force(CSTO) and status(KAZ, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: KAZ}}], source: "charter.yaml chairmanship"}
-  chair_2012: {at: 2012-12-19, requires: "in_force(CSTO) and status(KGZ, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: KGZ}}], source: "charter.yaml chairmanship: the order; the day by background"}
-  chair_2013: {at: 2013-09-23, requires: "in_force(CSTO) and status(RUS, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: RUS}}], source: "charter.yaml chairmanship: the order; the day by background"}
-  chair_2014: {at: 2014-12-23, requires: "in_force(CSTO) and status(TJK, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: TJK}}], source: "charter.yaml chairmanship: the order; the day by background"}
-  chair_2015: {at: 2015-09-15, requires: "in_force(CSTO) and status(ARM, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: ARM}}], source: "charter.yaml chairmanship: the order; the day by background"}
-  chair_2016: {at: 2016-10-14, requires: "in_force(CSTO) and status(BLR, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: BLR}}], source: "charter.yaml chairmanship: the order; the day by background"}
-  chair_2017: {at: 2017-11-30, requires: "in_force(CSTO) and status(KAZ, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: KAZ}}], source: "charter.yaml chairmanship: the order; the day by background"}
-  chair_2018: {at: 2018-11-08, requires: "in_force(CSTO) and status(KGZ, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: KGZ}}], source: "charter.yaml chairmanship: the order; the day by background"}
-  chair_2019: {at: 2019-11-28, requires: "in_force(CSTO) and status(RUS, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: RUS}}], source: "charter.yaml chairmanship: the order; the day by background"}
-  chair_2020: {at: 2020-12-02, requires: "in_force(CSTO) and status(TJK, CSTO) == \"member\"", do: [{office: {organisation: CSTO, office: chair, to: TJK}}], source: "charter.yaml chairmanship: the order; the day by background"}
+  chair_2007:
+    at: 2007-10-06
+    if: "in_force(CSTO) and status(KGZ, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: KGZ}}]
+    source: "charter.yaml chairmanship; the day is that of the session (background)"
+  chair_2008:
+    at: 2008-09-05
+    if: "in_force(CSTO) and status(ARM, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: ARM}}]
+    source: "charter.yaml chairmanship"
+  chair_2009:
+    at: 2009-06-14
+    if: "in_force(CSTO) and status(RUS, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: RUS}}]
+    source: "charter.yaml chairmanship"
+  chair_2010:
+    at: 2010-12-10
+    if: "in_force(CSTO) and status(BLR, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: BLR}}]
+    source: "charter.yaml chairmanship: the order; the day by background"
+  chair_2011:
+    at: 2011-12-20
+    if: "in_force(CSTO) and status(KAZ, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: KAZ}}]
+    source: "charter.yaml chairmanship"
+  chair_2012:
+    at: 2012-12-19
+    if: "in_force(CSTO) and status(KGZ, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: KGZ}}]
+    source: "charter.yaml chairmanship: the order; the day by background"
+  chair_2013:
+    at: 2013-09-23
+    if: "in_force(CSTO) and status(RUS, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: RUS}}]
+    source: "charter.yaml chairmanship: the order; the day by background"
+  chair_2014:
+    at: 2014-12-23
+    if: "in_force(CSTO) and status(TJK, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: TJK}}]
+    source: "charter.yaml chairmanship: the order; the day by background"
+  chair_2015:
+    at: 2015-09-15
+    if: "in_force(CSTO) and status(ARM, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: ARM}}]
+    source: "charter.yaml chairmanship: the order; the day by background"
+  chair_2016:
+    at: 2016-10-14
+    if: "in_force(CSTO) and status(BLR, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: BLR}}]
+    source: "charter.yaml chairmanship: the order; the day by background"
+  chair_2017:
+    at: 2017-11-30
+    if: "in_force(CSTO) and status(KAZ, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: KAZ}}]
+    source: "charter.yaml chairmanship: the order; the day by background"
+  chair_2018:
+    at: 2018-11-08
+    if: "in_force(CSTO) and status(KGZ, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: KGZ}}]
+    source: "charter.yaml chairmanship: the order; the day by background"
+  chair_2019:
+    at: 2019-11-28
+    if: "in_force(CSTO) and status(RUS, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: RUS}}]
+    source: "charter.yaml chairmanship: the order; the day by background"
+  chair_2020:
+    at: 2020-12-02
+    if: "in_force(CSTO) and status(TJK, CSTO) == \"member\""
+    do: [{office: {organisation: CSTO, office: chair, to: TJK}}]
+    source: "charter.yaml chairmanship: the order; the day by background"
 
   chair_2021:
     title: "Armenia takes the chair of the CSTO at Dushanbe"
@@ -724,18 +852,20 @@ events:
     presumes: "fired(chair_2020)"
     plain_title: "Armenia takes the chair of the CSTO"
     at: 2021-09-16
-    requires: "in_force(CSTO) and status(ARM, CSTO) == \"member\" and fact(alliance)"
+    if: "in_force(CSTO) and status(ARM, CSTO) == \"member\" and fact(alliance)"
     do:
       - amend: {organisation: CSTO, set: {organs: {chair: {months: 15}}}}
       - office: {organisation: CSTO, office: chair, to: ARM}
-    source: "charter.yaml chairmanship: to the session of Yerevan in November 2022, so that Armenia presided in January and in September of that year"
+    source: >-
+      charter.yaml chairmanship: to the session of Yerevan in November 2022, so that Armenia presided in January and in September
+      of that year
 
   chair_2022:
     title: "Belarus takes the chair of the CSTO at Yerevan"
     presumes: "chairs(ARM, CSTO)"
     plain_title: "Belarus takes the chair of the CSTO"
     at: 2022-11-23
-    requires: "fired(chair_2021) and status(BLR, CSTO) == \"member\" and fact(alliance)"
+    if: "fired(chair_2021) and status(BLR, CSTO) == \"member\" and fact(alliance)"
     do:
       - office: {organisation: CSTO, office: chair, to: BLR}
     source: "charter.yaml chairmanship"
@@ -744,7 +874,7 @@ events:
     title: "Kazakhstan takes the chair of the CSTO, from now on for a calendar year"
     in_article: false
     at: 2024-01-01
-    requires: "fired(chair_2022) and status(KAZ, CSTO) == \"member\" and fact(alliance)"
+    if: "fired(chair_2022) and status(KAZ, CSTO) == \"member\" and fact(alliance)"
     do:
       - amend: {organisation: CSTO, set: {organs: {chair: {months: 12}}}}
       - office: {organisation: CSTO, office: chair, to: KAZ}

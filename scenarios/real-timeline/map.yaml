@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The map: who holds land in fact that is another's by law. The land is always coloured as its owner's; hatching shows the holder,
 # grey hatching local rulers whom the owner does not obey. Whole pieces only: of Donetsk a part is not held. Days by background.
-# A piece that goes with a place of a crisis (`piece` in crises.yaml) is held by who has the place in the end, and from then on its dates
+# A piece that goes with a place of a crisis (`piece` in crises.yaml) is held by who has the place in the end, and from then on
+# its dates
 # do not count. Land that a later war decides changes hands by an `occupy` effect, in an event that depends on that war.
 
 map:
   projection: albers
   # Names and dates are model-labelled from memory.
   former_capitals:
-    Astana: {name: Almaty, latitude: 43.24, longitude: 76.95, until: 1997-12-10}
+    Astana: {name: Almaty, at: [76.95, 43.24], until: 1997-12-10}
   place_names:
     Astana:
       1961: Tselinograd
@@ -70,5 +71,5 @@ map:
         2023-04-04: [FIN]
         2024-03-07: [SWE]
       source: >-
-        background: the depositary's dates of accession to the North Atlantic Treaty (in force 24 August 1949; protocols of 1952, 1955,
-        1982, 1999, 2004, 2009, 2017, 2020, 2023 and 2024), as the alliance publishes them
+        background: the depositary's dates of accession to the North Atlantic Treaty (in force 24 August 1949; protocols of 1952,
+        1955, 1982, 1999, 2004, 2009, 2017, 2020, 2023 and 2024), as the alliance publishes them

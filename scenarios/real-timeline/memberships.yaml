@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Who signed, was asked to join, watched and was elsewhere. A state's own answer (to accede, to renew, to come back, to suspend, to
+# Who signed, was asked to join, watched and was elsewhere. A state's own answer (to accede, to renew, to come back, to suspend,
+# to
 # freeze) is never here: it is decided in the run. Memberships of other organisations are scripted.
 
 events:
@@ -15,11 +16,13 @@ events:
     title: "Moscow presses Azerbaijan to accede to the Collective Security Treaty"
     narrative: "Moscow pressed Azerbaijan to accede to the treaty"
     at: 1993-09-21
-    requires: "not member(AZE, CSTO) and affinity(AZE, RUS) > -0.5"
+    if: "not member(AZE, CSTO) and affinity(AZE, RUS) > -0.5"
     do:
       - pressure: {kind: aid, from: RUS, on: AZE, strength: 0.5, days: 240}
       - invite: {organisation: CSTO, state: AZE}
-    source: "decisions.yaml aze_accession_1993: acceded 1993-09-24, pressed into it (Jamestown). The reward stands for mediation in a war it was losing: judgement"
+    source: >-
+      decisions.yaml aze_accession_1993: acceded 1993-09-24, pressed into it (Jamestown). The reward stands for mediation in a war
+      it was losing: judgement
 
   geo_invited_1993:
     title: "After the fall of Sukhumi Moscow presses Georgia to accede to the Collective Security Treaty"
@@ -27,17 +30,19 @@ events:
     presumes: "fired(sukhumi_1993)"
     plain_title: "Moscow presses Georgia to accede to the Collective Security Treaty"
     at: 1993-12-06
-    requires: "not member(GEO, CSTO) and affinity(GEO, RUS) > -0.6"
+    if: "not member(GEO, CSTO) and affinity(GEO, RUS) > -0.6"
     do:
       - pressure: {kind: aid, from: RUS, on: GEO, strength: 0.6, days: 240}
       - invite: {organisation: CSTO, state: GEO}
-    source: "decisions.yaml geo_accession_1993: acceded 1993-12-09 by the later of two dates. The reward stands for Russian help against the rebels of that autumn: judgement"
+    source: >-
+      decisions.yaml geo_accession_1993: acceded 1993-12-09 by the later of two dates. The reward stands for Russian help against
+      the rebels of that autumn: judgement
 
   blr_invited_1993:
     title: "Belarus is asked to accede to the Collective Security Treaty"
     in_article: false
     at: 1993-12-28
-    requires: "not member(BLR, CSTO)"
+    if: "not member(BLR, CSTO)"
     do:
       - invite: {organisation: CSTO, state: BLR}
     source: "decisions.yaml blr_accession_1993: acceded 1993-12-31"
@@ -48,12 +53,14 @@ events:
     at: 1993-09-20
     do:
       - amend: {organisation: CSTO, set: {ratification: {months: 3}}}
-    source: "charter.yaml treaty sources: protocol of 1993-12-24. Set before the accessions, so that all nine are in by April 1994 as documented"
+    source: >-
+      charter.yaml treaty sources: protocol of 1993-12-24. Set before the accessions, so that all nine are in by April 1994 as
+      documented
 
   cst_in_force_1994:
     title: "The Collective Security Treaty takes effect"
     at: 1994-04-20
-    requires: "members(CSTO) >= 5"
+    if: "members(CSTO) >= 5"
     do:
       - in_force: {organisation: CSTO}
     source: "decisions.yaml cst_in_force_1994"
@@ -64,7 +71,7 @@ events:
     presumes: "member(BLR, CSTO)"
     plain_title: "Moscow asks Uzbekistan back into the CSTO"
     at: 2006-06-23
-    requires: "not member(UZB, CSTO) and affinity(UZB, RUS) > 0.2 and in_force(CSTO) and member(RUS, CSTO) and fact(alliance)"
+    if: "not member(UZB, CSTO) and affinity(UZB, RUS) > 0.2 and in_force(CSTO) and member(RUS, CSTO) and fact(alliance)"
     do:
       - invite: {organisation: CSTO, state: UZB}
     source: "decisions.yaml uzb_return_2006: announced at Minsk 2006-06-23"
@@ -73,7 +80,7 @@ events:
     title: "The Secretary General says that Iran could apply to join; nobody invites it"
     in_article: false
     at: 2007-05-14
-    requires: "in_force(CSTO)"
+    if: "in_force(CSTO)"
     do:
       - shift: {affinity: [RUS, IRN], by: 0.01}
     source: "decisions.yaml iran_remark_2007 (May 2007): a remark, and no invitation; the amount is a judgement"
@@ -82,26 +89,30 @@ events:
     title: "The members have to ratify the amendments of 2010"
     narrative: "the members were required to ratify the amendments of 2010"
     at: 2012-06-20
-    requires: "fired(amendments_2010) and in_force(CSTO) and fact(alliance)"
+    if: "fired(amendments_2010) and in_force(CSTO) and fact(alliance)"
     do:
       - renewal: {organisation: CSTO}
-    source: "charter.yaml: the protocol of December 2010 took effect on 2012-12-19, when all had ratified; decisions.yaml: Uzbekistan did not sign it and left on 2012-06-28. Who does not take the new law is out"
+    source: >-
+      charter.yaml: the protocol of December 2010 took effect on 2012-12-19, when all had ratified; decisions.yaml: Uzbekistan did
+      not sign it and left on 2012-06-28. Who does not take the new law is out
 
   pa_observers_2013:
     title: "The Afghan parliament becomes an observer in the Parliamentary Assembly of the CSTO"
     in_article: false
     at: 2013-04-11
-    requires: "in_force(CSTO) and not fired(taliban_2021) and fact(alliance)"
+    if: "in_force(CSTO) and not fired(taliban_2021) and fact(alliance)"
     do:
       - shift: {affinity: [RUS, AFG], by: 0.02}
-    source: "decisions.yaml pa_observers_2013: of the Assembly only, so that it brings no seat in the Organization; the amount is a judgement"
+    source: >-
+      decisions.yaml pa_observers_2013: of the Assembly only, so that it brings no seat in the Organization; the amount is a
+      judgement
 
   afghan_seat_lapses_2021:
     title: "With the Afghan parliament goes its place in the Parliamentary Assembly"
     in_article: false
     after: taliban_2021
     delay: 1
-    requires: "fired(pa_observers_2013)"
+    if: "fired(pa_observers_2013)"
     do:
       - shift: {affinity: [RUS, AFG], by: -0.02}
     source: "decisions.yaml pa_observers_2013: ended 2021"
@@ -110,7 +121,7 @@ events:
     title: "The CSTO becomes an observer in the General Assembly of the United Nations"
     in_article: false
     at: 2004-12-02
-    requires: "fired(csto_created_2002) and in_force(CSTO) and fact(alliance)"
+    if: "fired(csto_created_2002) and in_force(CSTO) and fact(alliance)"
     do:
       - shift: {credibility: CSTO, by: 0.01}
     source: "decisions.yaml un_observer_2004; the amount is a judgement"
@@ -119,7 +130,7 @@ events:
     title: "The CSTO and the Shanghai Cooperation Organisation sign a memorandum at Dushanbe"
     in_article: false
     at: 2007-10-05
-    requires: "in_force(CSTO) and present(SCO) and fact(alliance)"
+    if: "in_force(CSTO) and present(SCO) and fact(alliance)"
     do:
       - shift: {affinity: [RUS, CHN], by: 0.01}
     source: "decisions.yaml sco_memo_2007; the amount is a judgement"
@@ -128,7 +139,7 @@ events:
     title: "The secretariats of the United Nations and the CSTO sign a joint declaration"
     in_article: false
     at: 2010-03-18
-    requires: "in_force(CSTO) and fact(alliance)"
+    if: "in_force(CSTO) and fact(alliance)"
     do:
       - shift: {credibility: CSTO, by: 0.01}
     source: "decisions.yaml un_csto_2010; the amount is a judgement"
@@ -139,7 +150,7 @@ events:
     title: "Azerbaijan joins the Commonwealth of Independent States"
     in_article: false
     at: 1993-09-24
-    requires: "on_course(AZE)"
+    if: "on_course(AZE)"
     do:
       - join: {organisation: CIS, state: AZE}
     source: "states.yaml AZE"
@@ -148,7 +159,7 @@ events:
     title: "Georgia joins the Commonwealth of Independent States"
     in_article: false
     at: 1993-12-03
-    requires: "on_course(GEO)"
+    if: "on_course(GEO)"
     do:
       - join: {organisation: CIS, state: GEO}
     source: "states.yaml GEO (December 1993); day by background"
@@ -157,7 +168,7 @@ events:
     title: "Georgia leaves the Commonwealth of Independent States"
     in_article: false
     at: 2009-08-18
-    requires: "fired(georgia_war_2008) and member(GEO, CIS)"
+    if: "fired(georgia_war_2008) and member(GEO, CIS)"
     do:
       - leave: {organisation: CIS, state: GEO}
     source: "states.yaml GEO"
@@ -166,7 +177,7 @@ events:
     title: "Ukraine recalls its representatives from the Commonwealth of Independent States"
     in_article: false
     at: 2018-05-19
-    requires: "fired(donbas_2014)"
+    if: "fired(donbas_2014)"
     do:
       - lapse: {organisation: CIS, state: UKR}
     source: "states.yaml UKR (May 2018); day by background"
@@ -175,7 +186,7 @@ events:
     title: "Russia and Belarus found a Union State"
     narrative: "Russia and Belarus founded a Union State"
     at: 1999-12-08
-    requires: "affinity(RUS, BLR) > 0.2 and on_course(RUS) and on_course(BLR)"
+    if: "affinity(RUS, BLR) > 0.2 and on_course(RUS) and on_course(BLR)"
     do:
       - create: {organisation: UNION_STATE}
       - join: {organisation: UNION_STATE, state: RUS}
@@ -200,7 +211,7 @@ events:
     title: "GUAM asks Uzbekistan to join"
     in_article: false
     at: 1999-04-23
-    requires: "present(GUAM)"
+    if: "present(GUAM)"
     do:
       - invite: {organisation: GUAM, state: UZB}
     source: "decisions.yaml renewal_1999: joined on 1999-04-24"
@@ -209,7 +220,7 @@ events:
     title: "Uzbekistan leaves GUAM"
     in_article: false
     at: 2005-05-05
-    requires: "member(UZB, GUAM) and on_course(UZB)"
+    if: "member(UZB, GUAM) and on_course(UZB)"
     do:
       - leave: {organisation: GUAM, state: UZB}
     source: "states.yaml UZB (May 2005); day by background"
@@ -234,7 +245,7 @@ events:
     title: "Iran becomes an observer of the Shanghai Cooperation Organisation"
     in_article: false
     at: 2005-07-05
-    requires: "present(SCO)"
+    if: "present(SCO)"
     do:
       - observer: {organisation: SCO, state: IRN}
     source: "background, confidence high"
@@ -243,7 +254,7 @@ events:
     title: "Afghanistan becomes an observer of the Shanghai Cooperation Organisation, Belarus and Turkey its partners"
     in_article: false
     at: 2012-06-07
-    requires: "present(SCO)"
+    if: "present(SCO)"
     do:
       - partner: {organisation: SCO, state: BLR}
       - partner: {organisation: SCO, state: TUR}
@@ -254,7 +265,7 @@ events:
     title: "Iran joins the Shanghai Cooperation Organisation"
     in_article: false
     at: 2023-07-04
-    requires: "present(SCO) and on_course(IRN)"
+    if: "present(SCO) and on_course(IRN)"
     do:
       - join: {organisation: SCO, state: IRN}
     source: "states.yaml IRN"
@@ -263,7 +274,7 @@ events:
     title: "Belarus joins the Shanghai Cooperation Organisation"
     in_article: false
     at: 2024-07-04
-    requires: "present(SCO) and on_course(BLR)"
+    if: "present(SCO) and on_course(BLR)"
     do:
       - join: {organisation: SCO, state: BLR}
     source: "states.yaml BLR"
@@ -370,7 +381,7 @@ events:
     title: "NATO ends practical cooperation with Russia"
     in_article: false
     at: 2014-04-01
-    requires: "fired(crimea_2014)"
+    if: "fired(crimea_2014)"
     do:
       - lapse: {organisation: NATO, state: RUS}
     source: "states.yaml blocs NATO: suspended practical ties in 2014"
@@ -381,7 +392,7 @@ events:
     presumes: "not member(UKR, NATO)"
     plain_title: "NATO promises Georgia at Bucharest that it will be a member, some day"
     at: 2008-04-03
-    requires: "affinity(GEO, USA) > 0 and not member(GEO, NATO) and not member(GEO, CSTO) and on_course(USA)"
+    if: "affinity(GEO, USA) > 0 and not member(GEO, NATO) and not member(GEO, CSTO) and on_course(USA)"
     do:
       - shift: {grievance: [RUS, GEO], by: 0.10}
       - shift: {grievance: [RUS, UKR], by: 0.10}
@@ -401,7 +412,7 @@ events:
     title: "Georgia, Moldova and Ukraine sign association agreements with the European Union"
     in_article: false
     at: 2014-06-27
-    requires: "present(EU) and fired(maidan_2014)"
+    if: "present(EU) and fired(maidan_2014)"
     do:
       - partner: {organisation: EU, state: UKR}
       - partner: {organisation: EU, state: MDA}
@@ -412,7 +423,7 @@ events:
     title: "Georgia and Moldova sign association agreements with the European Union"
     in_article: false
     at: 2014-06-27
-    requires: "present(EU) and not fired(maidan_2014)"
+    if: "present(EU) and not fired(maidan_2014)"
     do:
       - partner: {organisation: EU, state: MDA}
       - partner: {organisation: EU, state: GEO}
@@ -422,7 +433,7 @@ events:
     title: "Armenia signs a partnership agreement with the European Union"
     in_article: false
     at: 2017-11-24
-    requires: "present(EU)"
+    if: "present(EU)"
     do:
       - partner: {organisation: EU, state: ARM}
     source: "background, confidence high"

@@ -6,29 +6,91 @@ pairs:
 
   RUS-ARM:
     affinity:
-      1992-05-15: {value: 0.30, range: [0.15, 0.45], source: "UN 1993 +0.15; CIS +0.05; border guards on Turkish and Iranian borders in ARM +0.10"}
-      1999-04-01: {value: 0.55, range: [0.40, 0.70], source: "UN 1993 +0.15; CIS +0.05; 1997 mutual help treaty with Armenia +0.25; 102nd base, Gyumri and Yerevan in ARM +0.10"}
-      2001-01-01: {value: 0.69, range: [0.54, 0.84], source: "UN 2000 +0.29; CIS +0.05; 1997 mutual help treaty with Armenia +0.25; 102nd base, Gyumri and Yerevan in ARM +0.10"}
-      2006-06-01: {value: 0.68, range: [0.53, 0.83], source: "UN 2005 +0.28; CIS +0.05; 1997 mutual help treaty with Armenia +0.25; 102nd base, Gyumri and Yerevan in ARM +0.10"}
-      2010-06-01: {value: 0.90, range: [0.75, 0.90], source: "UN 2005 +0.28; CIS +0.05; 1997 mutual help treaty with Armenia +0.25; 102nd base, Gyumri and Yerevan in ARM +0.10; 2 key votes +0.25"}
+      1992-05-15:
+        value: 0.30
+        range: [0.15, 0.45]
+        source: "UN 1993 +0.15; CIS +0.05; border guards on Turkish and Iranian borders in ARM +0.10"
+      1999-04-01:
+        value: 0.55
+        range: [0.40, 0.70]
+        source: >-
+          UN 1993 +0.15; CIS +0.05; 1997 mutual help treaty with Armenia +0.25; 102nd base, Gyumri and Yerevan in ARM +0.10
+      2001-01-01:
+        value: 0.69
+        range: [0.54, 0.84]
+        source: >-
+          UN 2000 +0.29; CIS +0.05; 1997 mutual help treaty with Armenia +0.25; 102nd base, Gyumri and Yerevan in ARM +0.10
+      2006-06-01:
+        value: 0.68
+        range: [0.53, 0.83]
+        source: >-
+          UN 2005 +0.28; CIS +0.05; 1997 mutual help treaty with Armenia +0.25; 102nd base, Gyumri and Yerevan in ARM +0.10
+      2010-06-01:
+        value: 0.90
+        range: [0.75, 0.90]
+        source: >-
+          UN 2005 +0.28; CIS +0.05; 1997 mutual help treaty with Armenia +0.25; 102nd base, Gyumri and Yerevan in ARM +0.10; 2 key
+          votes +0.25
     dependence_back:
       1992-05-15: {value: 0.48, range: [0.38, 0.58], source: "trade to 1994 25.17 % +0.20; gas +0.14; arms +0.09; garrison +0.05"}
-      1999-04-01: {value: 0.50, range: [0.40, 0.60], source: "trade to 1994 25.17 % +0.20; remittances 1995 +0.02; gas +0.14; arms +0.09; garrison +0.05"}
-      2001-01-01: {value: 0.52, range: [0.42, 0.62], source: "trade to 1994 25.17 % +0.20; remittances 2000 +0.04; gas +0.14; arms +0.09; garrison +0.05"}
-      2006-06-01: {value: 0.50, range: [0.40, 0.60], source: "trade to 2001 18.76 % +0.15; remittances 2005 +0.07; gas +0.14; arms +0.09; garrison +0.05"}
-      2010-06-01: {value: 0.45, range: [0.35, 0.55], source: "trade to 2006 12.96 % +0.10; remittances 2008 +0.07; gas +0.14; arms +0.09; garrison +0.05"}
-      2011-01-01: {value: 0.45, range: [0.35, 0.55], source: "trade to 2006 12.96 % +0.10; remittances 2010 +0.07; gas +0.14; arms +0.09; garrison +0.05"}
-      2012-06-01: {value: 0.52, range: [0.42, 0.62], source: "trade to 2011 21.52 % +0.17; remittances 2010 +0.07; gas +0.14; arms +0.09; garrison +0.05"}
-      2016-01-01: {value: 0.53, range: [0.43, 0.63], source: "trade to 2014 24.56 % +0.20; remittances 2015 +0.06; gas +0.14; arms +0.09; garrison +0.05"}
-      2020-01-01: {value: 0.52, range: [0.42, 0.62], source: "trade to 2014 24.56 % +0.20; remittances 2018 +0.05; gas +0.14; arms +0.09; garrison +0.05"}
+      1999-04-01:
+        value: 0.50
+        range: [0.40, 0.60]
+        source: "trade to 1994 25.17 % +0.20; remittances 1995 +0.02; gas +0.14; arms +0.09; garrison +0.05"
+      2001-01-01:
+        value: 0.52
+        range: [0.42, 0.62]
+        source: "trade to 1994 25.17 % +0.20; remittances 2000 +0.04; gas +0.14; arms +0.09; garrison +0.05"
+      2006-06-01:
+        value: 0.50
+        range: [0.40, 0.60]
+        source: "trade to 2001 18.76 % +0.15; remittances 2005 +0.07; gas +0.14; arms +0.09; garrison +0.05"
+      2010-06-01:
+        value: 0.45
+        range: [0.35, 0.55]
+        source: "trade to 2006 12.96 % +0.10; remittances 2008 +0.07; gas +0.14; arms +0.09; garrison +0.05"
+      2011-01-01:
+        value: 0.45
+        range: [0.35, 0.55]
+        source: "trade to 2006 12.96 % +0.10; remittances 2010 +0.07; gas +0.14; arms +0.09; garrison +0.05"
+      2012-06-01:
+        value: 0.52
+        range: [0.42, 0.62]
+        source: "trade to 2011 21.52 % +0.17; remittances 2010 +0.07; gas +0.14; arms +0.09; garrison +0.05"
+      2016-01-01:
+        value: 0.53
+        range: [0.43, 0.63]
+        source: "trade to 2014 24.56 % +0.20; remittances 2015 +0.06; gas +0.14; arms +0.09; garrison +0.05"
+      2020-01-01:
+        value: 0.52
+        range: [0.42, 0.62]
+        source: "trade to 2014 24.56 % +0.20; remittances 2018 +0.05; gas +0.14; arms +0.09; garrison +0.05"
 
   RUS-BLR:
     affinity:
       1992-05-15: {value: 0.27, range: [0.12, 0.42], source: "UN 1993 +0.12; CIS +0.05; neutrality pact +0.10"}
-      1999-04-01: {value: 0.47, range: [0.32, 0.62], source: "UN 1993 +0.12; CIS +0.05; treaty of friendship of 1995 +0.20; Hantsavichy radar and Vileyka naval radio station in BLR +0.10"}
-      2001-01-01: {value: 0.60, range: [0.45, 0.75], source: "UN 2000 +0.15; CIS +0.05; Union State with Belarus +0.30; Hantsavichy radar and Vileyka naval radio station in BLR +0.10"}
-      2006-06-01: {value: 0.69, range: [0.54, 0.84], source: "UN 2005 +0.24; CIS +0.05; Union State with Belarus +0.30; Hantsavichy radar and Vileyka naval radio station in BLR +0.10"}
-      2010-06-01: {value: 0.90, range: [0.75, 0.90], source: "UN 2005 +0.24; CIS +0.05; Union State with Belarus +0.30; Customs Union and then Eurasian Economic Union +0.10; Hantsavichy radar and Vileyka naval radio station in BLR +0.10; 2 key votes +0.12"}
+      1999-04-01:
+        value: 0.47
+        range: [0.32, 0.62]
+        source: >-
+          UN 1993 +0.12; CIS +0.05; treaty of friendship of 1995 +0.20; Hantsavichy radar and Vileyka naval radio station in BLR
+          +0.10
+      2001-01-01:
+        value: 0.60
+        range: [0.45, 0.75]
+        source: >-
+          UN 2000 +0.15; CIS +0.05; Union State with Belarus +0.30; Hantsavichy radar and Vileyka naval radio station in BLR +0.10
+      2006-06-01:
+        value: 0.69
+        range: [0.54, 0.84]
+        source: >-
+          UN 2005 +0.24; CIS +0.05; Union State with Belarus +0.30; Hantsavichy radar and Vileyka naval radio station in BLR +0.10
+      2010-06-01:
+        value: 0.90
+        range: [0.75, 0.90]
+        source: >-
+          UN 2005 +0.24; CIS +0.05; Union State with Belarus +0.30; Customs Union and then Eurasian Economic Union +0.10;
+          Hantsavichy radar and Vileyka naval radio station in BLR +0.10; 2 key votes +0.12
     dependence:
       1992-05-15: {value: 0.03, range: [0.00, 0.13], source: "trade to 1994 3.53 % +0.03"}
       2001-01-01: {value: 0.03, range: [0.00, 0.13], source: "trade to 1994 3.53 % +0.03"}
@@ -37,24 +99,80 @@ pairs:
     dependence_back:
       1992-05-15: {value: 0.66, range: [0.56, 0.76], source: "trade to 1994 51.53 % +0.41; gas +0.15; arms +0.10"}
       1999-04-01: {value: 0.71, range: [0.61, 0.81], source: "trade to 1994 51.53 % +0.41; gas +0.15; arms +0.10; garrison +0.05"}
-      2001-01-01: {value: 0.71, range: [0.61, 0.81], source: "trade to 1994 51.53 % +0.41; remittances 2000 +0.01; gas +0.15; arms +0.10; garrison +0.05"}
+      2001-01-01:
+        value: 0.71
+        range: [0.61, 0.81]
+        source: "trade to 1994 51.53 % +0.41; remittances 2000 +0.01; gas +0.15; arms +0.10; garrison +0.05"
       2006-06-01: {value: 0.80, range: [0.70, 0.90], source: "trade to 2001 62.92 % +0.50; gas +0.15; arms +0.10; garrison +0.05"}
-      2010-06-01: {value: 0.81, range: [0.71, 0.91], source: "trade to 2006 55.6 % +0.44; gas +0.15; arms +0.10; loans +0.07; garrison +0.05"}
-      2011-01-01: {value: 0.82, range: [0.72, 0.92], source: "trade to 2006 55.6 % +0.44; remittances 2010 +0.01; gas +0.15; arms +0.10; loans +0.07; garrison +0.05"}
-      2012-06-01: {value: 0.78, range: [0.68, 0.88], source: "trade to 2011 50.29 % +0.40; remittances 2010 +0.01; gas +0.15; arms +0.10; loans +0.07; garrison +0.05"}
-      2016-01-01: {value: 0.80, range: [0.70, 0.90], source: "trade to 2014 52.69 % +0.42; remittances 2015 +0.01; gas +0.15; arms +0.10; loans +0.07; garrison +0.05"}
+      2010-06-01:
+        value: 0.81
+        range: [0.71, 0.91]
+        source: "trade to 2006 55.6 % +0.44; gas +0.15; arms +0.10; loans +0.07; garrison +0.05"
+      2011-01-01:
+        value: 0.82
+        range: [0.72, 0.92]
+        source: "trade to 2006 55.6 % +0.44; remittances 2010 +0.01; gas +0.15; arms +0.10; loans +0.07; garrison +0.05"
+      2012-06-01:
+        value: 0.78
+        range: [0.68, 0.88]
+        source: "trade to 2011 50.29 % +0.40; remittances 2010 +0.01; gas +0.15; arms +0.10; loans +0.07; garrison +0.05"
+      2016-01-01:
+        value: 0.80
+        range: [0.70, 0.90]
+        source: "trade to 2014 52.69 % +0.42; remittances 2015 +0.01; gas +0.15; arms +0.10; loans +0.07; garrison +0.05"
 
   RUS-KAZ:
     affinity:
       1992-05-15: {value: 0.19, range: [0.04, 0.34], source: "UN 1993 +0.14; CIS +0.05"}
-      1999-04-01: {value: 0.49, range: [0.34, 0.64], source: "UN 1993 +0.14; CIS +0.05; treaty of friendship and mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10"}
-      2001-01-01: {value: 0.61, range: [0.46, 0.76], source: "UN 2000 +0.26; CIS +0.05; treaty of friendship and mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10"}
-      2006-06-01: {value: 0.65, range: [0.50, 0.80], source: "UN 2005 +0.25; CIS +0.05; SCO +0.05; treaty of friendship and mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10"}
-      2010-06-01: {value: 0.75, range: [0.60, 0.90], source: "UN 2005 +0.25; CIS +0.05; SCO +0.05; Customs Union and then Eurasian Economic Union +0.10; treaty of friendship and mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10"}
-      2011-01-01: {value: 0.73, range: [0.58, 0.88], source: "UN 2010 +0.23; CIS +0.05; SCO +0.05; Customs Union and then Eurasian Economic Union +0.10; treaty of friendship and mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10"}
-      2012-06-01: {value: 0.73, range: [0.58, 0.88], source: "UN 2010 +0.23; CIS +0.05; SCO +0.05; Customs Union and then Eurasian Economic Union +0.10; treaty of friendship and mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10"}
-      2016-01-01: {value: 0.71, range: [0.56, 0.86], source: "UN 2015 +0.15; CIS +0.05; SCO +0.05; Customs Union and then Eurasian Economic Union +0.10; treaty of friendship and mutual help of 1992 +0.20; neutrality pact +0.10; Baikonur and Sary-Shagan ranges in KAZ +0.10; 1 militarised disputes -0.04"}
-      2020-01-01: {value: 0.61, range: [0.46, 0.76], source: "UN 2015 +0.15; CIS +0.05; SCO +0.05; Customs Union and then Eurasian Economic Union +0.10; treaty of friendship and mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10; 1 militarised disputes -0.04"}
+      1999-04-01:
+        value: 0.49
+        range: [0.34, 0.64]
+        source: >-
+          UN 1993 +0.14; CIS +0.05; treaty of friendship and mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ
+          +0.10
+      2001-01-01:
+        value: 0.61
+        range: [0.46, 0.76]
+        source: >-
+          UN 2000 +0.26; CIS +0.05; treaty of friendship and mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ
+          +0.10
+      2006-06-01:
+        value: 0.65
+        range: [0.50, 0.80]
+        source: >-
+          UN 2005 +0.25; CIS +0.05; SCO +0.05; treaty of friendship and mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges
+          in KAZ +0.10
+      2010-06-01:
+        value: 0.75
+        range: [0.60, 0.90]
+        source: >-
+          UN 2005 +0.25; CIS +0.05; SCO +0.05; Customs Union and then Eurasian Economic Union +0.10; treaty of friendship and
+          mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10
+      2011-01-01:
+        value: 0.73
+        range: [0.58, 0.88]
+        source: >-
+          UN 2010 +0.23; CIS +0.05; SCO +0.05; Customs Union and then Eurasian Economic Union +0.10; treaty of friendship and
+          mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10
+      2012-06-01:
+        value: 0.73
+        range: [0.58, 0.88]
+        source: >-
+          UN 2010 +0.23; CIS +0.05; SCO +0.05; Customs Union and then Eurasian Economic Union +0.10; treaty of friendship and
+          mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10
+      2016-01-01:
+        value: 0.71
+        range: [0.56, 0.86]
+        source: >-
+          UN 2015 +0.15; CIS +0.05; SCO +0.05; Customs Union and then Eurasian Economic Union +0.10; treaty of friendship and
+          mutual help of 1992 +0.20; neutrality pact +0.10; Baikonur and Sary-Shagan ranges in KAZ +0.10; 1 militarised disputes
+          -0.04
+      2020-01-01:
+        value: 0.61
+        range: [0.46, 0.76]
+        source: >-
+          UN 2015 +0.15; CIS +0.05; SCO +0.05; Customs Union and then Eurasian Economic Union +0.10; treaty of friendship and
+          mutual help of 1992 +0.20; Baikonur and Sary-Shagan ranges in KAZ +0.10; 1 militarised disputes -0.04
     dependence:
       1992-05-15: {value: 0.01, range: [0.00, 0.11], source: "trade to 1994 1.27 % +0.01"}
       2001-01-01: {value: 0.01, range: [0.00, 0.11], source: "trade to 1994 1.27 % +0.01"}
@@ -75,54 +193,177 @@ pairs:
   RUS-KGZ:
     affinity:
       1992-05-15: {value: 0.26, range: [0.11, 0.41], source: "UN 1993 +0.11; CIS +0.05; neutrality pact +0.10"}
-      1999-04-01: {value: 0.41, range: [0.26, 0.56], source: "UN 1993 +0.11; CIS +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10"}
-      2001-01-01: {value: 0.58, range: [0.43, 0.73], source: "UN 2000 +0.28; CIS +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10"}
-      2006-06-01: {value: 0.69, range: [0.54, 0.84], source: "UN 2005 +0.24; CIS +0.05; SCO +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10; Kant air base in KGZ +0.10"}
-      2010-06-01: {value: 0.69, range: [0.54, 0.84], source: "UN 2005 +0.24; CIS +0.05; SCO +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10; Kant air base in KGZ +0.10"}
-      2011-01-01: {value: 0.71, range: [0.56, 0.86], source: "UN 2010 +0.26; CIS +0.05; SCO +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10; Kant air base in KGZ +0.10"}
-      2012-06-01: {value: 0.71, range: [0.56, 0.86], source: "UN 2010 +0.26; CIS +0.05; SCO +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10; Kant air base in KGZ +0.10"}
-      2016-01-01: {value: 0.66, range: [0.51, 0.81], source: "UN 2015 +0.11; CIS +0.05; SCO +0.05; Kyrgyzstan in the Eurasian Economic Union +0.10; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10; Kant air base in KGZ +0.10"}
-      2020-01-01: {value: 0.56, range: [0.41, 0.71], source: "UN 2015 +0.11; CIS +0.05; SCO +0.05; Kyrgyzstan in the Eurasian Economic Union +0.10; treaty of friendship and mutual help of 1992 +0.15; Kant air base in KGZ +0.10"}
+      1999-04-01:
+        value: 0.41
+        range: [0.26, 0.56]
+        source: "UN 1993 +0.11; CIS +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10"
+      2001-01-01:
+        value: 0.58
+        range: [0.43, 0.73]
+        source: "UN 2000 +0.28; CIS +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10"
+      2006-06-01:
+        value: 0.69
+        range: [0.54, 0.84]
+        source: >-
+          UN 2005 +0.24; CIS +0.05; SCO +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10; Kant air
+          base in KGZ +0.10
+      2010-06-01:
+        value: 0.69
+        range: [0.54, 0.84]
+        source: >-
+          UN 2005 +0.24; CIS +0.05; SCO +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10; Kant air
+          base in KGZ +0.10
+      2011-01-01:
+        value: 0.71
+        range: [0.56, 0.86]
+        source: >-
+          UN 2010 +0.26; CIS +0.05; SCO +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10; Kant air
+          base in KGZ +0.10
+      2012-06-01:
+        value: 0.71
+        range: [0.56, 0.86]
+        source: >-
+          UN 2010 +0.26; CIS +0.05; SCO +0.05; treaty of friendship and mutual help of 1992 +0.15; neutrality pact +0.10; Kant air
+          base in KGZ +0.10
+      2016-01-01:
+        value: 0.66
+        range: [0.51, 0.81]
+        source: >-
+          UN 2015 +0.11; CIS +0.05; SCO +0.05; Kyrgyzstan in the Eurasian Economic Union +0.10; treaty of friendship and mutual
+          help of 1992 +0.15; neutrality pact +0.10; Kant air base in KGZ +0.10
+      2020-01-01:
+        value: 0.56
+        range: [0.41, 0.71]
+        source: >-
+          UN 2015 +0.11; CIS +0.05; SCO +0.05; Kyrgyzstan in the Eurasian Economic Union +0.10; treaty of friendship and mutual
+          help of 1992 +0.15; Kant air base in KGZ +0.10
     dependence_back:
       1992-05-15: {value: 0.36, range: [0.26, 0.46], source: "trade to 1994 33.63 % +0.27; arms +0.09"}
       2001-01-01: {value: 0.36, range: [0.26, 0.46], source: "trade to 1994 33.63 % +0.27; arms +0.09"}
-      2006-06-01: {value: 0.41, range: [0.31, 0.51], source: "trade to 2001 19.81 % +0.16; remittances 2005 +0.11; arms +0.09; garrison +0.05"}
-      2010-06-01: {value: 0.59, range: [0.49, 0.69], source: "trade to 2006 31.06 % +0.25; remittances 2008 +0.20; arms +0.09; garrison +0.05"}
-      2011-01-01: {value: 0.61, range: [0.51, 0.71], source: "trade to 2006 31.06 % +0.25; remittances 2010 +0.22; arms +0.09; garrison +0.05"}
-      2012-06-01: {value: 0.49, range: [0.39, 0.59], source: "trade to 2011 15.62 % +0.12; remittances 2010 +0.22; arms +0.09; garrison +0.05"}
-      2016-01-01: {value: 0.63, range: [0.53, 0.73], source: "trade to 2014 18.05 % +0.14; remittances 2015 +0.22; gas +0.13; arms +0.09; garrison +0.05"}
-      2020-01-01: {value: 0.69, range: [0.59, 0.79], source: "trade to 2014 18.05 % +0.14; remittances 2018 +0.28; gas +0.13; arms +0.09; garrison +0.05"}
+      2006-06-01:
+        value: 0.41
+        range: [0.31, 0.51]
+        source: "trade to 2001 19.81 % +0.16; remittances 2005 +0.11; arms +0.09; garrison +0.05"
+      2010-06-01:
+        value: 0.59
+        range: [0.49, 0.69]
+        source: "trade to 2006 31.06 % +0.25; remittances 2008 +0.20; arms +0.09; garrison +0.05"
+      2011-01-01:
+        value: 0.61
+        range: [0.51, 0.71]
+        source: "trade to 2006 31.06 % +0.25; remittances 2010 +0.22; arms +0.09; garrison +0.05"
+      2012-06-01:
+        value: 0.49
+        range: [0.39, 0.59]
+        source: "trade to 2011 15.62 % +0.12; remittances 2010 +0.22; arms +0.09; garrison +0.05"
+      2016-01-01:
+        value: 0.63
+        range: [0.53, 0.73]
+        source: "trade to 2014 18.05 % +0.14; remittances 2015 +0.22; gas +0.13; arms +0.09; garrison +0.05"
+      2020-01-01:
+        value: 0.69
+        range: [0.59, 0.79]
+        source: "trade to 2014 18.05 % +0.14; remittances 2018 +0.28; gas +0.13; arms +0.09; garrison +0.05"
 
   RUS-TJK:
     affinity:
-      1992-05-15: {value: 0.29, range: [0.14, 0.44], source: "UN 1993 +0.14; CIS +0.05; 201st division, base since 2004 in TJK +0.10"}
-      1999-04-01: {value: 0.54, range: [0.39, 0.69], source: "UN 1993 +0.14; CIS +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; neutrality pact +0.10; 201st division, base since 2004 in TJK +0.10"}
-      2001-01-01: {value: 0.69, range: [0.54, 0.84], source: "UN 2000 +0.29; CIS +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; neutrality pact +0.10; 201st division, base since 2004 in TJK +0.10"}
-      2006-06-01: {value: 0.68, range: [0.53, 0.83], source: "UN 2005 +0.23; CIS +0.05; SCO +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; neutrality pact +0.10; 201st division, base since 2004 in TJK +0.10"}
-      2012-06-01: {value: 0.68, range: [0.53, 0.83], source: "UN 2010 +0.23; CIS +0.05; SCO +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; neutrality pact +0.10; 201st division, base since 2004 in TJK +0.10"}
-      2016-01-01: {value: 0.57, range: [0.42, 0.72], source: "UN 2015 +0.12; CIS +0.05; SCO +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; neutrality pact +0.10; 201st division, base since 2004 in TJK +0.10"}
-      2020-01-01: {value: 0.47, range: [0.32, 0.62], source: "UN 2015 +0.12; CIS +0.05; SCO +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; 201st division, base since 2004 in TJK +0.10"}
+      1992-05-15:
+        value: 0.29
+        range: [0.14, 0.44]
+        source: "UN 1993 +0.14; CIS +0.05; 201st division, base since 2004 in TJK +0.10"
+      1999-04-01:
+        value: 0.54
+        range: [0.39, 0.69]
+        source: >-
+          UN 1993 +0.14; CIS +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; neutrality pact +0.10; 201st division,
+          base since 2004 in TJK +0.10
+      2001-01-01:
+        value: 0.69
+        range: [0.54, 0.84]
+        source: >-
+          UN 2000 +0.29; CIS +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; neutrality pact +0.10; 201st division,
+          base since 2004 in TJK +0.10
+      2006-06-01:
+        value: 0.68
+        range: [0.53, 0.83]
+        source: >-
+          UN 2005 +0.23; CIS +0.05; SCO +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; neutrality pact +0.10; 201st
+          division, base since 2004 in TJK +0.10
+      2012-06-01:
+        value: 0.68
+        range: [0.53, 0.83]
+        source: >-
+          UN 2010 +0.23; CIS +0.05; SCO +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; neutrality pact +0.10; 201st
+          division, base since 2004 in TJK +0.10
+      2016-01-01:
+        value: 0.57
+        range: [0.42, 0.72]
+        source: >-
+          UN 2015 +0.12; CIS +0.05; SCO +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; neutrality pact +0.10; 201st
+          division, base since 2004 in TJK +0.10
+      2020-01-01:
+        value: 0.47
+        range: [0.32, 0.62]
+        source: >-
+          UN 2015 +0.12; CIS +0.05; SCO +0.05; treaty of friendship of 1993, of alliance 1999 +0.15; 201st division, base since
+          2004 in TJK +0.10
     dependence_back:
       1992-05-15: {value: 0.26, range: [0.16, 0.36], source: "trade to 1994 14 % +0.11; arms +0.09; garrison +0.05"}
       2001-01-01: {value: 0.26, range: [0.16, 0.36], source: "trade to 1994 14 % +0.11; arms +0.09; garrison +0.05"}
-      2006-06-01: {value: 0.52, range: [0.42, 0.62], source: "trade to 2001 21.24 % +0.17; remittances 2005 +0.21; arms +0.09; garrison +0.05"}
-      2010-06-01: {value: 0.67, range: [0.57, 0.77], source: "trade to 2006 18.91 % +0.15; remittances 2008 +0.37; arms +0.09; garrison +0.05"}
-      2011-01-01: {value: 0.60, range: [0.50, 0.70], source: "trade to 2006 18.91 % +0.15; remittances 2010 +0.30; arms +0.09; garrison +0.05"}
-      2012-06-01: {value: 0.64, range: [0.54, 0.74], source: "trade to 2011 23.42 % +0.19; remittances 2010 +0.30; arms +0.09; garrison +0.05"}
-      2016-01-01: {value: 0.49, range: [0.39, 0.59], source: "trade to 2014 14.35 % +0.11; remittances 2015 +0.23; arms +0.09; garrison +0.05"}
-      2020-01-01: {value: 0.50, range: [0.40, 0.60], source: "trade to 2014 14.35 % +0.11; remittances 2018 +0.24; arms +0.09; garrison +0.05"}
+      2006-06-01:
+        value: 0.52
+        range: [0.42, 0.62]
+        source: "trade to 2001 21.24 % +0.17; remittances 2005 +0.21; arms +0.09; garrison +0.05"
+      2010-06-01:
+        value: 0.67
+        range: [0.57, 0.77]
+        source: "trade to 2006 18.91 % +0.15; remittances 2008 +0.37; arms +0.09; garrison +0.05"
+      2011-01-01:
+        value: 0.60
+        range: [0.50, 0.70]
+        source: "trade to 2006 18.91 % +0.15; remittances 2010 +0.30; arms +0.09; garrison +0.05"
+      2012-06-01:
+        value: 0.64
+        range: [0.54, 0.74]
+        source: "trade to 2011 23.42 % +0.19; remittances 2010 +0.30; arms +0.09; garrison +0.05"
+      2016-01-01:
+        value: 0.49
+        range: [0.39, 0.59]
+        source: "trade to 2014 14.35 % +0.11; remittances 2015 +0.23; arms +0.09; garrison +0.05"
+      2020-01-01:
+        value: 0.50
+        range: [0.40, 0.60]
+        source: "trade to 2014 14.35 % +0.11; remittances 2018 +0.24; arms +0.09; garrison +0.05"
 
   RUS-UZB:
     affinity:
       1992-05-15: {value: 0.05, range: [-0.10, 0.20], source: "CIS +0.05"}
       1999-04-01: {value: 0.15, range: [0.00, 0.30], source: "CIS +0.05; treaty of friendship of 1992 +0.10"}
       2001-01-01: {value: 0.29, range: [0.14, 0.44], source: "UN 2000 +0.24; CIS +0.05"}
-      2006-06-01: {value: 0.51, range: [0.36, 0.66], source: "UN 2005 +0.21; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20"}
-      2010-06-01: {value: 0.39, range: [0.24, 0.54], source: "UN 2005 +0.21; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20; 2 key votes -0.12"}
-      2011-01-01: {value: 0.40, range: [0.25, 0.55], source: "UN 2010 +0.22; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20; 2 key votes -0.12"}
-      2012-06-01: {value: 0.40, range: [0.25, 0.55], source: "UN 2010 +0.22; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20; 2 key votes -0.12"}
-      2016-01-01: {value: 0.41, range: [0.26, 0.56], source: "UN 2015 +0.19; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20; 3 key votes -0.08"}
-      2020-01-01: {value: 0.49, range: [0.34, 0.64], source: "UN 2015 +0.19; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20"}
+      2006-06-01:
+        value: 0.51
+        range: [0.36, 0.66]
+        source: "UN 2005 +0.21; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20"
+      2010-06-01:
+        value: 0.39
+        range: [0.24, 0.54]
+        source: "UN 2005 +0.21; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20; 2 key votes -0.12"
+      2011-01-01:
+        value: 0.40
+        range: [0.25, 0.55]
+        source: "UN 2010 +0.22; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20; 2 key votes -0.12"
+      2012-06-01:
+        value: 0.40
+        range: [0.25, 0.55]
+        source: "UN 2010 +0.22; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20; 2 key votes -0.12"
+      2016-01-01:
+        value: 0.41
+        range: [0.26, 0.56]
+        source: "UN 2015 +0.19; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20; 3 key votes -0.08"
+      2020-01-01:
+        value: 0.49
+        range: [0.34, 0.64]
+        source: "UN 2015 +0.19; CIS +0.05; SCO +0.05; allied relations treaty with Uzbekistan +0.20"
     dependence_back:
       1992-05-15: {value: 0.26, range: [0.16, 0.36], source: "trade to 1994 24.58 % +0.20; arms +0.06"}
       2001-01-01: {value: 0.26, range: [0.16, 0.36], source: "trade to 1994 24.58 % +0.20; arms +0.06"}
@@ -136,36 +377,108 @@ pairs:
   RUS-AZE:
     affinity:
       1992-05-15: {value: 0.18, range: [0.03, 0.33], source: "UN 1993 +0.08; Gabala radar in AZE +0.10"}
-      1999-04-01: {value: 0.29, range: [0.14, 0.44], source: "UN 1993 +0.08; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 1 militarised disputes -0.04"}
-      2001-01-01: {value: 0.44, range: [0.29, 0.59], source: "UN 2000 +0.27; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 2 militarised disputes -0.08"}
-      2006-06-01: {value: 0.41, range: [0.26, 0.56], source: "UN 2005 +0.24; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 2 militarised disputes -0.08"}
-      2010-06-01: {value: 0.20, range: [0.05, 0.35], source: "UN 2005 +0.24; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 2 key votes -0.25; 1 militarised disputes -0.04"}
-      2011-01-01: {value: 0.21, range: [0.06, 0.36], source: "UN 2010 +0.25; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 2 key votes -0.25; 1 militarised disputes -0.04"}
-      2012-06-01: {value: 0.21, range: [0.06, 0.36], source: "UN 2010 +0.25; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 2 key votes -0.25; 1 militarised disputes -0.04"}
-      2016-01-01: {value: 0.00, range: [-0.15, 0.15], source: "UN 2015 +0.10; CIS +0.05; treaty of friendship of 1997 +0.10; 3 key votes -0.25"}
-      2020-01-01: {value: 0.05, range: [-0.10, 0.20], source: "UN 2015 +0.10; CIS +0.05; treaty of friendship of 1997 +0.10; 5 key votes -0.20"}
+      1999-04-01:
+        value: 0.29
+        range: [0.14, 0.44]
+        source: >-
+          UN 1993 +0.08; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 1 militarised disputes -0.04
+      2001-01-01:
+        value: 0.44
+        range: [0.29, 0.59]
+        source: >-
+          UN 2000 +0.27; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 2 militarised disputes -0.08
+      2006-06-01:
+        value: 0.41
+        range: [0.26, 0.56]
+        source: >-
+          UN 2005 +0.24; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 2 militarised disputes -0.08
+      2010-06-01:
+        value: 0.20
+        range: [0.05, 0.35]
+        source: >-
+          UN 2005 +0.24; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 2 key votes -0.25; 1
+          militarised disputes -0.04
+      2011-01-01:
+        value: 0.21
+        range: [0.06, 0.36]
+        source: >-
+          UN 2010 +0.25; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 2 key votes -0.25; 1
+          militarised disputes -0.04
+      2012-06-01:
+        value: 0.21
+        range: [0.06, 0.36]
+        source: >-
+          UN 2010 +0.25; CIS +0.05; treaty of friendship of 1997 +0.10; Gabala radar in AZE +0.10; 2 key votes -0.25; 1
+          militarised disputes -0.04
+      2016-01-01:
+        value: 0.00
+        range: [-0.15, 0.15]
+        source: "UN 2015 +0.10; CIS +0.05; treaty of friendship of 1997 +0.10; 3 key votes -0.25"
+      2020-01-01:
+        value: 0.05
+        range: [-0.10, 0.20]
+        source: "UN 2015 +0.10; CIS +0.05; treaty of friendship of 1997 +0.10; 5 key votes -0.20"
     dependence_back:
       1992-05-15: {value: 0.24, range: [0.14, 0.34], source: "trade to 1994 23.79 % +0.19; garrison +0.05"}
       1999-04-01: {value: 0.24, range: [0.14, 0.34], source: "trade to 1994 23.79 % +0.19; garrison +0.05"}
-      2001-01-01: {value: 0.25, range: [0.15, 0.35], source: "trade to 1994 23.79 % +0.19; remittances 2000 +0.01; garrison +0.05"}
-      2006-06-01: {value: 0.17, range: [0.07, 0.27], source: "trade to 2001 12.68 % +0.10; remittances 2005 +0.02; garrison +0.05"}
-      2010-06-01: {value: 0.24, range: [0.14, 0.34], source: "trade to 2006 10.68 % +0.09; remittances 2005 +0.02; arms +0.09; garrison +0.05"}
-      2011-01-01: {value: 0.23, range: [0.13, 0.33], source: "trade to 2006 10.68 % +0.09; remittances 2010 +0.01; arms +0.09; garrison +0.05"}
-      2012-06-01: {value: 0.19, range: [0.09, 0.29], source: "trade to 2011 5.39 % +0.04; remittances 2010 +0.01; arms +0.09; garrison +0.05"}
+      2001-01-01:
+        value: 0.25
+        range: [0.15, 0.35]
+        source: "trade to 1994 23.79 % +0.19; remittances 2000 +0.01; garrison +0.05"
+      2006-06-01:
+        value: 0.17
+        range: [0.07, 0.27]
+        source: "trade to 2001 12.68 % +0.10; remittances 2005 +0.02; garrison +0.05"
+      2010-06-01:
+        value: 0.24
+        range: [0.14, 0.34]
+        source: "trade to 2006 10.68 % +0.09; remittances 2005 +0.02; arms +0.09; garrison +0.05"
+      2011-01-01:
+        value: 0.23
+        range: [0.13, 0.33]
+        source: "trade to 2006 10.68 % +0.09; remittances 2010 +0.01; arms +0.09; garrison +0.05"
+      2012-06-01:
+        value: 0.19
+        range: [0.09, 0.29]
+        source: "trade to 2011 5.39 % +0.04; remittances 2010 +0.01; arms +0.09; garrison +0.05"
       2016-01-01: {value: 0.11, range: [0.01, 0.21], source: "trade to 2014 6.16 % +0.05; remittances 2015 +0.01; arms +0.05"}
       2020-01-01: {value: 0.09, range: [0.00, 0.19], source: "trade to 2014 6.16 % +0.05; remittances 2015 +0.01; arms +0.03"}
 
   RUS-GEO:
     affinity:
       1992-05-15: {value: -0.01, range: [-0.16, 0.14], source: "UN 1993 +0.29; dispute over Abkhazia and South Ossetia -0.30"}
-      1999-04-01: {value: -0.04, range: [-0.19, 0.11], source: "UN 1993 +0.29; CIS +0.05; dispute over Abkhazia and South Ossetia -0.30; 2 militarised disputes -0.08"}
-      2001-01-01: {value: -0.21, range: [-0.36, -0.06], source: "UN 2000 +0.16; CIS +0.05; dispute over Abkhazia and South Ossetia -0.30; 3 militarised disputes -0.12"}
-      2006-06-01: {value: -0.42, range: [-0.57, -0.27], source: "UN 2005 +0.11; CIS +0.05; dispute over Abkhazia and South Ossetia -0.30; 7 militarised disputes -0.28"}
-      2010-06-01: {value: -0.68, range: [-0.83, -0.53], source: "UN 2005 +0.11; 2 key votes -0.25; dispute over Abkhazia and South Ossetia -0.30; 6 militarised disputes -0.24"}
-      2011-01-01: {value: -0.67, range: [-0.82, -0.52], source: "UN 2010 +0.12; 2 key votes -0.25; dispute over Abkhazia and South Ossetia -0.30; 6 militarised disputes -0.24"}
-      2012-06-01: {value: -0.67, range: [-0.82, -0.52], source: "UN 2010 +0.12; 2 key votes -0.25; dispute over Abkhazia and South Ossetia -0.30; 6 militarised disputes -0.24"}
-      2016-01-01: {value: -0.54, range: [-0.69, -0.39], source: "UN 2015 +0.17; 3 key votes -0.25; dispute over Abkhazia and South Ossetia -0.30; 4 militarised disputes -0.16"}
-      2020-01-01: {value: -0.50, range: [-0.65, -0.35], source: "UN 2015 +0.17; 5 key votes -0.25; dispute over Abkhazia and South Ossetia -0.30; 3 militarised disputes -0.12"}
+      1999-04-01:
+        value: -0.04
+        range: [-0.19, 0.11]
+        source: "UN 1993 +0.29; CIS +0.05; dispute over Abkhazia and South Ossetia -0.30; 2 militarised disputes -0.08"
+      2001-01-01:
+        value: -0.21
+        range: [-0.36, -0.06]
+        source: "UN 2000 +0.16; CIS +0.05; dispute over Abkhazia and South Ossetia -0.30; 3 militarised disputes -0.12"
+      2006-06-01:
+        value: -0.42
+        range: [-0.57, -0.27]
+        source: "UN 2005 +0.11; CIS +0.05; dispute over Abkhazia and South Ossetia -0.30; 7 militarised disputes -0.28"
+      2010-06-01:
+        value: -0.68
+        range: [-0.83, -0.53]
+        source: "UN 2005 +0.11; 2 key votes -0.25; dispute over Abkhazia and South Ossetia -0.30; 6 militarised disputes -0.24"
+      2011-01-01:
+        value: -0.67
+        range: [-0.82, -0.52]
+        source: "UN 2010 +0.12; 2 key votes -0.25; dispute over Abkhazia and South Ossetia -0.30; 6 militarised disputes -0.24"
+      2012-06-01:
+        value: -0.67
+        range: [-0.82, -0.52]
+        source: "UN 2010 +0.12; 2 key votes -0.25; dispute over Abkhazia and South Ossetia -0.30; 6 militarised disputes -0.24"
+      2016-01-01:
+        value: -0.54
+        range: [-0.69, -0.39]
+        source: "UN 2015 +0.17; 3 key votes -0.25; dispute over Abkhazia and South Ossetia -0.30; 4 militarised disputes -0.16"
+      2020-01-01:
+        value: -0.50
+        range: [-0.65, -0.35]
+        source: "UN 2015 +0.17; 5 key votes -0.25; dispute over Abkhazia and South Ossetia -0.30; 3 militarised disputes -0.12"
     dependence_back:
       1992-05-15: {value: 0.27, range: [0.17, 0.37], source: "trade to 1994 14.9 % +0.12; gas +0.15"}
       2001-01-01: {value: 0.27, range: [0.17, 0.37], source: "trade to 1994 14.9 % +0.12; gas +0.15"}
@@ -198,14 +511,52 @@ pairs:
 
   RUS-UKR:
     affinity:
-      1992-05-15: {value: 0.24, range: [0.09, 0.39], source: "UN 1993 +0.09; CIS +0.05; Black Sea Fleet at Sevastopol in UKR +0.10"}
-      1999-04-01: {value: 0.22, range: [0.07, 0.37], source: "UN 1993 +0.09; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 3 militarised disputes -0.12"}
-      2001-01-01: {value: 0.39, range: [0.24, 0.54], source: "UN 2000 +0.26; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 3 militarised disputes -0.12"}
-      2006-06-01: {value: 0.36, range: [0.21, 0.51], source: "UN 2005 +0.19; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 2 militarised disputes -0.08"}
-      2010-06-01: {value: 0.11, range: [-0.04, 0.26], source: "UN 2005 +0.19; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 2 key votes -0.25; 2 militarised disputes -0.08"}
-      2011-01-01: {value: 0.05, range: [-0.10, 0.20], source: "UN 2010 +0.13; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 2 key votes -0.25; 2 militarised disputes -0.08"}
-      2012-06-01: {value: 0.05, range: [-0.10, 0.20], source: "UN 2010 +0.13; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 2 key votes -0.25; 2 militarised disputes -0.08"}
-      2016-01-01: {value: -0.90, range: [-0.90, -0.75], source: "UN 2015 +0.14; CIS +0.05; 3 key votes -0.25; rivalry -0.45; dispute over Crimea (2014), Donbas, four regions (2022) -0.30; 4 militarised disputes -0.16"}
+      1992-05-15:
+        value: 0.24
+        range: [0.09, 0.39]
+        source: "UN 1993 +0.09; CIS +0.05; Black Sea Fleet at Sevastopol in UKR +0.10"
+      1999-04-01:
+        value: 0.22
+        range: [0.07, 0.37]
+        source: >-
+          UN 1993 +0.09; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 3 militarised
+          disputes -0.12
+      2001-01-01:
+        value: 0.39
+        range: [0.24, 0.54]
+        source: >-
+          UN 2000 +0.26; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 3 militarised
+          disputes -0.12
+      2006-06-01:
+        value: 0.36
+        range: [0.21, 0.51]
+        source: >-
+          UN 2005 +0.19; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 2 militarised
+          disputes -0.08
+      2010-06-01:
+        value: 0.11
+        range: [-0.04, 0.26]
+        source: >-
+          UN 2005 +0.19; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 2 key votes
+          -0.25; 2 militarised disputes -0.08
+      2011-01-01:
+        value: 0.05
+        range: [-0.10, 0.20]
+        source: >-
+          UN 2010 +0.13; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 2 key votes
+          -0.25; 2 militarised disputes -0.08
+      2012-06-01:
+        value: 0.05
+        range: [-0.10, 0.20]
+        source: >-
+          UN 2010 +0.13; CIS +0.05; treaty of friendship of 1997 +0.10; Black Sea Fleet at Sevastopol in UKR +0.10; 2 key votes
+          -0.25; 2 militarised disputes -0.08
+      2016-01-01:
+        value: -0.90
+        range: [-0.90, -0.75]
+        source: >-
+          UN 2015 +0.14; CIS +0.05; 3 key votes -0.25; rivalry -0.45; dispute over Crimea (2014), Donbas, four regions (2022)
+          -0.30; 4 militarised disputes -0.16
     dependence:
       1992-05-15: {value: 0.03, range: [0.00, 0.13], source: "trade to 1994 4.01 % +0.03"}
       2001-01-01: {value: 0.03, range: [0.00, 0.13], source: "trade to 1994 4.01 % +0.03"}
@@ -214,24 +565,66 @@ pairs:
       2016-01-01: {value: 0.04, range: [0.00, 0.14], source: "trade to 2014 4.4 % +0.04"}
     dependence_back:
       1992-05-15: {value: 0.35, range: [0.25, 0.45], source: "trade to 1994 30.2 % +0.24; gas +0.06; garrison +0.05"}
-      2001-01-01: {value: 0.35, range: [0.25, 0.45], source: "trade to 1994 30.2 % +0.24; remittances 2000 +0.01; gas +0.06; garrison +0.05"}
-      2006-06-01: {value: 0.37, range: [0.27, 0.47], source: "trade to 2001 32.15 % +0.26; remittances 2005 +0.01; gas +0.06; garrison +0.05"}
-      2010-06-01: {value: 0.34, range: [0.24, 0.44], source: "trade to 2006 28.26 % +0.23; remittances 2005 +0.01; gas +0.06; garrison +0.05"}
-      2011-01-01: {value: 0.35, range: [0.25, 0.45], source: "trade to 2006 28.26 % +0.23; remittances 2010 +0.02; gas +0.06; garrison +0.05"}
-      2012-06-01: {value: 0.36, range: [0.26, 0.46], source: "trade to 2011 28.97 % +0.23; remittances 2010 +0.02; gas +0.06; garrison +0.05"}
+      2001-01-01:
+        value: 0.35
+        range: [0.25, 0.45]
+        source: "trade to 1994 30.2 % +0.24; remittances 2000 +0.01; gas +0.06; garrison +0.05"
+      2006-06-01:
+        value: 0.37
+        range: [0.27, 0.47]
+        source: "trade to 2001 32.15 % +0.26; remittances 2005 +0.01; gas +0.06; garrison +0.05"
+      2010-06-01:
+        value: 0.34
+        range: [0.24, 0.44]
+        source: "trade to 2006 28.26 % +0.23; remittances 2005 +0.01; gas +0.06; garrison +0.05"
+      2011-01-01:
+        value: 0.35
+        range: [0.25, 0.45]
+        source: "trade to 2006 28.26 % +0.23; remittances 2010 +0.02; gas +0.06; garrison +0.05"
+      2012-06-01:
+        value: 0.36
+        range: [0.26, 0.46]
+        source: "trade to 2011 28.97 % +0.23; remittances 2010 +0.02; gas +0.06; garrison +0.05"
       2016-01-01: {value: 0.24, range: [0.14, 0.34], source: "trade to 2014 25.91 % +0.21; remittances 2015 +0.04"}
 
   RUS-MDA:
     affinity:
-      1992-05-15: {value: 0.02, range: [-0.13, 0.17], source: "UN 1993 +0.27; CIS +0.05; dispute over troops in Transnistria -0.30"}
-      1999-04-01: {value: -0.06, range: [-0.21, 0.09], source: "UN 1993 +0.27; CIS +0.05; dispute over troops in Transnistria -0.30; 2 militarised disputes -0.08"}
-      2001-01-01: {value: -0.17, range: [-0.32, -0.02], source: "UN 2000 +0.16; CIS +0.05; dispute over troops in Transnistria -0.30; 2 militarised disputes -0.08"}
-      2006-06-01: {value: -0.09, range: [-0.24, 0.06], source: "UN 2005 +0.16; CIS +0.05; dispute over troops in Transnistria -0.30"}
-      2010-06-01: {value: -0.22, range: [-0.37, -0.07], source: "UN 2005 +0.16; CIS +0.05; 2 key votes -0.12; dispute over troops in Transnistria -0.30"}
-      2011-01-01: {value: -0.25, range: [-0.40, -0.10], source: "UN 2010 +0.13; CIS +0.05; 2 key votes -0.12; dispute over troops in Transnistria -0.30"}
-      2012-06-01: {value: -0.25, range: [-0.40, -0.10], source: "UN 2010 +0.13; CIS +0.05; 2 key votes -0.12; dispute over troops in Transnistria -0.30"}
-      2016-01-01: {value: -0.26, range: [-0.41, -0.11], source: "UN 2015 +0.16; CIS +0.05; 3 key votes -0.17; dispute over troops in Transnistria -0.30"}
-      2020-01-01: {value: -0.29, range: [-0.44, -0.14], source: "UN 2015 +0.16; CIS +0.05; 5 key votes -0.20; dispute over troops in Transnistria -0.30"}
+      1992-05-15:
+        value: 0.02
+        range: [-0.13, 0.17]
+        source: "UN 1993 +0.27; CIS +0.05; dispute over troops in Transnistria -0.30"
+      1999-04-01:
+        value: -0.06
+        range: [-0.21, 0.09]
+        source: "UN 1993 +0.27; CIS +0.05; dispute over troops in Transnistria -0.30; 2 militarised disputes -0.08"
+      2001-01-01:
+        value: -0.17
+        range: [-0.32, -0.02]
+        source: "UN 2000 +0.16; CIS +0.05; dispute over troops in Transnistria -0.30; 2 militarised disputes -0.08"
+      2006-06-01:
+        value: -0.09
+        range: [-0.24, 0.06]
+        source: "UN 2005 +0.16; CIS +0.05; dispute over troops in Transnistria -0.30"
+      2010-06-01:
+        value: -0.22
+        range: [-0.37, -0.07]
+        source: "UN 2005 +0.16; CIS +0.05; 2 key votes -0.12; dispute over troops in Transnistria -0.30"
+      2011-01-01:
+        value: -0.25
+        range: [-0.40, -0.10]
+        source: "UN 2010 +0.13; CIS +0.05; 2 key votes -0.12; dispute over troops in Transnistria -0.30"
+      2012-06-01:
+        value: -0.25
+        range: [-0.40, -0.10]
+        source: "UN 2010 +0.13; CIS +0.05; 2 key votes -0.12; dispute over troops in Transnistria -0.30"
+      2016-01-01:
+        value: -0.26
+        range: [-0.41, -0.11]
+        source: "UN 2015 +0.16; CIS +0.05; 3 key votes -0.17; dispute over troops in Transnistria -0.30"
+      2020-01-01:
+        value: -0.29
+        range: [-0.44, -0.14]
+        source: "UN 2015 +0.16; CIS +0.05; 5 key votes -0.20; dispute over troops in Transnistria -0.30"
     dependence_back:
       1992-05-15: {value: 0.50, range: [0.40, 0.60], source: "trade to 1994 43.53 % +0.35; gas +0.15"}
       1999-04-01: {value: 0.52, range: [0.42, 0.62], source: "trade to 1994 43.53 % +0.35; remittances 1996 +0.02; gas +0.15"}
@@ -267,12 +660,24 @@ pairs:
     affinity:
       1992-05-15: {value: 0.29, range: [0.14, 0.44], source: "UN 1993 +0.19; neutrality pact +0.10"}
       1999-04-01: {value: 0.21, range: [0.06, 0.36], source: "UN 1993 +0.19; neutrality pact +0.10; 2 militarised disputes -0.08"}
-      2001-01-01: {value: 0.10, range: [-0.05, 0.25], source: "UN 2000 +0.20; neutrality pact +0.10; 5 militarised disputes -0.20"}
-      2006-06-01: {value: 0.12, range: [-0.03, 0.27], source: "UN 2005 +0.18; neutrality pact +0.10; 4 militarised disputes -0.16"}
-      2010-06-01: {value: 0.12, range: [-0.03, 0.27], source: "UN 2005 +0.18; neutrality pact +0.10; 2 key votes -0.12; 1 militarised disputes -0.04"}
+      2001-01-01:
+        value: 0.10
+        range: [-0.05, 0.25]
+        source: "UN 2000 +0.20; neutrality pact +0.10; 5 militarised disputes -0.20"
+      2006-06-01:
+        value: 0.12
+        range: [-0.03, 0.27]
+        source: "UN 2005 +0.18; neutrality pact +0.10; 4 militarised disputes -0.16"
+      2010-06-01:
+        value: 0.12
+        range: [-0.03, 0.27]
+        source: "UN 2005 +0.18; neutrality pact +0.10; 2 key votes -0.12; 1 militarised disputes -0.04"
       2011-01-01: {value: 0.19, range: [0.04, 0.34], source: "UN 2010 +0.21; neutrality pact +0.10; 2 key votes -0.12"}
       2012-06-01: {value: 0.19, range: [0.04, 0.34], source: "UN 2010 +0.21; neutrality pact +0.10; 2 key votes -0.12"}
-      2016-01-01: {value: 0.03, range: [-0.12, 0.18], source: "UN 2015 +0.22; neutrality pact +0.10; 3 key votes -0.17; 3 militarised disputes -0.12"}
+      2016-01-01:
+        value: 0.03
+        range: [-0.12, 0.18]
+        source: "UN 2015 +0.22; neutrality pact +0.10; 3 key votes -0.17; 3 militarised disputes -0.12"
       2020-01-01: {value: -0.10, range: [-0.25, 0.05], source: "UN 2015 +0.22; 5 key votes -0.20; 3 militarised disputes -0.12"}
     dependence:
       1992-05-15: {value: 0.02, range: [0.00, 0.12], source: "trade to 1994 2.09 % +0.02"}
@@ -290,12 +695,30 @@ pairs:
       1992-05-15: {value: -0.25, range: [-0.40, -0.10], source: "UN 1993 -0.25"}
       1999-04-01: {value: -0.33, range: [-0.48, -0.18], source: "UN 1993 -0.25; 2 militarised disputes -0.08"}
       2001-01-01: {value: 0.03, range: [-0.12, 0.18], source: "UN 2000 +0.11; 2 militarised disputes -0.08"}
-      2006-06-01: {value: 0.38, range: [0.23, 0.53], source: "UN 2005 +0.13; SCO +0.05; treaty of good neighbourhood of 2001 +0.20"}
-      2010-06-01: {value: 0.34, range: [0.19, 0.49], source: "UN 2005 +0.13; SCO +0.05; treaty of good neighbourhood of 2001 +0.20; 1 militarised disputes -0.04"}
-      2011-01-01: {value: 0.33, range: [0.18, 0.48], source: "UN 2010 +0.12; SCO +0.05; treaty of good neighbourhood of 2001 +0.20; 1 militarised disputes -0.04"}
-      2012-06-01: {value: 0.33, range: [0.18, 0.48], source: "UN 2010 +0.12; SCO +0.05; treaty of good neighbourhood of 2001 +0.20; 1 militarised disputes -0.04"}
-      2016-01-01: {value: 0.38, range: [0.23, 0.53], source: "UN 2015 +0.21; SCO +0.05; treaty of good neighbourhood of 2001 +0.20; 2 militarised disputes -0.08"}
-      2020-01-01: {value: 0.42, range: [0.27, 0.57], source: "UN 2015 +0.21; SCO +0.05; treaty of good neighbourhood of 2001 +0.20; 1 militarised disputes -0.04"}
+      2006-06-01:
+        value: 0.38
+        range: [0.23, 0.53]
+        source: "UN 2005 +0.13; SCO +0.05; treaty of good neighbourhood of 2001 +0.20"
+      2010-06-01:
+        value: 0.34
+        range: [0.19, 0.49]
+        source: "UN 2005 +0.13; SCO +0.05; treaty of good neighbourhood of 2001 +0.20; 1 militarised disputes -0.04"
+      2011-01-01:
+        value: 0.33
+        range: [0.18, 0.48]
+        source: "UN 2010 +0.12; SCO +0.05; treaty of good neighbourhood of 2001 +0.20; 1 militarised disputes -0.04"
+      2012-06-01:
+        value: 0.33
+        range: [0.18, 0.48]
+        source: "UN 2010 +0.12; SCO +0.05; treaty of good neighbourhood of 2001 +0.20; 1 militarised disputes -0.04"
+      2016-01-01:
+        value: 0.38
+        range: [0.23, 0.53]
+        source: "UN 2015 +0.21; SCO +0.05; treaty of good neighbourhood of 2001 +0.20; 2 militarised disputes -0.08"
+      2020-01-01:
+        value: 0.42
+        range: [0.27, 0.57]
+        source: "UN 2015 +0.21; SCO +0.05; treaty of good neighbourhood of 2001 +0.20; 1 militarised disputes -0.04"
     dependence:
       1992-05-15: {value: 0.05, range: [0.00, 0.15], source: "trade to 1994 6.52 % +0.05"}
       2001-01-01: {value: 0.05, range: [0.00, 0.15], source: "trade to 1994 6.52 % +0.05"}
@@ -331,10 +754,23 @@ pairs:
   RUS-USA:
     affinity:
       1992-05-15: {value: -0.03, range: [-0.18, 0.12], source: "UN 1993 -0.03"}
-      1999-04-01: {value: -0.37, range: [-0.52, -0.22], source: "UN 1993 -0.03; dispute over enlargement, missile defence, Ukraine -0.30; 1 militarised disputes -0.04"}
-      2001-01-01: {value: -0.70, range: [-0.85, -0.55], source: "UN 2000 -0.20; dispute over enlargement, missile defence, Ukraine -0.30; 5 militarised disputes -0.20"}
-      2006-06-01: {value: -0.77, range: [-0.90, -0.62], source: "UN 2005 -0.27; dispute over enlargement, missile defence, Ukraine -0.30; 5 militarised disputes -0.20"}
-      2010-06-01: {value: -0.90, range: [-0.90, -0.75], source: "UN 2005 -0.27; rivalry -0.45; dispute over enlargement, missile defence, Ukraine -0.30; 3 militarised disputes -0.12"}
+      1999-04-01:
+        value: -0.37
+        range: [-0.52, -0.22]
+        source: "UN 1993 -0.03; dispute over enlargement, missile defence, Ukraine -0.30; 1 militarised disputes -0.04"
+      2001-01-01:
+        value: -0.70
+        range: [-0.85, -0.55]
+        source: "UN 2000 -0.20; dispute over enlargement, missile defence, Ukraine -0.30; 5 militarised disputes -0.20"
+      2006-06-01:
+        value: -0.77
+        range: [-0.90, -0.62]
+        source: "UN 2005 -0.27; dispute over enlargement, missile defence, Ukraine -0.30; 5 militarised disputes -0.20"
+      2010-06-01:
+        value: -0.90
+        range: [-0.90, -0.75]
+        source: >-
+          UN 2005 -0.27; rivalry -0.45; dispute over enlargement, missile defence, Ukraine -0.30; 3 militarised disputes -0.12
     dependence:
       1992-05-15: {value: 0.04, range: [0.00, 0.14], source: "trade to 1994 5.03 % +0.04"}
       2001-01-01: {value: 0.04, range: [0.00, 0.14], source: "trade to 1994 5.03 % +0.04"}
@@ -351,8 +787,14 @@ pairs:
       2006-06-01: {value: 0.27, range: [0.12, 0.42], source: "UN 2005 +0.22; CIS +0.05"}
       2010-06-01: {value: 0.40, range: [0.25, 0.55], source: "UN 2005 +0.22; CIS +0.05; 2 key votes +0.12"}
       2012-06-01: {value: 0.40, range: [0.25, 0.55], source: "UN 2010 +0.22; CIS +0.05; 2 key votes +0.12"}
-      2016-01-01: {value: 0.55, range: [0.40, 0.70], source: "UN 2015 +0.23; CIS +0.05; Armenia in the Eurasian Economic Union +0.10; 3 key votes +0.17"}
-      2020-01-01: {value: 0.58, range: [0.43, 0.73], source: "UN 2015 +0.23; CIS +0.05; Armenia in the Eurasian Economic Union +0.10; 5 key votes +0.20"}
+      2016-01-01:
+        value: 0.55
+        range: [0.40, 0.70]
+        source: "UN 2015 +0.23; CIS +0.05; Armenia in the Eurasian Economic Union +0.10; 3 key votes +0.17"
+      2020-01-01:
+        value: 0.58
+        range: [0.43, 0.73]
+        source: "UN 2015 +0.23; CIS +0.05; Armenia in the Eurasian Economic Union +0.10; 5 key votes +0.20"
     dependence:
       1992-05-15: {value: 0.02, range: [0.00, 0.12], source: "trade to 1994 2.08 % +0.02"}
       2001-01-01: {value: 0.02, range: [0.00, 0.12], source: "trade to 1994 2.08 % +0.02"}
@@ -367,7 +809,10 @@ pairs:
       2001-01-01: {value: 0.32, range: [0.17, 0.47], source: "UN 2000 +0.27; CIS +0.05"}
       2006-06-01: {value: 0.28, range: [0.13, 0.43], source: "UN 2005 +0.23; CIS +0.05"}
       2012-06-01: {value: 0.28, range: [0.13, 0.43], source: "UN 2010 +0.23; CIS +0.05"}
-      2016-01-01: {value: 0.31, range: [0.16, 0.46], source: "UN 2015 +0.16; CIS +0.05; Armenia in the Eurasian Economic Union +0.10"}
+      2016-01-01:
+        value: 0.31
+        range: [0.16, 0.46]
+        source: "UN 2015 +0.16; CIS +0.05; Armenia in the Eurasian Economic Union +0.10"
     dependence:
       1992-05-15: {value: 0.00, range: [0.00, 0.10], source: "nothing known between them"}
       2006-06-01: {value: 0.00, range: [0.00, 0.10], source: "nothing known between them"}
@@ -384,7 +829,10 @@ pairs:
       2010-06-01: {value: 0.28, range: [0.13, 0.43], source: "UN 2005 +0.23; CIS +0.05"}
       2011-01-01: {value: 0.30, range: [0.15, 0.45], source: "UN 2010 +0.25; CIS +0.05"}
       2012-06-01: {value: 0.30, range: [0.15, 0.45], source: "UN 2010 +0.25; CIS +0.05"}
-      2016-01-01: {value: 0.27, range: [0.12, 0.42], source: "UN 2015 +0.12; CIS +0.05; Kyrgyzstan in the Eurasian Economic Union +0.10"}
+      2016-01-01:
+        value: 0.27
+        range: [0.12, 0.42]
+        source: "UN 2015 +0.12; CIS +0.05; Kyrgyzstan in the Eurasian Economic Union +0.10"
 
   ARM-TJK:
     affinity:
@@ -411,15 +859,54 @@ pairs:
 
   ARM-AZE:
     affinity:
-      1992-05-15: {value: -0.52, range: [-0.67, -0.37], source: "UN 1993 +0.23; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30"}
-      1999-04-01: {value: -0.83, range: [-0.90, -0.68], source: "UN 1993 +0.23; CIS +0.05; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 4 militarised disputes -0.16; war -0.20"}
-      2001-01-01: {value: -0.84, range: [-0.90, -0.69], source: "UN 2000 +0.26; CIS +0.05; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 5 militarised disputes -0.20; war -0.20"}
-      2006-06-01: {value: -0.72, range: [-0.87, -0.57], source: "UN 2005 +0.22; CIS +0.05; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 6 militarised disputes -0.24"}
-      2010-06-01: {value: -0.89, range: [-0.90, -0.74], source: "UN 2005 +0.22; CIS +0.05; 2 key votes -0.25; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 4 militarised disputes -0.16"}
-      2011-01-01: {value: -0.83, range: [-0.90, -0.68], source: "UN 2010 +0.24; CIS +0.05; 2 key votes -0.25; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 3 militarised disputes -0.12"}
-      2012-06-01: {value: -0.75, range: [-0.90, -0.60], source: "UN 2010 +0.24; CIS +0.05; 2 key votes -0.25; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 1 militarised disputes -0.04"}
-      2016-01-01: {value: -0.84, range: [-0.90, -0.69], source: "UN 2015 +0.11; CIS +0.05; 3 key votes -0.25; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30"}
-      2020-01-01: {value: -0.79, range: [-0.90, -0.64], source: "UN 2015 +0.11; CIS +0.05; 5 key votes -0.20; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30"}
+      1992-05-15:
+        value: -0.52
+        range: [-0.67, -0.37]
+        source: "UN 1993 +0.23; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30"
+      1999-04-01:
+        value: -0.83
+        range: [-0.90, -0.68]
+        source: >-
+          UN 1993 +0.23; CIS +0.05; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 4 militarised disputes
+          -0.16; war -0.20
+      2001-01-01:
+        value: -0.84
+        range: [-0.90, -0.69]
+        source: >-
+          UN 2000 +0.26; CIS +0.05; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 5 militarised disputes
+          -0.20; war -0.20
+      2006-06-01:
+        value: -0.72
+        range: [-0.87, -0.57]
+        source: >-
+          UN 2005 +0.22; CIS +0.05; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 6 militarised disputes
+          -0.24
+      2010-06-01:
+        value: -0.89
+        range: [-0.90, -0.74]
+        source: >-
+          UN 2005 +0.22; CIS +0.05; 2 key votes -0.25; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 4
+          militarised disputes -0.16
+      2011-01-01:
+        value: -0.83
+        range: [-0.90, -0.68]
+        source: >-
+          UN 2010 +0.24; CIS +0.05; 2 key votes -0.25; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 3
+          militarised disputes -0.12
+      2012-06-01:
+        value: -0.75
+        range: [-0.90, -0.60]
+        source: >-
+          UN 2010 +0.24; CIS +0.05; 2 key votes -0.25; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30; 1
+          militarised disputes -0.04
+      2016-01-01:
+        value: -0.84
+        range: [-0.90, -0.69]
+        source: "UN 2015 +0.11; CIS +0.05; 3 key votes -0.25; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30"
+      2020-01-01:
+        value: -0.79
+        range: [-0.90, -0.64]
+        source: "UN 2015 +0.11; CIS +0.05; 5 key votes -0.20; rivalry -0.45; dispute over Nagorno-Karabakh and the border -0.30"
     grievance: 0.60  # fighting: Nagorno-Karabakh and the border
     grievance_back: 0.60
 
@@ -478,10 +965,22 @@ pairs:
       1999-04-01: {value: 0.39, range: [0.24, 0.54], source: "UN 1993 +0.24; CIS +0.05; neutrality pact +0.10"}
       2001-01-01: {value: 0.42, range: [0.27, 0.57], source: "UN 2000 +0.27; CIS +0.05; neutrality pact +0.10"}
       2006-06-01: {value: 0.36, range: [0.21, 0.51], source: "UN 2005 +0.21; CIS +0.05; neutrality pact +0.10"}
-      2010-06-01: {value: 0.11, range: [-0.04, 0.26], source: "UN 2005 +0.21; CIS +0.05; neutrality pact +0.10; 2 key votes -0.25"}
-      2011-01-01: {value: 0.04, range: [-0.11, 0.19], source: "UN 2010 +0.14; CIS +0.05; neutrality pact +0.10; 2 key votes -0.25"}
-      2012-06-01: {value: 0.04, range: [-0.11, 0.19], source: "UN 2010 +0.14; CIS +0.05; neutrality pact +0.10; 2 key votes -0.25"}
-      2016-01-01: {value: 0.03, range: [-0.12, 0.18], source: "UN 2015 +0.13; CIS +0.05; neutrality pact +0.10; 3 key votes -0.25"}
+      2010-06-01:
+        value: 0.11
+        range: [-0.04, 0.26]
+        source: "UN 2005 +0.21; CIS +0.05; neutrality pact +0.10; 2 key votes -0.25"
+      2011-01-01:
+        value: 0.04
+        range: [-0.11, 0.19]
+        source: "UN 2010 +0.14; CIS +0.05; neutrality pact +0.10; 2 key votes -0.25"
+      2012-06-01:
+        value: 0.04
+        range: [-0.11, 0.19]
+        source: "UN 2010 +0.14; CIS +0.05; neutrality pact +0.10; 2 key votes -0.25"
+      2016-01-01:
+        value: 0.03
+        range: [-0.12, 0.18]
+        source: "UN 2015 +0.13; CIS +0.05; neutrality pact +0.10; 3 key votes -0.25"
       2020-01-01: {value: -0.12, range: [-0.27, 0.03], source: "UN 2015 +0.13; 5 key votes -0.25"}
     dependence:
       1992-05-15: {value: 0.01, range: [0.00, 0.11], source: "trade to 1994 1.58 % +0.01"}
@@ -517,14 +1016,38 @@ pairs:
   ARM-TUR:
     affinity:
       1992-05-15: {value: 0.26, range: [0.11, 0.41], source: "UN 1993 +0.26"}
-      1999-04-01: {value: 0.12, range: [-0.03, 0.27], source: "UN 1993 +0.26; dispute over closed border -0.10; 1 militarised disputes -0.04"}
-      2001-01-01: {value: 0.04, range: [-0.11, 0.19], source: "UN 2000 +0.22; dispute over closed border -0.10; 2 militarised disputes -0.08"}
-      2006-06-01: {value: 0.06, range: [-0.09, 0.21], source: "UN 2005 +0.20; dispute over closed border -0.10; 1 militarised disputes -0.04"}
-      2010-06-01: {value: -0.11, range: [-0.26, 0.04], source: "UN 2005 +0.20; 2 key votes -0.12; dispute over closed border -0.10; 2 militarised disputes -0.08"}
-      2011-01-01: {value: -0.04, range: [-0.19, 0.11], source: "UN 2010 +0.22; 2 key votes -0.12; dispute over closed border -0.10; 1 militarised disputes -0.04"}
-      2012-06-01: {value: -0.04, range: [-0.19, 0.11], source: "UN 2010 +0.22; 2 key votes -0.12; dispute over closed border -0.10; 1 militarised disputes -0.04"}
-      2016-01-01: {value: -0.10, range: [-0.25, 0.05], source: "UN 2015 +0.21; 3 key votes -0.17; dispute over closed border -0.10; 1 militarised disputes -0.04"}
-      2020-01-01: {value: -0.09, range: [-0.24, 0.06], source: "UN 2015 +0.21; 5 key votes -0.20; dispute over closed border -0.10"}
+      1999-04-01:
+        value: 0.12
+        range: [-0.03, 0.27]
+        source: "UN 1993 +0.26; dispute over closed border -0.10; 1 militarised disputes -0.04"
+      2001-01-01:
+        value: 0.04
+        range: [-0.11, 0.19]
+        source: "UN 2000 +0.22; dispute over closed border -0.10; 2 militarised disputes -0.08"
+      2006-06-01:
+        value: 0.06
+        range: [-0.09, 0.21]
+        source: "UN 2005 +0.20; dispute over closed border -0.10; 1 militarised disputes -0.04"
+      2010-06-01:
+        value: -0.11
+        range: [-0.26, 0.04]
+        source: "UN 2005 +0.20; 2 key votes -0.12; dispute over closed border -0.10; 2 militarised disputes -0.08"
+      2011-01-01:
+        value: -0.04
+        range: [-0.19, 0.11]
+        source: "UN 2010 +0.22; 2 key votes -0.12; dispute over closed border -0.10; 1 militarised disputes -0.04"
+      2012-06-01:
+        value: -0.04
+        range: [-0.19, 0.11]
+        source: "UN 2010 +0.22; 2 key votes -0.12; dispute over closed border -0.10; 1 militarised disputes -0.04"
+      2016-01-01:
+        value: -0.10
+        range: [-0.25, 0.05]
+        source: "UN 2015 +0.21; 3 key votes -0.17; dispute over closed border -0.10; 1 militarised disputes -0.04"
+      2020-01-01:
+        value: -0.09
+        range: [-0.24, 0.06]
+        source: "UN 2015 +0.21; 5 key votes -0.20; dispute over closed border -0.10"
     dependence:
       1992-05-15: {value: 0.00, range: [0.00, 0.10], source: "nothing known between them"}
       2001-01-01: {value: 0.00, range: [0.00, 0.10], source: "nothing known between them"}
@@ -594,10 +1117,22 @@ pairs:
       1999-04-01: {value: 0.34, range: [0.19, 0.49], source: "UN 1993 +0.29; CIS +0.05"}
       2001-01-01: {value: 0.16, range: [0.01, 0.31], source: "UN 2000 +0.11; CIS +0.05"}
       2006-06-01: {value: 0.34, range: [0.19, 0.49], source: "UN 2005 +0.29; CIS +0.05"}
-      2010-06-01: {value: 0.44, range: [0.29, 0.59], source: "UN 2005 +0.29; CIS +0.05; Customs Union and then Eurasian Economic Union +0.10"}
-      2011-01-01: {value: 0.45, range: [0.30, 0.60], source: "UN 2010 +0.30; CIS +0.05; Customs Union and then Eurasian Economic Union +0.10"}
-      2012-06-01: {value: 0.45, range: [0.30, 0.60], source: "UN 2010 +0.30; CIS +0.05; Customs Union and then Eurasian Economic Union +0.10"}
-      2016-01-01: {value: 0.38, range: [0.23, 0.53], source: "UN 2015 +0.23; CIS +0.05; Customs Union and then Eurasian Economic Union +0.10"}
+      2010-06-01:
+        value: 0.44
+        range: [0.29, 0.59]
+        source: "UN 2005 +0.29; CIS +0.05; Customs Union and then Eurasian Economic Union +0.10"
+      2011-01-01:
+        value: 0.45
+        range: [0.30, 0.60]
+        source: "UN 2010 +0.30; CIS +0.05; Customs Union and then Eurasian Economic Union +0.10"
+      2012-06-01:
+        value: 0.45
+        range: [0.30, 0.60]
+        source: "UN 2010 +0.30; CIS +0.05; Customs Union and then Eurasian Economic Union +0.10"
+      2016-01-01:
+        value: 0.38
+        range: [0.23, 0.53]
+        source: "UN 2015 +0.23; CIS +0.05; Customs Union and then Eurasian Economic Union +0.10"
     dependence:
       1992-05-15: {value: 0.02, range: [0.00, 0.12], source: "trade to 1994 2.79 % +0.02"}
       2001-01-01: {value: 0.02, range: [0.00, 0.12], source: "trade to 1994 2.79 % +0.02"}
@@ -619,7 +1154,10 @@ pairs:
       2010-06-01: {value: 0.34, range: [0.19, 0.49], source: "UN 2005 +0.29; CIS +0.05"}
       2011-01-01: {value: 0.32, range: [0.17, 0.47], source: "UN 2010 +0.27; CIS +0.05"}
       2012-06-01: {value: 0.32, range: [0.17, 0.47], source: "UN 2010 +0.27; CIS +0.05"}
-      2016-01-01: {value: 0.33, range: [0.18, 0.48], source: "UN 2015 +0.18; CIS +0.05; Kyrgyzstan in the Eurasian Economic Union +0.10"}
+      2016-01-01:
+        value: 0.33
+        range: [0.18, 0.48]
+        source: "UN 2015 +0.18; CIS +0.05; Kyrgyzstan in the Eurasian Economic Union +0.10"
 
   BLR-TJK:
     affinity:
@@ -803,13 +1341,33 @@ pairs:
   KAZ-KGZ:
     affinity:
       1992-05-15: {value: 0.32, range: [0.17, 0.47], source: "UN 1993 +0.27; CIS +0.05"}
-      1999-04-01: {value: 0.37, range: [0.22, 0.52], source: "UN 1993 +0.27; CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05"}
-      2001-01-01: {value: 0.34, range: [0.19, 0.49], source: "UN 2000 +0.24; CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05"}
+      1999-04-01:
+        value: 0.37
+        range: [0.22, 0.52]
+        source: "UN 1993 +0.27; CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05"
+      2001-01-01:
+        value: 0.34
+        range: [0.19, 0.49]
+        source: "UN 2000 +0.24; CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05"
       2006-06-01: {value: 0.40, range: [0.25, 0.55], source: "UN 2005 +0.30; CIS +0.05; SCO +0.05"}
-      2010-06-01: {value: 0.50, range: [0.35, 0.65], source: "UN 2005 +0.30; CIS +0.05; SCO +0.05; Organization of Turkic States +0.10"}
-      2011-01-01: {value: 0.48, range: [0.33, 0.63], source: "UN 2010 +0.28; CIS +0.05; SCO +0.05; Organization of Turkic States +0.10"}
-      2012-06-01: {value: 0.48, range: [0.33, 0.63], source: "UN 2010 +0.28; CIS +0.05; SCO +0.05; Organization of Turkic States +0.10"}
-      2016-01-01: {value: 0.56, range: [0.41, 0.71], source: "UN 2015 +0.26; CIS +0.05; SCO +0.05; Organization of Turkic States +0.10; Kyrgyzstan in the Eurasian Economic Union +0.10"}
+      2010-06-01:
+        value: 0.50
+        range: [0.35, 0.65]
+        source: "UN 2005 +0.30; CIS +0.05; SCO +0.05; Organization of Turkic States +0.10"
+      2011-01-01:
+        value: 0.48
+        range: [0.33, 0.63]
+        source: "UN 2010 +0.28; CIS +0.05; SCO +0.05; Organization of Turkic States +0.10"
+      2012-06-01:
+        value: 0.48
+        range: [0.33, 0.63]
+        source: "UN 2010 +0.28; CIS +0.05; SCO +0.05; Organization of Turkic States +0.10"
+      2016-01-01:
+        value: 0.56
+        range: [0.41, 0.71]
+        source: >-
+          UN 2015 +0.26; CIS +0.05; SCO +0.05; Organization of Turkic States +0.10; Kyrgyzstan in the Eurasian Economic Union
+          +0.10
     dependence:
       1992-05-15: {value: 0.03, range: [0.00, 0.13], source: "trade to 1994 4.34 % +0.03"}
       2001-01-01: {value: 0.03, range: [0.00, 0.13], source: "trade to 1994 4.34 % +0.03"}
@@ -844,14 +1402,23 @@ pairs:
   KAZ-UZB:
     affinity:
       1992-05-15: {value: -0.40, range: [-0.55, -0.25], source: "CIS +0.05; rivalry -0.45"}
-      1999-04-01: {value: -0.35, range: [-0.50, -0.20], source: "CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05; rivalry -0.45"}
-      2001-01-01: {value: -0.07, range: [-0.22, 0.08], source: "UN 2000 +0.28; CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05; rivalry -0.45"}
+      1999-04-01:
+        value: -0.35
+        range: [-0.50, -0.20]
+        source: "CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05; rivalry -0.45"
+      2001-01-01:
+        value: -0.07
+        range: [-0.22, 0.08]
+        source: "UN 2000 +0.28; CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05; rivalry -0.45"
       2006-06-01: {value: -0.08, range: [-0.23, 0.07], source: "UN 2005 +0.27; CIS +0.05; SCO +0.05; rivalry -0.45"}
       2010-06-01: {value: -0.08, range: [-0.23, 0.07], source: "UN 2005 +0.27; CIS +0.05; SCO +0.05; rivalry -0.45"}
       2011-01-01: {value: -0.06, range: [-0.21, 0.09], source: "UN 2010 +0.29; CIS +0.05; SCO +0.05; rivalry -0.45"}
       2012-06-01: {value: -0.06, range: [-0.21, 0.09], source: "UN 2010 +0.29; CIS +0.05; SCO +0.05; rivalry -0.45"}
       2016-01-01: {value: -0.09, range: [-0.24, 0.06], source: "UN 2015 +0.26; CIS +0.05; SCO +0.05; rivalry -0.45"}
-      2020-01-01: {value: 0.46, range: [0.31, 0.61], source: "UN 2015 +0.26; CIS +0.05; SCO +0.05; Uzbekistan joins the Organization of Turkic States +0.10"}
+      2020-01-01:
+        value: 0.46
+        range: [0.31, 0.61]
+        source: "UN 2015 +0.26; CIS +0.05; SCO +0.05; Uzbekistan joins the Organization of Turkic States +0.10"
     dependence:
       1992-05-15: {value: 0.01, range: [0.00, 0.11], source: "trade to 1994 1.34 % +0.01"}
       2011-01-01: {value: 0.01, range: [0.00, 0.11], source: "trade to 2006 1.35 % +0.01"}
@@ -1052,26 +1619,85 @@ pairs:
 
   KGZ-TJK:
     affinity:
-      1992-05-15: {value: 0.22, range: [0.07, 0.37], source: "UN 1993 +0.27; CIS +0.05; dispute over undemarcated border, Vorukh, water -0.10"}
-      1999-04-01: {value: 0.22, range: [0.07, 0.37], source: "UN 1993 +0.27; CIS +0.05; dispute over undemarcated border, Vorukh, water -0.10"}
-      2001-01-01: {value: 0.24, range: [0.09, 0.39], source: "UN 2000 +0.29; CIS +0.05; dispute over undemarcated border, Vorukh, water -0.10"}
-      2010-06-01: {value: 0.24, range: [0.09, 0.39], source: "UN 2005 +0.28; CIS +0.05; SCO +0.05; dispute over undemarcated border, Vorukh, water -0.10; 1 militarised disputes -0.04"}
-      2011-01-01: {value: 0.23, range: [0.08, 0.38], source: "UN 2010 +0.27; CIS +0.05; SCO +0.05; dispute over undemarcated border, Vorukh, water -0.10; 1 militarised disputes -0.04"}
-      2012-06-01: {value: 0.23, range: [0.08, 0.38], source: "UN 2010 +0.27; CIS +0.05; SCO +0.05; dispute over undemarcated border, Vorukh, water -0.10; 1 militarised disputes -0.04"}
-      2016-01-01: {value: 0.25, range: [0.10, 0.40], source: "UN 2015 +0.29; CIS +0.05; SCO +0.05; dispute over undemarcated border, Vorukh, water -0.10; 1 militarised disputes -0.04"}
+      1992-05-15:
+        value: 0.22
+        range: [0.07, 0.37]
+        source: "UN 1993 +0.27; CIS +0.05; dispute over undemarcated border, Vorukh, water -0.10"
+      1999-04-01:
+        value: 0.22
+        range: [0.07, 0.37]
+        source: "UN 1993 +0.27; CIS +0.05; dispute over undemarcated border, Vorukh, water -0.10"
+      2001-01-01:
+        value: 0.24
+        range: [0.09, 0.39]
+        source: "UN 2000 +0.29; CIS +0.05; dispute over undemarcated border, Vorukh, water -0.10"
+      2010-06-01:
+        value: 0.24
+        range: [0.09, 0.39]
+        source: >-
+          UN 2005 +0.28; CIS +0.05; SCO +0.05; dispute over undemarcated border, Vorukh, water -0.10; 1 militarised disputes -0.04
+      2011-01-01:
+        value: 0.23
+        range: [0.08, 0.38]
+        source: >-
+          UN 2010 +0.27; CIS +0.05; SCO +0.05; dispute over undemarcated border, Vorukh, water -0.10; 1 militarised disputes -0.04
+      2012-06-01:
+        value: 0.23
+        range: [0.08, 0.38]
+        source: >-
+          UN 2010 +0.27; CIS +0.05; SCO +0.05; dispute over undemarcated border, Vorukh, water -0.10; 1 militarised disputes -0.04
+      2016-01-01:
+        value: 0.25
+        range: [0.10, 0.40]
+        source: >-
+          UN 2015 +0.29; CIS +0.05; SCO +0.05; dispute over undemarcated border, Vorukh, water -0.10; 1 militarised disputes -0.04
     grievance: 0.10  # border: undemarcated border, Vorukh, water
     grievance_back: 0.10
 
   KGZ-UZB:
     affinity:
       1992-05-15: {value: -0.05, range: [-0.20, 0.10], source: "CIS +0.05; dispute over Fergana border, Kempir-Abad -0.10"}
-      1999-04-01: {value: 0.00, range: [-0.15, 0.15], source: "CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05; dispute over Fergana border, Kempir-Abad -0.10"}
-      2001-01-01: {value: 0.18, range: [0.03, 0.33], source: "UN 2000 +0.22; CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05; dispute over Fergana border, Kempir-Abad -0.10; 1 militarised disputes -0.04"}
-      2006-06-01: {value: -0.30, range: [-0.45, -0.15], source: "UN 2005 +0.27; CIS +0.05; SCO +0.05; rivalry -0.45; dispute over Fergana border, Kempir-Abad -0.10; 3 militarised disputes -0.12"}
-      2010-06-01: {value: -0.30, range: [-0.45, -0.15], source: "UN 2005 +0.27; CIS +0.05; SCO +0.05; rivalry -0.45; dispute over Fergana border, Kempir-Abad -0.10; 3 militarised disputes -0.12"}
-      2011-01-01: {value: -0.35, range: [-0.50, -0.20], source: "UN 2010 +0.26; CIS +0.05; SCO +0.05; rivalry -0.45; dispute over Fergana border, Kempir-Abad -0.10; 4 militarised disputes -0.16"}
-      2016-01-01: {value: -0.35, range: [-0.50, -0.20], source: "UN 2015 +0.22; CIS +0.05; SCO +0.05; rivalry -0.45; dispute over Fergana border, Kempir-Abad -0.10; 3 militarised disputes -0.12"}
-      2020-01-01: {value: 0.24, range: [0.09, 0.39], source: "UN 2015 +0.22; CIS +0.05; SCO +0.05; Uzbekistan joins the Organization of Turkic States +0.10; dispute over Fergana border, Kempir-Abad -0.10; 2 militarised disputes -0.08"}
+      1999-04-01:
+        value: 0.00
+        range: [-0.15, 0.15]
+        source: >-
+          CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05; dispute over Fergana border, Kempir-Abad -0.10
+      2001-01-01:
+        value: 0.18
+        range: [0.03, 0.33]
+        source: >-
+          UN 2000 +0.22; CIS +0.05; treaty of eternal friendship and Central Asian Union +0.05; dispute over Fergana border,
+          Kempir-Abad -0.10; 1 militarised disputes -0.04
+      2006-06-01:
+        value: -0.30
+        range: [-0.45, -0.15]
+        source: >-
+          UN 2005 +0.27; CIS +0.05; SCO +0.05; rivalry -0.45; dispute over Fergana border, Kempir-Abad -0.10; 3 militarised
+          disputes -0.12
+      2010-06-01:
+        value: -0.30
+        range: [-0.45, -0.15]
+        source: >-
+          UN 2005 +0.27; CIS +0.05; SCO +0.05; rivalry -0.45; dispute over Fergana border, Kempir-Abad -0.10; 3 militarised
+          disputes -0.12
+      2011-01-01:
+        value: -0.35
+        range: [-0.50, -0.20]
+        source: >-
+          UN 2010 +0.26; CIS +0.05; SCO +0.05; rivalry -0.45; dispute over Fergana border, Kempir-Abad -0.10; 4 militarised
+          disputes -0.16
+      2016-01-01:
+        value: -0.35
+        range: [-0.50, -0.20]
+        source: >-
+          UN 2015 +0.22; CIS +0.05; SCO +0.05; rivalry -0.45; dispute over Fergana border, Kempir-Abad -0.10; 3 militarised
+          disputes -0.12
+      2020-01-01:
+        value: 0.24
+        range: [0.09, 0.39]
+        source: >-
+          UN 2015 +0.22; CIS +0.05; SCO +0.05; Uzbekistan joins the Organization of Turkic States +0.10; dispute over Fergana
+          border, Kempir-Abad -0.10; 2 militarised disputes -0.08
     dependence:
       1992-05-15: {value: 0.19, range: [0.09, 0.29], source: "trade to 1994 11.08 % +0.09; gas +0.10"}
       2001-01-01: {value: 0.19, range: [0.09, 0.29], source: "trade to 1994 11.08 % +0.09; gas +0.10"}
@@ -1247,11 +1873,26 @@ pairs:
     affinity:
       1992-05-15: {value: 0.05, range: [-0.10, 0.20], source: "CIS +0.05"}
       1999-04-01: {value: -0.05, range: [-0.20, 0.10], source: "CIS +0.05; dispute over mines, Rogun dam -0.10"}
-      2001-01-01: {value: 0.14, range: [-0.01, 0.29], source: "UN 2000 +0.23; CIS +0.05; dispute over mines, Rogun dam -0.10; 1 militarised disputes -0.04"}
-      2006-06-01: {value: 0.17, range: [0.02, 0.32], source: "UN 2005 +0.29; CIS +0.05; SCO +0.05; dispute over mines, Rogun dam -0.10; 3 militarised disputes -0.12"}
-      2011-01-01: {value: 0.17, range: [0.02, 0.32], source: "UN 2010 +0.29; CIS +0.05; SCO +0.05; dispute over mines, Rogun dam -0.10; 3 militarised disputes -0.12"}
-      2012-06-01: {value: 0.13, range: [-0.02, 0.28], source: "UN 2010 +0.29; CIS +0.05; SCO +0.05; dispute over mines, Rogun dam -0.10; 4 militarised disputes -0.16"}
-      2016-01-01: {value: 0.11, range: [-0.04, 0.26], source: "UN 2015 +0.23; CIS +0.05; SCO +0.05; dispute over mines, Rogun dam -0.10; 3 militarised disputes -0.12"}
+      2001-01-01:
+        value: 0.14
+        range: [-0.01, 0.29]
+        source: "UN 2000 +0.23; CIS +0.05; dispute over mines, Rogun dam -0.10; 1 militarised disputes -0.04"
+      2006-06-01:
+        value: 0.17
+        range: [0.02, 0.32]
+        source: "UN 2005 +0.29; CIS +0.05; SCO +0.05; dispute over mines, Rogun dam -0.10; 3 militarised disputes -0.12"
+      2011-01-01:
+        value: 0.17
+        range: [0.02, 0.32]
+        source: "UN 2010 +0.29; CIS +0.05; SCO +0.05; dispute over mines, Rogun dam -0.10; 3 militarised disputes -0.12"
+      2012-06-01:
+        value: 0.13
+        range: [-0.02, 0.28]
+        source: "UN 2010 +0.29; CIS +0.05; SCO +0.05; dispute over mines, Rogun dam -0.10; 4 militarised disputes -0.16"
+      2016-01-01:
+        value: 0.11
+        range: [-0.04, 0.26]
+        source: "UN 2015 +0.23; CIS +0.05; SCO +0.05; dispute over mines, Rogun dam -0.10; 3 militarised disputes -0.12"
       2020-01-01: {value: 0.25, range: [0.10, 0.40], source: "UN 2015 +0.23; CIS +0.05; SCO +0.05; 2 militarised disputes -0.08"}
     dependence:
       1992-05-15: {value: 0.24, range: [0.14, 0.34], source: "trade to 1994 12.86 % +0.10; gas +0.14"}
@@ -1352,11 +1993,26 @@ pairs:
   TJK-AFG:
     affinity:
       1992-05-15: {value: 0.04, range: [-0.21, 0.29], source: "UN 1993 +0.04"}
-      1999-04-01: {value: -0.18, range: [-0.43, 0.07], source: "UN 1993 +0.04; dispute over Taliban rule, refugees -0.10; 3 militarised disputes -0.12"}
-      2001-01-01: {value: -0.08, range: [-0.33, 0.17], source: "UN 2000 +0.14; dispute over Taliban rule, refugees -0.10; 3 militarised disputes -0.12"}
-      2006-06-01: {value: -0.03, range: [-0.28, 0.22], source: "UN 2005 +0.19; dispute over Taliban rule, refugees -0.10; 3 militarised disputes -0.12"}
-      2010-06-01: {value: 0.05, range: [-0.20, 0.30], source: "UN 2005 +0.19; dispute over Taliban rule, refugees -0.10; 1 militarised disputes -0.04"}
-      2011-01-01: {value: 0.05, range: [-0.20, 0.30], source: "UN 2010 +0.19; dispute over Taliban rule, refugees -0.10; 1 militarised disputes -0.04"}
+      1999-04-01:
+        value: -0.18
+        range: [-0.43, 0.07]
+        source: "UN 1993 +0.04; dispute over Taliban rule, refugees -0.10; 3 militarised disputes -0.12"
+      2001-01-01:
+        value: -0.08
+        range: [-0.33, 0.17]
+        source: "UN 2000 +0.14; dispute over Taliban rule, refugees -0.10; 3 militarised disputes -0.12"
+      2006-06-01:
+        value: -0.03
+        range: [-0.28, 0.22]
+        source: "UN 2005 +0.19; dispute over Taliban rule, refugees -0.10; 3 militarised disputes -0.12"
+      2010-06-01:
+        value: 0.05
+        range: [-0.20, 0.30]
+        source: "UN 2005 +0.19; dispute over Taliban rule, refugees -0.10; 1 militarised disputes -0.04"
+      2011-01-01:
+        value: 0.05
+        range: [-0.20, 0.30]
+        source: "UN 2010 +0.19; dispute over Taliban rule, refugees -0.10; 1 militarised disputes -0.04"
       2012-06-01: {value: 0.09, range: [-0.16, 0.34], source: "UN 2010 +0.19; dispute over Taliban rule, refugees -0.10"}
       2016-01-01: {value: 0.18, range: [-0.07, 0.43], source: "UN 2015 +0.28; dispute over Taliban rule, refugees -0.10"}
     dependence:
@@ -1446,7 +2102,10 @@ pairs:
       2010-06-01: {value: 0.45, range: [0.30, 0.60], source: "UN 2005 +0.27; CIS +0.05; 2 key votes +0.12"}
       2012-06-01: {value: 0.45, range: [0.30, 0.59], source: "UN 2010 +0.27; CIS +0.05; 2 key votes +0.12"}
       2016-01-01: {value: 0.35, range: [0.20, 0.50], source: "UN 2015 +0.21; CIS +0.05; 3 key votes +0.08"}
-      2020-01-01: {value: 0.41, range: [0.26, 0.56], source: "UN 2015 +0.21; CIS +0.05; Uzbekistan joins the Organization of Turkic States +0.10; 5 key votes +0.05"}
+      2020-01-01:
+        value: 0.41
+        range: [0.26, 0.56]
+        source: "UN 2015 +0.21; CIS +0.05; Uzbekistan joins the Organization of Turkic States +0.10; 5 key votes +0.05"
 
   UZB-GEO:
     affinity:
@@ -1526,7 +2185,10 @@ pairs:
       2011-01-01: {value: 0.26, range: [0.11, 0.41], source: "UN 2010 +0.13; 2 key votes +0.12"}
       2012-06-01: {value: 0.26, range: [0.11, 0.41], source: "UN 2010 +0.13; 2 key votes +0.12"}
       2016-01-01: {value: 0.19, range: [0.04, 0.34], source: "UN 2015 +0.11; 3 key votes +0.08"}
-      2020-01-01: {value: 0.21, range: [0.06, 0.36], source: "UN 2015 +0.11; Uzbekistan joins the Organization of Turkic States +0.10"}
+      2020-01-01:
+        value: 0.21
+        range: [0.06, 0.36]
+        source: "UN 2015 +0.11; Uzbekistan joins the Organization of Turkic States +0.10"
     dependence:
       1992-05-15: {value: 0.05, range: [0.00, 0.15], source: "trade to 1994 6.52 % +0.05"}
       2001-01-01: {value: 0.05, range: [0.00, 0.15], source: "trade to 1994 6.52 % +0.05"}
@@ -1570,7 +2232,10 @@ pairs:
     affinity:
       1992-05-15: {value: 0.00, range: [-0.15, 0.15], source: "nothing known between them"}
       1999-04-01: {value: 0.20, range: [0.05, 0.35], source: "partnership until Andijan, declaration of 2002 +0.20"}
-      2001-01-01: {value: 0.06, range: [-0.09, 0.21], source: "UN 2000 -0.14; partnership until Andijan, declaration of 2002 +0.20"}
+      2001-01-01:
+        value: 0.06
+        range: [-0.09, 0.21]
+        source: "UN 2000 -0.14; partnership until Andijan, declaration of 2002 +0.20"
       2006-06-01: {value: -0.30, range: [-0.45, -0.15], source: "UN 2005 -0.30"}
       2010-06-01: {value: -0.42, range: [-0.57, -0.28], source: "UN 2005 -0.30; 2 key votes -0.12"}
       2011-01-01: {value: -0.41, range: [-0.56, -0.26], source: "UN 2010 -0.28; 2 key votes -0.12"}
@@ -1688,14 +2353,48 @@ pairs:
   AZE-TUR:
     affinity:
       1992-05-15: {value: 0.19, range: [0.04, 0.34], source: "UN 1993 +0.19"}
-      1999-04-01: {value: 0.44, range: [0.29, 0.59], source: "UN 1993 +0.19; treaty of friendship and mutual help of 1994 (ATOP lists it as defence) +0.25"}
-      2001-01-01: {value: 0.42, range: [0.27, 0.57], source: "UN 2000 +0.17; treaty of friendship and mutual help of 1994 (ATOP lists it as defence) +0.25"}
-      2006-06-01: {value: 0.37, range: [0.22, 0.52], source: "UN 2005 +0.12; treaty of friendship and mutual help of 1994 (ATOP lists it as defence) +0.25"}
-      2010-06-01: {value: 0.60, range: [0.45, 0.75], source: "UN 2005 +0.12; Organization of Turkic States +0.10; treaty of friendship and mutual help of 1994 (ATOP lists it as defence) +0.25; 2 key votes +0.12"}
-      2011-01-01: {value: 0.59, range: [0.44, 0.74], source: "UN 2010 +0.16; alliance with Turkey (strategic treaty 2010, Shusha 2021) +0.20; Organization of Turkic States +0.10; 2 key votes +0.12"}
-      2012-06-01: {value: 0.59, range: [0.44, 0.74], source: "UN 2010 +0.16; alliance with Turkey (strategic treaty 2010, Shusha 2021) +0.20; Organization of Turkic States +0.10; 2 key votes +0.12"}
-      2016-01-01: {value: 0.49, range: [0.34, 0.64], source: "UN 2015 +0.02; alliance with Turkey (strategic treaty 2010, Shusha 2021) +0.20; Organization of Turkic States +0.10; 3 key votes +0.17"}
-      2020-01-01: {value: 0.57, range: [0.42, 0.72], source: "UN 2015 +0.02; alliance with Turkey (strategic treaty 2010, Shusha 2021) +0.20; Organization of Turkic States +0.10; advisers, monitoring centre in AZE +0.10; 5 key votes +0.15"}
+      1999-04-01:
+        value: 0.44
+        range: [0.29, 0.59]
+        source: "UN 1993 +0.19; treaty of friendship and mutual help of 1994 (ATOP lists it as defence) +0.25"
+      2001-01-01:
+        value: 0.42
+        range: [0.27, 0.57]
+        source: "UN 2000 +0.17; treaty of friendship and mutual help of 1994 (ATOP lists it as defence) +0.25"
+      2006-06-01:
+        value: 0.37
+        range: [0.22, 0.52]
+        source: "UN 2005 +0.12; treaty of friendship and mutual help of 1994 (ATOP lists it as defence) +0.25"
+      2010-06-01:
+        value: 0.60
+        range: [0.45, 0.75]
+        source: >-
+          UN 2005 +0.12; Organization of Turkic States +0.10; treaty of friendship and mutual help of 1994 (ATOP lists it as
+          defence) +0.25; 2 key votes +0.12
+      2011-01-01:
+        value: 0.59
+        range: [0.44, 0.74]
+        source: >-
+          UN 2010 +0.16; alliance with Turkey (strategic treaty 2010, Shusha 2021) +0.20; Organization of Turkic States +0.10; 2
+          key votes +0.12
+      2012-06-01:
+        value: 0.59
+        range: [0.44, 0.74]
+        source: >-
+          UN 2010 +0.16; alliance with Turkey (strategic treaty 2010, Shusha 2021) +0.20; Organization of Turkic States +0.10; 2
+          key votes +0.12
+      2016-01-01:
+        value: 0.49
+        range: [0.34, 0.64]
+        source: >-
+          UN 2015 +0.02; alliance with Turkey (strategic treaty 2010, Shusha 2021) +0.20; Organization of Turkic States +0.10; 3
+          key votes +0.17
+      2020-01-01:
+        value: 0.57
+        range: [0.42, 0.72]
+        source: >-
+          UN 2015 +0.02; alliance with Turkey (strategic treaty 2010, Shusha 2021) +0.20; Organization of Turkic States +0.10;
+          advisers, monitoring centre in AZE +0.10; 5 key votes +0.15
     dependence:
       1992-05-15: {value: 0.06, range: [0.00, 0.16], source: "trade to 1994 7.99 % +0.06"}
       2001-01-01: {value: 0.06, range: [0.00, 0.16], source: "trade to 1994 7.99 % +0.06"}
@@ -1727,12 +2426,30 @@ pairs:
       1992-05-15: {value: -0.03, range: [-0.18, 0.12], source: "UN 1993 -0.03"}
       1999-04-01: {value: -0.03, range: [-0.18, 0.12], source: "UN 1993 -0.03"}
       2001-01-01: {value: -0.09, range: [-0.24, 0.06], source: "UN 2000 +0.01; dispute over Zangezur, Caspian -0.10"}
-      2006-06-01: {value: -0.18, range: [-0.33, -0.03], source: "UN 2005 +0.04; dispute over Zangezur, Caspian -0.10; 3 militarised disputes -0.12"}
-      2010-06-01: {value: -0.31, range: [-0.46, -0.16], source: "UN 2005 +0.04; 2 key votes -0.12; dispute over Zangezur, Caspian -0.10; 3 militarised disputes -0.12"}
-      2011-01-01: {value: -0.41, range: [-0.56, -0.26], source: "UN 2010 -0.07; 2 key votes -0.12; dispute over Zangezur, Caspian -0.10; 3 militarised disputes -0.12"}
-      2012-06-01: {value: -0.41, range: [-0.56, -0.26], source: "UN 2010 -0.07; 2 key votes -0.12; dispute over Zangezur, Caspian -0.10; 3 militarised disputes -0.12"}
-      2016-01-01: {value: -0.06, range: [-0.21, 0.09], source: "UN 2015 +0.16; 3 key votes -0.08; dispute over Zangezur, Caspian -0.10; 1 militarised disputes -0.04"}
-      2020-01-01: {value: -0.03, range: [-0.18, 0.12], source: "UN 2015 +0.16; 5 key votes -0.05; dispute over Zangezur, Caspian -0.10; 1 militarised disputes -0.04"}
+      2006-06-01:
+        value: -0.18
+        range: [-0.33, -0.03]
+        source: "UN 2005 +0.04; dispute over Zangezur, Caspian -0.10; 3 militarised disputes -0.12"
+      2010-06-01:
+        value: -0.31
+        range: [-0.46, -0.16]
+        source: "UN 2005 +0.04; 2 key votes -0.12; dispute over Zangezur, Caspian -0.10; 3 militarised disputes -0.12"
+      2011-01-01:
+        value: -0.41
+        range: [-0.56, -0.26]
+        source: "UN 2010 -0.07; 2 key votes -0.12; dispute over Zangezur, Caspian -0.10; 3 militarised disputes -0.12"
+      2012-06-01:
+        value: -0.41
+        range: [-0.56, -0.26]
+        source: "UN 2010 -0.07; 2 key votes -0.12; dispute over Zangezur, Caspian -0.10; 3 militarised disputes -0.12"
+      2016-01-01:
+        value: -0.06
+        range: [-0.21, 0.09]
+        source: "UN 2015 +0.16; 3 key votes -0.08; dispute over Zangezur, Caspian -0.10; 1 militarised disputes -0.04"
+      2020-01-01:
+        value: -0.03
+        range: [-0.18, 0.12]
+        source: "UN 2015 +0.16; 5 key votes -0.05; dispute over Zangezur, Caspian -0.10; 1 militarised disputes -0.04"
     dependence:
       1992-05-15: {value: 0.15, range: [0.05, 0.25], source: "trade to 1994 18.76 % +0.15"}
       2001-01-01: {value: 0.15, range: [0.05, 0.25], source: "trade to 1994 18.76 % +0.15"}
@@ -1749,8 +2466,14 @@ pairs:
       2010-06-01: {value: -0.15, range: [-0.30, 0.00], source: "UN 2005 -0.30; oil contracts and the visit of 1997 +0.15"}
       2011-01-01: {value: -0.10, range: [-0.25, 0.05], source: "UN 2010 -0.25; oil contracts and the visit of 1997 +0.15"}
       2012-06-01: {value: -0.10, range: [-0.25, 0.05], source: "UN 2010 -0.25; oil contracts and the visit of 1997 +0.15"}
-      2016-01-01: {value: -0.07, range: [-0.22, 0.08], source: "UN 2015 -0.30; oil contracts and the visit of 1997 +0.15; 3 key votes +0.08"}
-      2020-01-01: {value: -0.05, range: [-0.20, 0.10], source: "UN 2015 -0.30; oil contracts and the visit of 1997 +0.15; 5 key votes +0.10"}
+      2016-01-01:
+        value: -0.07
+        range: [-0.22, 0.08]
+        source: "UN 2015 -0.30; oil contracts and the visit of 1997 +0.15; 3 key votes +0.08"
+      2020-01-01:
+        value: -0.05
+        range: [-0.20, 0.10]
+        source: "UN 2015 -0.30; oil contracts and the visit of 1997 +0.15; 5 key votes +0.10"
     dependence:
       1992-05-15: {value: 0.01, range: [0.00, 0.11], source: "trade to 1994 0.88 % +0.01"}
       2001-01-01: {value: 0.01, range: [0.00, 0.11], source: "trade to 1994 0.88 % +0.01"}
@@ -1792,10 +2515,22 @@ pairs:
       1999-04-01: {value: 0.36, range: [0.21, 0.51], source: "UN 1993 +0.11; CIS +0.05; GUAM +0.10; neutrality pact +0.10"}
       2001-01-01: {value: 0.45, range: [0.30, 0.60], source: "UN 2000 +0.20; CIS +0.05; GUAM +0.10; neutrality pact +0.10"}
       2006-06-01: {value: 0.47, range: [0.32, 0.62], source: "UN 2005 +0.22; CIS +0.05; GUAM +0.10; neutrality pact +0.10"}
-      2010-06-01: {value: 0.67, range: [0.52, 0.82], source: "UN 2005 +0.22; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.25"}
-      2011-01-01: {value: 0.74, range: [0.59, 0.89], source: "UN 2010 +0.29; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.25"}
-      2012-06-01: {value: 0.74, range: [0.59, 0.89], source: "UN 2010 +0.29; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.25"}
-      2016-01-01: {value: 0.72, range: [0.57, 0.87], source: "UN 2015 +0.27; GUAM +0.10; neutrality pact +0.10; 3 key votes +0.25"}
+      2010-06-01:
+        value: 0.67
+        range: [0.52, 0.82]
+        source: "UN 2005 +0.22; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.25"
+      2011-01-01:
+        value: 0.74
+        range: [0.59, 0.89]
+        source: "UN 2010 +0.29; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.25"
+      2012-06-01:
+        value: 0.74
+        range: [0.59, 0.89]
+        source: "UN 2010 +0.29; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.25"
+      2016-01-01:
+        value: 0.72
+        range: [0.57, 0.87]
+        source: "UN 2015 +0.27; GUAM +0.10; neutrality pact +0.10; 3 key votes +0.25"
       2020-01-01: {value: 0.62, range: [0.47, 0.77], source: "UN 2015 +0.27; GUAM +0.10; 5 key votes +0.25"}
     dependence:
       1992-05-15: {value: 0.04, range: [0.00, 0.14], source: "trade to 1994 4.55 % +0.04"}
@@ -1885,8 +2620,14 @@ pairs:
       2010-06-01: {value: 0.07, range: [-0.08, 0.22], source: "UN 2005 -0.08; aid, training, charter of 2009 +0.15"}
       2011-01-01: {value: 0.12, range: [-0.03, 0.27], source: "UN 2010 -0.03; aid, training, charter of 2009 +0.15"}
       2012-06-01: {value: 0.12, range: [-0.03, 0.27], source: "UN 2010 -0.03; aid, training, charter of 2009 +0.15"}
-      2016-01-01: {value: 0.19, range: [0.04, 0.34], source: "UN 2015 -0.04; aid, training, charter of 2009 +0.15; 3 key votes +0.08"}
-      2020-01-01: {value: 0.26, range: [0.11, 0.41], source: "UN 2015 -0.04; aid, training, charter of 2009 +0.15; 5 key votes +0.15"}
+      2016-01-01:
+        value: 0.19
+        range: [0.04, 0.34]
+        source: "UN 2015 -0.04; aid, training, charter of 2009 +0.15; 3 key votes +0.08"
+      2020-01-01:
+        value: 0.26
+        range: [0.11, 0.41]
+        source: "UN 2015 -0.04; aid, training, charter of 2009 +0.15; 5 key votes +0.15"
     dependence:
       1992-05-15: {value: 0.03, range: [0.00, 0.13], source: "trade to 1994 4.21 % +0.03"}
       2001-01-01: {value: 0.03, range: [0.00, 0.13], source: "trade to 1994 4.21 % +0.03"}
@@ -2029,11 +2770,26 @@ pairs:
       1992-05-15: {value: 0.27, range: [0.12, 0.42], source: "UN 1993 +0.12; CIS +0.05; neutrality pact +0.10"}
       1999-04-01: {value: 0.37, range: [0.22, 0.52], source: "UN 1993 +0.12; CIS +0.05; GUAM +0.10; neutrality pact +0.10"}
       2001-01-01: {value: 0.45, range: [0.30, 0.60], source: "UN 2000 +0.20; CIS +0.05; GUAM +0.10; neutrality pact +0.10"}
-      2006-06-01: {value: 0.47, range: [0.32, 0.62], source: "UN 2005 +0.26; CIS +0.05; GUAM +0.10; neutrality pact +0.10; 1 militarised disputes -0.04"}
-      2010-06-01: {value: 0.56, range: [0.41, 0.71], source: "UN 2005 +0.26; CIS +0.05; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.12; 2 militarised disputes -0.08"}
-      2011-01-01: {value: 0.59, range: [0.44, 0.74], source: "UN 2010 +0.29; CIS +0.05; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.12; 2 militarised disputes -0.08"}
-      2012-06-01: {value: 0.59, range: [0.44, 0.74], source: "UN 2010 +0.29; CIS +0.05; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.12; 2 militarised disputes -0.08"}
-      2016-01-01: {value: 0.66, range: [0.51, 0.81], source: "UN 2015 +0.28; CIS +0.05; GUAM +0.10; neutrality pact +0.10; 3 key votes +0.17; 1 militarised disputes -0.04"}
+      2006-06-01:
+        value: 0.47
+        range: [0.32, 0.62]
+        source: "UN 2005 +0.26; CIS +0.05; GUAM +0.10; neutrality pact +0.10; 1 militarised disputes -0.04"
+      2010-06-01:
+        value: 0.56
+        range: [0.41, 0.71]
+        source: "UN 2005 +0.26; CIS +0.05; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.12; 2 militarised disputes -0.08"
+      2011-01-01:
+        value: 0.59
+        range: [0.44, 0.74]
+        source: "UN 2010 +0.29; CIS +0.05; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.12; 2 militarised disputes -0.08"
+      2012-06-01:
+        value: 0.59
+        range: [0.44, 0.74]
+        source: "UN 2010 +0.29; CIS +0.05; GUAM +0.10; neutrality pact +0.10; 2 key votes +0.12; 2 militarised disputes -0.08"
+      2016-01-01:
+        value: 0.66
+        range: [0.51, 0.81]
+        source: "UN 2015 +0.28; CIS +0.05; GUAM +0.10; neutrality pact +0.10; 3 key votes +0.17; 1 militarised disputes -0.04"
       2020-01-01: {value: 0.58, range: [0.43, 0.73], source: "UN 2015 +0.28; GUAM +0.10; 5 key votes +0.20"}
     dependence_back:
       1992-05-15: {value: 0.12, range: [0.02, 0.22], source: "trade to 1994 15.3 % +0.12"}
@@ -2256,12 +3012,39 @@ pairs:
       1992-05-15: {value: -0.30, range: [-0.55, -0.05], source: "UN 1993 -0.30"}
       1999-04-01: {value: -0.34, range: [-0.59, -0.09], source: "UN 1993 -0.30; 1 militarised disputes -0.04"}
       2001-01-01: {value: -0.34, range: [-0.59, -0.09], source: "UN 2000 -0.30; 1 militarised disputes -0.04"}
-      2006-06-01: {value: -0.18, range: [-0.43, 0.07], source: "UN 2005 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 2 militarised disputes -0.08; war -0.20"}
-      2010-06-01: {value: -0.27, range: [-0.52, -0.02], source: "UN 2005 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 2 key votes -0.12; 1 militarised disputes -0.04; war -0.20"}
-      2011-01-01: {value: -0.27, range: [-0.52, -0.02], source: "UN 2010 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 2 key votes -0.12; 1 militarised disputes -0.04; war -0.20"}
-      2012-06-01: {value: -0.02, range: [-0.28, 0.23], source: "UN 2010 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 2 key votes -0.12"}
-      2016-01-01: {value: -0.02, range: [-0.27, 0.23], source: "UN 2015 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 3 key votes -0.08; 1 militarised disputes -0.04"}
-      2020-01-01: {value: 0.01, range: [-0.24, 0.26], source: "UN 2015 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 5 key votes -0.05; 1 militarised disputes -0.04"}
+      2006-06-01:
+        value: -0.18
+        range: [-0.43, 0.07]
+        source: >-
+          UN 2005 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 2 militarised disputes -0.08; war -0.20
+      2010-06-01:
+        value: -0.27
+        range: [-0.52, -0.02]
+        source: >-
+          UN 2005 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 2 key votes -0.12; 1 militarised disputes
+          -0.04; war -0.20
+      2011-01-01:
+        value: -0.27
+        range: [-0.52, -0.02]
+        source: >-
+          UN 2010 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 2 key votes -0.12; 1 militarised disputes
+          -0.04; war -0.20
+      2012-06-01:
+        value: -0.02
+        range: [-0.28, 0.23]
+        source: "UN 2010 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 2 key votes -0.12"
+      2016-01-01:
+        value: -0.02
+        range: [-0.27, 0.23]
+        source: >-
+          UN 2015 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 3 key votes -0.08; 1 militarised disputes
+          -0.04
+      2020-01-01:
+        value: 0.01
+        range: [-0.24, 0.26]
+        source: >-
+          UN 2015 -0.30; the Republic's patron +0.30; international forces in AFG +0.10; 5 key votes -0.05; 1 militarised disputes
+          -0.04
     dependence:
       1992-05-15: {value: 0.01, range: [0.00, 0.11], source: "trade to 1994 1.58 % +0.01"}
       2001-01-01: {value: 0.01, range: [0.00, 0.11], source: "trade to 1994 1.58 % +0.01"}
@@ -2300,7 +3083,10 @@ pairs:
       2011-01-01: {value: -0.28, range: [-0.43, -0.13], source: "UN 2010 -0.20; 2 militarised disputes -0.08"}
       2012-06-01: {value: -0.69, range: [-0.84, -0.54], source: "UN 2010 -0.20; rivalry -0.45; 1 militarised disputes -0.04"}
       2016-01-01: {value: -0.65, range: [-0.80, -0.50], source: "UN 2015 -0.12; rivalry -0.45; 2 militarised disputes -0.08"}
-      2020-01-01: {value: -0.70, range: [-0.85, -0.55], source: "UN 2015 -0.12; 5 key votes -0.05; rivalry -0.45; 2 militarised disputes -0.08"}
+      2020-01-01:
+        value: -0.70
+        range: [-0.85, -0.55]
+        source: "UN 2015 -0.12; 5 key votes -0.05; rivalry -0.45; 2 militarised disputes -0.08"
     dependence:
       1992-05-15: {value: 0.02, range: [0.00, 0.12], source: "trade to 1994 2.58 % +0.02"}
       2001-01-01: {value: 0.02, range: [0.00, 0.12], source: "trade to 1994 2.58 % +0.02"}
@@ -2321,12 +3107,27 @@ pairs:
       1992-05-15: {value: 0.32, range: [0.17, 0.47], source: "UN 1993 -0.13; NATO +0.35; Incirlik in TUR +0.10"}
       1999-04-01: {value: 0.32, range: [0.17, 0.47], source: "UN 1993 -0.13; NATO +0.35; Incirlik in TUR +0.10"}
       2001-01-01: {value: 0.35, range: [0.20, 0.50], source: "UN 2000 -0.10; NATO +0.35; Incirlik in TUR +0.10"}
-      2006-06-01: {value: 0.26, range: [0.11, 0.41], source: "UN 2005 -0.15; NATO +0.35; Incirlik in TUR +0.10; 1 militarised disputes -0.04"}
-      2010-06-01: {value: 0.14, range: [-0.01, 0.29], source: "UN 2005 -0.15; NATO +0.35; Incirlik in TUR +0.10; 2 key votes -0.12; 1 militarised disputes -0.04"}
-      2011-01-01: {value: 0.17, range: [0.02, 0.32], source: "UN 2010 -0.12; NATO +0.35; Incirlik in TUR +0.10; 2 key votes -0.12; 1 militarised disputes -0.04"}
-      2012-06-01: {value: 0.17, range: [0.02, 0.32], source: "UN 2010 -0.12; NATO +0.35; Incirlik in TUR +0.10; 2 key votes -0.12; 1 militarised disputes -0.04"}
+      2006-06-01:
+        value: 0.26
+        range: [0.11, 0.41]
+        source: "UN 2005 -0.15; NATO +0.35; Incirlik in TUR +0.10; 1 militarised disputes -0.04"
+      2010-06-01:
+        value: 0.14
+        range: [-0.01, 0.29]
+        source: "UN 2005 -0.15; NATO +0.35; Incirlik in TUR +0.10; 2 key votes -0.12; 1 militarised disputes -0.04"
+      2011-01-01:
+        value: 0.17
+        range: [0.02, 0.32]
+        source: "UN 2010 -0.12; NATO +0.35; Incirlik in TUR +0.10; 2 key votes -0.12; 1 militarised disputes -0.04"
+      2012-06-01:
+        value: 0.17
+        range: [0.02, 0.32]
+        source: "UN 2010 -0.12; NATO +0.35; Incirlik in TUR +0.10; 2 key votes -0.12; 1 militarised disputes -0.04"
       2016-01-01: {value: 0.36, range: [0.21, 0.51], source: "UN 2015 -0.09; NATO +0.35; Incirlik in TUR +0.10"}
-      2020-01-01: {value: 0.46, range: [0.31, 0.61], source: "UN 2015 -0.09; NATO +0.35; Incirlik in TUR +0.10; 5 key votes +0.10"}
+      2020-01-01:
+        value: 0.46
+        range: [0.31, 0.61]
+        source: "UN 2015 -0.09; NATO +0.35; Incirlik in TUR +0.10; 5 key votes +0.10"
     dependence:
       1992-05-15: {value: 0.13, range: [0.03, 0.23], source: "trade to 1994 10.21 % +0.08; garrison +0.05"}
       2001-01-01: {value: 0.13, range: [0.03, 0.23], source: "trade to 1994 10.21 % +0.08; garrison +0.05"}
@@ -2357,7 +3158,10 @@ pairs:
   CHN-USA:
     affinity:
       1992-05-15: {value: -0.30, range: [-0.45, -0.15], source: "UN 1993 -0.30"}
-      1999-04-01: {value: -0.90, range: [-0.90, -0.75], source: "UN 1993 -0.30; rivalry -0.45; dispute over Taiwan, trade -0.30; 2 militarised disputes -0.08"}
+      1999-04-01:
+        value: -0.90
+        range: [-0.90, -0.75]
+        source: "UN 1993 -0.30; rivalry -0.45; dispute over Taiwan, trade -0.30; 2 militarised disputes -0.08"
     dependence:
       1992-05-15: {value: 0.19, range: [0.09, 0.29], source: "trade to 1994 23.25 % +0.19"}
       2001-01-01: {value: 0.19, range: [0.09, 0.29], source: "trade to 1994 23.25 % +0.19"}
@@ -2375,4 +3179,7 @@ pairs:
       2012-06-01: {value: 0.13, range: [0.03, 0.23], source: "trade to 2011 15.71 % +0.13"}
 
   IRN-USA:
-    affinity: {value: -0.90, range: [-0.90, -0.75], source: "UN 1993 -0.30; rivalry -0.45; dispute over nuclear file, sanctions -0.30"}
+    affinity:
+      value: -0.90
+      range: [-0.90, -0.75]
+      source: "UN 1993 -0.30; rivalry -0.45; dispute over nuclear file, sanctions -0.30"

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# What else moved states: trade and gas quarrels, aid, wars elsewhere, shocks of diplomacy, bases. Facts with their days; strengths and
+# What else moved states: trade and gas quarrels, aid, wars elsewhere, shocks of diplomacy, bases. Facts with their days;
+# strengths and
 # amounts are judgements unless a figure is named. Strength 1 is a full stop of what the other depends on. A shift of affinity or
 # stability fades back to the coded course in the years after.
 #
-# A government's deed requires `on_course` of those whose deed it is, so that a like successor does the same and another kind of government does not.
+# A government's deed requires `on_course` of those whose deed it is, so that a like successor does the same and another kind of
+# government does not.
 
 events:
 
@@ -13,7 +15,7 @@ events:
     title: "Russia and Belarus quarrel over oil and gas"
     in_article: false
     at: 2007-01-08
-    requires: "dependence(BLR, RUS) > 0.3 and on_course(RUS) and on_course(BLR)"
+    if: "dependence(BLR, RUS) > 0.3 and on_course(RUS) and on_course(BLR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: BLR, strength: 0.4, days: 4}
       - shift: {grievance: [BLR, RUS], by: 0.05}
@@ -23,7 +25,7 @@ events:
     title: "Russia bans Belarusian milk"
     narrative: "Russia banned Belarusian milk"
     at: 2009-06-06
-    requires: "dependence(BLR, RUS) > 0.3 and affinity(BLR, RUS) < 0.98 and on_course(RUS) and on_course(BLR)"
+    if: "dependence(BLR, RUS) > 0.3 and affinity(BLR, RUS) < 0.98 and on_course(RUS) and on_course(BLR)"
     do:
       - pressure: {kind: trade_ban, from: RUS, on: BLR, strength: 0.5, days: 12}
       - shift: {grievance: [BLR, RUS], by: 0.10}
@@ -33,7 +35,7 @@ events:
     title: "Gazprom cuts its supplies to Belarus"
     in_article: false
     at: 2010-06-21
-    requires: "dependence(BLR, RUS) > 0.3 and on_course(RUS) and on_course(BLR)"
+    if: "dependence(BLR, RUS) > 0.3 and on_course(RUS) and on_course(BLR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: BLR, strength: 0.6, days: 4}
       - shift: {grievance: [BLR, RUS], by: 0.08}
@@ -43,7 +45,7 @@ events:
     title: "Gazprom stops its supplies to Moldova"
     in_article: false
     at: 2006-01-01
-    requires: "on_course(RUS) and on_course(MDA)"
+    if: "on_course(RUS) and on_course(MDA)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: MDA, strength: 0.8, days: 16}
       - shift: {grievance: [MDA, RUS], by: 0.08}
@@ -53,7 +55,7 @@ events:
     title: "Gazprom stops its supplies to Ukraine"
     in_article: false
     at: 2006-01-01
-    requires: "on_course(RUS) and on_course(UKR)"
+    if: "on_course(RUS) and on_course(UKR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: UKR, strength: 0.7, days: 4}
       - shift: {grievance: [UKR, RUS], by: 0.05}
@@ -65,7 +67,7 @@ events:
     presumes: "fired(ukraine_gas_2006)"
     plain_title: "Gazprom stops its supplies to Ukraine"
     at: 2009-01-06
-    requires: "on_course(RUS) and on_course(UKR)"
+    if: "on_course(RUS) and on_course(UKR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: UKR, strength: 0.8, days: 14}
       - shift: {grievance: [UKR, RUS], by: 0.05}
@@ -75,7 +77,7 @@ events:
     title: "Russia bans wine and water from Georgia"
     in_article: false
     at: 2006-03-27
-    requires: "affinity(RUS, GEO) < 0.3 and on_course(RUS) and on_course(GEO)"
+    if: "affinity(RUS, GEO) < 0.3 and on_course(RUS) and on_course(GEO)"
     do:
       - pressure: {kind: trade_ban, from: RUS, on: GEO, strength: 0.5, days: 2500}
       - shift: {grievance: [GEO, RUS], by: 0.10}
@@ -85,7 +87,7 @@ events:
     title: "Turkey shoots down a Russian aircraft"
     in_article: false
     at: 2015-11-24
-    requires: "fired(syria_2015) and on_course(TUR)"
+    if: "fired(syria_2015) and on_course(TUR)"
     do:
       - pressure: {kind: trade_ban, from: RUS, on: TUR, strength: 0.5, days: 210}
       - shift: {affinity: [RUS, TUR], by: -0.3}
@@ -125,7 +127,7 @@ events:
     title: "Russia promises Kyrgyzstan loans and grants of two billion dollars"
     narrative: "Russia promised Kyrgyzstan two billion dollars in loans and grants"
     at: 2009-02-03
-    requires: "member(KGZ, CSTO) and on_course(RUS)"
+    if: "member(KGZ, CSTO) and on_course(RUS)"
     do:
       - pressure: {kind: aid, from: RUS, on: KGZ, strength: 0.35, days: 365}
     source: "background, confidence high"
@@ -134,7 +136,7 @@ events:
     title: "Russia lends Belarus two billion dollars"
     in_article: false
     at: 2008-11-12
-    requires: "affinity(BLR, RUS) > 0.2 and on_course(RUS) and on_course(BLR)"
+    if: "affinity(BLR, RUS) > 0.2 and on_course(RUS) and on_course(BLR)"
     do:
       - pressure: {kind: aid, from: RUS, on: BLR, strength: 0.35, days: 200}
     source: "dyads.yaml RUS-BLR: half of the state's external loans (2009); day by background"
@@ -145,7 +147,7 @@ events:
     presumes: "recorded_leader(BLR)"
     plain_title: "Russia stands by the government of Belarus and lends it 1.5 billion dollars"
     at: 2020-09-14
-    requires: "affinity(BLR, RUS) > 0.2 and fired(minsk_2020) and on_course(RUS) and on_course(BLR)"
+    if: "affinity(BLR, RUS) > 0.2 and fired(minsk_2020) and on_course(RUS) and on_course(BLR)"
     do:
       - pressure: {kind: aid, from: RUS, on: BLR, strength: 0.45, days: 730}
       - shift: {debt: [BLR, RUS], by: 0.2}
@@ -155,7 +157,7 @@ events:
     title: "Armenia turns to the Customs Union and gets cheaper gas"
     in_article: false
     at: 2013-12-02
-    requires: "affinity(ARM, RUS) > 0.3 and on_course(RUS) and on_course(ARM)"
+    if: "affinity(ARM, RUS) > 0.3 and on_course(RUS) and on_course(ARM)"
     do:
       - pressure: {kind: price_discount, from: RUS, on: ARM, strength: 0.3, days: 1825}
     source: "dyads.yaml RUS-ARM gas price; the agreement by background, confidence high"
@@ -164,7 +166,7 @@ events:
     title: "The United States give Uzbekistan aid for its help against the Taliban"
     in_article: false
     at: 2001-10-12
-    requires: "affinity(UZB, USA) > -0.4 and fired(september_11_2001)"
+    if: "affinity(UZB, USA) > -0.4 and fired(september_11_2001)"
     do:
       - pressure: {kind: aid, from: USA, on: UZB, strength: 0.4, days: 1000}
       - shift: {affinity: [UZB, USA], by: 0.15}
@@ -174,17 +176,19 @@ events:
     title: "The United States need Uzbekistan for their way out of Afghanistan and resume military aid"
     narrative: "the United States, which needed a way out of Afghanistan, resumed military aid to Uzbekistan"
     at: 2012-01-18
-    requires: "not fired(taliban_2021) and fired(september_11_2001) and on_course(USA)"
+    if: "not fired(taliban_2021) and fired(september_11_2001) and on_course(USA)"
     do:
       - pressure: {kind: aid, from: USA, on: UZB, strength: 0.4, days: 1000}
       - shift: {affinity: [UZB, USA], by: 0.20}
-    source: "background, confidence high: waiver of military aid of January 2012 and transit agreements; the suspension of June 2012 itself is never scripted"
+    source: >-
+      background, confidence high: waiver of military aid of January 2012 and transit agreements; the suspension of June 2012
+      itself is never scripted
 
   rogun_2011:
     title: "Uzbekistan closes a railway to Tajikistan, which builds the Rogun dam"
     in_article: false
     at: 2011-11-17
-    requires: "on_course(UZB) and disputed(TJK, UZB)"
+    if: "on_course(UZB) and disputed(TJK, UZB)"
     do:
       - pressure: {kind: trade_ban, from: UZB, on: TJK, strength: 0.4, days: 900}
       - shift: {grievance: [UZB, TJK], by: 0.10}
@@ -195,7 +199,7 @@ events:
     title: "China lends to Kyrgyzstan and Tajikistan"
     in_article: false
     at: 2013-09-11
-    requires: "on_course(CHN)"
+    if: "on_course(CHN)"
     do:
       - pressure: {kind: aid, from: CHN, on: KGZ, strength: 0.3, days: 1500}
       - pressure: {kind: aid, from: CHN, on: TJK, strength: 0.3, days: 1500}
@@ -207,7 +211,7 @@ events:
     title: "It comes to light that Russia has given Armenia arms for a billion dollars"
     in_article: false
     at: 1997-04-02
-    requires: "disputed(ARM, AZE) and affinity(ARM, RUS) > 0"
+    if: "disputed(ARM, AZE) and affinity(ARM, RUS) > 0"
     do:
       - shift: {grievance: [AZE, RUS], by: 0.35}
       - shift: {affinity: [AZE, RUS], by: -0.20}
@@ -217,7 +221,7 @@ events:
     title: "Russia and Moldova sign a ceasefire for the war on the Dniester"
     in_article: false
     at: 1992-07-21
-    requires: "disputed(RUS, MDA)"
+    if: "disputed(RUS, MDA)"
     do:
       - shift: {grievance: [MDA, RUS], by: 0.02}
     source: "background, confidence high; the amount is a judgement"
@@ -226,7 +230,7 @@ events:
     title: "Georgian troops march on Sukhumi: war in Abkhazia"
     narrative: "Georgian troops marched on Sukhumi, which began the war in Abkhazia"
     at: 1992-08-14
-    requires: "on_course(GEO)"
+    if: "on_course(GEO)"
     do:
       - shift: {grievance: [GEO, RUS], by: 0.02}
     source: "regimes.yaml GEO 1992-08-14; the amount is a judgement"
@@ -235,7 +239,7 @@ events:
     title: "Sukhumi falls to the Abkhaz, whom Russians have helped"
     narrative: "Sukhumi fell to the Abkhaz, who had Russian help"
     at: 1993-09-27
-    requires: "fired(abkhazia_1992)"
+    if: "fired(abkhazia_1992)"
     do:
       - shift: {grievance: [GEO, RUS], by: 0.15}
       - shift: {stability: GEO, by: -0.05}
@@ -245,7 +249,7 @@ events:
     title: "A rebel colonel enters Khujand in Tajikistan from Uzbekistan"
     in_article: false
     at: 1998-11-04
-    requires: "on_course(TJK) and on_course(UZB)"
+    if: "on_course(TJK) and on_course(UZB)"
     do:
       - shift: {grievance: [TJK, UZB], by: 0.15}
       - shift: {affinity: [TJK, UZB], by: -0.15}
@@ -255,7 +259,7 @@ events:
     title: "After the attacks of 11 September the United States go to war in Afghanistan"
     narrative: "the United States went to war in Afghanistan, in answer to the attacks of 11 September"
     at: 2001-10-07
-    requires: "fired(taliban_1996)"
+    if: "fired(taliban_1996)"
     do:
       - war_effort: {state: USA, engaged: 0.15}
       - shift: {affinity: [RUS, USA], by: 0.20}
@@ -266,17 +270,20 @@ events:
     title: "The United States ask Kyrgyzstan for the air base at Manas"
     narrative: "Washington asked Kyrgyzstan for the air base at Manas"
     at: 2001-12-14
-    requires: "fired(september_11_2001)"
+    if: "fired(september_11_2001)"
     do:
       - pressure: {kind: aid, from: USA, on: KGZ, strength: 1.0, days: 30}
       - ask_base: {base: manas}
-    source: "decisions.yaml us_bases_2001: no collective consent was asked; the host's answer is decided in the run. Rent, fees for each landing and fuel came to tens of millions a year (Agence France-Presse, 2006-02-15; RIA Novosti, 2008-02-01), more than the 0.6 % of the product that a full reward is"
+    source: >-
+      decisions.yaml us_bases_2001: no collective consent was asked; the host's answer is decided in the run. Rent, fees for each
+      landing and fuel came to tens of millions a year (Agence France-Presse, 2006-02-15; RIA Novosti, 2008-02-01), more than the
+      0.6 % of the product that a full reward is
 
   us_bases_uzbekistan_2001:
     title: "The United States ask Uzbekistan for the air base at Karshi-Khanabad"
     in_article: false
     at: 2001-10-30
-    requires: "fired(september_11_2001)"
+    if: "fired(september_11_2001)"
     do:
       - ask_base: {base: k2}
     source: "decisions.yaml us_bases_2001"
@@ -285,7 +292,7 @@ events:
     title: "The United States invade Iraq"
     in_article: false
     at: 2003-03-20
-    requires: "on_course(USA)"
+    if: "on_course(USA)"
     do:
       - war_effort: {state: USA, engaged: 0.30}
       - shift: {affinity: [RUS, USA], by: -0.10}
@@ -295,7 +302,7 @@ events:
     title: "The last American troops leave Iraq"
     in_article: false
     at: 2011-12-18
-    requires: "fired(iraq_2003)"
+    if: "fired(iraq_2003)"
     do:
       - war_effort: {state: USA, engaged: 0.15}
     source: "background, confidence high"
@@ -306,13 +313,14 @@ events:
     presumes: "on_course(RUS) and on_course(CHN)"
     plain_title: "Uzbek troops fire into a crowd at Andijan; the West asks for an inquiry"
     at: 2005-05-13
-    requires: "on_course(UZB)"
+    if: "on_course(UZB)"
     do:
       - shift: {stability: UZB, by: -0.10}
       - shift: {affinity: [UZB, USA], by: -0.40}
       - shift: {affinity: [UZB, RUS], by: 0.30}
       - shift: {affinity: [UZB, CHN], by: 0.10}
-    source: "regimes.yaml UZB 2005-05-13: Moscow and Beijing stood by Tashkent, the West asked for an inquiry; amounts are judgements"
+    source: >-
+      regimes.yaml UZB 2005-05-13: Moscow and Beijing stood by Tashkent, the West asked for an inquiry; amounts are judgements
 
   sanctions_after_andijan:
     title: "The West puts sanctions on Uzbekistan"
@@ -327,7 +335,7 @@ events:
     title: "The last American leaves Karshi-Khanabad in Uzbekistan"
     narrative: "the last Americans left their base at Karshi-Khanabad in Uzbekistan"
     at: 2005-11-21
-    requires: "fired(andijan_2005) and base_open(k2)"
+    if: "fired(andijan_2005) and base_open(k2)"
     do:
       - base: {base: k2, state: close}
     source: "states.yaml UZB foreign presence (November 2005)"
@@ -336,7 +344,7 @@ events:
     title: "The United States hand Manas back to Kyrgyzstan"
     narrative: "the United States handed the air base at Manas back to Kyrgyzstan"
     at: 2014-06-03
-    requires: "base_open(manas)"
+    if: "base_open(manas)"
     do:
       - base: {base: manas, state: close}
     source: "decisions.yaml us_bases_2001 (June 2014); day by background"
@@ -345,7 +353,7 @@ events:
     title: "Armenia charges Yuri Khachaturov, Secretary General of the CSTO, with breaking the constitution in 2008"
     narrative: "Armenia charged the CSTO's own secretary general, Yuri Khachaturov, with breaking the constitution in 2008"
     at: 2018-07-26
-    requires: "fired(khachaturov_2017) and fired(pashinyan_2018) and heads(ARM, CSTO) and fact(alliance)"
+    if: "fired(khachaturov_2017) and fired(pashinyan_2018) and heads(ARM, CSTO) and fact(alliance)"
     do:
       - shift: {cohesion: CSTO, by: -0.04}
       - shift: {affinity: [ARM, RUS], by: -0.05}
@@ -356,7 +364,7 @@ events:
     title: "The Secretary General does not rule out force if Armenia is attacked"
     in_article: false
     at: 2006-01-14
-    requires: "member(ARM, CSTO) and in_force(CSTO) and disputed(ARM, AZE)"
+    if: "member(ARM, CSTO) and in_force(CSTO) and disputed(ARM, AZE)"
     do:
       - shift: {boldness: AZE, by: -0.02}
       - shift: {credibility: CSTO, by: 0.01}
@@ -366,18 +374,19 @@ events:
     title: "The United States ask about a base in Tajikistan"
     in_article: false
     at: 2021-05-10
-    requires: "in_force(CSTO) and fired(september_11_2001)"
+    if: "in_force(CSTO) and fired(september_11_2001)"
     do:
       - ask_base: {base: transit-2021}
     source: "background, confidence medium: reports of spring 2021; host and, by the rule of 2011, every member decide in the run"
 
-  # --- wars elsewhere: how much of a state's forces is bound. `war_effort` sets that share, so these require that no greater war binds Russia.
+  # --- wars elsewhere: how much of a state's forces is bound. `war_effort` sets that share, so these require that no greater war
+  # binds Russia.
 
   chechnya_1994:
     title: "Russian troops march into Chechnya"
     narrative: "Russian troops marched into Chechnya"
     at: 1994-12-11
-    requires: "on_course(RUS) and engaged(RUS) < 0.55"
+    if: "on_course(RUS) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.25}}]
     source: "regimes.yaml RUS; the share is a judgement"
 
@@ -385,7 +394,7 @@ events:
     title: "The first war in Chechnya ends at Khasavyurt; Russia withdraws"
     narrative: "the Khasavyurt accord ended the war in Chechnya, and Russia withdrew"
     at: 1996-08-31
-    requires: "fired(chechnya_1994) and engaged(RUS) < 0.55"
+    if: "fired(chechnya_1994) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.05}}]
     source: "regimes.yaml RUS (to August 1996)"
 
@@ -393,7 +402,7 @@ events:
     title: "Fighters from Chechnya raid Dagestan: Russia's second war there begins"
     narrative: "a raid on Dagestan began Russia's second war in Chechnya"
     at: 1999-08-07
-    requires: "fired(chechnya_1996) and engaged(RUS) < 0.55"
+    if: "fired(chechnya_1996) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.30}}]
     source: "regimes.yaml RUS; the share is a judgement"
 
@@ -401,7 +410,7 @@ events:
     title: "The war in Chechnya becomes one of ambushes"
     in_article: false
     at: 2002-04-18
-    requires: "fired(chechnya_1999) and engaged(RUS) < 0.55"
+    if: "fired(chechnya_1999) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.15}}]
     source: "regimes.yaml RUS: war years to 2004; the share is a judgement"
 
@@ -409,7 +418,7 @@ events:
     title: "Russia ends its operation in Chechnya"
     in_article: false
     at: 2009-04-16
-    requires: "fired(chechnya_1999) and engaged(RUS) < 0.55"
+    if: "fired(chechnya_1999) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.05}}]
     source: "background, confidence high"
 
@@ -417,7 +426,7 @@ events:
     title: "A ceasefire ends the war over Nagorno-Karabakh"
     in_article: false
     at: 1994-05-12
-    requires: 'outcome(karabakh_1992_94) != "none"'
+    if: 'outcome(karabakh_1992_94) != "none"'
     do:
       - war_effort: {state: ARM, engaged: 0.25}
       - war_effort: {state: AZE, engaged: 0.20}
@@ -434,16 +443,19 @@ events:
     title: "The Minsk Group, which mediates over Karabakh, gets co-chairmen at Budapest, one of them Russian"
     in_article: false
     at: 1994-12-06
-    requires: "fired(karabakh_1992_94)"
+    if: "fired(karabakh_1992_94)"
     do:
       - shift: {affinity: [ARM, AZE], by: 0.01}
-    source: "background, confidence high: decision of the CSCE summit at Budapest, 5 and 6 December 1994; the amount is a judgement"
+    source: >-
+      background, confidence high: decision of the CSCE summit at Budapest, 5 and 6 December 1994; the amount is a judgement
 
   madrid_principles_2007:
-    title: "Russia, France and the United States, who chair the Minsk Group, put principles for a peace in Karabakh to both sides at Madrid"
+    title: >-
+      Russia, France and the United States, who chair the Minsk Group, put principles for a peace in Karabakh to both sides at
+      Madrid
     in_article: false
     at: 2007-11-29
-    requires: "fired(minsk_group_1994) and disputed(ARM, AZE)"
+    if: "fired(minsk_group_1994) and disputed(ARM, AZE)"
     do:
       - shift: {affinity: [ARM, AZE], by: 0.01}
     source: "background, confidence high: ministerial council of the OSCE at Madrid; the amount is a judgement"
@@ -453,16 +465,18 @@ events:
     narrative: "Turkey backed Azerbaijan with drones and advisers"
     after: karabakh_2020
     delay: 1
-    requires: "on_course(TUR)"
+    if: "on_course(TUR)"
     do:
       - shift: {grievance: [ARM, TUR], by: 0.02}
-    source: "dyads.yaml, war of 2020: UCDP lists Turkey as second party on the Azerbaijani side; drones and advisers by background. Their weight in the fight is in the troops of karabakh_2020; the day and the amount are judgements"
+    source: >-
+      dyads.yaml, war of 2020: UCDP lists Turkey as second party on the Azerbaijani side; drones and advisers by background. Their
+      weight in the fight is in the troops of karabakh_2020; the day and the amount are judgements
 
   eu_mission_2023:
     title: "The European Union sends civilian observers to Armenia's border with Azerbaijan for two years"
     narrative: "the European Union sent civilian observers to Armenia's border with Azerbaijan"
     at: 2023-02-20
-    requires: "fired(armenia_sept_2022) and granted(armenia_sept_2022) < \"peacekeepers\""
+    if: "fired(armenia_sept_2022) and granted(armenia_sept_2022) < \"peacekeepers\""
     do:
       - shift: {boldness: AZE, by: -0.01}
     source: "background, confidence high: EUMA, decided on 23 January 2023 and begun on 20 February; the amount is a judgement"
@@ -471,16 +485,17 @@ events:
     title: "The secretaries of the members' security councils get a committee of their own"
     in_article: false
     at: 2000-05-24
-    requires: "in_force(CSTO)"
+    if: "in_force(CSTO)"
     do:
       - shift: {cohesion: CSTO, by: 0.01}
-    source: "decisions.yaml, session at Minsk of 2000-05-24: provisions on the security secretaries approved; the amount is a judgement"
+    source: >-
+      decisions.yaml, session at Minsk of 2000-05-24: provisions on the security secretaries approved; the amount is a judgement
 
   tajik_accord_1997:
     title: "Government and opposition of Tajikistan make peace"
     in_article: false
     at: 1997-06-27
-    requires: 'outcome(tajik_civil_war) == "settled"'
+    if: 'outcome(tajik_civil_war) == "settled"'
     do:
       - war_effort: {state: TJK, engaged: 0.15}
       - shift: {stability: TJK, by: 0.05}
@@ -501,7 +516,7 @@ events:
     title: "Armed men from Russia take Sloviansk: war in the Donbas"
     narrative: "armed men from Russia took Sloviansk, which began the war in the Donbas"
     at: 2014-04-12
-    requires: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
+    if: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
     do:
       - shift: {grievance: [UKR, RUS], by: 0.02}
     source: "background, confidence high; the amount is a judgement"
@@ -510,7 +525,7 @@ events:
     title: "The General Assembly of the United Nations votes for the integrity of Ukraine"
     in_article: false
     at: 2014-03-27
-    requires: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
+    if: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
     do:
       - shift: {affinity: [RUS, ARM], by: 0.03}
       - shift: {affinity: [RUS, BLR], by: 0.03}
@@ -525,7 +540,7 @@ events:
     title: "Russia sends its air force to Syria"
     narrative: "Russia sent its air force to Syria"
     at: 2015-09-30
-    requires: "on_course(RUS) and engaged(RUS) < 0.55"
+    if: "on_course(RUS) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.20}}]
     source: "decisions.yaml syria_2017; the share is a judgement"
 
@@ -533,7 +548,7 @@ events:
     title: "Russia withdraws a part of its troops from Syria"
     in_article: false
     at: 2017-12-11
-    requires: "fired(syria_2015) and engaged(RUS) < 0.55"
+    if: "fired(syria_2015) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.12}}]
     source: "background, confidence medium; the share is a judgement"
 
@@ -541,7 +556,7 @@ events:
     title: "The General Assembly of the United Nations condemns the aggression against Ukraine"
     in_article: false
     at: 2022-03-02
-    requires: "fired(ukraine_2022)"
+    if: "fired(ukraine_2022)"
     do:
       - shift: {affinity: [RUS, BLR], by: 0.03}
       - shift: {affinity: [RUS, ARM], by: -0.03}
@@ -555,13 +570,15 @@ events:
       - shift: {affinity: [RUS, TUR], by: -0.08}
       - shift: {affinity: [RUS, USA], by: -0.08}
       - shift: {affinity: [RUS, AFG], by: -0.08}
-    source: "dyads.yaml key vote A/RES/ES-11/1: with Russia +0.03, abstaining -0.03, against -0.08, absent nothing (CODING.md); the same for Armenia as for the others"
+    source: >-
+      dyads.yaml key vote A/RES/ES-11/1: with Russia +0.03, abstaining -0.03, against -0.08, absent nothing (CODING.md); the same
+      for Armenia as for the others
 
   mobilisation_2022:
     title: "Russia calls up 300,000 reservists for its war in Ukraine"
     narrative: "Russia called up 300,000 reservists for its war in Ukraine"
     at: 2022-09-21
-    requires: 'crisis_open(ukraine_2022)'
+    if: 'crisis_open(ukraine_2022)'
     do:
       - war_effort: {state: RUS, engaged: 0.70}
       - shift: {stability: RUS, by: -0.05}
@@ -569,7 +586,7 @@ events:
 
   war_goes_on_2024:
     at: 2024-01-01
-    requires: 'crisis_open(ukraine_2022)'
+    if: 'crisis_open(ukraine_2022)'
     do:
       - war_effort: {state: RUS, engaged: 0.70}
       - war_effort: {state: UKR, engaged: 0.95}
@@ -579,7 +596,7 @@ events:
     title: "Russian forces gather in Belarus"
     narrative: "Russian forces gathered in Belarus"
     at: 2022-02-10
-    requires: "affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and fired(crimea_2014) and on_course(RUS) and on_course(BLR)"
+    if: "affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and fired(crimea_2014) and on_course(RUS) and on_course(BLR)"
     do:
       - base: {base: belarus-staging, state: open}
     source: "decisions.yaml ukraine_2022: Belarus let Russian forces use its land"
@@ -588,7 +605,7 @@ events:
     title: "Russian forces leave Belarus"
     in_article: false
     at: 2023-07-31
-    requires: "fired(belarus_staging_2022)"
+    if: "fired(belarus_staging_2022)"
     do:
       - base: {base: belarus-staging, state: close}
     source: "states.yaml BLR foreign presence (to 2023); day by background"
@@ -615,7 +632,7 @@ events:
     title: "The Taliban take Mazar-i-Sharif, near the border of Uzbekistan"
     in_article: false
     at: 1998-08-08
-    requires: "fired(taliban_1996)"
+    if: "fired(taliban_1996)"
     do:
       - shift: {affinity: [AFG, RUS], by: -0.20}
       - shift: {affinity: [AFG, TJK], by: -0.20}
@@ -629,7 +646,7 @@ events:
     presumes: "on_course(AFG)"
     plain_title: "Kabul falls to the Afghan allies of the United States"
     at: 2001-11-13
-    requires: "fired(september_11_2001)"
+    if: "fired(september_11_2001)"
     do:
       - shift: {affinity: [AFG, RUS], by: 0.30}
       - shift: {affinity: [AFG, TJK], by: 0.40}
@@ -643,7 +660,7 @@ events:
     title: "The Taliban take Kabul again"
     narrative: "the Taliban took Kabul again"
     at: 2021-08-15
-    requires: "fired(taliban_fall_2001)"
+    if: "fired(taliban_fall_2001)"
     do:
       - intensify: {of: tajik_afghan_2021, by: 0.10}
       - shift: {affinity: [AFG, TJK], by: -0.50}
@@ -659,7 +676,7 @@ events:
     title: "Russia gets a base at Gyumri in Armenia"
     narrative: "Armenia granted Russia a base at Gyumri"
     at: 1995-03-16
-    requires: "affinity(ARM, RUS) > 0"
+    if: "affinity(ARM, RUS) > 0"
     do:
       - base: {base: gyumri-before, state: close}
       - base: {base: gyumri, state: open}
@@ -669,7 +686,7 @@ events:
     title: "Russia gets a radar and a naval radio station in Belarus"
     in_article: false
     at: 1995-01-06
-    requires: "affinity(BLR, RUS) > 0"
+    if: "affinity(BLR, RUS) > 0"
     do:
       - base: {base: hantsavichy, state: open}
     source: "states.yaml BLR (1995); day by background"
@@ -678,7 +695,7 @@ events:
     title: "Russia opens an air base at Kant in Kyrgyzstan"
     narrative: "Russia opened an air base at Kant in Kyrgyzstan"
     at: 2003-10-23
-    requires: "member(KGZ, CSTO) and member(RUS, CSTO) and on_course(RUS)"
+    if: "member(KGZ, CSTO) and member(RUS, CSTO) and on_course(RUS)"
     do:
       - base: {base: kant, state: open}
     source: "ksor.yaml kant; agreement of 2003-09-22"
@@ -703,7 +720,7 @@ events:
     title: "Russian peacekeepers go to Karabakh, outside the CSTO"
     narrative: "Russia sent peacekeepers to Karabakh on its own, outside the CSTO"
     at: 2020-11-10
-    requires: 'outcome(karabakh_2020) == "territory_lost" or flag(line-of-october)'
+    if: 'outcome(karabakh_2020) == "territory_lost" or flag(line-of-october)'
     do:
       - base: {base: karabakh-peacekeepers, state: open}
     source: "decisions.yaml karabakh_2020"
@@ -712,7 +729,7 @@ events:
     title: "The last Russian peacekeepers leave Karabakh"
     narrative: "the last Russian peacekeepers left Karabakh"
     at: 2024-06-12
-    requires: "fired(karabakh_peacekeepers_2020)"
+    if: "fired(karabakh_peacekeepers_2020)"
     do:
       - base: {base: karabakh-peacekeepers, state: close}
     source: "states.yaml AZE (June 2024)"

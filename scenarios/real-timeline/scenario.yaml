@@ -1,10 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The real timeline: the Collective Security Treaty and its Organization, 1992 to 2024. README.md describes the setting and the files.
-format: 3
+# The real timeline: the Collective Security Treaty and its Organization, 1992 to 2024. README.md describes the setting and the
+# files.
+format: 4
 id: real-timeline
 title: "The Collective Security Treaty, 1992 to 2024"
-premise: "The Soviet Union dissolved in December 1991, leaving its successor states with the fragments of one army, unsettled borders and several wars already under way. Most of them looked to Russia for protection, while fearing for their new independence."
-summary: "Six states sign at Tashkent, nine are in by 1994, three do not renew in 1999. What happened to them is scripted as fact; what they and their council made of it is not."
+premise: >-
+  The Soviet Union dissolved in December 1991, leaving its successor states with the fragments of one army, unsettled borders and
+  several wars already under way. Most of them looked to Russia for protection, while fearing for their new independence.
+summary: >-
+  Six states sign at Tashkent, nine are in by 1994, three do not renew in 1999. What happened to them is scripted as fact; what
+  they and their council made of it is not.
 include:
   - facts.yaml
   - threads.yaml

@@ -6,7 +6,7 @@ states:
 
   RUS:
     name: "Russia"
-    capital: {name: "Moscow", latitude: 55.6256, longitude: 37.6064}
+    capital: {name: "Moscow", at: [37.6064, 55.6256]}
     neighbours: [BLR, KAZ, AZE, GEO, UKR, CHN]
     great_power: true
     playable: true
@@ -45,10 +45,19 @@ states:
       2005-01-01: {value: 0.30, range: [0.18, 0.42], source: "base +0.62; wealth 2002 -0.02; war -0.30"}
       2008-01-01: {value: 0.45, range: [0.33, 0.57], source: "base +0.62; wealth 2002 -0.02; armed conflict -0.15"}
       2010-04-01: {value: 0.45, range: [0.33, 0.57], source: "base +0.62; wealth 2002 -0.02; armed conflict -0.15"}
-      2012-06-01: {value: 0.50, range: [0.38, 0.62], source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15; 1 protest -0.05"}
-      2016-01-01: {value: 0.50, range: [0.38, 0.62], source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15; 1 protest -0.05"}
+      2012-06-01:
+        value: 0.50
+        range: [0.38, 0.62]
+        source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15; 1 protest -0.05"
+      2016-01-01:
+        value: 0.50
+        range: [0.38, 0.62]
+        source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15; 1 protest -0.05"
       2020-01-01: {value: 0.55, range: [0.43, 0.67], source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15"}
-      2022-01-01: {value: 0.50, range: [0.38, 0.62], source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15; 1 protest -0.05"}
+      2022-01-01:
+        value: 0.50
+        range: [0.38, 0.62]
+        source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15; 1 protest -0.05"
     readiness:
       1996-01-01: {value: 0.34, range: [0.24, 0.44], source: "military burden 1995: 3.78 % of GDP"}
       2001-01-01: {value: 0.32, range: [0.22, 0.42], source: "military burden 2000: 3.31 % of GDP"}
@@ -62,7 +71,7 @@ states:
 
   ARM:
     name: "Armenia"
-    capital: {name: "Yerevan", latitude: 40.1777, longitude: 44.5126}
+    capital: {name: "Yerevan", at: [44.5126, 40.1777]}
     neighbours: [AZE, GEO, TUR, IRN]
     playable: true
     engaged: 0.5  # judgement: Karabakh war
@@ -114,11 +123,16 @@ states:
       2009-01-01: {value: 0.72, range: [0.57, 0.87], source: "polls: ties with Russia (ARM russia) 0.72"}
       2014-01-01: {value: 0.75, range: [0.60, 0.90], source: "polls: main friend (2013) 0.75"}
       2016-01-01: {value: 0.55, range: [0.40, 0.70], source: "polls: main friend (2015) 0.68; approve of (ARM 2015) 0.42"}
-      2018-01-01: {value: 0.41, range: [0.26, 0.56], source: "polls: main friend (2017) 0.57; does the CSTO (yes) 0.27; would the CSTO (yes) 0.33; is Russia an ally (yes) 0.53; approve of (ARM 2017) 0.38"}
+      2018-01-01:
+        value: 0.41
+        range: [0.26, 0.56]
+        source: >-
+          polls: main friend (2017) 0.57; does the CSTO (yes) 0.27; would the CSTO (yes) 0.33; is Russia an ally (yes) 0.53;
+          approve of (ARM 2017) 0.38
 
   BLR:
     name: "Belarus"
-    capital: {name: "Minsk", latitude: 53.9025, longitude: 27.5618}
+    capital: {name: "Minsk", at: [27.5618, 53.9025]}
     neighbours: [RUS, UKR]
     playable: true
     population:  # World Bank
@@ -165,15 +179,27 @@ states:
       2011-01-01: {value: 0.22, range: [0.12, 0.32], source: "military burden 2010: 1.34 % of GDP"}
       2016-01-01: {value: 0.21, range: [0.11, 0.31], source: "military burden 2015: 1.14 % of GDP"}
     opinion:
-      1992-05-15: {value: 0.45, range: [0.30, 0.60], source: "judgement: neutrality stood in the declaration of sovereignty of 1990; no poll"}
-      2009-01-01: {value: 0.49, range: [0.34, 0.64], source: "polls: referendum on union (2007-09 for) 0.42; referendum on union (2008-12 for) 0.57"}
-      2014-01-01: {value: 0.41, range: [0.26, 0.56], source: "polls: referendum on union (2012-12 for) 0.38; join the EU (2013-12 russia) 0.45"}
-      2016-01-01: {value: 0.53, range: [0.38, 0.68], source: "polls: join the EU (2014-03 russia) 0.61; approve of (BLR 2015) 0.45"}
+      1992-05-15:
+        value: 0.45
+        range: [0.30, 0.60]
+        source: "judgement: neutrality stood in the declaration of sovereignty of 1990; no poll"
+      2009-01-01:
+        value: 0.49
+        range: [0.34, 0.64]
+        source: "polls: referendum on union (2007-09 for) 0.42; referendum on union (2008-12 for) 0.57"
+      2014-01-01:
+        value: 0.41
+        range: [0.26, 0.56]
+        source: "polls: referendum on union (2012-12 for) 0.38; join the EU (2013-12 russia) 0.45"
+      2016-01-01:
+        value: 0.53
+        range: [0.38, 0.68]
+        source: "polls: join the EU (2014-03 russia) 0.61; approve of (BLR 2015) 0.45"
       2020-01-01: {value: 0.47, range: [0.32, 0.62], source: "polls: approve of (BLR 2016) 0.47"}
 
   KAZ:
     name: "Kazakhstan"
-    capital: {name: "Astana", latitude: 51.116, longitude: 71.4677}
+    capital: {name: "Astana", at: [71.4677, 51.116]}
     neighbours: [RUS, KGZ, UZB, TKM, CHN]
     playable: true
     population:  # World Bank
@@ -222,7 +248,7 @@ states:
 
   KGZ:
     name: "Kyrgyzstan"
-    capital: {name: "Bishkek", latitude: 42.8761, longitude: 74.6037}
+    capital: {name: "Bishkek", at: [74.6037, 42.8761]}
     neighbours: [KAZ, TJK, UZB, CHN]
     playable: true
     population:  # World Bank
@@ -260,7 +286,10 @@ states:
       2012-06-01: {value: 0.37, range: [0.25, 0.49], source: "base +0.62; wealth 2010 -0.08; 1 fallen -0.12; 1 protest -0.05"}
       2016-01-01: {value: 0.37, range: [0.25, 0.49], source: "base +0.62; wealth 2010 -0.08; 1 fallen -0.12; 1 protest -0.05"}
       2020-01-01: {value: 0.42, range: [0.30, 0.54], source: "base +0.62; wealth 2010 -0.08; 1 fallen -0.12"}
-      2022-01-01: {value: 0.15, range: [0.10, 0.27], source: "base +0.62; wealth 2010 -0.08; armed conflict -0.15; 2 fallen -0.24"}
+      2022-01-01:
+        value: 0.15
+        range: [0.10, 0.27]
+        source: "base +0.62; wealth 2010 -0.08; armed conflict -0.15; 2 fallen -0.24"
     readiness:
       1996-01-01: {value: 0.24, range: [0.14, 0.34], source: "military burden 1995: 1.79 % of GDP"}
       2001-01-01: {value: 0.24, range: [0.14, 0.34], source: "military burden 2000: 1.88 % of GDP"}
@@ -276,7 +305,7 @@ states:
 
   TJK:
     name: "Tajikistan"
-    capital: {name: "Dushanbe", latitude: 38.5763, longitude: 68.7864}
+    capital: {name: "Dushanbe", at: [68.7864, 38.5763]}
     neighbours: [KGZ, UZB, AFG, CHN]
     playable: true
     engaged: 0.6  # judgement: civil war
@@ -307,13 +336,22 @@ states:
       1992-05-15: {value: 0.18, range: [0.10, 0.30], source: "base +0.62; wealth 1992 -0.14; war -0.30"}
       1994-01-01: {value: 0.10, range: [0.10, 0.22], source: "base +0.62; wealth 1992 -0.14; war -0.30; 1 fallen -0.12"}
       1999-04-01: {value: 0.10, range: [0.10, 0.22], source: "base +0.62; wealth 1992 -0.14; war -0.30; 1 fallen -0.12"}
-      2002-01-01: {value: 0.21, range: [0.10, 0.33], source: "base +0.62; wealth 1992 -0.14; armed conflict -0.15; 1 fallen -0.12"}
+      2002-01-01:
+        value: 0.21
+        range: [0.10, 0.33]
+        source: "base +0.62; wealth 1992 -0.14; armed conflict -0.15; 1 fallen -0.12"
       2005-01-01: {value: 0.44, range: [0.32, 0.56], source: "base +0.62; wealth 2002 -0.18"}
       2010-04-01: {value: 0.44, range: [0.32, 0.56], source: "base +0.62; wealth 2002 -0.18"}
       2012-06-01: {value: 0.38, range: [0.26, 0.50], source: "base +0.62; wealth 2010 -0.09; armed conflict -0.15"}
       2016-01-01: {value: 0.41, range: [0.29, 0.53], source: "base +0.62; wealth 2010 -0.09; 1 fallen -0.12"}
-      2020-01-01: {value: 0.26, range: [0.14, 0.38], source: "base +0.62; wealth 2010 -0.09; armed conflict -0.15; 1 fallen -0.12"}
-      2022-01-01: {value: 0.33, range: [0.21, 0.45], source: "base +0.62; wealth 2010 -0.09; armed conflict -0.15; 1 protest -0.05"}
+      2020-01-01:
+        value: 0.26
+        range: [0.14, 0.38]
+        source: "base +0.62; wealth 2010 -0.09; armed conflict -0.15; 1 fallen -0.12"
+      2022-01-01:
+        value: 0.33
+        range: [0.21, 0.45]
+        source: "base +0.62; wealth 2010 -0.09; armed conflict -0.15; 1 protest -0.05"
     readiness:
       1996-01-01: {value: 0.21, range: [0.11, 0.31], source: "military burden 1995: 1.1 % of GDP"}
       2001-01-01: {value: 0.18, range: [0.08, 0.28], source: "military burden 2000: 0.6 % of GDP"}
@@ -322,11 +360,14 @@ states:
       2016-01-01: {value: 0.21, range: [0.11, 0.31], source: "military burden 2015: 1.28 % of GDP"}
     opinion:
       1992-05-15: {value: 0.55, range: [0.40, 0.70], source: "judgement: civil war; Russia's division takes a side"}
-      2016-01-01: {value: 0.56, range: [0.41, 0.71], source: "polls: confidence in Putin (join) 0.60; approve of (TJK 2014) 0.54; approve of (TJK 2015) 0.54"}
+      2016-01-01:
+        value: 0.56
+        range: [0.41, 0.71]
+        source: "polls: confidence in Putin (join) 0.60; approve of (TJK 2014) 0.54; approve of (TJK 2015) 0.54"
 
   UZB:
     name: "Uzbekistan"
-    capital: {name: "Tashkent", latitude: 41.3123, longitude: 69.2787}
+    capital: {name: "Tashkent", at: [69.2787, 41.3123]}
     neighbours: [KAZ, KGZ, TJK, TKM, AFG]
     playable: true
     troops_at_home: 2012-09-10  # concept of foreign policy of 2012: no troops abroad (background, confidence high)
@@ -372,7 +413,7 @@ states:
 
   AZE:
     name: "Azerbaijan"
-    capital: {name: "Baku", latitude: 40.3756, longitude: 49.8328}
+    capital: {name: "Baku", at: [49.8328, 40.3756]}
     neighbours: [RUS, ARM, GEO, TUR, IRN]
     playable: true
     engaged: 0.5  # judgement: Karabakh war
@@ -404,11 +445,20 @@ states:
       2024-01-01: {value: 0.17, range: [0.12, 0.22], source: "V-Dem polyarchy"}
     stability:
       1992-05-15: {value: 0.10, range: [0.10, 0.22], source: "base +0.62; wealth 1992 -0.25; war -0.30; 1 fallen -0.12"}
-      1999-04-01: {value: 0.10, range: [0.10, 0.22], source: "base +0.62; wealth 1992 -0.25; armed conflict -0.15; 3 fallen -0.24"}
+      1999-04-01:
+        value: 0.10
+        range: [0.10, 0.22]
+        source: "base +0.62; wealth 1992 -0.25; armed conflict -0.15; 3 fallen -0.24"
       2002-01-01: {value: 0.37, range: [0.25, 0.49], source: "base +0.62; wealth 1992 -0.25"}
       2005-01-01: {value: 0.48, range: [0.36, 0.60], source: "base +0.62; wealth 2002 -0.09; 1 protest -0.05"}
-      2008-01-01: {value: 0.28, range: [0.16, 0.40], source: "base +0.62; wealth 2002 -0.09; armed conflict -0.15; 2 protest -0.10"}
-      2010-04-01: {value: 0.33, range: [0.21, 0.45], source: "base +0.62; wealth 2002 -0.09; armed conflict -0.15; 1 protest -0.05"}
+      2008-01-01:
+        value: 0.28
+        range: [0.16, 0.40]
+        source: "base +0.62; wealth 2002 -0.09; armed conflict -0.15; 2 protest -0.10"
+      2010-04-01:
+        value: 0.33
+        range: [0.21, 0.45]
+        source: "base +0.62; wealth 2002 -0.09; armed conflict -0.15; 1 protest -0.05"
       2012-06-01: {value: 0.66, range: [0.54, 0.78], source: "base +0.62; wealth 2010 +0.04"}
       2016-01-01: {value: 0.51, range: [0.39, 0.63], source: "base +0.62; wealth 2010 +0.04; armed conflict -0.15"}
       2020-01-01: {value: 0.51, range: [0.39, 0.63], source: "base +0.62; wealth 2010 +0.04; armed conflict -0.15"}
@@ -419,11 +469,14 @@ states:
       2006-01-01: {value: 0.27, range: [0.17, 0.36], source: "military burden 2005: 2.3 % of GDP"}
       2011-01-01: {value: 0.29, range: [0.19, 0.39], source: "military burden 2010: 2.79 % of GDP"}
       2016-01-01: {value: 0.42, range: [0.32, 0.52], source: "military burden 2015: 5.46 % of GDP"}
-    opinion: {value: 0.25, range: [0.10, 0.40], source: "judgement: Russian arms in Armenia; more benefit than harm from the end of the USSR (2013)"}
+    opinion:
+      value: 0.25
+      range: [0.10, 0.40]
+      source: "judgement: Russian arms in Armenia; more benefit than harm from the end of the USSR (2013)"
 
   GEO:
     name: "Georgia"
-    capital: {name: "Tbilisi", latitude: 41.6935, longitude: 44.8014}
+    capital: {name: "Tbilisi", at: [44.8014, 41.6935]}
     neighbours: [RUS, ARM, AZE, TUR]
     playable: true
     engaged: 0.4  # judgement: South Ossetia and then Abkhazia
@@ -454,14 +507,23 @@ states:
       2022-01-01: {value: 0.61, range: [0.56, 0.66], source: "V-Dem polyarchy"}
       2024-01-01: {value: 0.48, range: [0.43, 0.53], source: "V-Dem polyarchy"}
     stability:
-      1992-05-15: {value: 0.26, range: [0.14, 0.38], source: "base +0.62; wealth 1992 -0.09; armed conflict -0.15; 1 fallen -0.12"}
+      1992-05-15:
+        value: 0.26
+        range: [0.14, 0.38]
+        source: "base +0.62; wealth 1992 -0.09; armed conflict -0.15; 1 fallen -0.12"
       1994-01-01: {value: 0.11, range: [0.10, 0.23], source: "base +0.62; wealth 1992 -0.09; war -0.30; 1 fallen -0.12"}
       1997-01-01: {value: 0.29, range: [0.17, 0.41], source: "base +0.62; wealth 1992 -0.09; 2 fallen -0.24"}
       1999-04-01: {value: 0.29, range: [0.17, 0.41], source: "base +0.62; wealth 1992 -0.09; 2 fallen -0.24"}
       2002-01-01: {value: 0.41, range: [0.29, 0.53], source: "base +0.62; wealth 1992 -0.09; 1 fallen -0.12"}
-      2005-01-01: {value: 0.27, range: [0.15, 0.39], source: "base +0.62; wealth 2002 -0.08; armed conflict -0.15; 1 fallen -0.12"}
+      2005-01-01:
+        value: 0.27
+        range: [0.15, 0.39]
+        source: "base +0.62; wealth 2002 -0.08; armed conflict -0.15; 1 fallen -0.12"
       2008-01-01: {value: 0.37, range: [0.25, 0.49], source: "base +0.62; wealth 2002 -0.08; 1 fallen -0.12; 1 protest -0.05"}
-      2010-04-01: {value: 0.22, range: [0.10, 0.34], source: "base +0.62; wealth 2002 -0.08; armed conflict -0.15; 1 fallen -0.12; 1 protest -0.05"}
+      2010-04-01:
+        value: 0.22
+        range: [0.10, 0.34]
+        source: "base +0.62; wealth 2002 -0.08; armed conflict -0.15; 1 fallen -0.12; 1 protest -0.05"
       2012-06-01: {value: 0.46, range: [0.34, 0.58], source: "base +0.62; wealth 2010 +0.01; 1 fallen -0.12; 1 protest -0.05"}
       2016-01-01: {value: 0.63, range: [0.51, 0.75], source: "base +0.62; wealth 2010 +0.01"}
       2020-01-01: {value: 0.58, range: [0.46, 0.70], source: "base +0.62; wealth 2010 +0.01; 1 protest -0.05"}
@@ -477,7 +539,7 @@ states:
 
   TKM:
     name: "Turkmenistan"
-    capital: {name: "Ashgabat", latitude: 37.9378, longitude: 58.2359}
+    capital: {name: "Ashgabat", at: [58.2359, 37.9378]}
     neighbours: [KAZ, UZB, AFG, IRN]
     neutral: true
     population:  # World Bank
@@ -515,7 +577,7 @@ states:
 
   UKR:
     name: "Ukraine"
-    capital: {name: "Kyiv", latitude: 50.45, longitude: 30.5241}
+    capital: {name: "Kyiv", at: [30.5241, 50.45]}
     neighbours: [RUS, BLR, MDA]
     population:  # World Bank
       1992-05-15: 52323671
@@ -564,7 +626,7 @@ states:
 
   MDA:
     name: "Moldova"
-    capital: {name: "Chisinau", latitude: 47.0245, longitude: 28.8323}
+    capital: {name: "Chisinau", at: [28.8323, 47.0245]}
     neighbours: [UKR]
     neutral: true
     engaged: 0.3  # judgement: Transnistria
@@ -615,7 +677,7 @@ states:
 
   AFG:
     name: "Afghanistan"
-    capital: {name: "Kabul", latitude: 34.5266, longitude: 69.1849}
+    capital: {name: "Kabul", at: [69.1849, 34.5266]}
     neighbours: [TJK, UZB, TKM, CHN, IRN]
     engaged: 0.7  # judgement: civil war
     population:  # World Bank
@@ -660,7 +722,7 @@ states:
 
   TUR:
     name: "Turkey"
-    capital: {name: "Ankara", latitude: 39.9208, longitude: 32.854}
+    capital: {name: "Ankara", at: [32.854, 39.9208]}
     neighbours: [ARM, AZE, GEO, IRN]
     engaged: 0.15  # judgement: Kurdish insurgency
     population:  # World Bank
@@ -695,8 +757,14 @@ states:
       2005-01-01: {value: 0.48, range: [0.36, 0.60], source: "base +0.62; wealth 2002 +0.01; armed conflict -0.15"}
       2010-04-01: {value: 0.48, range: [0.36, 0.60], source: "base +0.62; wealth 2002 +0.01; armed conflict -0.15"}
       2012-06-01: {value: 0.55, range: [0.43, 0.67], source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15"}
-      2016-01-01: {value: 0.50, range: [0.38, 0.62], source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15; 1 protest -0.05"}
-      2020-01-01: {value: 0.43, range: [0.31, 0.55], source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15; 1 fallen -0.12"}
+      2016-01-01:
+        value: 0.50
+        range: [0.38, 0.62]
+        source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15; 1 protest -0.05"
+      2020-01-01:
+        value: 0.43
+        range: [0.31, 0.55]
+        source: "base +0.62; wealth 2010 +0.08; armed conflict -0.15; 1 fallen -0.12"
     readiness:
       1996-01-01: {value: 0.34, range: [0.24, 0.44], source: "military burden 1995: 3.9 % of GDP"}
       2001-01-01: {value: 0.33, range: [0.23, 0.43], source: "military burden 2000: 3.66 % of GDP"}
@@ -707,7 +775,7 @@ states:
 
   CHN:
     name: "China"
-    capital: {name: "Beijing", latitude: 40.1906, longitude: 116.412}
+    capital: {name: "Beijing", at: [116.412, 40.1906]}
     neighbours: [RUS, KAZ, KGZ, TJK, AFG]
     great_power: true
     population:  # World Bank
@@ -745,7 +813,7 @@ states:
 
   IRN:
     name: "Iran"
-    capital: {name: "Tehran", latitude: 35.6893, longitude: 51.3896}
+    capital: {name: "Tehran", at: [51.3896, 35.6893]}
     neighbours: [ARM, AZE, TKM, AFG, TUR]
     population:  # World Bank
       1992-05-15: 61184983
@@ -778,10 +846,19 @@ states:
       2002-01-01: {value: 0.47, range: [0.35, 0.59], source: "base +0.62; armed conflict -0.15"}
       2005-01-01: {value: 0.59, range: [0.47, 0.71], source: "base +0.62; wealth 2002 -0.03"}
       2008-01-01: {value: 0.44, range: [0.32, 0.56], source: "base +0.62; wealth 2002 -0.03; armed conflict -0.15"}
-      2010-04-01: {value: 0.39, range: [0.27, 0.51], source: "base +0.62; wealth 2002 -0.03; armed conflict -0.15; 1 protest -0.05"}
-      2012-06-01: {value: 0.47, range: [0.35, 0.59], source: "base +0.62; wealth 2010 +0.05; armed conflict -0.15; 1 protest -0.05"}
+      2010-04-01:
+        value: 0.39
+        range: [0.27, 0.51]
+        source: "base +0.62; wealth 2002 -0.03; armed conflict -0.15; 1 protest -0.05"
+      2012-06-01:
+        value: 0.47
+        range: [0.35, 0.59]
+        source: "base +0.62; wealth 2010 +0.05; armed conflict -0.15; 1 protest -0.05"
       2016-01-01: {value: 0.67, range: [0.55, 0.79], source: "base +0.62; wealth 2010 +0.05"}
-      2020-01-01: {value: 0.42, range: [0.30, 0.54], source: "base +0.62; wealth 2010 +0.05; armed conflict -0.15; 2 protest -0.10"}
+      2020-01-01:
+        value: 0.42
+        range: [0.30, 0.54]
+        source: "base +0.62; wealth 2010 +0.05; armed conflict -0.15; 2 protest -0.10"
     readiness:
       2001-01-01: {value: 0.27, range: [0.17, 0.36], source: "military burden 2000: 2.3 % of GDP"}
       2006-01-01: {value: 0.30, range: [0.20, 0.40], source: "military burden 2005: 3.04 % of GDP"}
@@ -790,7 +867,7 @@ states:
 
   USA:
     name: "United States"
-    capital: {name: "Washington D.C.", latitude: 38.895, longitude: -77.0365}
+    capital: {name: "Washington D.C.", at: [-77.0365, 38.895]}
     neighbours: []
     great_power: true
     engaged: 0.05  # judgement: Gulf

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The towns of each state, the largest first, the capital left out: where crises are fought that name no places of their own.
 # Names as they are called today; longitude and latitude to a tenth of a degree. Source: general knowledge.
-# Restive are Dagestan (1999 and after), the Fergana valley (1999, 2005), the Rasht valley (1992 to 1997, 2010) and Batken (1999, 2000).
+# Restive are Dagestan (1999 and after), the Fergana valley (1999, 2005), the Rasht valley (1992 to 1997, 2010) and Batken (1999,
+# 2000).
 # Also Isfana (1999), Gorno-Badakhshan (2012, 2022), Karakalpakstan (2022) and Surkhandarya (2000); model-labelled.
 
 states:

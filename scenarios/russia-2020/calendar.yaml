@@ -25,7 +25,7 @@ calendar:
   allies:
     BLR:
       lean: 0.2
-      scene: pipes
+      picture: pipes
       sways: KAZ
       line: "I am with you to the end, elder brother! My soldiers, however, are needed for the potatoes."
       hopeful: "You promised, elder brother. I have witnesses, and I have spent it."
@@ -42,7 +42,7 @@ calendar:
         favour: "For once he asks for nothing. He rings Astana, and is not diplomatic."
     ARM:
       lean: 3
-      scene: market
+      picture: market
       sways: KGZ
       line: "You told us that the treaty stops at the recognised border. We wrote it down."
       hopeful: "We have written this promise down too, under the other one."
@@ -59,7 +59,7 @@ calendar:
         favour: "Yerevan pays its debts. It tells Bishkek that small states must stick to the treaty."
     KAZ:
       lean: 1.9
-      scene: steppe
+      picture: steppe
       sways: TJK
       line: "We follow with interest any theory by which a neighbour's provinces become yours."
       hopeful: "We welcome your assurance, and have deposited a copy in Beijing."
@@ -76,7 +76,7 @@ calendar:
         favour: "Astana finds a formula, and lends it to Dushanbe."
     KGZ:
       lean: 2.4
-      scene: lake
+      picture: lake
       sways: ARM
       line: "A million of ours sweep your streets. Must they dig your trenches too?"
       hopeful: "It was on the news here. People have started to believe it."
@@ -93,7 +93,7 @@ calendar:
         favour: "Bishkek has not forgotten. It tells Yerevan that you can keep a promise."
     TJK:
       lean: 2.6
-      scene: column
+      picture: column
       sways: BLR
       line: "We are a small nation, but an old one. You send us deputy ministers."
       hopeful: "A promise from the president himself. That is the proper level."
@@ -243,7 +243,7 @@ calendar:
         We rotted in the same trenches, and I pay twice what Smolensk pays! Is it a different gas? Does it get tired on the way?
         Gazprom has room for one discount. I have room for it too.
       bill: {office: 8}
-      calls:
+      occasions:
         - day: 2021-11-30
           text: >-
             Europe is paying a thousand dollars for what Minsk wants at seventy. Its president has come to Sochi with a sack of
@@ -264,13 +264,13 @@ calendar:
         Give me Iskanders. Not your crews with my flag on the door: mine, with my own button. I shall not press it. I only want
         the Poles to wonder, and perhaps you a little.
       bill: {independence: 17}
-      calls:
+      occasions:
         - day: 2021-11-15
           text: >-
             Minsk has driven migrants at the Polish wire, and now feels threatened by the Poles. It wants the launchers this
             month. Your general staff asks who will be deciding when Russia goes to war with NATO.
         - day: 2022-06-25
-          when: "fired(ukraine_2022)"
+          if: "fired(ukraine_2022)"
           text: >-
             Your army went to Kyiv through his country, and came back through it too. He has come to St Petersburg for the rent.
             He has brought drivers for the launchers.
@@ -285,7 +285,7 @@ calendar:
         Your people keep bringing me road maps, and every road ends in the Kremlin. One currency, one parliament, and I am what,
         a governor? Burn the last map, and I am your brother for life.
       bill: {office: 5, independence: 9}
-      calls:
+      occasions:
         - day: 2021-11-04
           text: >-
             The union programmes are to be signed today. He has never been weaker, and your staff has waited twenty years for
@@ -306,14 +306,14 @@ calendar:
         it. One sentence, with a subject and a verb.
       bill: {independence: 5}
       offends: KAZ
-      calls:
+      occasions:
         - day: 2021-05-17
-          when: "fired(syunik_2021)"
+          if: "fired(syunik_2021)"
           text: >-
             Azerbaijani soldiers are camped inside Syunik, and Yerevan is waiting for its sentence. Ankara would take it
             personally. So would Kazakhstan, whose other road to the sea runs through Baku.
         - day: 2022-09-14
-          when: "fired(armenia_sept_2022)"
+          if: "fired(armenia_sept_2022)"
           text: >-
             Shells have fallen on Jermuk, and Yerevan has telephoned three times in one night. Half of what you can still import
             comes through Turkey and Azerbaijan. The Turkic capitals are listening.
@@ -329,7 +329,7 @@ calendar:
         Our air defence lies in a scrapyard in Baku, where they show it to schoolchildren. We will pay for more in advance. We
         ask for something unusual: that it then arrives.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-11-17
           text: >-
             Armenia lost more posts yesterday, and asks where its batteries are. They are on a train, with their instructors.
@@ -350,7 +350,7 @@ calendar:
         You have had a base with us for a quarter of a century, and it has watched two wars from the window. Put a brigade where
         the shooting is. They would not dare, if it were you.
       bill: {office: 16}
-      calls:
+      occasions:
         - day: 2021-08-26
           text: >-
             Baku has closed Armenia's road to Iran for two days, to see what you would do. Yerevan has marked out posts for a
@@ -371,7 +371,7 @@ calendar:
         You own our pipes, our railway and the meter on my wall. We have lost a war and have refugees in every school. Could the
         ally have a word with the owner?
       bill: {office: 4}
-      calls:
+      occasions:
         - day: 2021-12-13
           text: >-
             Gazprom's contract with Armenia runs out this month, and it wants more. It has one discount in its budget. Yerevan
@@ -391,13 +391,13 @@ calendar:
         Four fifths of our oil exports cross your land to Novorossiysk. We have observed that the weather there depends on our
         statements. A treaty might improve the climate.
       bill: {independence: 14}
-      calls:
+      occasions:
         - day: 2021-08-12
           text: >-
             Some oil has been spilt at Novorossiysk, and your inspectors could close the terminal for as long as you like.
             Kazakhstan has sent over the treaty under which they could not.
         - day: 2022-07-06
-          when: "fired(ukraine_2022)"
+          if: "fired(ukraine_2022)"
           text: >-
             Kazakhstan's president has declined to recognise your Donbas republics, on your own stage. A district judge is ready
             to close his pipeline for a month. You did promise.
@@ -412,7 +412,7 @@ calendar:
         Certain of your deputies describe our northern provinces as a gift from Russia. We are sure that they speak only for
         themselves. It would be reassuring to see one of them lose something.
       bill: {office: 10}
-      calls:
+      occasions:
         - day: 2021-08-18
           text: >-
             Your talk shows have spent a week on the sufferings of Russians in Kazakhstan, with maps. The ratings are splendid,
@@ -434,7 +434,7 @@ calendar:
         the pipes became ours. We mention that China has also called.
       bill: {office: 4, independence: 4}
       offends: BLR
-      calls:
+      occasions:
         - day: 2021-10-07
           text: >-
             The contract for northern Kazakhstan is ready, at a price below what Belarus pays. Minsk has obtained a copy, and its
@@ -456,14 +456,14 @@ calendar:
         out, and say who is standing on whose land.
       bill: {independence: 4}
       offends: TJK
-      calls:
+      occasions:
         - day: 2021-05-04
-          when: "fired(kyrgyz_tajik_2021)"
+          if: "fired(kyrgyz_tajik_2021)"
           text: >-
             Batken is burying its dead. Tajikistan's president is to be your only foreign guest on Victory Day, and Bishkek asks
             whether you will say it before the parade or after.
         - day: 2022-09-18
-          when: "fired(kyrgyz_tajik_sept_2022)"
+          if: "fired(kyrgyz_tajik_sept_2022)"
           text: >-
             Rockets have hit Batken, and more than a hundred thousand people have fled. Both armies fired your ammunition.
             Bishkek wants the archive opened today.
@@ -478,13 +478,13 @@ calendar:
         A third of our economy is sent home from your building sites. Your police treat our boys as a cash machine, then ban
         them for five years. Tear up the blacklist. It costs you nothing.
       bill: {office: 10}
-      calls:
+      occasions:
         - day: 2021-09-06
           text: >-
             The amnesty for seventy thousand Kyrgyz is ready to sign, two weeks before the Duma election. There has just been a
             brawl in Moscow, and every party is against migrants.
         - day: 2022-09-27
-          when: "fired(mobilisation_2022)"
+          if: "fired(mobilisation_2022)"
           text: >-
             Your recruiters have set up a desk in Moscow's migration centre. Bishkek wants its citizens pardoned and left alone,
             in the week in which you are calling up your own.
@@ -501,9 +501,9 @@ calendar:
         he has binoculars. Give us something that goes up.
       bill: {office: 4}
       offends: TJK
-      calls:
+      occasions:
         - day: 2021-05-24
-          when: "fired(kyrgyz_tajik_2021)"
+          if: "fired(kyrgyz_tajik_2021)"
           text: >-
             Tajik helicopters flew over Batken in April, and nothing could be done about it. Kyrgyzstan's president has come to
             Sochi for the missiles. Dushanbe asks against whom an ally needs them.
@@ -524,9 +524,9 @@ calendar:
         there is trouble at Vorukh, consider which of us will still be here.
       bill: {independence: 4}
       offends: KGZ
-      calls:
+      occasions:
         - day: 2021-05-08
-          when: "fired(kyrgyz_tajik_2021)"
+          if: "fired(kyrgyz_tajik_2021)"
           text: >-
             He has come for Victory Day, the only president who did, a week after his army burned Kyrgyz villages. He would like
             to stand next to you, and to hear you call it self-defence.
@@ -546,14 +546,14 @@ calendar:
         I gave you a base until 2042 and asked no rent. I do count the men in it. When the Afghans come to the river, I wish to
         count more of them, and not fewer.
       bill: {office: 14}
-      calls:
+      occasions:
         - day: 2021-08-24
-          when: "fired(taliban_2021)"
+          if: "fired(taliban_2021)"
           text: >-
             Kabul has fallen, and the Taliban are taking photographs on the bridges of the Panj. Dushanbe wants a brigade, for
             good. Your general staff had been keeping that one for the west.
         - day: 2022-09-08
-          when: "fired(ukraine_2022)"
+          if: "fired(ukraine_2022)"
           text: >-
             You have quietly taken fifteen hundred men from the base for Ukraine, and Dushanbe has counted. It wants them
             replaced from the only reserve that you have, which is at Valuyki.
@@ -568,9 +568,9 @@ calendar:
         You receive the Taliban in Moscow, and I learn of it from television. I do not ask for money. I ask that on Afghanistan
         you do nothing until you have heard me, to the end.
       bill: {independence: 9}
-      calls:
+      occasions:
         - day: 2021-10-19
-          when: "fired(taliban_2021)"
+          if: "fired(taliban_2021)"
           text: >-
             A Taliban delegation lands in Moscow tomorrow. Your diplomats have worked on it for seven years. Dushanbe has been
             consulted, as you promised, and says no.
@@ -590,7 +590,7 @@ calendar:
         They keep closing countries to me. So we shall go over the top! Give me a seat in your rocket. I have picked the
         girl, and the potato.
       bill: {office: 8}
-      calls:
+      occasions:
         - day: 2021-12-29
           text: >-
             A Japanese billionaire has just shown what a seat is worth. Minsk offers condensed milk.
@@ -609,7 +609,7 @@ calendar:
         For sixty years we have received the parts of your rockets that come down. We would be interested in the part that
         goes up.
       bill: {office: 8}
-      calls:
+      occasions:
         - day: 2021-10-05
           text: >-
             You have found room in orbit for an actress. Kazakhstan asks whether its colonel should audition.
@@ -628,7 +628,7 @@ calendar:
         Kazakhstan.
       bill: {office: 5}
       offends: KAZ
-      calls:
+      occasions:
         - day: 2021-12-20
           text: >-
             Forty lorries of Belarusian oysters are held at Smolensk. Minsk advises you to decide before they thaw.
@@ -646,7 +646,7 @@ calendar:
         We are leaving only your alphabet, and very slowly. It would be helpful to hear from you that the letter Q is not a
         NATO base.
       bill: {office: 6, independence: 5}
-      calls:
+      occasions:
         - day: 2021-11-10
           text: >-
             The Kazakhs have a primer for their fourth draft alphabet. You are to write the preface.
@@ -664,7 +664,7 @@ calendar:
         Point eight of your ceasefire says that the prisoners come home. You often quote point nine, so you must have passed
         it on the way.
       bill: {independence: 9}
-      calls:
+      occasions:
         - day: 2021-11-26
           text: >-
             Both leaders are in Sochi. Yerevan has a list of names, and Baku a list of prices.
@@ -683,7 +683,7 @@ calendar:
         Begin with Minsk.
       bill: {independence: 5}
       offends: BLR
-      calls:
+      occasions:
         - day: 2021-10-12
           text: >-
             A train from Minsk is crossing Russia to Baku. Its tractors have a range of two hundred kilometres.
@@ -702,7 +702,7 @@ calendar:
         You promised us a dam in 2009, and again in 2012. We have enough foundation stones to block the river. This time send
         money.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-10-25
           text: >-
             Bishkek is rationing power, and wants the loan. It asks you not to bring up the last one.
@@ -721,7 +721,7 @@ calendar:
         Your engineers once proposed to make my dam fifty metres lower. I have decided to forgive them. You may pay for those
         fifty metres.
       bill: {office: 9}
-      calls:
+      occasions:
         - day: 2021-12-27
           text: >-
             He has brought a model of Rogun to St Petersburg. Your part lifts off.
@@ -740,7 +740,7 @@ calendar:
         get it back at the border anyway.
       bill: {office: 4}
       offends: KAZ
-      calls:
+      occasions:
         - day: 2021-12-10
           text: >-
             The union is dividing its duties. Bishkek has brought its own calculator.
@@ -758,7 +758,7 @@ calendar:
         Certain Pamiris criticise me from Moscow, in the belief that they are your citizens. Any office can make a clerical
         error.
       bill: {office: 8, independence: 3}
-      calls:
+      occasions:
         - day: 2022-01-12
           text: >-
             Pamiris have picketed the Tajik embassy. Dushanbe has booked their seats, one way.

@@ -8,8 +8,8 @@ cards:
   almaty-burns:
     bookmark: first-among-equals
     seats: [RUS]
-    comes: 2022-01-10
-    when: "fired(kazakhstan_2022) and not overthrown(KAZ)"
+    at: 2022-01-10
+    if: "fired(kazakhstan_2022) and not overthrown(KAZ)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
@@ -37,8 +37,8 @@ cards:
   the-invasion:
     bookmark: first-among-equals
     seats: [RUS]
-    comes: 2022-02-25
-    when: "fired(ukraine_2022)"
+    at: 2022-02-25
+    if: "fired(ukraine_2022)"
     presumes: "fact(alliance) and fact(allies)"
     place: capital
     speaker: {office: foreign minister}
@@ -74,8 +74,8 @@ cards:
   jermuk:
     bookmark: first-among-equals
     seats: [RUS]
-    comes: 2022-09-13
-    when: "fired(armenia_sept_2022) and not pledge_owed(name-baku) and not pledge_owed(guards-for-syunik)"
+    at: 2022-09-13
+    if: "fired(armenia_sept_2022) and not pledge_owed(name-baku) and not pledge_owed(guards-for-syunik)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
@@ -109,8 +109,7 @@ cards:
     seats: [RUS]
     since: 2021-06-01
     rate: 0.12
-    once: true
-    when: "today < '2021-07-15'"
+    if: "today < '2021-07-15'"
     place: capital
     speaker: {office: foreign minister}
     title: "An airliner lands in Minsk"
@@ -138,8 +137,7 @@ cards:
     seats: [RUS]
     since: 2021-09-01
     rate: 0.15
-    once: true
-    when: "fired(taliban_2021) and today < '2021-10-15' and not pledge_owed(respect)"
+    if: "fired(taliban_2021) and today < '2021-10-15' and not pledge_owed(respect)"
     place: capital
     speaker: {office: foreign minister}
     title: "Kabul has fallen"
@@ -167,8 +165,7 @@ cards:
     seats: [RUS]
     since: 2021-09-01
     rate: 0.25
-    once: true
-    when: "today < '2021-09-15' and not pledge_owed(migrants)"
+    if: "today < '2021-09-15' and not pledge_owed(migrants)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: minister}
@@ -197,8 +194,7 @@ cards:
     seats: [RUS]
     since: 2022-04-01
     rate: 0.12
-    once: true
-    when: "fired(ukraine_2022) and today < '2022-05-15'"
+    if: "fired(ukraine_2022) and today < '2022-05-15'"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: minister}
@@ -235,8 +231,7 @@ cards:
     seats: [RUS]
     since: 2022-10-01
     rate: 0.25
-    once: true
-    when: "fired(mobilisation_2022) and today < '2022-10-15'"
+    if: "fired(mobilisation_2022) and today < '2022-10-15'"
     presumes: "fact(allies)"
     place: capital
     speaker: {office: chief of staff}
@@ -272,8 +267,7 @@ cards:
     bookmark: first-among-equals
     seats: [RUS]
     rate: 0.05
-    once: true
-    when: >-
+    if: >-
       pledge_kept(gas-for-minsk) or pledge_kept(gas-for-yerevan) or pledge_kept(gas-for-the-north) or pledge_kept(migrants)
       or pledge_kept(rogun) or pledge_kept(kambarata)
     presumes: "fact(alliance) and fact(allies)"
@@ -311,8 +305,7 @@ cards:
     bookmark: first-among-equals
     seats: [RUS]
     rate: 0.15
-    once: true
-    when: >-
+    if: >-
       pledge_broken(pipeline) or pledge_broken(pamiris) or pledge_broken(customs-share) or pledge_broken(alphabet) or
       pledge_broken(seat-for-kazakhstan) or pledge_broken(northern-border) or pledge_broken(gas-for-the-north) or
       pledge_broken(side-with-bishkek) or pledge_broken(migrants) or pledge_broken(rogun) or pledge_broken(kambarata) or
@@ -352,8 +345,7 @@ cards:
     bookmark: first-among-equals
     seats: [RUS]
     rate: 0.15
-    once: true
-    when: >-
+    if: >-
       pledge_broken(gas-for-minsk) or pledge_broken(iskanders) or pledge_broken(union-state) or pledge_broken(oysters) or
       pledge_broken(seat-for-minsk)
     place: capital
@@ -383,8 +375,7 @@ cards:
     bookmark: first-among-equals
     seats: [RUS]
     rate: 0.035
-    once: true
-    when: >-
+    if: >-
       pledge_owed(iskanders) or pledge_owed(arms-for-yerevan) or pledge_owed(guards-for-syunik) or
       pledge_owed(missiles-for-bishkek) or pledge_owed(base-201)
     presumes: "fact(alliance)"
@@ -421,8 +412,7 @@ cards:
     seats: [RUS]
     since: 2021-03-01
     rate: 0.04
-    once: true
-    when: "stance(KAZ, me) < 1"
+    if: "stance(KAZ, me) < 1"
     place: capital
     speaker: {office: foreign minister}
     title: "The Kazakhs want a say"
@@ -449,8 +439,7 @@ cards:
     bookmark: first-among-equals
     seats: [RUS]
     rate: 0.015
-    once: true
-    when: "motion_passed(joint-staff)"
+    if: "motion_passed(joint-staff)"
     presumes: "fact(allies)"
     place: capital
     speaker: {office: chief of staff}

@@ -44,7 +44,7 @@ events:
     title: "The ceasefire of July 2020 stills the line in the Donbas"
     narrative: "a new ceasefire stilled the front in the Donbas"
     at: 2020-07-27
-    requires: "crisis_open(donbas_2014)"
+    if: "crisis_open(donbas_2014)"
     do: [{end_crisis: {of: donbas_2014}}]
     source: "assumption: it ends the fight, so that the player has no orders to give there"
   ukraine_2022:
@@ -64,7 +64,7 @@ events:
     at: 2022-07-03
     do: [{occupy: {piece: UA-LUHANSK, by: RUS}}]
     source: "as in real-timeline"
-  mobilisation_2022: {requires: "fired(ukraine_2022)"}
+  mobilisation_2022: {if: "fired(ukraine_2022)"}
   # article4: ignore[seizure-without-crisis] the invasion is not fought on the map
   donetsk_2022:
     title: "Russia declares the Donetsk region annexed"
@@ -115,69 +115,69 @@ bookmarks:
     day: 2020-12-07
     until: 2023-01-31
     title: "First Among Equals"
-    line: "They always ask. What if you must?"
-    story: >-
+    summary: "They always ask. What if you must?"
+    briefing: >-
       The war on Ukraine is decided, and you cannot stop it. One honest annex to the plan says that by autumn 2022 the army will
       be spent, and Kyiv will strike back. You will need five allies who have only ever needed you. Each can veto.
-    scene: column
-    heat: 3
-    more: false
+    picture: column
+    difficulty: hard
+    generic_cards: false
     seats:
       RUS:
-        line: "Everybody wants something. For once, so do you."
+        summary: "Everybody wants something. For once, so do you."
         office: president
-        aims:
+        goals:
           security:
             title: "Security"
             text: "How little ground and life the counter-attack costs."
             score: "security(RUS) / 100"
-            day: 2023-01-31
+            at: 2023-01-31
             won: "Kyiv's counter-attack has fallen short."
             lost: "The war that you sent abroad has come home."
           office:
             title: "Office"
             text: "What is left of your standing at home."
             score: "office(RUS) / 100"
-            day: 2023-01-31
+            at: 2023-01-31
             won: "The men at the long table still wait for you to speak."
             lost: "The men at the long table have begun to meet without you."
           independence:
             title: "Independence"
             text: "A free hand: how little your allies have tied it."
             score: "independence(RUS) / 100"
-            day: 2023-01-31
+            at: 2023-01-31
             won: "Moscow still decides first, and informs afterwards."
             lost: "Too much must now be cleared with five other capitals."
 
 endings:
   accomplices:
     title: "An Alliance of Accomplices"
-    condition: 'granted(valuyki_2022) >= "peacekeepers" and security(RUS) >= 50 and office(RUS) >= 50 and independence(RUS) >= 50'
+    if: 'granted(valuyki_2022) >= "peacekeepers" and security(RUS) >= 50 and office(RUS) >= 50 and independence(RUS) >= 50'
     text: "Kyiv has been stopped, at a price that you can bear. The war goes on, and is now the alliance's too."
     narrative: "Kyiv's counterattack was stopped, and Russia's war became the alliance's too."
   tail-wags:
     title: "The Tail Wags the Bear"
-    condition: "security(RUS) >= 50 and independence(RUS) < 50"
+    if: "security(RUS) >= 50 and independence(RUS) < 50"
     text: "Kyiv has been stopped. Your allies know what you will pay, and they will ask again."
     narrative: "Kyiv's counterattack was stopped, but the allies had learned how much Russia would pay for their help."
   bill-comes-home:
     title: "The Bill Comes Home"
-    condition: 'granted(valuyki_2022) >= "peacekeepers" and security(RUS) >= 50'
+    if: 'granted(valuyki_2022) >= "peacekeepers" and security(RUS) >= 50'
     text: "Kyiv has been stopped. At home they are adding up what the allies were paid for it."
     narrative: "Russia halted the Ukrainian offensive, but the price of its allies' help weakened its government at home."
   reprieve:
     title: "A Reprieve"
-    condition: "security(RUS) >= 50"
+    if: "security(RUS) >= 50"
     text: "Kyiv has been stopped without them. You have seen what the alliance is worth, and so have they."
     narrative: "Russia stopped Kyiv's counterattack without its allies, and all could see what the alliance was worth."
   too-late:
     title: "A Shared Defeat"
-    condition: 'granted(valuyki_2022) >= "peacekeepers"'
+    if: 'granted(valuyki_2022) >= "peacekeepers"'
     text: "The council voted troops, and they did not save the line. Nobody will vote them twice."
     narrative: "The council voted troops for Russia, but they failed to hold the front."
   first-among-nobody:
     title: "First Among Nobody"
-    condition: "flag(appealed)"
+    if: "flag(appealed)"
     text: "You asked, and no ally sent troops. They call on both sides to show restraint, in words that they learned from you."
     narrative: "Russia called on its allies, who sent no troops and urged restraint on both sides."
   too-proud:
@@ -193,5 +193,5 @@ measures:
 
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
-  troops_matter: {mean: "security(RUS)", given: 'granted(valuyki_2022) >= "peacekeepers"', at_least: 55}
-  alone_is_costly: {mean: "security(RUS)", given: 'granted(valuyki_2022) < "peacekeepers"', at_most: 45}
+  troops_matter: {mean: "security(RUS)", if: 'granted(valuyki_2022) >= "peacekeepers"', at_least: 55}
+  alone_is_costly: {mean: "security(RUS)", if: 'granted(valuyki_2022) < "peacekeepers"', at_most: 45}

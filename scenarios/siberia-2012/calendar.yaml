@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The asks, their bills and scenes, the summits and the plots are invented. The allies speak as governments, and no line is a quotation.
+# The asks, their bills and scenes, the summits and the plots are invented. The allies speak as governments, and no line is a
+# quotation.
 calendar:
   state: SIB
   opens: 2012-01-16
@@ -25,7 +26,7 @@ calendar:
   allies:
     CUB:
       lean: 0.4
-      scene: harbour
+      picture: harbour
       sways: NIC
       line: "We were in your last war. Havana is still warm."
       hopeful: "We had a promise from you in 1962, too. We shall file them together."
@@ -42,7 +43,7 @@ calendar:
         favour: "Cuba asks only how cold it gets. Then it raises Managua on the other set."
     NIC:
       lean: 0.4
-      scene: jungle
+      picture: jungle
       sways: DOM
       line: "Our enemy is a day's walk away, brother. Yours is not even on our map."
       hopeful: "We have painted your promise on a wall in León. The rains come in May."
@@ -59,7 +60,7 @@ calendar:
         favour: "Managua sings you a verse through the static, and promises to shame Santo Domingo."
     DOM:
       lean: 0.4
-      scene: bay
+      picture: bay
       sways: CUB
       line: "We have voters. Kindly explain Manchuria in a way that fits on a poster."
       hopeful: "We have entered your promise under receivables."
@@ -193,7 +194,7 @@ calendar:
         Two convoys give us light. A third would give us industry. We hear that you have one going up and down a river with
         boots. We have been patient since 1983, and we should like to make something again.
       bill: {office: 6}
-      calls:
+      occasions:
         - day: 2012-11-12
           text: >-
             Cuba has rebuilt the nickel works at Moa by hand, and set a date for lighting the furnace. Your Manchurian command
@@ -215,7 +216,7 @@ calendar:
         Our generals won in Angola and the Ogaden. Yours have fought one war, which lasted an afternoon. The brigades live on
         our island and eat our rice. Let them take our orders, the Siberian one included.
       bill: {independence: 18}
-      calls:
+      occasions:
         - day: 2012-09-17
           text: >-
             At the autumn exercise, an order from Krasnoyarsk arrived nine hours late, and a brigade stormed a beach that the
@@ -237,7 +238,7 @@ calendar:
         In 1983 you began a power station at Juraguá, and said that you would be back on Monday. We have kept the site swept.
         With turbines it could burn cane waste, and we would need fewer of your ships.
       bill: {office: 15}
-      calls:
+      occasions:
         - day: 2012-06-11
           text: >-
             The first turbines built since the war stand crated in Krasnoyarsk. Irkutsk has been promised trams on the strength
@@ -258,7 +259,7 @@ calendar:
         A machine near Moscow mistook a cloud for a rocket, and Havana died of it. Your textbooks call this an imperialist
         attack. We do not ask for it back. We ask for one accurate sentence.
       bill: {office: 16}
-      calls:
+      occasions:
         - day: 2012-09-25
           text: >-
             On the anniversary, boats go out to lay flowers off Havana, as near as the counters allow. A microphone has been set
@@ -279,7 +280,7 @@ calendar:
         Australian frigates call at Barbados, and pirates come from what was Florida. If our army is to go to Asia, something
         must stay and face the sea. You have guns that merely look at a river.
       bill: {office: 6, troops: 0.2}
-      calls:
+      occasions:
         - day: 2012-08-06
           text: >-
             Raiders from the Florida Keys have burned a fishing town, and carried off its doctor. Cuba asks for the guns, and
@@ -300,7 +301,7 @@ calendar:
         Seniority should mean something, even after the end of the world.
       bill: {office: 6}
       offends: DOM
-      calls:
+      occasions:
         - day: 2012-05-21
           text: >-
             Gosplan has tested both sugars, and finds that the Cuban kind makes the counter click, though only a little. Cuba
@@ -321,7 +322,7 @@ calendar:
         West of your Urals lie ten thousand kilometres of rail that go nowhere. Lend us one convoy, and we shall lay four
         hundred from sea to sea. Everybody has promised us a canal. We would settle for a train.
       bill: {office: 6}
-      calls:
+      occasions:
         - day: 2012-10-08
           text: >-
             Students have cut the line as far as Rama with machetes, and laid the sleepers. The jungle will have it back in a
@@ -344,7 +345,7 @@ calendar:
         shot at in Africa. Our comandante cannot spell, but he was shot at on Tuesday.
       bill: {independence: 10}
       offends: CUB
-      calls:
+      occasions:
         - day: 2012-07-19
           text: >-
             It is the day of the revolution, and the square in Managua is full. The comandante has been placed at the front of
@@ -366,7 +367,7 @@ calendar:
         God gave us nineteen volcanoes and no oil. You carry fuel across an ocean to people who are sitting on a boiler. Send
         turbines once, brother, and your tankers need hardly come again.
       bill: {office: 15}
-      calls:
+      occasions:
         - day: 2012-08-20
           text: >-
             Your drillers from Kamchatka have struck steam on Momotombo. It can be heard in Managua, day and night, going to
@@ -388,7 +389,7 @@ calendar:
         The rebels walk, and so do we, so we never meet except by accident. You have the last helicopters in the socialist
         world. Lend them for one dry season, and we shall have men to spare for your river.
       bill: {office: 4, troops: 0.2}
-      calls:
+      occasions:
         - day: 2012-12-03
           text: >-
             The rains are over, and the rebels have taken the coffee pickers' wages at Cárdenas. Managua has cleared a football
@@ -409,7 +410,7 @@ calendar:
         shall find it much easier to see your point about Manchuria.
       bill: {independence: 8}
       offends: DOM
-      calls:
+      occasions:
         - day: 2012-07-25
           text: >-
             Costa Rica is marking the day on which Nicoya joined it. Managua wants a telegram of condolence from you. The
@@ -429,7 +430,7 @@ calendar:
         Every tanker brings a bill, and we keep them all in a dry place. We owe you eleven years of everything that we grow. A
         debtor cannot volunteer, brother. He can only be collected.
       bill: {office: 14}
-      calls:
+      occasions:
         - day: 2012-11-19
           text: >-
             The Politburo is passing the budget, in which Nicaragua's debt is the largest asset. Managua has planned a bonfire
@@ -450,7 +451,7 @@ calendar:
         We have three harvests in the warehouses, and you have children who have never seen a sweet. All that stands between
         them is one convoy. In business this is called an opportunity.
       bill: {office: 4}
-      calls:
+      occasions:
         - day: 2012-06-25
           text: >-
             A warehouse at Barahona has burst, and the street is ankle-deep in syrup. The opposition is holding its rallies
@@ -472,7 +473,7 @@ calendar:
         You gave a Dominican the corner office, and nothing to sign. We have had generals, and we did not enjoy it. No brigade
         should move, yours included, without a civilian's signature.
       bill: {independence: 16}
-      calls:
+      occasions:
         - day: 2012-10-15
           text: >-
             The secretary general has learnt of a joint landing exercise from his driver. Congress is asking what the Republic
@@ -493,7 +494,7 @@ calendar:
         petrol, you get a convoy back, and only the doctrine is hurt.
       bill: {office: 10, independence: 3}
       offends: CUB
-      calls:
+      occasions:
         - day: 2012-09-10
           text: >-
             A Venezuelan tanker is anchored off Haina with its hoses ready. Santo Domingo asks for the waiver. Cuba, which has
@@ -514,7 +515,7 @@ calendar:
         Congress has a naive question: do the Manchurians want to be Siberian? It could be settled by asking them. We can lend
         you the boxes. They have a slot at the top, and nothing in them to begin with.
       bill: {office: 8, independence: 9}
-      calls:
+      occasions:
         - day: 2012-12-10
           text: >-
             Six Dominican observers have reached Qiqihar, in every garment that they own. They want the electoral roll. The
@@ -535,7 +536,7 @@ calendar:
         not listen to us. It might listen to its electricity.
       bill: {office: 6}
       offends: CUB
-      calls:
+      occasions:
         - day: 2012-05-14
           text: >-
             A Cuban has got eight years for mending a radio so that it received Santo Domingo. His sister is on hunger strike
@@ -555,7 +556,7 @@ calendar:
         You pay us in tractors. They have excellent heaters. We now have one for every nine farmers, and cannot get anybody to
         take them as change. We understand that Yakutia produces something smaller.
       bill: {office: 9, independence: 4}
-      calls:
+      occasions:
         - day: 2012-12-17
           text: >-
             The year's accounts are closing, and the Dominican central bank has sent a man with scales. The tractor works at

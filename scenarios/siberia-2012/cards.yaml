@@ -6,8 +6,8 @@ cards:
   harvest:
     bookmark: the-spare-convoy
     seats: [SIB]
-    comes: 2012-08-13
-    when: "assigned(cuba-oil) > 0"
+    at: 2012-08-13
+    if: "assigned(cuba-oil) > 0"
     place: Abakan
     picture: steppe
     speaker: {office: minister of energy}
@@ -34,8 +34,8 @@ cards:
   hurricane:
     bookmark: the-spare-convoy
     seats: [SIB]
-    comes: 2012-11-05
-    when: "stock_use(dominican-fuel) > 0"
+    at: 2012-11-05
+    if: "stock_use(dominican-fuel) > 0"
     place: Santo Domingo
     picture: pipes
     speaker: {office: foreign minister}
@@ -62,7 +62,7 @@ cards:
   envoy:
     bookmark: the-spare-convoy
     seats: [SIB]
-    comes: 2013-02-11
+    at: 2013-02-11
     place: Qiqihar
     picture: hall
     speaker: {office: foreign minister}
@@ -91,8 +91,7 @@ cards:
     seats: [SIB]
     since: 2012-03-12
     rate: 0.12
-    when: "today < '2013-03-01' and (pledge_owed(third-tanker) or pledge_owed(rails) or pledge_owed(sugar) or lift_free(SIB) < 1)"
-    once: true
+    if: "today < '2013-03-01' and (pledge_owed(third-tanker) or pledge_owed(rails) or pledge_owed(sugar) or lift_free(SIB) < 1)"
     place: Sovetskaya Gavan
     picture: ice
     speaker: {office: minister}
@@ -120,8 +119,7 @@ cards:
     bookmark: the-spare-convoy
     seats: [SIB]
     rate: 0.3
-    when: "today < '2013-08-20' and (pledge_kept(third-tanker) or pledge_kept(rails) or pledge_kept(sugar))"
-    once: true
+    if: "today < '2013-08-20' and (pledge_kept(third-tanker) or pledge_kept(rails) or pledge_kept(sugar))"
     place: Qiqihar
     picture: column
     speaker: {office: commander}
@@ -149,8 +147,7 @@ cards:
     bookmark: the-spare-convoy
     seats: [SIB]
     rate: 0.6
-    when: "today < '2013-08-20' and stock(cuba-fuel) < 2 and stock_use(cuba-fuel) > 0"
-    once: true
+    if: "today < '2013-08-20' and stock(cuba-fuel) < 2 and stock_use(cuba-fuel) > 0"
     place: Nueva Gerona
     picture: night
     speaker: {office: foreign minister}
@@ -178,8 +175,7 @@ cards:
     bookmark: the-spare-convoy
     seats: [SIB]
     rate: 0.25
-    when: "today < '2013-08-20' and (pledge_kept(cuban-general) or pledge_kept(managua-command) or pledge_kept(civilian-command))"
-    once: true
+    if: "today < '2013-08-20' and (pledge_kept(cuban-general) or pledge_kept(managua-command) or pledge_kept(civilian-command))"
     place: Qiqihar
     picture: border
     speaker: {office: commander}
@@ -215,10 +211,9 @@ cards:
     bookmark: the-spare-convoy
     seats: [SIB]
     rate: 0.35
-    when: >-
+    if: >-
       today < '2013-08-20' and (pledge_broken(third-tanker) or pledge_broken(cuban-general) or pledge_broken(juragua) or
       pledge_broken(apology) or pledge_broken(coast-guns) or pledge_broken(only-cuban-sugar))
-    once: true
     place: Irkutsk
     picture: ward
     speaker: {office: minister}
@@ -246,10 +241,9 @@ cards:
     bookmark: the-spare-convoy
     seats: [SIB]
     rate: 0.35
-    when: >-
+    if: >-
       today < '2013-08-20' and (pledge_broken(rails) or pledge_broken(managua-command) or pledge_broken(momotombo) or
       pledge_broken(helicopters) or pledge_broken(nicoya) or pledge_broken(old-debt))
-    once: true
     place: Managua
     picture: harbour
     speaker: {office: foreign minister}
@@ -281,10 +275,9 @@ cards:
     bookmark: the-spare-convoy
     seats: [SIB]
     rate: 0.35
-    when: >-
+    if: >-
       today < '2013-08-20' and (pledge_broken(sugar) or pledge_broken(civilian-command) or pledge_broken(southern-oil) or
       pledge_broken(plebiscite) or pledge_broken(prisoners) or pledge_broken(gold))
-    once: true
     place: Santo Domingo
     picture: hall
     speaker: {office: foreign minister}
@@ -312,8 +305,7 @@ cards:
     bookmark: the-spare-convoy
     seats: [SIB]
     rate: 0.2
-    when: "today < '2013-08-20' and office(me) < 62"
-    once: true
+    if: "today < '2013-08-20' and office(me) < 62"
     place: capital
     picture: office
     speaker: {office: minister}
@@ -352,8 +344,7 @@ cards:
     bookmark: the-spare-convoy
     seats: [SIB]
     rate: 0.3
-    when: "today < '2013-08-20' and fired(australian-stores)"
-    once: true
+    if: "today < '2013-08-20' and fired(australian-stores)"
     place: Sovetskaya Gavan
     picture: ice
     speaker: {office: foreign minister}

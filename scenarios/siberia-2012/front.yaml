@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The war on the Songhua, and how the convoys bear on it. All is invented, and every number is a judgement.
-# Idle convoys fill the depots, which feed more defenders. A vote for troops releases the oil convoys of each ally that has fuel in store.
+# Idle convoys fill the depots, which feed more defenders. A vote for troops releases the oil convoys of each ally that has fuel
+# in store.
 
 stocks:
   depots: {name: "Loads in the Songhua depots", state: SIB, amount: 0, capacity: 32}
@@ -48,7 +49,7 @@ templates:
     do: [{shift: {stock: depots, by: 1}}]
   reserve:
     on: {what: crisis_opened, crisis: songhua-2013}
-    requires: "stock(depots) >= loads"
+    if: "stock(depots) >= loads"
     do: [{enlist: {of: songhua-2013, men: 1500}}]
   blackout:
     when: "stock(tank) < 1 and stock_use(tank) > 0 and not fired(songhua-2013)"
@@ -56,15 +57,15 @@ templates:
     cooldown: 180
     do: [{shift: {stance: [it, SIB], by: -1.5}}, {shift: {readiness: it, by: -0.15}}, {shift: {office: SIB, by: -4}}]
   release:
-    on: {what: vote_passed, crisis: songhua-2013, instrument: collective_defence}
-    requires: "stock(tank) >= 2 and supply(oil) > 0"
+    on: {what: vote_passed, crisis: songhua-2013, measure: defence}
+    if: "stock(tank) >= 2 and supply(oil) > 0"
     do: [{set: {supply: oil, to: 0}}]
   # Released ships in the Caribbean load the brigades. Those in home waters turn for the Amur.
   # It follows the vote and not the release, because forecasts of the war see hooks but no `after`.
   upriver:
-    on: {what: vote_passed, crisis: songhua-2013, instrument: collective_defence}
+    on: {what: vote_passed, crisis: songhua-2013, measure: defence}
     delay: 3
-    requires: "fired(released) and crisis_open(songhua-2013)"
+    if: "fired(released) and crisis_open(songhua-2013)"
     do: [{enlist: {of: songhua-2013, men: carried}}]
 
 events:
@@ -146,7 +147,7 @@ events:
     title: "The spare convoy brings the Pacific marines up the Amur"
     narrative: "Siberia's spare convoy carried marines up the Amur"
     on: {what: crisis_opened, crisis: songhua-2013}
-    requires: "lift_free(SIB) >= 1"
+    if: "lift_free(SIB) >= 1"
     do: [{enlist: {of: songhua-2013, men: 1500}}]
 
   cuba-releases:

@@ -25,11 +25,11 @@ remove:
   - bases.garrison-rivas
   - bases.limon-station
   - supplies.rivas-stores
-  - states.SIB.objectives
-  - states.CUB.objectives
-  - states.DOM.objectives
-  - states.NIC.objectives
-  - states.CRI.objectives
+  - states.SIB.goals
+  - states.CUB.goals
+  - states.DOM.goals
+  - states.NIC.goals
+  - states.CRI.goals
 include: [front.yaml, calendar.yaml, cards.yaml]
 
 organisations:
@@ -80,40 +80,40 @@ bookmarks:
     day: 2012-01-16
     until: 2014-02-28
     title: "The Spare Convoy"
-    line: "You keep their lights on. Will they give the ships back?"
-    story: >-
+    summary: "You keep their lights on. Will they give the ships back?"
+    briefing: >-
       The Emperor wants Manchuria back, and only ships can feed that front. Four of your convoys carry oil to three allies, a
       fifth supplies their veterans, and each wants the sixth. Each can veto, and Brazil's South American Confederation is
       courting them.
-    scene: ice
-    heat: 2
-    more: false
+    picture: ice
+    difficulty: middling
+    generic_cards: false
     places:
       Sovetskaya Gavan: [140.29, 48.97]
     seats:
       SIB:
-        line: "Three allies, six convoys and one river to hold."
+        summary: "Three allies, six convoys and one river to hold."
         office: president
-        aims:
+        goals:
           security:
             title: "Security"
             text: "How little of Manchuria, and of its army, the war costs."
             score: "security(SIB) / 100"
-            day: 2014-02-28
+            at: 2014-02-28
             won: "The Emperor has not got the province that he came for."
             lost: "Manchuria has paid for this war, in land or in lives."
           office:
             title: "Office"
             text: "What is left of your support in the Politburo."
             score: "office(SIB) / 100"
-            day: 2014-02-28
+            at: 2014-02-28
             won: "Of the eleven hands in the Politburo, you can still count on six."
             lost: "The Politburo has begun to ask after your health."
           independence:
             title: "Independence"
             text: "How little you have signed away."
             score: "independence(SIB) / 100"
-            day: 2014-02-28
+            at: 2014-02-28
             won: "Orders still travel from Krasnoyarsk outwards."
             lost: "The heir of a superpower now waits for answers in Spanish."
 
@@ -121,19 +121,19 @@ endings:
   own-strength:
     title: "By Our Own Ships"
     narrative: "Siberia still held most of Manchuria, without any troops from its allies."
-    condition: 'security(SIB) >= 50 and granted(songhua-2013) < "peacekeepers"'
+    if: 'security(SIB) >= 50 and granted(songhua-2013) < "peacekeepers"'
     text: "Most of Manchuria is still yours, and the council had no part in that. The Politburo asks to see the oil bill again."
   palm-on-the-songhua:
     title: "Cedar and Palm"
     narrative: "The council voted to defend Manchuria, most of which Siberia still held."
-    condition: "security(SIB) >= 50 and office(SIB) >= 50 and independence(SIB) >= 50"
+    if: "security(SIB) >= 50 and office(SIB) >= 50 and independence(SIB) >= 50"
     text: >-
       The council voted to defend a river that most of its members had to look up, and the Emperor has not got his province. You
       still have the Politburo, and the last word.
   tail-wags:
     title: "Governed from the Tropics"
     narrative: "Siberia still held most of Manchuria, but had signed much of its freedom away to its allies."
-    condition: "security(SIB) >= 50 and independence(SIB) < 50"
+    if: "security(SIB) >= 50 and independence(SIB) < 50"
     text: >-
       The Emperor has not got his province. To get the vote you signed so much that Siberia is now the alliance's largest
       dependency.
@@ -141,21 +141,21 @@ endings:
     title: "A Dacha on the Mana"
     narrative: >-
       Siberia still held most of Manchuria, but the price of the allies' votes had turned the Politburo against its leader.
-    condition: "security(SIB) >= 50"
+    if: "security(SIB) >= 50"
     text: >-
       The Emperor has not got his province. The Politburo has added up what the Caribbean charged for it, and is having a dacha
       aired for you.
   thirty-five-days:
     title: "An Ocean Too Wide"
     narrative: "The council voted troops, but the war still cost Manchuria dearly."
-    condition: 'granted(songhua-2013) >= "peacekeepers"'
+    if: 'granted(songhua-2013) >= "peacekeepers"'
     text: >-
       The council voted troops, and Manchuria has still paid dearly. The allies were willing. They were also on the other side
       of the world.
   lights-on:
     title: "One-Way Traffic"
     narrative: "Siberia called on the allies that it had kept supplied, and they released neither ships nor troops."
-    condition: "flag(appealed)"
+    if: "flag(appealed)"
     text: "You called, and the council released no ship and no soldier. The refugees from the Songhua have learnt where Cuba is."
   too-proud:
     title: "Too Proud to Ask"
@@ -172,5 +172,5 @@ measures:
 
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
-  troops_matter: {mean: "security(SIB)", given: 'granted(songhua-2013) >= "peacekeepers"', at_least: 65}
-  alone_is_costly: {mean: "security(SIB)", given: 'granted(songhua-2013) < "peacekeepers"', at_most: 40}
+  troops_matter: {mean: "security(SIB)", if: 'granted(songhua-2013) >= "peacekeepers"', at_least: 65}
+  alone_is_costly: {mean: "security(SIB)", if: 'granted(songhua-2013) < "peacekeepers"', at_most: 40}

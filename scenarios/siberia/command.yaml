@@ -8,14 +8,14 @@ clauses:
   command-clause:
     organisation: CSTO
     title: "Command of the joint force"
-    condition: "fired(command)"
+    if: "fired(command)"
     initiative: 0.1
     levels:
       national:
         title: "each member commands its own troops"
       cuban:
         title: "a Cuban general commands the joint force"
-        condition: "member(CUB, CSTO)"
+        if: "member(CUB, CSTO)"
         interests:   # a staff nearby is worth having, unless it is a rival's
           CUB: 5
           SIB: "3 * affinity(SIB, CUB) - lift_free(SIB) / 2"
@@ -23,7 +23,7 @@ clauses:
           others: "3 * affinity(me, CUB) - 1"
       siberian:
         title: "a Siberian staff commands the joint force, without a veto on troops"
-        condition: "member(SIB, CSTO) and not flag(subsidies-ended) and not fired(siberian-general)"
+        if: "member(SIB, CSTO) and not flag(subsidies-ended) and not fired(siberian-general)"
         interests:   # the allies give up their veto as far as they depend on Siberia
           SIB: "1.5 + lift_free(SIB)"
           others: "2 * dependence(me, SIB) - 1"

@@ -4,7 +4,8 @@
 facts:
   alliance:
     condition: "in_force(CSTO) and members(CSTO) >= 2"
-    wording: [the alliance, the allies, your allies, "Nicaragua's allies", the organisation, the joint force, the rapid reaction force]
+    wording:
+      [the alliance, the allies, your allies, "Nicaragua's allies", the organisation, the joint force, the rapid reaction force]
     except: [the draft, The drafters, The treaty is on the table, wants the treaty to cover]
   outsider:
     condition: "not member(me, CSTO) and status(me, CSTO) != 'signatory' and status(me, CSTO) != 'applicant'"

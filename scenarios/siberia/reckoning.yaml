@@ -7,28 +7,30 @@ events:
   managua-price:
     title: "Nicaragua asks what the treaty is still worth"
     at: 2012-07-16
-    requires: "fact(alliance) and member(SIB, CSTO) and member(NIC, CSTO) and not flag(rebels-govern) and not flag(manchuria-lost)"
+    if: "fact(alliance) and member(SIB, CSTO) and member(NIC, CSTO) and not flag(rebels-govern) and not flag(manchuria-lost)"
     do:
       - choice:
           state: SIB
           picture: jungle
           title: "Managua's price"
           presumes: "fact(alliance) and member(NIC, CSTO)"
-          text: "The Confederation offers to guarantee Nicaragua's southern border if it turns neutral. Managua would stay for two brigades, or for oil that it can sell for arms. The only brigades to spare face the Emperor on the Songhua."
+          text: >-
+            The Confederation offers to guarantee Nicaragua's southern border if it turns neutral. Managua would stay for two
+            brigades, or for oil that it can sell for arms. The only brigades to spare face the Emperor on the Songhua.
           days: 14
           options:
             railway:
               title: "Remind it who sends the rails"
               narrative: "{leader} kept Nicaragua from turning neutral by threatening to stop the rails for its railway"
               text: "Nicaragua stays, and resents it."
-              condition: "flag(railway-siberian) and not flag(railway-open)"
+              if: "flag(railway-siberian) and not flag(railway-open)"
               weight: 8
               do: [{shift: {grievance: [NIC, SIB], by: 0.1}}]
             oil:
               title: "Promise another oil convoy"
               narrative: "{leader} kept Nicaragua from turning neutral with the promise of an extra oil convoy for a year"
               text: "For a year. Nicaragua will count the tankers."
-              condition: "supply(nicaragua-oil) >= 1"
+              if: "supply(nicaragua-oil) >= 1"
               weight: "2 + 2 * lift_free(SIB)"
               do: [{shift: {supply: nicaragua-oil, by: 1}}, {shift: {variable: politburo, by: -6}}]
             brigades:
@@ -46,22 +48,26 @@ events:
   managua-paid:
     after: managua-price
     delay: 365
-    requires: "chosen(managua-price) == 'oil' and supply(nicaragua-oil) >= 2"
+    if: "chosen(managua-price) == 'oil' and supply(nicaragua-oil) >= 2"
     do: [{shift: {supply: nicaragua-oil, by: -1}}]
   managua-decides:
     title: "Nicaragua weighs the Confederation's guarantee"
-    when: "member(NIC, CSTO) and (chosen(managua-price) == 'refuse' or days_since(managua-paid) < 7 and shipped(nicaragua-oil) < 1.3)"
+    when: >-
+      member(NIC, CSTO) and (chosen(managua-price) == 'refuse' or days_since(managua-paid) < 7 and shipped(nicaragua-oil) < 1.3)
     do:
       - choice:
           state: NIC
           title: "A guarantee from next door"
           presumes: "fact(alliance)"
-          text: "Krasnoyarsk has not paid your price. The Confederation's offer stands: its oil and its word for your border, if you leave the alliance and send the Siberians home."
+          text: >-
+            Krasnoyarsk has not paid your price. The Confederation's offer stands: its oil and its word for your border, if you
+            leave the alliance and send the Siberians home.
           days: 14
           options:
             neutral:
               title: "Turn neutral"
-              narrative: "Nicaragua, disappointed in Siberia, turned neutral in return for South American oil and a guarantee of its border"
+              narrative: >-
+                Nicaragua, disappointed in Siberia, turned neutral in return for South American oil and a guarantee of its border
               text: "Siberia's soldiers, oil and rails all stop."
               weight: "1 + 6 * grievance_with(NIC, CSTO)"
               do:
@@ -84,19 +90,23 @@ events:
     title: "Engineers give Cuba's pre-war turbines one more year"
     narrative: "engineers warned that Cuba's pre-war turbines would last only one more year"
     at: 2012-01-09
-    do: [message: {text: "The turbines at Cienfuegos will fail within a year. Only full tanks and a thrifty island can bridge the repairs."}]
+    do:
+      - message:
+          text: "The turbines at Cienfuegos will fail within a year. Only full tanks and a thrifty island can bridge the repairs."
   turbines-fail:
     title: "The turbines at Cienfuegos fail"
     after: turbines-crack
     delay: 330
-    requires: "stock_use(cuba-fuel) > 0 and not flag(cuba-opened) and not overthrown(CUB)"
+    if: "stock_use(cuba-fuel) > 0 and not flag(cuba-opened) and not overthrown(CUB)"
     do:
       - choice:
           state: CUB
           picture: night
           title: "The turbines stop"
           presumes: "fact(one-party)"
-          text: "Repairs will take half a year, and the army's generators burn far more oil. The Confederation has new turbines on the quay, for any country that allows an opposition."
+          text: >-
+            Repairs will take half a year, and the army's generators burn far more oil. The Confederation has new turbines on the
+            quay, for any country that allows an opposition.
           days: 14
           options:
             generators:
@@ -110,33 +120,42 @@ events:
               narrative: "Cuba legalised other parties in return for South American turbines"
               text: "The lights stay on. One-party rule ends."
               weight: "max(0.2, 0.4 + affinity(CUB, BRA))"
-              do: [{set: {flag: cuba-opened, to: true}}, {shift: {legitimacy: CUB, by: 0.1}}, {shift: {affinity: [CUB, BRA], by: 0.2, lasting: true}}, {shift: {affinity: [CUB, SIB], by: -0.15}}]
+              do:
+                - {set: {flag: cuba-opened, to: true}}
+                - {shift: {legitimacy: CUB, by: 0.1}}
+                - {shift: {affinity: [CUB, BRA], by: 0.2, lasting: true}}
+                - {shift: {affinity: [CUB, SIB], by: -0.15}}
             brigades:
               title: "Burn the brigades' fuel"
               narrative: "Cuba kept its lights on with the fuel of the brigades at Nueva Gerona, and lost their command"
               text: "The lights stay on. Cuba loses the command."
-              condition: "variable(command-clause) == 1"
+              if: "variable(command-clause) == 1"
               weight: 0.4
-              do: [{set: {variable: command-clause, to: 0}}, {shift: {interoperability: CSTO, by: -0.08}}, {shift: {grievance: [SIB, CUB], by: 0.15}}]
+              do:
+                - {set: {variable: command-clause, to: 0}}
+                - {shift: {interoperability: CSTO, by: -0.08}}
+                - {shift: {grievance: [SIB, CUB], by: 0.15}}
   turbines-repaired:
     title: "The turbines at Cienfuegos turn again"
     in_article: false
     after: turbines-fail
     delay: 182
-    requires: "chosen(turbines-fail) == 'generators' and stock_use(cuba-fuel) > 1.5"
+    if: "chosen(turbines-fail) == 'generators' and stock_use(cuba-fuel) > 1.5"
     do: [{shift: {stock_use: cuba-fuel, by: -1.5}}]
   santiago-crowds:
     title: "Crowds fill the waterfront of Santiago de Cuba"
     after: turbines-fail
     delay: 280
-    requires: "fact(one-party) and stock_use(cuba-fuel) > 0 and not fired(cuban-congress)"
+    if: "fact(one-party) and stock_use(cuba-fuel) > 0 and not fired(cuban-congress)"
     do:
       - choice:
           state: CUB
           picture: bay
           title: "The waterfront at Santiago"
           presumes: "fact(one-party)"
-          text: "The buses and fishing boats gave up their fuel while the turbines were down, and never got it back. The crowd wants diesel, a vote or a way out. The nearest coast with work is Dominican."
+          text: >-
+            The buses and fishing boats gave up their fuel while the turbines were down, and never got it back. The crowd wants
+            diesel, a vote or a way out. The nearest coast with work is Dominican.
           days: 14
           options:
             diesel:
@@ -161,13 +180,15 @@ events:
     title: "The rafts cost Cuba its command"
     narrative: "the outcry over the rafts forced the Cuban commander of the brigades to resign"
     on: {what: option_chosen, crisis: santiago-crowds}
-    requires: "chosen(santiago-crowds) == 'rafts' and variable(command-clause) == 1"
+    if: "chosen(santiago-crowds) == 'rafts' and variable(command-clause) == 1"
     do: [{set: {variable: command-clause, to: 0}}]
 
   secretary-challenged:
     title: "Krasnoyarsk asks what the secretary general's country has given"
     hazard: 6
-    when: "year >= 2013 and fact(alliance) and member(SIB, CSTO) and member(DOM, CSTO) and heads(DOM, CSTO) and (stock_use(dominican-fuel) == 0 or soldiers_lost(DOM) < 1)"
+    when: >-
+      year >= 2013 and fact(alliance) and member(SIB, CSTO) and member(DOM, CSTO) and heads(DOM, CSTO) and
+      (stock_use(dominican-fuel) == 0 or soldiers_lost(DOM) < 1)
     once: false
     cooldown: 1400
     do:
@@ -176,23 +197,29 @@ events:
           picture: hall
           title: "Whose secretary general?"
           presumes: "fact(alliance)"
-          text: "A Dominican signs the orders that send other people's sons and oil across the ocean. The Politburo says that the office belongs to those who make the sacrifices, and wants it back."
+          text: >-
+            A Dominican signs the orders that send other people's sons and oil across the ocean. The Politburo says that the
+            office belongs to those who make the sacrifices, and wants it back.
           days: 14
           options:
             favours:
               title: "Call in your favours"
               narrative: "the Dominican Republic called in its favours to keep the post of secretary general"
               text: "You keep the office, and nobody owes you anything."
-              condition: "debt(SIB, DOM) + debt(CUB, DOM) + debt(NIC, DOM) >= 0.75"
+              if: "debt(SIB, DOM) + debt(CUB, DOM) + debt(NIC, DOM) >= 0.75"
               weight: 3
               do: [{set: {debt: [SIB, DOM], to: 0}}, {set: {debt: [CUB, DOM], to: 0}}, {set: {debt: [NIC, DOM], to: 0}}]
             cancel:
               title: "Cancel the southern contract"
               narrative: "the Dominican Republic gave up southern oil to keep the post of secretary general"
               text: "You keep the office, and queue for Siberian oil again."
-              condition: "stock_use(dominican-fuel) == 0 and not flag(subsidies-ended)"
+              if: "stock_use(dominican-fuel) == 0 and not flag(subsidies-ended)"
               weight: "affinity(DOM, SIB)"
-              do: [{set: {stock_use: dominican-fuel, to: 1}}, {set: {supply: dominican-oil, to: 1}}, {shift: {dependence: [DOM, BRA], by: -0.2, lasting: true}}, {shift: {dependence: [DOM, SIB], by: 0.2, lasting: true}}]
+              do:
+                - {set: {stock_use: dominican-fuel, to: 1}}
+                - {set: {supply: dominican-oil, to: 1}}
+                - {shift: {dependence: [DOM, BRA], by: -0.2, lasting: true}}
+                - {shift: {dependence: [DOM, SIB], by: 0.2, lasting: true}}
             resign:
               title: "Hand the office to Siberia"
               narrative: "the Dominican secretary general gave way to a Siberian"
@@ -208,21 +235,23 @@ events:
   haina-seized:
     title: "Pirates seize the oil terminal at Haina"
     at: 2013-10-07
-    requires: "fact(alliance) and member(DOM, CSTO)"
+    if: "fact(alliance) and member(DOM, CSTO)"
     do:
       - choice:
           state: DOM
           picture: bay
           title: "Pirates at Haina"
           presumes: "fact(alliance) and member(DOM, CSTO)"
-          text: "Men from the Florida Keys hold your oil terminal. Only the veterans of your peacekeeping company could starve them out, if Congress has brought them home. Conscripts would have to storm the place. Any foreign help has a price."
+          text: >-
+            Men from the Florida Keys hold your oil terminal. Only the veterans of your peacekeeping company could starve them
+            out, if Congress has brought them home. Conscripts would have to storm the place. Any foreign help has a price.
           days: 14
           options:
             siege:
               title: "Starve them out"
               narrative: "Dominican troops starved out the pirates who had seized the oil terminal at Haina"
               text: "The veterans whom you brought home do it without a shot."
-              condition: "not formed(dominican-company)"
+              if: "not formed(dominican-company)"
               weight: 4
             storm:
               title: "Send in the conscripts"
@@ -230,12 +259,22 @@ events:
               text: "You owe nobody. Expect soldiers to die."
               weight: "1 + readiness(DOM)"
               do:
-                - crisis: {kind: insurgency, target: DOM, aim: raid, intensity: 0.45, external: 0.6, clarity: 0.8, men: 600, holders: 1500, fire: 1.0, places: {haina: {kind: port, name: "Haina", at: [-70.02, 18.42], status: contested}}}
+                - crisis:
+                    kind: insurgency
+                    target: DOM
+                    aim: raid
+                    intensity: 0.45
+                    external: 0.6
+                    clarity: 0.8
+                    men: 600
+                    holders: 1500
+                    fire: 1.0
+                    places: {haina: {kind: port, name: "Haina", at: [-70.02, 18.42], status: contested}}
             cubans:
               title: "Ask for Cuban marines"
               narrative: "Cuban marines cleared the pirates from Haina, and Cuba took the post of secretary general as its reward"
               text: "Cuba's price is the post of secretary general."
-              condition: "heads(DOM, CSTO) and member(CUB, CSTO)"
+              if: "heads(DOM, CSTO) and member(CUB, CSTO)"
               weight: "max(0, affinity(DOM, CUB))"
               do: [{office: {organisation: CSTO, office: secretary, to: CUB}}]
             south:
@@ -247,7 +286,11 @@ events:
 
   arenal-seized:
     title: "Raiders from Nicoya seize the Arenal dam"
-    hazard: {per_year: 2, if: "year >= 2011 and year <= 2014 and present(NCY) and variable(nicoya-trust) < 4 and not flag(nicoya-recognised) and not member(CRI, CSTO) and not base_open(limon-station) and troops_hosted(CRI) == 0"}
+    hazard:
+      per_year: 2
+      if: >-
+        year >= 2011 and year <= 2014 and present(NCY) and variable(nicoya-trust) < 4 and not flag(nicoya-recognised) and not
+        member(CRI, CSTO) and not base_open(limon-station) and troops_hosted(CRI) == 0
     once: false
     cooldown: 365
     do:
@@ -256,43 +299,66 @@ events:
           picture: jungle
           title: "The hand on the sluice"
           presumes: "fact(free-nicoya)"
-          text: "Two hundred men hold the dam that lights San José, and want to be paid for leaving. You have police, not an army. The Confederation's marines could come tomorrow, and would stay."
+          text: >-
+            Two hundred men hold the dam that lights San José, and want to be paid for leaving. You have police, not an army. The
+            Confederation's marines could come tomorrow, and would stay.
           days: 14
           options:
-            marines: {title: "Call in southern marines", narrative: "Costa Rica called in South American marines to retake the Arenal dam, and gave them a station at Limón", text: "The dam is safe. Foreign troops stay at Limón.", weight: "max(0.1, affinity(CRI, BRA))", do: [{base: {base: limon-station, state: open}}, {shift: {stability: CRI, by: 0.05}}, {shift: {variable: nicoya-trust, by: -1}}]}
-            storm: {title: "Send the police in", narrative: "Costa Rican police stormed the Arenal dam, and killed many of the raiders", text: "Nicoya will not forgive its dead.", weight: "stability(CRI) / 2", do: [{shift: {variable: nicoya-trust, by: -2}}, {shift: {legitimacy: CRI, by: 0.03}}]}
-            ransom: {title: "Pay them to leave", narrative: "Costa Rica paid raiders from Nicoya to leave the Arenal dam", text: "They will be back, unless Nicoya comes to trust you.", weight: 1.5, do: [{shift: {legitimacy: CRI, by: -0.06}}]}
+            marines:
+              title: "Call in southern marines"
+              narrative: "Costa Rica called in South American marines to retake the Arenal dam, and gave them a station at Limón"
+              text: "The dam is safe. Foreign troops stay at Limón."
+              weight: "max(0.1, affinity(CRI, BRA))"
+              do:
+                [{base: {base: limon-station, state: open}}, {shift: {stability: CRI, by: 0.05}},
+                 {shift: {variable: nicoya-trust, by: -1}}]
+            storm:
+              title: "Send the police in"
+              narrative: "Costa Rican police stormed the Arenal dam, and killed many of the raiders"
+              text: "Nicoya will not forgive its dead."
+              weight: "stability(CRI) / 2"
+              do: [{shift: {variable: nicoya-trust, by: -2}}, {shift: {legitimacy: CRI, by: 0.03}}]
+            ransom:
+              title: "Pay them to leave"
+              narrative: "Costa Rica paid raiders from Nicoya to leave the Arenal dam"
+              text: "They will be back, unless Nicoya comes to trust you."
+              weight: 1.5
+              do: [{shift: {legitimacy: CRI, by: -0.06}}]
 
   coffee-rust:
     title: "Leaf rust ruins Costa Rica's coffee"
     narrative: "leaf rust ruined the coffee harvest with which Costa Rica paid its debts"
     at: 2012-10-15
-    do: [message: {text: "Costa Rica's loans fall due in a year. Only a popular government will be able to repay them without a patron."}]
+    do:
+      - message:
+          text: "Costa Rica's loans fall due in a year. Only a popular government will be able to repay them without a patron."
   coffee-debt:
     title: "Costa Rica's loans fall due"
     after: coffee-rust
     delay: 350
-    requires: "not member(CRI, SAC) and not member(CRI, CSTO)"
+    if: "not member(CRI, SAC) and not member(CRI, CSTO)"
     do:
       - choice:
           state: CRI
           picture: office
           title: "The price of neutrality"
-          text: "There is no coffee to pay the banks in São Paulo. Either bloc would settle the debts of a member. The Assembly will vote a levy only for a president whom the country still trusts."
+          text: >-
+            There is no coffee to pay the banks in São Paulo. Either bloc would settle the debts of a member. The Assembly will
+            vote a levy only for a president whom the country still trusts.
           days: 14
           options:
             levy:
               title: "Ask the country to pay"
               narrative: "Costa Rica repaid its debts with a levy on its own citizens, and stayed neutral"
               text: "You owe nobody, and spend the trust that you have earned."
-              condition: "legitimacy(CRI) >= 0.6"
+              if: "legitimacy(CRI) >= 0.6"
               weight: 6
               do: [{shift: {legitimacy: CRI, by: -0.1}}]
             lease:
               title: "Lease Limón to the creditors"
               narrative: "Costa Rica settled its debts by leasing a naval station at Limón to the South American Confederation"
               text: "You join nobody. Foreign troops stay at Limón."
-              condition: "not base_open(limon-station)"
+              if: "not base_open(limon-station)"
               weight: 3
               do: [{base: {base: limon-station, state: open}}]
             south:
@@ -305,6 +371,6 @@ events:
               title: "Join Siberia"
               narrative: "Costa Rica signed Siberia's treaty in return for the gold to pay its debts"
               text: "Siberian gold pays the banks. Your neutrality is gone."
-              condition: "fact(alliance) and member(SIB, CSTO)"
+              if: "fact(alliance) and member(SIB, CSTO)"
               weight: "max(0, affinity(CRI, SIB))"
               do: [{sign: {organisation: CSTO, states: [CRI]}}, {shift: {dependence: [CRI, SIB], by: 0.3, lasting: true}}]

@@ -7,7 +7,15 @@ events:
     title: "Shots from Foyle across the sound"
     narrative: "Foyle fired on Valden across the sound"
     at: 2000-10-09
-    crisis: {kind: border_clash, target: VAL, aggressor: FOY, intensity: 0.35, external: 1.0, clarity: 0.8, until: 2000-10-27, ends: settled}
+    crisis:
+      kind: border_clash
+      target: VAL
+      aggressor: FOY
+      intensity: 0.35
+      external: 1.0
+      clarity: 0.8
+      until: 2000-10-27
+      ends: settled
 
   costerra-earthquake:
     title: "Earthquake in Costerra"
@@ -73,17 +81,24 @@ events:
     decider: FOY
     do:
       - crisis: {kind: aggression, target: VAL, aggressor: FOY, intensity: 0.75, external: 1.0, clarity: 0.95, decay: 0.03}
-      - message: {text: "Before dawn Foyle's army crosses the sound. An attack on one is an attack on all: now you will see what your year was worth."}
+      - message:
+          text: >-
+            Before dawn Foyle's army crosses the sound. An attack on one is an attack on all: now you will see what your year was
+            worth.
 
   no-examination:
     title: "The attack that did not come"
     narrative: "Foyle withdrew its divisions from the shore without a shot"
     at: 2001-07-16
-    requires: "not fired(examination)"
+    if: "not fired(examination)"
     do: [message: {text: "Foyle's divisions leave the shore again. What the Compact is worth was seen, and nobody fired a shot."}]
 
   doubt-at-home:
     title: "Voices at home"
     narrative: "people in Valden began to ask what the Compact was for"
     when: "opinion(VAL, COMPACT) < 0.45"
-    do: [message: {text: "In the squares of Valdenport people ask what the Compact is for. Opinion follows how appeals were answered, yours most of all."}]
+    do:
+      - message:
+          text: >-
+            In the squares of Valdenport people ask what the Compact is for. Opinion follows how appeals were answered, yours most
+            of all.

@@ -6,21 +6,24 @@ bookmarks:
     day: 2000-11-01
     until: 2000-12-31
     title: "A Favour for a Favour"
-    line: "Two months, three goals and a treaty."
-    story: "You govern Valden. Foyle, across the sound, is arming rebels in your valleys. Your allies in the Compact can send troops, but any one of them can block it. Brenna is strong, Costerra is poor and friendly with Foyle, and Dunmark keeps its distance."
-    scene: night
-    heat: 1
-    more: false
+    summary: "Two months, three goals and a treaty."
+    briefing: >-
+      You govern Valden. Foyle, across the sound, is arming rebels in your valleys. Your allies in the Compact can send troops,
+      but any one of them can block it. Brenna is strong, Costerra is poor and friendly with Foyle, and Dunmark keeps its
+      distance.
+    picture: night
+    difficulty: easy
+    generic_cards: false
     seats:
       VAL:
-        line: "You will need your allies, and they will need you."
+        summary: "You will need your allies, and they will need you."
         office: president
-        aims:
+        goals:
           help:
             title: "The Compact sends its best troops"
             text: "The council grants Valden the rapid reaction force against armed bands."
-            condition: 'granted(valley-bands) >= "rapid_reaction_force"'
-            day: 2000-11-30
+            condition: 'granted(valley-bands) >= "force"'
+            at: 2000-11-30
             won: "The council granted you the rapid reaction force. Nobody used the veto."
             lost: "The council did not grant you the rapid reaction force."
             headline: "The treaty held"
@@ -29,14 +32,14 @@ bookmarks:
             title: "Hold Upper Vale"
             text: "Upper Vale is held, and the government has not been overthrown."
             condition: place_held(upper-vale) and not overthrown(VAL)
-            day: 2000-12-31
+            at: 2000-12-31
             won: "Your government ends the year in control of Upper Vale."
             lost: "Your government ends the year without control of Upper Vale."
           word:
             title: "Give your word and keep it"
             text: "Valden has kept at least one promise to another state, and has broken none."
             condition: promises_kept(VAL) >= 1 and promises_broken(VAL) == 0
-            day: 2000-12-31
+            at: 2000-12-31
             won: "You did what you had promised. Your allies will remember it."
             lost: "Your allies have not seen that they can rely on your word."
 
@@ -44,26 +47,27 @@ cards:
   half-a-town:
     bookmark: first-quarter
     seats: [VAL]
-    calls: trust
-    when: crisis_open(costerra-earthquake)
+    meter: trust
+    if: crisis_open(costerra-earthquake)
     opens: true
-    once: true
     place: Monte Verro
     speaker: {office: ambassador, of: COS}
     title: "Earthquake in Costerra"
-    text: "An earthquake has left half of Monte Verro homeless, and Costerra asks for your help. Foyle is courting it too. Costerra can veto any troops that you may need, and it will not act against a close friend."
+    text: >-
+      An earthquake has left half of Monte Verro homeless, and Costerra asks for your help. Foyle is courting it too. Costerra can
+      veto any troops that you may need, and it will not act against a close friend.
     stake: "Costerra's vote when you need it"
     answers:
       home:
         title: "Say that Valden comes first"
-        act: home
+        icon: home
         works:
           says: "Your government is more popular. Costerra turns to Foyle."
           narrative: "{leader} refused relief to Costerra after its earthquake"
           do: [{shift: {legitimacy: VAL, by: 0.04}}, {shift: {affinity: [COS, FOY], by: 0.25}}]
       relief:
         title: "Pay for tents and medicine"
-        act: money
+        icon: money
         costs: {treasury: 1}
         works:
           says: "Your relief has reached Monte Verro. Costerra depends less on Foyle's friendship."
@@ -76,24 +80,25 @@ cards:
   new-boots:
     bookmark: first-quarter
     seats: [VAL]
-    calls: threat
-    when: not fired(valley-bands)
+    meter: threat
+    if: not fired(valley-bands)
     opens: true
-    once: true
     place: Upper Vale
     speaker: {office: chief of staff}
     title: "Strangers in Upper Vale"
-    text: "Agents from Foyle are recruiting in Upper Vale, where the government is unpopular. The General Staff expects a raid within weeks. You can prepare the army, or try to win the valley over."
+    text: >-
+      Agents from Foyle are recruiting in Upper Vale, where the government is unpopular. The General Staff expects a raid within
+      weeks. You can prepare the army, or try to win the valley over.
     stake: "Readiness or public support"
     answers:
       army:
         title: "Spend on the army's readiness"
-        act: arms
+        icon: arms
         order: {kind: budget, value: 2}
         works: {says: "The army has its money and is better prepared."}
       valley:
         title: "Repair the valley's roads"
-        act: home
+        icon: home
         costs: {treasury: 2}
         days: 7
         works:

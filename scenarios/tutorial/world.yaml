@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Invented lands. Every number here is a judgement: chosen so that on each occasion there is something to decide. Capitals are those of the lands
+# Invented lands. Every number here is a judgement: chosen so that on each occasion there is something to decide. Capitals are
+# those of the lands
 # whose place on the map they take.
 
 states:
@@ -7,7 +8,7 @@ states:
   BRE:
     name: "Brenna"
     flag: {bands: [dark-blue, white, gold]}
-    capital: {name: "Brennhold", latitude: 59.33, longitude: 18.07}
+    capital: {name: "Brennhold", at: [18.07, 59.33]}
     towns:
       kaldvik: {name: "Kaldvik", at: [17.6, 59.9]}
       ostrand: {name: "Ostrand", at: [16.5, 58.6]}
@@ -24,7 +25,7 @@ states:
   VAL:
     name: "Valden"
     flag: {bands: [green, white, green], upright: true}
-    capital: {name: "Valdenport", latitude: 60.17, longitude: 24.94}
+    capital: {name: "Valdenport", at: [24.94, 60.17]}
     towns:
       rivermouth: {name: "Rivermouth", at: [25.7, 60.5]}
       the-valleys: {name: "Upper Vale", at: [27.0, 61.1]}
@@ -41,7 +42,7 @@ states:
   COS:
     name: "Costerra"
     flag: {bands: [orange, white, light-blue]}
-    capital: {name: "Costa Alta", latitude: 59.91, longitude: 10.75}
+    capital: {name: "Costa Alta", at: [10.75, 59.91]}
     towns:
       monte-verro: {name: "Monte Verro", at: [9.6, 60.8]}
       porto-sal: {name: "Porto Sal", at: [10.2, 59.1]}
@@ -57,7 +58,7 @@ states:
   DUN:
     name: "Dunmark"
     flag: {bands: [black, yellow]}
-    capital: {name: "Dunhaven", latitude: 55.71, longitude: 21.13}
+    capital: {name: "Dunhaven", at: [21.13, 55.71]}
     neighbours: [ESK]
     population: 7000000
     gdp: 30000000000
@@ -70,7 +71,7 @@ states:
   ESK:
     name: "Eskaria"
     flag: {bands: [dark-red, white, white, dark-red]}
-    capital: {name: "Eskar", latitude: 56.95, longitude: 24.11}
+    capital: {name: "Eskar", at: [24.11, 56.95]}
     neighbours: [DUN, FOY]
     population: 4000000
     gdp: 10000000000
@@ -83,7 +84,7 @@ states:
   FOY:
     name: "Foyle"
     flag: {bands: [violet, yellow, violet], upright: true}
-    capital: {name: "Foylegrad", latitude: 59.4, longitude: 24.8}
+    capital: {name: "Foylegrad", at: [24.8, 59.4]}
     towns:
       drazhno: {name: "Drazhno", at: [26.7, 58.4]}
       velgrad: {name: "Velgrad", at: [24.6, 58.4]}
@@ -134,10 +135,24 @@ organisations:
       COS: {dues_share: 0.1, signed_force: true}
       DUN: {status: frozen, dues_share: 0.2, grievance: 0.6}
     charter:
-      articles: # where the Compact says what: it is shown beside each ruling
-        {peace: Compact 1, other_alliances: Compact 1, consultation: Compact 2, attack: Compact 3, abroad: Compact 4, foreign_base: Compact 5,
-        votes: Compact 6, session: Compact 7, chair: Compact 7, secretary: Compact 7, accession: Compact 8, exit: Compact 8,
-        suspension: Compact 9, breach: Compact 9, budget: Compact 10, arrears: Compact 10, amendment: Compact 11}
+      articles:
+        peace: Compact 1
+        other_alliances: Compact 1
+        consultation: Compact 2
+        attack: Compact 3
+        abroad: Compact 4
+        foreign_base: Compact 5
+        votes: Compact 6
+        session: Compact 7
+        chair: Compact 7
+        secretary: Compact 7
+        accession: Compact 8
+        exit: Compact 8
+        suspension: Compact 9
+        breach: Compact 9
+        budget: Compact 10
+        arrears: Compact 10
+        amendment: Compact 11
       other_alliances: not_against_members
       peace: true
       ladder: [consultation, statement, mission, aid, peacekeepers, force, defence, suspension, expulsion]
@@ -169,14 +184,47 @@ organisations:
     name: "The Assembly"
     kind: arbiter
     members: {BRE: {}, VAL: {}, COS: {}, DUN: {}, ESK: {}, FOY: {}}
-    charter: {peace: true, ladder: [consultation, suspension, expulsion], in_case_of: {breach: [suspension, expulsion], otherwise: consultation}, needs: request, votes: {use_of_force: 3/5}, open_to: everyone, friends: {observer: consultation}, exit_months: 6, arrears_years: 2}
+    charter:
+      peace: true
+      ladder: [consultation, suspension, expulsion]
+      in_case_of: {breach: [suspension, expulsion], otherwise: consultation}
+      needs: request
+      votes: {use_of_force: 3/5}
+      open_to: everyone
+      friends: {observer: consultation}
+      exit_months: 6
+      arrears_years: 2
 
 units:
-  brennan-brigade: {organisation: COMPACT, owner: BRE, name: "Brennan Guards Brigade", force: rapid_reaction_force, personnel: 4000, readiness: 0.7}
-  valden-battalion: {organisation: COMPACT, owner: VAL, name: "Valden Rifles", force: rapid_reaction_force, personnel: 800, readiness: 0.5}
-  costerran-company: {organisation: COMPACT, owner: COS, name: "Costerran Mountain Company", force: rapid_reaction_force, personnel: 300, readiness: 0.4}
-  brennan-peacekeepers: {organisation: COMPACT, owner: BRE, name: "Brennan peacekeepers", force: peacekeepers, personnel: 1500, readiness: 0.6}
-  valden-peacekeepers: {organisation: COMPACT, owner: VAL, name: "Valden peacekeepers", force: peacekeepers, personnel: 400, readiness: 0.5}
+  brennan-brigade:
+    organisation: COMPACT
+    owner: BRE
+    name: "Brennan Guards Brigade"
+    force: force
+    personnel: 4000
+    readiness: 0.7
+  valden-battalion: {organisation: COMPACT, owner: VAL, name: "Valden Rifles", force: force, personnel: 800, readiness: 0.5}
+  costerran-company:
+    organisation: COMPACT
+    owner: COS
+    name: "Costerran Mountain Company"
+    force: force
+    personnel: 300
+    readiness: 0.4
+  brennan-peacekeepers:
+    organisation: COMPACT
+    owner: BRE
+    name: "Brennan peacekeepers"
+    force: peacekeepers
+    personnel: 1500
+    readiness: 0.6
+  valden-peacekeepers:
+    organisation: COMPACT
+    owner: VAL
+    name: "Valden peacekeepers"
+    force: peacekeepers
+    personnel: 400
+    readiness: 0.5
 
 bases:
   brennan-garrison: {name: "Brennan garrison at Costa Alta", host: COS, holder: BRE, since: 1996-01-01, personnel: 1200}

@@ -76,7 +76,16 @@ organisations:
     credibility: 0.25
     cohesion: 0.30
     members: {RUS: {}, ARM: {}, BLR: {}, KAZ: {}, KGZ: {}, TJK: {}, UZB: {}, AZE: {}, MDA: {}, TKM: {status: partner}}
-    charter: {peace: true, ladder: [consultation, statement, suspension, expulsion], in_case_of: {breach: [suspension, expulsion], otherwise: statement}, needs: request, votes: {default: consensus}, open_to: everyone, friends: {observer: statement, partner: statement}, exit_months: 6, arrears_years: 2}
+    charter:
+      peace: true
+      ladder: [consultation, statement, suspension, expulsion]
+      in_case_of: {breach: [suspension, expulsion], otherwise: statement}
+      needs: request
+      votes: {default: consensus}
+      open_to: everyone
+      friends: {observer: statement, partner: statement}
+      exit_months: 6
+      arrears_years: 2
     source: "states.yaml; credibility and cohesion are judgements"
 
   SCO:
@@ -86,8 +95,20 @@ organisations:
     in_force: 2001-06-15
     credibility: 0.30
     cohesion: 0.50
-    members: {RUS: {}, CHN: {}, KAZ: {}, KGZ: {}, TJK: {}, UZB: {}, IRN: {status: applicant}, BLR: {status: partner}, TUR: {status: partner}, AFG: {status: observer}}
-    charter: {peace: true, ladder: [consultation, statement, suspension, expulsion], in_case_of: {breach: [suspension, expulsion], otherwise: statement}, needs: request, votes: {default: consensus}, open_to: everyone, friends: {observer: statement, partner: statement}, exit_months: 6, ratification: {months: 12, needed: 0}, arrears_years: 2}
+    members:
+      {RUS: {}, CHN: {}, KAZ: {}, KGZ: {}, TJK: {}, UZB: {}, IRN: {status: applicant}, BLR: {status: partner},
+       TUR: {status: partner}, AFG: {status: observer}}
+    charter:
+      peace: true
+      ladder: [consultation, statement, suspension, expulsion]
+      in_case_of: {breach: [suspension, expulsion], otherwise: statement}
+      needs: request
+      votes: {default: consensus}
+      open_to: everyone
+      friends: {observer: statement, partner: statement}
+      exit_months: 6
+      ratification: {months: 12, needed: 0}
+      arrears_years: 2
     source: "states.yaml; credibility and cohesion are judgements"
 
   EU:
@@ -97,7 +118,17 @@ organisations:
     credibility: 0.60
     cohesion: 0.65
     members: {UKR: {status: partner}, MDA: {status: partner}, GEO: {status: partner}, ARM: {status: partner}}
-    charter: {peace: true, ladder: [consultation, statement, mission, aid, suspension, expulsion], in_case_of: {quarrel: mission, revolt: [consultation, statement, aid], breach: [suspension, expulsion], otherwise: aid}, needs: request, votes: {accession: unanimity}, open_to: everyone, friends: {observer: mission, partner: aid}, exit_months: 6, ratification: {months: 24}, arrears_years: 2}
+    charter:
+      peace: true
+      ladder: [consultation, statement, mission, aid, suspension, expulsion]
+      in_case_of: {quarrel: mission, revolt: [consultation, statement, aid], breach: [suspension, expulsion], otherwise: aid}
+      needs: request
+      votes: {accession: unanimity}
+      open_to: everyone
+      friends: {observer: mission, partner: aid}
+      exit_months: 6
+      ratification: {months: 24}
+      arrears_years: 2
     source: "states.yaml; no member is among the seventeen states"
 
   UNION_STATE:
@@ -108,16 +139,34 @@ organisations:
     credibility: 0.50
     cohesion: 0.60
     members: {RUS: {}, BLR: {}}
-    charter: {peace: true, ladder: [consultation, statement, mission, aid, defence, suspension, expulsion], in_case_of: {attack: defence, border: aid, quarrel: mission, revolt: [consultation, statement, aid], breach: [suspension, expulsion], otherwise: aid}, contestable: [border, revolt], needs: request, evidence: 0.3, votes: {default: consensus}, open_to: everyone, friends: {observer: mission}, exit_months: 6, arrears_years: 2}
+    charter:
+      peace: true
+      ladder: [consultation, statement, mission, aid, defence, suspension, expulsion]
+      in_case_of:
+        attack: defence
+        border: aid
+        quarrel: mission
+        revolt: [consultation, statement, aid]
+        breach: [suspension, expulsion]
+        otherwise: aid
+      contestable: [border, revolt]
+      needs: request
+      evidence: 0.3
+      votes: {default: consensus}
+      open_to: everyone
+      friends: {observer: mission}
+      exit_months: 6
+      arrears_years: 2
     source: "states.yaml"
 
-# The UN condemned nothing yet; Russia presides the Security Council in February 2022 and holds its veto (great_power in states.yaml).
+# The UN condemned nothing yet; Russia presides the Security Council in February 2022 and holds its veto (great_power in
+# states.yaml).
 
 variables:
   guards_abroad: 0.0         # members whose guards stand in held areas
   sanctions_on_members: 0.0  # members under sanctions for the war
   war_weariness: 0.0         # months of war, in tenths
-words:
+labels:
   belarus_at_war: "Belarus is at war"
 flags:
   truce: false               # an armistice holds along the line

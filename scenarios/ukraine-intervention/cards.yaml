@@ -6,21 +6,22 @@ cards:
   a-favour-is-remembered:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: trust
+    meter: trust
     until: 2022-03-31
     opens: true
-    when: "crisis_open(invasion_2022) and member(KAZ, CSTO)"
-    once: true
+    if: "crisis_open(invasion_2022) and member(KAZ, CSTO)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: ambassador, of: RUS}
     title: "January's bill"
-    text: "In January Russian troops saved your government. Now Russia has invaded Ukraine, and its ambassador mentions January in every sentence. A request for soldiers is coming. You could settle the debt first, in another currency."
+    text: >-
+      In January Russian troops saved your government. Now Russia has invaded Ukraine, and its ambassador mentions January in
+      every sentence. A request for soldiers is coming. You could settle the debt first, in another currency.
     stake: "What you owe, and how you pay"
     answers:
       kitchens:
         title: "Pay in fuel and field kitchens"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "You owe Moscow much less. Washington has counted the kitchens."
@@ -30,7 +31,7 @@ cards:
             - shift: {affinity: [KAZ, USA], by: -0.06}
       "no":
         title: "Say that you owe the alliance, not Russia"
-        act: talk
+        icon: talk
         works:
           says: "Your people and Washington approve. Moscow resents it."
           narrative: "{leader} told Moscow that Kazakhstan owed its rescue to the alliance, not to Russia"
@@ -40,7 +41,7 @@ cards:
             - shift: {affinity: [KAZ, USA], by: 0.12, lasting: true}
       lawyers:
         title: "Assure him of your gratitude"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow is content for now. The debt has grown."
           narrative: "{leader} assured Moscow of Kazakhstan's gratitude for January"
@@ -53,21 +54,22 @@ cards:
   a-second-name-for-the-war:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2022-04-01
     opens: true
-    when: 'crisis_open(invasion_2022) and status(KAZ, CSTO) == "member"'
-    once: true
+    if: 'crisis_open(invasion_2022) and status(KAZ, CSTO) == "member"'
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
     title: "A fence round the treaty"
-    text: "Moscow may try to bring the alliance into its war. Your lawyers suggest limiting every mandate to two weeks, so that no troops can be kept at a front. Your diplomats would rather agree quietly with the other small members to say no."
+    text: >-
+      Moscow may try to bring the alliance into its war. Your lawyers suggest limiting every mandate to two weeks, so that no
+      troops can be kept at a front. Your diplomats would rather agree quietly with the other small members to say no.
     stake: "Keeping the alliance out of the war"
     answers:
       limit:
         title: "Propose mandates of fourteen days"
-        act: law
+        icon: law
         costs: {influence: 2}
         works:
           says: "Your amendment is before the council. Moscow knows why."
@@ -77,7 +79,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.15}
       bloc:
         title: "Lend money to Bishkek and Dushanbe"
-        act: aid
+        icon: aid
         costs: {treasury: 3}
         works:
           says: "Both owe you, and depend less on Moscow when they vote."
@@ -92,19 +94,20 @@ cards:
   blue-caps-for-kyiv:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2022-05-01
-    when: "crisis_open(invasion_2022) and not flag(guards_KAZ) and not flag(truce)"
-    once: true
+    if: "crisis_open(invasion_2022) and not flag(guards_KAZ) and not flag(truce)"
     place: capital
     speaker: {office: foreign minister}
     title: "A go-between"
-    text: "You are one of the few whom both Moscow and Kyiv still answer. If there is ever a truce, Ukraine might accept monitors from Central Asia, provided that it trusts you. Earning that trust will annoy Moscow."
+    text: >-
+      You are one of the few whom both Moscow and Kyiv still answer. If there is ever a truce, Ukraine might accept monitors from
+      Central Asia, provided that it trusts you. Earning that trust will annoy Moscow.
     stake: "A role in the peace"
     answers:
       monitors:
         title: "Send Ukraine generators and doctors"
-        act: aid
+        icon: aid
         costs: {treasury: 2}
         works:
           says: "Kyiv trusts you much more. Moscow resents it."
@@ -114,7 +117,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.12}
       york:
         title: "Offer to mediate"
-        act: talk
+        icon: talk
         costs: {influence: 1}
         order: {kind: mediate, of: invasion_2022}
         works:
@@ -123,7 +126,7 @@ cards:
             - shift: {variable: war_weariness, by: 0.1}
       later:
         title: "Keep out of it"
-        act: talk
+        icon: talk
         works:
           says: "Moscow is content. Kyiv stops calling."
           narrative: "Kazakhstan declined to mediate between Moscow and Kyiv"
@@ -135,19 +138,20 @@ cards:
   the-pipe-through-the-war:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2022-04-01
-    when: "crisis_open(invasion_2022) and grievance(RUS, KAZ) > 0.05"
-    once: true
+    if: "crisis_open(invasion_2022) and grievance(RUS, KAZ) > 0.05"
     place: Atyrau
     speaker: {office: minister of energy}
     title: "The pipeline is shut"
-    text: "Most of your oil leaves through a Russian port, which has developed faults ever since you displeased Moscow. A route across the Caspian would cost dearly. The less you depend on Russia, the easier it is to refuse it soldiers."
+    text: >-
+      Most of your oil leaves through a Russian port, which has developed faults ever since you displeased Moscow. A route across
+      the Caspian would cost dearly. The less you depend on Russia, the easier it is to refuse it soldiers.
     stake: "Who controls your income"
     answers:
       baku:
         title: "Build up the route through Baku"
-        act: money
+        icon: money
         costs: {treasury: 4}
         works:
           says: "You depend much less on Russia, and are closer to Azerbaijan."
@@ -157,7 +161,7 @@ cards:
             - shift: {affinity: [KAZ, AZE], by: 0.12, lasting: true}
       moscow:
         title: "Promise Moscow your next vote"
-        act: pledge
+        icon: pledge
         promise: {to: RUS, give: support, months: 12}
         works:
           says: "Moscow's resentment fades. You have promised to back its next motion."
@@ -170,19 +174,20 @@ cards:
   washing-machines-for-omsk:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2022-06-01
-    when: "crisis_open(invasion_2022)"
-    once: true
+    if: "crisis_open(invasion_2022)"
     place: Petropavl
     speaker: {office: envoy, of: USA}
     title: "A boom in washing machines"
-    text: "Your exports of washing machines to Russia have soared, although you make none. Russia needs the chips inside. An American envoy has brought a list of the goods, and a second list with your banks on it."
+    text: >-
+      Your exports of washing machines to Russia have soared, although you make none. Russia needs the chips inside. An American
+      envoy has brought a list of the goods, and a second list with your banks on it.
     stake: "Easy money, and whose friend you are"
     answers:
       pass:
         title: "Let the lorries through"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "The treasury gains and Moscow owes you. Washington is much colder."
@@ -193,7 +198,7 @@ cards:
             - shift: {affinity: [KAZ, USA], by: -0.15, lasting: true}
       stop:
         title: "Enforce the sanctions"
-        act: law
+        icon: law
         costs: {treasury: 1}
         works:
           says: "Washington is much warmer. Moscow resents it."
@@ -206,20 +211,21 @@ cards:
   maps-on-television:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: threat
+    meter: threat
     since: 2022-05-01
-    when: "crisis_open(invasion_2022) and grievance(RUS, KAZ) > 0.06"
-    once: true
+    if: "crisis_open(invasion_2022) and grievance(RUS, KAZ) > 0.06"
     presumes: "fact(alliance)"
     place: Petropavl
     speaker: {office: minister}
     title: "Your north on their television"
-    text: "A deputy in Moscow has called northern Kazakhstan a gift that Russia might ask back. People in Petropavl watched it on the same channel as you. China would speak up for your borders, at a price."
+    text: >-
+      A deputy in Moscow has called northern Kazakhstan a gift that Russia might ask back. People in Petropavl watched it on the
+      same channel as you. China would speak up for your borders, at a price.
     stake: "Protection from your protector"
     answers:
       brigade:
         title: "Station a brigade in the north"
-        act: arms
+        icon: arms
         costs: {treasury: 3}
         works:
           says: "Your army is readier. Officially it is there for floods."
@@ -230,7 +236,7 @@ cards:
             - shift: {grievance: [RUS, KAZ], by: 0.06}
       guests:
         title: "Turn to Beijing"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         works:
           says: "You lean on China now, and less on Russia, which is a little warier."
@@ -243,7 +249,7 @@ cards:
             - shift: {boldness: RUS, by: -0.05}
       note:
         title: "Pretend not to have heard"
-        act: talk
+        icon: talk
         works:
           says: "Moscow is mollified. Your people trust the alliance less."
           narrative: "Kazakhstan ignored a Russian deputy's claim to its north"
@@ -256,19 +262,20 @@ cards:
   a-company-of-volunteers:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2022-07-01
-    when: "crisis_open(invasion_2022) and not flag(guards_KAZ)"
-    once: true
+    if: "crisis_open(invasion_2022) and not flag(guards_KAZ)"
     place: capital
     speaker: {office: minister}
     title: "Recruiters in the north"
-    text: "Russian recruiters are signing up young men in your northern towns, and the first has come home in a sealed coffin. Fighting abroad is a crime under your law. Moscow would count it as help if you did not enforce it."
+    text: >-
+      Russian recruiters are signing up young men in your northern towns, and the first has come home in a sealed coffin. Fighting
+      abroad is a crime under your law. Moscow would count it as help if you did not enforce it.
     stake: "Soldiers by the back door"
     answers:
       law:
         title: "Prosecute the recruiters"
-        act: law
+        icon: law
         works:
           says: "Mothers and Kyiv thank you. Moscow resents it."
           narrative: "Kazakhstan prosecuted those who recruited its citizens for Russia's war"
@@ -278,7 +285,7 @@ cards:
             - shift: {affinity: [KAZ, UKR], by: 0.1}
       quiet:
         title: "Look the other way"
-        act: talk
+        icon: talk
         works:
           says: "A thousand of your citizens join Russia's war. You owe Moscow less."
           narrative: "Kazakhstan let Russia recruit a thousand of its citizens"
@@ -292,20 +299,21 @@ cards:
   a-coffin-with-your-flag:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: home
+    meter: home
     opens: true
-    when: "flag(guards_KAZ) and crisis_open(invasion_2022)"
-    once: true
+    if: "flag(guards_KAZ) and crisis_open(invasion_2022)"
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: commander}
     title: "Your battalion under fire"
-    text: "The battalion that you sent to guard Russia's rear has been shelled, and the coffins are arriving. Its commander asks for armour. The families ask why it is there."
+    text: >-
+      The battalion that you sent to guard Russia's rear has been shelled, and the coffins are arriving. Its commander asks for
+      armour. The families ask why it is there.
     stake: "Deeper in, or towards the door"
     answers:
       armour:
         title: "Send the armour"
-        act: arms
+        icon: arms
         costs: {treasury: 2}
         works:
           says: "More of your army is tied down. Moscow owes you; Washington is colder still."
@@ -317,7 +325,7 @@ cards:
             - shift: {affinity: [KAZ, USA], by: -0.1, lasting: true}
       blame:
         title: "Blame the alliance in public"
-        act: home
+        icon: home
         works:
           says: "The anger turns on the alliance. You are a long step closer to leaving."
           narrative: "{leader} blamed the alliance for Kazakhstan's dead in the war"
@@ -331,21 +339,22 @@ cards:
   trains-in-september:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: home
+    meter: home
     since: 2022-10-01
     until: 2022-12-31
-    when: "fired(mobilisation_2022) and crisis_open(invasion_2022)"
-    once: true
+    if: "fired(mobilisation_2022) and crisis_open(invasion_2022)"
     presumes: "fact(allies)"
     place: Uralsk
     speaker: {office: minister}
     title: "Russians at the border"
-    text: "Russia has begun to mobilise, and its young men are arriving in Uralsk with laptops and cats. The cinema has let them sleep in the stalls. They bring money, and rents have doubled. Moscow would like a list of them."
+    text: >-
+      Russia has begun to mobilise, and its young men are arriving in Uralsk with laptops and cats. The cinema has let them sleep
+      in the stalls. They bring money, and rents have doubled. Moscow would like a list of them.
     stake: "Guests whom your ally wants back"
     answers:
       welcome:
         title: "Let them stay and work"
-        act: aid
+        icon: aid
         costs: {treasury: -1}
         works:
           says: "The treasury gains and tenants grumble. Moscow, short of men, resents it."
@@ -356,7 +365,7 @@ cards:
             - shift: {variable: war_weariness, by: 0.05}
       list:
         title: "Shorten their stay, and share the list"
-        act: law
+        icon: law
         works:
           says: "Moscow owes you a favour. Washington disapproves."
           narrative: "Kazakhstan gave Moscow a list of the Russians who had fled the call-up"
@@ -369,19 +378,21 @@ cards:
   a-call-from-yerevan:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: trust
-    comes: 2022-09-13
-    when: "crisis_open(armenia_attacked_2022) and member(ARM, CSTO) and member(KAZ, CSTO)"
+    meter: trust
+    at: 2022-09-13
+    if: "crisis_open(armenia_attacked_2022) and member(ARM, CSTO) and member(KAZ, CSTO)"
     presumes: "fact(alliance) and fact(allies)"
     place: Yerevan
     speaker: {office: ambassador, of: ARM}
     title: "An ally, and a brother nation"
-    text: "Azerbaijan is shelling towns inside Armenia, and Russia is busy in Ukraine. Armenia is your ally, and your best partner in keeping the alliance out of that war. Azerbaijan carries the oil that you send round Russia."
+    text: >-
+      Azerbaijan is shelling towns inside Armenia, and Russia is busy in Ukraine. Armenia is your ally, and your best partner in
+      keeping the alliance out of that war. Azerbaijan carries the oil that you send round Russia.
     stake: "Whether Armenia has a reason to stay"
     answers:
       ally:
         title: "Move a statement that names Azerbaijan"
-        act: pledge
+        icon: pledge
         costs: {influence: 1}
         works:
           says: "Your text is before the council. Armenia owes you, and Baku is offended."
@@ -394,7 +405,7 @@ cards:
             - shift: {grievance_with: [ARM, CSTO], by: -0.1}
       brother:
         title: "Rule out sending troops"
-        act: talk
+        icon: talk
         works:
           says: "Baku is pleased. Armenia is a step closer to leaving."
           narrative: "Kazakhstan ruled out sending troops to Armenia"
@@ -408,19 +419,20 @@ cards:
   a-bridge-for-tanks:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2023-01-01
-    when: "crisis_open(invasion_2022) and base_open(baikonur)"
-    once: true
+    if: "crisis_open(invasion_2022) and base_open(baikonur)"
     place: edge
     speaker: {office: commander}
     title: "Missiles on your ranges"
-    text: "Russia tests on its leased ranges in Kazakhstan the missiles that it fires at Ukraine. Kyiv and Washington ask you to stop it. The lease, which includes Baikonur, is your strongest tie to Moscow."
+    text: >-
+      Russia tests on its leased ranges in Kazakhstan the missiles that it fires at Ukraine. Kyiv and Washington ask you to stop
+      it. The lease, which includes Baikonur, is your strongest tie to Moscow.
     stake: "Russia's foothold in your country"
     answers:
       end:
         title: "End the lease"
-        act: law
+        icon: law
         costs: {influence: 3, treasury: 2}
         works:
           says: "The ranges are closed. Washington applauds, and Moscow will not forgive it soon."
@@ -434,7 +446,7 @@ cards:
             - shift: {grievance_with: [KAZ, CSTO], by: 0.15}
       rent:
         title: "Raise the rent"
-        act: money
+        icon: money
         costs: {treasury: -2}
         works:
           says: "You have the money. Neither side thinks well of you."
@@ -444,7 +456,7 @@ cards:
             - shift: {affinity: [KAZ, UKR], by: -0.1}
       keep:
         title: "Say that a lease is a lease"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow owes you a favour. Washington is colder."
           narrative: "Kazakhstan refused to close Russia's missile ranges"
@@ -457,21 +469,24 @@ cards:
   a-dinner-with-the-other-one:
     bookmark: behind-the-war
     seats: [KAZ]
-    calls: trust
+    meter: trust
     since: 2023-04-01
     opens: true
-    when: 'status(KAZ, CSTO) == "member" and (grievance_with(KAZ, CSTO) > 0.2 or grievance(RUS, KAZ) > 0.3) and crisis_open(invasion_2022)'
-    once: true
+    if: >-
+      status(KAZ, CSTO) == "member" and (grievance_with(KAZ, CSTO) > 0.2 or grievance(RUS, KAZ) > 0.3) and
+      crisis_open(invasion_2022)
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
     title: "Is the alliance worth it?"
-    text: "Your ministers say that the alliance now brings more danger than it keeps off. You could step back from it, as Uzbekistan did in 2012. The next time that Almaty rises, nobody would come."
+    text: >-
+      Your ministers say that the alliance now brings more danger than it keeps off. You could step back from it, as Uzbekistan
+      did in 2012. The next time that Almaty rises, nobody would come.
     stake: "Your membership"
     answers:
       suspend:
         title: "Ask to suspend your membership"
-        act: law
+        icon: law
         costs: {influence: 2}
         order: {kind: membership, option: suspend}
         works:
@@ -483,7 +498,7 @@ cards:
             - shift: {affinity: [KAZ, CHN], by: 0.1, lasting: true}
       notice:
         title: "Give notice to leave"
-        act: law
+        icon: law
         costs: {influence: 2}
         order: {kind: membership, option: give_notice}
         works:
@@ -495,7 +510,7 @@ cards:
             - shift: {affinity: [KAZ, CHN], by: 0.1, lasting: true}
       stay:
         title: "Stay, and say so in Moscow"
-        act: pledge
+        icon: pledge
         works:
           says: "Moscow is mollified. Washington is disappointed."
           narrative: "{leader} assured Moscow that Kazakhstan would stay in the alliance"

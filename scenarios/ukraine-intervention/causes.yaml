@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Living history (docs/explanation/living-history.md): the governments of February 2022, and which recorded events depend on their causes.
+# Living history (docs/explanation/living-history.md): the governments of February 2022, and which recorded events depend on their
+# causes.
 # Leaders, regimes, calendars and orientations are model-labelled. The patrons are the real timeline's.
 # After a change of the crises, disputes or series, run the command at the top of reference.yaml.
 
@@ -17,7 +18,13 @@ states:
   UKR: {government: {regime: democracy, born: 1978, orientation: 0.7, leader: Volodymyr Zelensky, elections: {next: 2024-05-20}}}
   MDA: {government: {regime: democracy, born: 1972, orientation: 0.5, leader: Maia Sandu, elections: {next: 2024-12-24}}}
   AFG: {government: {regime: party, leader: Hibatullah Akhundzada, born: 1967}}
-  TUR: {government: {regime: personal, born: 1954, orientation: 0.2, leader: Recep Tayyip Erdogan, elections: {years: 5, term_limit: 2, next: 2023-06-03}}}
+  TUR:
+    government:
+      regime: personal
+      born: 1954
+      orientation: 0.2
+      leader: Recep Tayyip Erdogan
+      elections: {years: 5, term_limit: 2, next: 2023-06-03}
   CHN: {government: {regime: party, born: 1953, leader: Xi Jinping}}
   IRN: {government: {regime: party, born: 1960, leader: Ebrahim Raisi, elections: {next: 2025-08-03}}}
   USA: {government: {regime: democracy, born: 1942, leader: Joe Biden, elections: {next: 2025-01-20}}}
@@ -37,11 +44,43 @@ events:
   mutiny_2023: {occurs: conditioned, in_article: false}
 
   # Changes of leader.
-  turkmen_son_2022: {at: 2022-03-19, occurs: conditioned, do: [{leader: {state: TKM, stability: 0, born: 1981, name: Serdar Berdimuhamedow}}], source: "background"}
-  truss_2022: {at: 2022-09-06, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1975, name: Liz Truss}}], source: "background"}
-  sunak_2022: {at: 2022-10-25, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1980, name: Rishi Sunak}}], source: "background"}
-  kobakhidze_2024: {at: 2024-02-08, occurs: conditioned, do: [{leader: {state: GEO, stability: 0, born: 1978, name: Irakli Kobakhidze}}], source: "background"}
-  starmer_2024: {at: 2024-07-05, occurs: conditioned, do: [{leader: {state: GBR, stability: 0, born: 1962, name: Keir Starmer}}], source: "background"}
-  pezeshkian_2024: {at: 2024-07-28, occurs: conditioned, do: [{leader: {state: IRN, stability: 0, born: 1954, name: Masoud Pezeshkian}}], source: "background"}
-  trump_2025: {at: 2025-01-20, occurs: conditioned, do: [{leader: {state: USA, stability: 0, term: 2, born: 1946, name: Donald Trump}}], source: "background"}
-  merz_2025: {at: 2025-05-06, occurs: conditioned, do: [{leader: {state: DEU, stability: 0, born: 1955, name: Friedrich Merz}}], source: "background"}
+  turkmen_son_2022:
+    at: 2022-03-19
+    occurs: conditioned
+    do: [{leader: {state: TKM, stability: 0, born: 1981, name: Serdar Berdimuhamedow}}]
+    source: "background"
+  truss_2022:
+    at: 2022-09-06
+    occurs: conditioned
+    do: [{leader: {state: GBR, stability: 0, born: 1975, name: Liz Truss}}]
+    source: "background"
+  sunak_2022:
+    at: 2022-10-25
+    occurs: conditioned
+    do: [{leader: {state: GBR, stability: 0, born: 1980, name: Rishi Sunak}}]
+    source: "background"
+  kobakhidze_2024:
+    at: 2024-02-08
+    occurs: conditioned
+    do: [{leader: {state: GEO, stability: 0, born: 1978, name: Irakli Kobakhidze}}]
+    source: "background"
+  starmer_2024:
+    at: 2024-07-05
+    occurs: conditioned
+    do: [{leader: {state: GBR, stability: 0, born: 1962, name: Keir Starmer}}]
+    source: "background"
+  pezeshkian_2024:
+    at: 2024-07-28
+    occurs: conditioned
+    do: [{leader: {state: IRN, stability: 0, born: 1954, name: Masoud Pezeshkian}}]
+    source: "background"
+  trump_2025:
+    at: 2025-01-20
+    occurs: conditioned
+    do: [{leader: {state: USA, stability: 0, term: 2, born: 1946, name: Donald Trump}}]
+    source: "background"
+  merz_2025:
+    at: 2025-05-06
+    occurs: conditioned
+    do: [{leader: {state: DEU, stability: 0, born: 1955, name: Friedrich Merz}}]
+    source: "background"

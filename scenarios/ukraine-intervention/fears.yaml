@@ -22,7 +22,9 @@ events:
       - choice:
           state: KAZ
           title: "The guards come home dead"
-          text: "They guarded bridges behind Russia's front, where it was said to be safe. In the north two crowds wait at the station: one salutes, the other shouts."
+          text: >-
+            They guarded bridges behind Russia's front, where it was said to be safe. In the north two crowds wait at the station:
+            one salutes, the other shouts.
           options:
             stay:
               title: "Keep the battalion there"
@@ -60,7 +62,9 @@ events:
       - choice:
           state: BLR
           title: "The guards come home dead"
-          text: "They guarded bridges behind Russia's front, where it was said to be safe. The squares of Minsk are quiet, as they were in July 2020."
+          text: >-
+            They guarded bridges behind Russia's front, where it was said to be safe. The squares of Minsk are quiet, as they were
+            in July 2020.
           options:
             stay:
               title: "Keep the battalion there"
@@ -98,7 +102,9 @@ events:
       - choice:
           state: KGZ
           title: "The guards come home dead"
-          text: "They guarded bridges behind Russia's front, where it was said to be safe. Their cousins work in Russia, and write that the draft board has asked for their papers."
+          text: >-
+            They guarded bridges behind Russia's front, where it was said to be safe. Their cousins work in Russia, and write that
+            the draft board has asked for their papers.
           options:
             stay:
               title: "Keep the battalion there"
@@ -136,7 +142,9 @@ events:
       - choice:
           state: TJK
           title: "The guards come home dead"
-          text: "They guarded bridges behind Russia's front, where it was said to be safe. Their comrades are missed on the Afghan border."
+          text: >-
+            They guarded bridges behind Russia's front, where it was said to be safe. Their comrades are missed on the Afghan
+            border.
           options:
             stay:
               title: "Keep the battalion there"
@@ -207,7 +215,7 @@ events:
     title: "Yerevan: this is not the alliance we signed"
     narrative: "Armenia protested that this was not the alliance that it had joined"
     when: "member(ARM, CSTO) and not flag(guards_ARM) and (variable(guards_abroad) >= 1 or flag(belarus_at_war))"
-    requires: "fact(alliance)"
+    if: "fact(alliance)"
     do:
       - shift: {grievance_with: [ARM, CSTO], by: 0.30}
       - shift: {opinion: [ARM, CSTO], by: -0.08}
@@ -222,7 +230,9 @@ events:
       - propose_amendment: {organisation: CSTO, by: KAZ, set: {mandate_days: 14}}
       - shift: {affinity: [KAZ, CHN], by: 0.04}
       - shift: {affinity: [KAZ, TUR], by: 0.04}
-    source: "ukraine_whatif.yaml effects_if_it_happened: Kazakhstan abstains or asks for a limited format; decisions.yaml kaz_status_proposal_2024"
+    source: >-
+      ukraine_whatif.yaml effects_if_it_happened: Kazakhstan abstains or asks for a limited format; decisions.yaml
+      kaz_status_proposal_2024
 
   north_of_kazakhstan:
     title: "Moscow's television discovers the north of Kazakhstan"
@@ -239,7 +249,7 @@ events:
     title: "Russian draft boards comb the dormitories of migrants"
     narrative: "Russian draft boards began to comb the hostels of migrants"
     at: 2022-10-15
-    requires: "fired(mobilisation_2022)"
+    if: "fired(mobilisation_2022)"
     do:
       - shift: {grievance: [KGZ, RUS], by: 0.06}
       - shift: {grievance: [TJK, RUS], by: 0.06}

@@ -1,11 +1,16 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Written by `article4 reference ukraine-intervention --until 2025-12-31 --runs 30`. Do not edit: run it again after a change of this scenario.
+# Written by `article4 reference ukraine-intervention --until 2025-12-31 --runs 30`. Do not edit: run it again after a change of
+# this scenario.
 
 reference:
   version: 2
   since: 2022-02-10
   until: 2025-12-31
-  regimes: {"RUS": "personal", "ARM": "democracy", "BLR": "personal", "KAZ": "personal", "KGZ": "personal", "TJK": "personal", "UZB": "party", "AZE": "personal", "GEO": "democracy", "TKM": "party", "UKR": "democracy", "MDA": "democracy", "AFG": "party", "TUR": "personal", "CHN": "party", "IRN": "party", "USA": "democracy", "SRB": "personal", "GBR": "democracy", "FRA": "democracy", "DEU": "democracy"}
+  regimes:
+    {"RUS": "personal", "ARM": "democracy", "BLR": "personal", "KAZ": "personal", "KGZ": "personal", "TJK": "personal",
+     "UZB": "party", "AZE": "personal", "GEO": "democracy", "TKM": "party", "UKR": "democracy", "MDA": "democracy",
+     "AFG": "party", "TUR": "personal", "CHN": "party", "IRN": "party", "USA": "democracy", "SRB": "personal", "GBR": "democracy",
+     "FRA": "democracy", "DEU": "democracy"}
   changes:
     "turkmen_son_2022": {}
     "truss_2022": {}
@@ -247,7 +252,14 @@ reference:
   pair_inputs:
     "RUS-KAZ": {turn: [0, 0.015, 0.012, 0.007], resentment: [0, 0.765, 0.778, 0.768]}
     "RUS-GEO": {gravity: [0.812, 0.812, 0.812, 0.812], power_share: [0.993, 0.979, 0.989, 0.989]}
-    "RUS-UKR": {turn: [0.05, 0.047, 0.044, 0.037], resentment: [0.776, 0.773, 0.772, 0.768], gravity: [0.764, 0.764, 0.764, 0.764], power_share: [0.943, 0.945, 0.95, 0.951], heat: [1, 0.871, 0.758, 0.66], turn_if_slower: [0, 0.002, 0.004, 0.006], turn_if_faster: [0, -0.003, -0.006, -0.008]}
+    "RUS-UKR":
+      turn: [0.05, 0.047, 0.044, 0.037]
+      resentment: [0.776, 0.773, 0.772, 0.768]
+      gravity: [0.764, 0.764, 0.764, 0.764]
+      power_share: [0.943, 0.945, 0.95, 0.951]
+      heat: [1, 0.871, 0.758, 0.66]
+      turn_if_slower: [0, 0.002, 0.004, 0.006]
+      turn_if_faster: [0, -0.003, -0.006, -0.008]
     "RUS-MDA": {gravity: [0.519, 0.519, 0.519, 0.519], power_share: [0.999, 0.996, 0.998, 0.998]}
     "ARM-AZE": {gravity: [0.812, 0.812, 0.812, 0.812], power_share: [0.394, 0.416, 0.418, 0.422]}
     "ARM-TUR": {gravity: [0.684, 0.684, 0.684, 0.684], power_share: [0.099, 0.119, 0.135, 0.147]}

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Six ways in which the partners could come (record/ukraine_whatif.yaml `roles`), each with what it needs. The law of the alliance asks for
-# host and mandate by itself; what the record adds is written here as conditions. Nobody is sent by the script: hosts, great powers,
+# Six ways in which the partners could come (record/ukraine_whatif.yaml `roles`), each with what it needs. The law of the alliance
+# asks for
+# host and mandate by itself; what the record adds is written here as conditions. Nobody is sent by the script: hosts, great
+# powers,
 # councils and governments answer.
 
 events:
@@ -10,7 +12,7 @@ events:
   zas_conditions_2022:
     title: "The Secretary General: 3,000 or 17,000, if Kyiv, the Security Council and every member agree"
     at: 2022-02-19
-    requires: "crisis_open(donbas_line_2022)"
+    if: "crisis_open(donbas_line_2022)"
     do:
       - offer_peacekeepers: {organisation: CSTO, crisis: donbas_line_2022}
     source: "decisions.yaml donbas_2022; TASS 2022-02-19"
@@ -19,7 +21,7 @@ events:
     title: "Moscow names its allies as guarantors in the Istanbul draft"
     narrative: "Moscow named its allies as guarantors in a draft peace"
     at: 2022-04-05
-    requires: "flag(kyiv_open) and crisis_open(invasion_2022) and fact(alliance)"
+    if: "flag(kyiv_open) and crisis_open(invasion_2022) and fact(alliance)"
     do:
       - offer_peacekeepers: {organisation: CSTO, crisis: invasion_2022}
     source: "judgement on the draft of 29 March 2022 (background: Belarus was named among possible guarantors)"
@@ -30,13 +32,15 @@ events:
     title: "Moscow's choice after Kursk"
     after: kursk_2024
     delay: 7
-    requires: "crisis_open(kursk_2024) and granted(kursk_2024) == \"none\""
+    if: "crisis_open(kursk_2024) and granted(kursk_2024) == \"none\""
     do:
       - choice:
           state: RUS
           title: "Whom to ask about Kursk?"
           presumes: "fact(alliance)"
-          text: "Ukrainian troops have stood on your soil for a week. The treaty calls that an attack on all its members, and none of the others has said a word."
+          text: >-
+            Ukrainian troops have stood on your soil for a week. The treaty calls that an attack on all its members, and none of
+            the others has said a word.
           options:
             silence:
               title: "Ask nobody"
@@ -54,7 +58,9 @@ events:
                 - shift: {grievance: [RUS, ARM], by: 0.05}
                 - shift: {affinity: [RUS, BLR], by: 0.03}
                 - message: {text: "Minsk says that it stands by Moscow. The others say that they are concerned."}
-    source: "decisions.yaml kursk_2024: Russia did not ask; ukraine_whatif.yaml article4_defence_of_russia: words low to medium, troops low"
+    source: >-
+      decisions.yaml kursk_2024: Russia did not ask; ukraine_whatif.yaml article4_defence_of_russia: words low to medium, troops
+      low
 
   # --- 3. Annexed land as treaty land
 
@@ -62,7 +68,7 @@ events:
     title: "Moscow asks its allies to recognise four regions as Russian"
     narrative: "Moscow asked its allies to recognise four Ukrainian regions as Russian"
     at: 2022-10-05
-    requires: "crisis_open(invasion_2022) and fact(alliance)"
+    if: "crisis_open(invasion_2022) and fact(alliance)"
     do:
       - recognition: {by_request_of: RUS, organisation: CSTO, of: "Donetsk, Luhansk, Zaporizhzhia and Kherson as parts of Russia"}
     source: "ukraine_whatif.yaml annexed_land_as_treaty_land; Kazakhstan does not recognise (Wikipedia (2024))"
@@ -71,9 +77,20 @@ events:
     title: "Partisans behind the Russian lines"
     narrative: "Ukrainian partisans began to strike behind the Russian lines"
     at: 2022-11-20
-    requires: "crisis_open(invasion_2022)"
-    crisis: {kind: insurgency, target: RUS, aggressor: UKR, intensity: {value: 0.58, range: [0.45, 0.7]}, external: 0.6, clarity: 0.5, treaty_territory: false, self_inflicted: true, decay: 0.02}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model: held land is no member's land, so the law asks for a mandate; intensity is a judgement"
+    if: "crisis_open(invasion_2022)"
+    crisis:
+      kind: insurgency
+      target: RUS
+      aggressor: UKR
+      intensity: {value: 0.58, range: [0.45, 0.7]}
+      external: 0.6
+      clarity: 0.5
+      treaty_territory: false
+      self_inflicted: true
+      decay: 0.02
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model: held land is no member's land, so the law asks for a mandate; intensity is a
+      judgement
 
   # --- 4. Guards behind the war, as in Almaty: Moscow asks each ally by itself
 
@@ -81,20 +98,24 @@ events:
     title: "Moscow asks its allies, one by one, for guards and patrols in quiet areas"
     narrative: "Moscow asked its allies, one by one, for troops to guard its rear"
     at: 2022-03-10
-    requires: "crisis_open(invasion_2022) and fact(alliance)"
+    if: "crisis_open(invasion_2022) and fact(alliance)"
     do:
       - message: {text: "Bridges, depots and power stations: nothing that Almaty did not ask for, says Moscow."}
-    source: "rebuildu.org 2022-02-27 (reports NBC): asked of Kazakhstan and refused; J. Porteous in Clipper Media News, 25 March 2022: infrastructure and patrols in pacified regions"
+    source: >-
+      rebuildu.org 2022-02-27 (reports NBC): asked of Kazakhstan and refused; J. Porteous in Clipper Media News, 25 March 2022:
+      infrastructure and patrols in pacified regions
   guards_of_KAZ:
     title: "Kazakhstan is asked for guards; it fears its north, where Moscow has voters too, and the pipelines that end in Europe"
     after: guards_asked_2022
     delay: 5
-    requires: "member(KAZ, CSTO) and crisis_open(invasion_2022)"
+    if: "member(KAZ, CSTO) and crisis_open(invasion_2022)"
     do:
       - choice:
           state: KAZ
           title: "Guards for Russia's rear"
-          text: "Moscow asks for a battalion to guard bridges and stations behind its front. It has voters in your north, and your oil reaches Europe through its pipes."
+          text: >-
+            Moscow asks for a battalion to guard bridges and stations behind its front. It has voters in your north, and your oil
+            reaches Europe through its pipes.
           options:
             refuse:
               title: "Refuse"
@@ -125,19 +146,24 @@ events:
                 - shift: {opinion: [KAZ, CSTO], by: -0.06}
                 - shift: {legitimacy: KAZ, by: -0.05}
                 - shift: {engaged: KAZ, by: 0.04}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked. Weights and amounts are judgements"
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked.
+      Weights and amounts are judgements
 
   pressed_again_KAZ:
     title: "Moscow asks Kazakhstan again, with a bill in its hand"
     hazard: 0.35
-    when: "fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_KAZ) and member(KAZ, CSTO) and year >= 2023"
+    when: >-
+      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_KAZ) and member(KAZ, CSTO) and year >= 2023
     once: false
     cooldown: 400
     do:
       - choice:
           state: KAZ
           title: "Moscow asks again"
-          text: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth a tenth of your economy."
+          text: >-
+            The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no.
+            What you trade with Russia is worth a tenth of your economy.
           options:
             refuse:
               title: "Refuse again"
@@ -158,18 +184,22 @@ events:
                 - shift: {affinity: [KAZ, USA], by: -0.20}
                 - shift: {opinion: [KAZ, CSTO], by: -0.06}
                 - shift: {legitimacy: KAZ, by: -0.05}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts are judgements"
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts
+      are judgements
 
   guards_of_BLR:
     title: "Belarus is asked for guards; it fears a front of its own and the squares of 2020"
     after: guards_asked_2022
     delay: 8
-    requires: "member(BLR, CSTO) and crisis_open(invasion_2022)"
+    if: "member(BLR, CSTO) and crisis_open(invasion_2022)"
     do:
       - choice:
           state: BLR
           title: "Guards for Russia's rear"
-          text: "Moscow asks for a battalion to guard bridges and stations behind its front. Its troops stand in your country already, and your people remember August 2020."
+          text: >-
+            Moscow asks for a battalion to guard bridges and stations behind its front. Its troops stand in your country already,
+            and your people remember August 2020.
           options:
             refuse:
               title: "Refuse"
@@ -200,19 +230,24 @@ events:
                 - shift: {opinion: [BLR, CSTO], by: -0.06}
                 - shift: {legitimacy: BLR, by: -0.05}
                 - shift: {engaged: BLR, by: 0.04}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked. Weights and amounts are judgements"
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked.
+      Weights and amounts are judgements
 
   pressed_again_BLR:
     title: "Moscow asks Belarus again, with a bill in its hand"
     hazard: 0.35
-    when: "fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_BLR) and member(BLR, CSTO) and year >= 2023"
+    when: >-
+      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_BLR) and member(BLR, CSTO) and year >= 2023
     once: false
     cooldown: 400
     do:
       - choice:
           state: BLR
           title: "Moscow asks again"
-          text: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth half of your economy."
+          text: >-
+            The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no.
+            What you trade with Russia is worth half of your economy.
           options:
             refuse:
               title: "Refuse again"
@@ -233,18 +268,22 @@ events:
                 - shift: {affinity: [BLR, USA], by: -0.20}
                 - shift: {opinion: [BLR, CSTO], by: -0.06}
                 - shift: {legitimacy: BLR, by: -0.05}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts are judgements"
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts
+      are judgements
 
   guards_of_KGZ:
     title: "Kyrgyzstan is asked for guards; it fears a million workers in Russia, and the draft board that finds them"
     after: guards_asked_2022
     delay: 11
-    requires: "member(KGZ, CSTO) and crisis_open(invasion_2022)"
+    if: "member(KGZ, CSTO) and crisis_open(invasion_2022)"
     do:
       - choice:
           state: KGZ
           title: "Guards for Russia's rear"
-          text: "Moscow asks for a battalion to guard bridges and stations behind its front. A million of your people work in Russia, and its draft board knows where they live."
+          text: >-
+            Moscow asks for a battalion to guard bridges and stations behind its front. A million of your people work in Russia,
+            and its draft board knows where they live.
           options:
             refuse:
               title: "Refuse"
@@ -275,19 +314,24 @@ events:
                 - shift: {opinion: [KGZ, CSTO], by: -0.06}
                 - shift: {legitimacy: KGZ, by: -0.05}
                 - shift: {engaged: KGZ, by: 0.04}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked. Weights and amounts are judgements"
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked.
+      Weights and amounts are judgements
 
   pressed_again_KGZ:
     title: "Moscow asks Kyrgyzstan again, with a bill in its hand"
     hazard: 0.35
-    when: "fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_KGZ) and member(KGZ, CSTO) and year >= 2023"
+    when: >-
+      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_KGZ) and member(KGZ, CSTO) and year >= 2023
     once: false
     cooldown: 400
     do:
       - choice:
           state: KGZ
           title: "Moscow asks again"
-          text: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth a sixth of your economy."
+          text: >-
+            The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no.
+            What you trade with Russia is worth a sixth of your economy.
           options:
             refuse:
               title: "Refuse again"
@@ -308,18 +352,22 @@ events:
                 - shift: {affinity: [KGZ, USA], by: -0.20}
                 - shift: {opinion: [KGZ, CSTO], by: -0.06}
                 - shift: {legitimacy: KGZ, by: -0.05}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts are judgements"
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts
+      are judgements
 
   guards_of_TJK:
     title: "Tajikistan is asked for guards; it fears its workers in Russia, and an Afghan border left bare"
     after: guards_asked_2022
     delay: 14
-    requires: "member(TJK, CSTO) and crisis_open(invasion_2022)"
+    if: "member(TJK, CSTO) and crisis_open(invasion_2022)"
     do:
       - choice:
           state: TJK
           title: "Guards for Russia's rear"
-          text: "Moscow asks for a battalion to guard bridges and stations behind its front. Your workers are in Russia, and your soldiers are needed on the Afghan border."
+          text: >-
+            Moscow asks for a battalion to guard bridges and stations behind its front. Your workers are in Russia, and your
+            soldiers are needed on the Afghan border.
           options:
             refuse:
               title: "Refuse"
@@ -350,19 +398,24 @@ events:
                 - shift: {opinion: [TJK, CSTO], by: -0.06}
                 - shift: {legitimacy: TJK, by: -0.05}
                 - shift: {engaged: TJK, by: 0.04}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked. Weights and amounts are judgements"
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked.
+      Weights and amounts are judgements
 
   pressed_again_TJK:
     title: "Moscow asks Tajikistan again, with a bill in its hand"
     hazard: 0.35
-    when: "fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_TJK) and member(TJK, CSTO) and year >= 2023"
+    when: >-
+      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_TJK) and member(TJK, CSTO) and year >= 2023
     once: false
     cooldown: 400
     do:
       - choice:
           state: TJK
           title: "Moscow asks again"
-          text: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth an eighth of your economy."
+          text: >-
+            The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no.
+            What you trade with Russia is worth an eighth of your economy.
           options:
             refuse:
               title: "Refuse again"
@@ -383,18 +436,22 @@ events:
                 - shift: {affinity: [TJK, USA], by: -0.20}
                 - shift: {opinion: [TJK, CSTO], by: -0.06}
                 - shift: {legitimacy: TJK, by: -0.05}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts are judgements"
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts
+      are judgements
 
   guards_of_ARM:
     title: "Armenia is asked for guards; it fears Azerbaijan, on the day when the Russians in Karabakh look away"
     after: guards_asked_2022
     delay: 17
-    requires: "member(ARM, CSTO) and crisis_open(invasion_2022)"
+    if: "member(ARM, CSTO) and crisis_open(invasion_2022)"
     do:
       - choice:
           state: ARM
           title: "Guards for Russia's rear"
-          text: "Moscow asks for a battalion to guard bridges and stations behind its front. Its peacekeepers stand in Karabakh, and Azerbaijan waits for the day when they look away."
+          text: >-
+            Moscow asks for a battalion to guard bridges and stations behind its front. Its peacekeepers stand in Karabakh, and
+            Azerbaijan waits for the day when they look away.
           options:
             refuse:
               title: "Refuse"
@@ -425,19 +482,24 @@ events:
                 - shift: {opinion: [ARM, CSTO], by: -0.06}
                 - shift: {legitimacy: ARM, by: -0.05}
                 - shift: {engaged: ARM, by: 0.04}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked. Weights and amounts are judgements"
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model: plausibility low; Kazakhstan refused, the others were not known to be asked.
+      Weights and amounts are judgements
 
   pressed_again_ARM:
     title: "Moscow asks Armenia again, with a bill in its hand"
     hazard: 0.35
-    when: "fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_ARM) and member(ARM, CSTO) and year >= 2023"
+    when: >-
+      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_ARM) and member(ARM, CSTO) and year >= 2023
     once: false
     cooldown: 400
     do:
       - choice:
           state: ARM
           title: "Moscow asks again"
-          text: "The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no. What you trade with Russia is worth a sixth of your economy."
+          text: >-
+            The same battalion for the same bridges, and now with a bill: lower prices for a yes, a ban on your trade for a no.
+            What you trade with Russia is worth a sixth of your economy.
           options:
             refuse:
               title: "Refuse again"
@@ -458,19 +520,23 @@ events:
                 - shift: {affinity: [ARM, USA], by: -0.20}
                 - shift: {opinion: [ARM, CSTO], by: -0.06}
                 - shift: {legitimacy: ARM, by: -0.05}
-    source: "ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts are judgements"
+    source: >-
+      ukraine_whatif.yaml rear_security_kazakh_model would_be_true: payment, pressure by debt and gas. Rate, weights and amounts
+      are judgements
 
   # --- 5. Belarus joins the fighting
 
   belarus_decides_2022:
     title: "Minsk is asked to open the northern front with its own brigades"
     at: 2022-10-10
-    requires: "crisis_open(invasion_2022)"
+    if: "crisis_open(invasion_2022)"
     do:
       - choice:
           state: BLR
           title: "The northern front"
-          text: "A joint group of Russian and Belarusian troops gathers in your country. Moscow asks whether your own brigades would cross the border with it."
+          text: >-
+            A joint group of Russian and Belarusian troops gathers in your country. Moscow asks whether your own brigades would
+            cross the border with it.
           options:
             host_only:
               title: "Lend the land and no soldiers"
@@ -490,13 +556,23 @@ events:
                 - shift: {affinity: [BLR, USA], by: -0.30}
                 - shift: {affinity: [KAZ, BLR], by: -0.10}
                 - intensify: {of: invasion_2022, by: 0.05}
-    source: "ukraine_whatif.yaml belarus_combat_entry: low to medium; the joint group of 10 October 2022 by background. Weights are judgements"
+    source: >-
+      ukraine_whatif.yaml belarus_combat_entry: low to medium; the joint group of 10 October 2022 by background. Weights are
+      judgements
 
   north_front:
     title: "Belarusian brigades on Ukrainian land"
     narrative: "Belarusian brigades entered Ukraine"
     when: "flag(belarus_at_war) and not flag(truce)"
-    crisis: {kind: aggression, target: UKR, aggressor: BLR, intensity: {value: 0.4, range: [0.25, 0.55]}, external: 1.0, clarity: 0.9, treaty_territory: false, decay: 0.03}
+    crisis:
+      kind: aggression
+      target: UKR
+      aggressor: BLR
+      intensity: {value: 0.4, range: [0.25, 0.55]}
+      external: 1.0
+      clarity: 0.9
+      treaty_territory: false
+      decay: 0.03
     source: "judgement"
 
   minsk_again:
@@ -504,7 +580,7 @@ events:
     narrative: "the mothers of soldiers filled the squares of Minsk"
     after: north_front
     delay: 60
-    requires: "stability(BLR) < 0.7"
+    if: "stability(BLR) < 0.7"
     crisis: {kind: unrest, target: BLR, intensity: {value: 0.55, range: [0.4, 0.7]}, external: 0.1, clarity: 0.7, decay: 0.2}
     source: "judgement after 2020"
 
@@ -514,12 +590,14 @@ events:
     title: "Who watches the line? Moscow names its allies, Kyiv names others"
     after: line_of_contact
     delay: 15
-    requires: "flag(truce) and crisis_open(line_of_contact) and fact(alliance)"
+    if: "flag(truce) and crisis_open(line_of_contact) and fact(alliance)"
     do:
       - choice:
           state: UKR
           title: "Who may watch the line?"
-          text: "The guns are silent, and somebody has to see that they stay so. Moscow proposes its allies; you would rather have troops from the west."
+          text: >-
+            The guns are silent, and somebody has to see that they stay so. Moscow proposes its allies; you would rather have
+            troops from the west.
           days: 30
           options:
             not_them:
@@ -538,13 +616,15 @@ events:
                 - shift: {affinity: [UKR, KAZ], by: 0.10}
                 - mandate: {crisis: line_of_contact, by: UN}
                 - offer_peacekeepers: {organisation: CSTO, crisis: line_of_contact}
-    source: "ukraine_whatif.yaml ceasefire_line_monitors: mixed mission with Kazakh and Kyrgyz troops in front; plausibility low. Weights are judgements"
+    source: >-
+      ukraine_whatif.yaml ceasefire_line_monitors: mixed mission with Kazakh and Kyrgyz troops in front; plausibility low. Weights
+      are judgements
 
   monitors_proposed_again:
     title: "A year on, the alliance offers monitors again"
     after: line_of_contact
     delay: 380
-    requires: "flag(truce) and crisis_open(line_of_contact) and fact(alliance)"
+    if: "flag(truce) and crisis_open(line_of_contact) and fact(alliance)"
     do:
       - offer_peacekeepers: {organisation: CSTO, crisis: line_of_contact}
     source: "news-pravda.com 2025-12-25: the Duma's defence chair on peacekeepers on the line of contact"

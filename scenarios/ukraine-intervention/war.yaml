@@ -7,14 +7,37 @@ events:
     title: "Shelling along the line in the Donbas"
     narrative: "shelling intensified along the front line in the Donbas"
     at: 2022-02-17
-    crisis: {kind: border_clash, target: UKR, aggressor: RUS, intensity: {value: 0.3, range: [0.2, 0.4]}, external: 0.9, clarity: 0.4, treaty_territory: false, until: 2022-02-24, decay: 0.0}
+    crisis:
+      kind: border_clash
+      target: UKR
+      aggressor: RUS
+      intensity: {value: 0.3, range: [0.2, 0.4]}
+      external: 0.9
+      clarity: 0.4
+      treaty_territory: false
+      until: 2022-02-24
+      decay: 0.0
     source: "decisions.yaml donbas_2022"
 
   invasion_2022:
     title: "Russia invades Ukraine"
     narrative: "Russia launched a full-scale invasion of Ukraine"
     at: 2022-02-24
-    crisis: {kind: aggression, target: UKR, aggressor: RUS, intensity: {value: 0.9, range: [0.85, 0.95]}, external: 1.0, clarity: 0.9, treaty_territory: false, until: 2026-01-01, ends: frozen_line, men: 190000, troops: regulars, cause: 0.8, holders: 200000, loyalty: 0.95}
+    crisis:
+      kind: aggression
+      target: UKR
+      aggressor: RUS
+      intensity: {value: 0.9, range: [0.85, 0.95]}
+      external: 1.0
+      clarity: 0.9
+      treaty_territory: false
+      until: 2026-01-01
+      ends: frozen_line
+      men: 190000
+      troops: regulars
+      cause: 0.8
+      holders: 200000
+      loyalty: 0.95
     do:
       - war_effort: {state: RUS, engaged: 0.6}
       - war_effort: {state: UKR, engaged: 0.95}
@@ -27,7 +50,7 @@ events:
     title: "The General Assembly of the United Nations condemns the aggression against Ukraine"
     narrative: "the General Assembly of the United Nations condemned the invasion"
     at: 2022-03-02
-    requires: "fired(invasion_2022)"
+    if: "fired(invasion_2022)"
     do:
       - shift: {affinity: [RUS, BLR], by: 0.03}
       - shift: {affinity: [RUS, ARM], by: -0.03}
@@ -42,16 +65,17 @@ events:
     title: "Kyiv and Moscow discuss neutrality with guarantors at Istanbul"
     narrative: "Kyiv and Moscow discussed a guaranteed neutrality at Istanbul"
     at: 2022-03-29
-    requires: "crisis_open(invasion_2022)"
+    if: "crisis_open(invasion_2022)"
     do:
       - set: {flag: kyiv_open, to: true}
-    source: "background, confidence high: the communiqué of 29 March 2022; that Kyiv would then have heard any guarantor is a judgement"
+    source: >-
+      background, confidence high: the communiqué of 29 March 2022; that Kyiv would then have heard any guarantor is a judgement
 
   bucha_2022:
     title: "After Bucha Kyiv breaks off the talks"
     narrative: "Kyiv broke off the talks after the killings at Bucha"
     at: 2022-04-15
-    requires: "fired(invasion_2022) and not flag(truce)"
+    if: "fired(invasion_2022) and not flag(truce)"
     do:
       - set: {flag: kyiv_open, to: false}
       - shift: {grievance: [UKR, RUS], by: 0.30}
@@ -61,7 +85,7 @@ events:
     title: "Russia calls up 300,000 reservists"
     narrative: "Russia called up 300,000 reservists for its war in Ukraine"
     at: 2022-09-21
-    requires: "crisis_open(invasion_2022)"
+    if: "crisis_open(invasion_2022)"
     do:
       - war_effort: {state: RUS, engaged: 0.7}
       - shift: {stability: RUS, by: -0.05}
@@ -73,38 +97,85 @@ events:
     presumes: "crisis_open(invasion_2022)"
     plain_title: "Azerbaijan attacks Armenia"
     at: 2022-09-12
-    crisis: {kind: aggression, target: ARM, aggressor: AZE, intensity: {value: 0.65, range: [0.55, 0.75]}, external: 1.0, clarity: 0.6, treaty_territory: true, delimited: false, decay: 0.25}
+    crisis:
+      kind: aggression
+      target: ARM
+      aggressor: AZE
+      intensity: {value: 0.65, range: [0.55, 0.75]}
+      external: 1.0
+      clarity: 0.6
+      treaty_territory: true
+      delimited: false
+      decay: 0.25
     source: "decisions.yaml armenia_sept_2022"
 
   batken_2022:
     title: "War on the border of Kyrgyzstan and Tajikistan"
     narrative: "heavy fighting broke out on the border of Kyrgyzstan and Tajikistan"
     at: 2022-09-14
-    requires: "affinity(KGZ, TJK) < 0.6"
-    crisis: {kind: border_clash, target: KGZ, aggressor: TJK, intensity: {value: 0.55, range: [0.4, 0.7]}, external: 1.0, clarity: 0.45, treaty_territory: true, delimited: false, until: 2022-09-25, decay: 0.0}
+    if: "affinity(KGZ, TJK) < 0.6"
+    crisis:
+      kind: border_clash
+      target: KGZ
+      aggressor: TJK
+      intensity: {value: 0.55, range: [0.4, 0.7]}
+      external: 1.0
+      clarity: 0.45
+      treaty_territory: true
+      delimited: false
+      until: 2022-09-25
+      decay: 0.0
     source: "decisions.yaml kyrgyz_tajik_sept_2022"
 
   belgorod_2023:
     title: "Raids on Belgorod"
     narrative: "raiders from Ukraine struck Russia's Belgorod region"
     at: 2023-05-22
-    requires: "crisis_open(invasion_2022)"
-    crisis: {kind: border_clash, target: RUS, aggressor: UKR, intensity: {value: 0.3, range: [0.2, 0.4]}, external: 0.9, clarity: 0.6, treaty_territory: true, self_inflicted: true, until: 2023-06-20, decay: 0.05}
+    if: "crisis_open(invasion_2022)"
+    crisis:
+      kind: border_clash
+      target: RUS
+      aggressor: UKR
+      intensity: {value: 0.3, range: [0.2, 0.4]}
+      external: 0.9
+      clarity: 0.6
+      treaty_territory: true
+      self_inflicted: true
+      until: 2023-06-20
+      decay: 0.05
     source: "background, confidence high: 22 May 2023; intensity is a judgement"
 
   mutiny_2023:
     title: "Mutiny of the Wagner company in Russia"
     narrative: "the mercenaries of the Wagner company mutinied and marched on Moscow"
     at: 2023-06-23
-    requires: "crisis_open(invasion_2022)"
-    crisis: {kind: unrest, target: RUS, intensity: {value: 0.45, range: [0.3, 0.6]}, external: 0.0, clarity: 0.8, until: 2023-06-25, decay: 0.0}
+    if: "crisis_open(invasion_2022)"
+    crisis:
+      kind: unrest
+      target: RUS
+      intensity: {value: 0.45, range: [0.3, 0.6]}
+      external: 0.0
+      clarity: 0.8
+      until: 2023-06-25
+      decay: 0.0
     source: "decisions.yaml wagner_2023"
 
   karabakh_falls_2023:
     title: "Azerbaijan takes Karabakh"
     narrative: "Azerbaijan attacked the Armenian forces in Nagorno-Karabakh"
     at: 2023-09-19
-    crisis: {kind: aggression, target: ARM, aggressor: AZE, intensity: {value: 0.6, range: [0.5, 0.7]}, external: 1.0, clarity: 0.7, treaty_territory: false, delimited: false, until: 2023-09-21, ends: territory_lost, decay: 0.0}
+    crisis:
+      kind: aggression
+      target: ARM
+      aggressor: AZE
+      intensity: {value: 0.6, range: [0.5, 0.7]}
+      external: 1.0
+      clarity: 0.7
+      treaty_territory: false
+      delimited: false
+      until: 2023-09-21
+      ends: territory_lost
+      decay: 0.0
     do:
       - shift: {stability: ARM, by: -0.05}
     source: "decisions.yaml karabakh_2023"
@@ -113,8 +184,17 @@ events:
     title: "Ukrainian troops in Kursk"
     narrative: "Ukrainian troops entered Russia's Kursk region"
     at: 2024-08-06
-    requires: "crisis_open(invasion_2022)"
-    crisis: {kind: aggression, target: RUS, aggressor: UKR, intensity: {value: 0.5, range: [0.4, 0.6]}, external: 1.0, clarity: 0.8, treaty_territory: true, self_inflicted: true, decay: 0.02}
+    if: "crisis_open(invasion_2022)"
+    crisis:
+      kind: aggression
+      target: RUS
+      aggressor: UKR
+      intensity: {value: 0.5, range: [0.4, 0.6]}
+      external: 1.0
+      clarity: 0.8
+      treaty_territory: true
+      self_inflicted: true
+      decay: 0.02
     source: "decisions.yaml kursk_2024"
 
   months_of_war:   # without a title: the chronicle does not report each season
@@ -147,7 +227,16 @@ events:
     narrative: "shooting resumed across the armistice line"
     after: armistice
     delay: 20
-    crisis: {kind: border_clash, target: UKR, aggressor: RUS, intensity: {value: 0.3, range: [0.15, 0.45]}, external: 1.0, clarity: 0.5, treaty_territory: false, delimited: false, decay: 0.02}
+    crisis:
+      kind: border_clash
+      target: UKR
+      aggressor: RUS
+      intensity: {value: 0.3, range: [0.15, 0.45]}
+      external: 1.0
+      clarity: 0.5
+      treaty_territory: false
+      delimited: false
+      decay: 0.02
     source: "judgement after the line of 2015"
 
 # The real timeline hands these pieces over in its events, which this scenario replaces. No event here can change them.

@@ -25,7 +25,7 @@ calendar:
   allies:
     UNI:
       lean: 1.7
-      scene: blocks
+      picture: blocks
       sways: BLR
       line: "We sent troops to Tbilisi, Baku and Vilnius. Ask us which of them thanked us."
       hopeful: "A process has begun between us. We must now deepen it."
@@ -42,7 +42,7 @@ calendar:
         favour: "The Kremlin agrees in under an hour, and then explains it to Minsk for two."
     RUS:
       lean: 0.4
-      scene: pipes
+      picture: pipes
       sways: TJK
       line: "Call them Transnistrians if you like. Our voters will see Russians being shot."
       hopeful: "Give us something to show the voters, and we may start searching the trains."
@@ -59,7 +59,7 @@ calendar:
         favour: "Russia discovers that it has a border, and reminds Dushanbe who guards its own."
     BLR:
       lean: 0.2
-      scene: steppe
+      picture: steppe
       sways: RUS
       line: "Half of your virgin lands were ploughed by our uncles. Which side are they on?"
       hopeful: "We have written to the uncles that you seem a serious person."
@@ -76,7 +76,7 @@ calendar:
         favour: "Minsk will vote with you, and tells Russia so as one Slav to another."
     UZB:
       lean: -0.1
-      scene: market
+      picture: market
       sways: KGZ
       line: "A smaller Kazakhstan would be a tragedy. We would be the largest mourner."
       hopeful: "It is pleasant to be visited by the leader of Central Asia. Do tell him so."
@@ -93,7 +93,7 @@ calendar:
         favour: "Tashkent enjoys being needed. It mentions the winter's gas to Bishkek."
     KGZ:
       lean: -1.0
-      scene: lake
+      picture: lake
       sways: UZB
       line: "We have Russians too, and they mend our power stations. Please do not upset them."
       hopeful: "Between kin a promise needs no paper. We have kept a copy."
@@ -110,7 +110,7 @@ calendar:
         favour: "Bishkek is already looking for its boots, and tells Tashkent that it would be noticed."
     TJK:
       lean: -0.2
-      scene: pass
+      picture: pass
       sways: UNI
       line: "Only one province in revolt? We congratulate you."
       hopeful: "We are promised many things. Yours came with a date, which is new."
@@ -254,7 +254,7 @@ calendar:
         You ask why the 40th Army is not paid. It is a fair question, and we put it back to you. Fifteen million more a month,
         and most of it would come straight home in the soldiers' pockets.
       bill: {office: 16}
-      calls:
+      occasions:
         - day: 1995-04-03
           text: >-
             The Union's finance minister has come to Alma-Ata by ordinary train, to make a point. Your miners in Karaganda have
@@ -276,7 +276,7 @@ calendar:
         The whole country drilled that field, and the whole country put out the fire. It burned for four hundred days. We do not
         say that it is ours. We say that it is common.
       bill: {office: 4, independence: 17}
-      calls:
+      occasions:
         - day: 1995-05-29
           text: >-
             Two Union inspectors have arrived at Tengiz with a meter. The Americans who run the field ask whether they should
@@ -299,7 +299,7 @@ calendar:
         since 1985. It would come best from you, since you want the job.
       bill: {office: 6}
       offends: RUS
-      calls:
+      occasions:
         - day: 1995-06-12
           text: >-
             It is Russia's national day, and the Kremlin would like it spoiled. It has booked you ten minutes of television in
@@ -319,7 +319,7 @@ calendar:
         When you closed the test site, there was a device already down the shaft. The physicists say that the safest way to
         remove it is to set it off. They would naturally take readings.
       bill: {office: 18}
-      calls:
+      occasions:
         - day: 1995-05-31
           text: >-
             The cables are laid on Degelen mountain. Two million of your citizens once signed against this, and the first
@@ -338,7 +338,7 @@ calendar:
         There is a perfectly good pipe to Samara. We cannot think why you keep looking at China. A country with one pipe has one
         friend, and that is so much simpler.
       bill: {independence: 19}
-      calls:
+      occasions:
         - day: 1995-04-24
           text: >-
             Russia has found too much sulphur in your oil, and closed the valve. Its chemists think that a contract for forty
@@ -357,7 +357,7 @@ calendar:
         Six million of your people would feel calmer with a second passport. They would keep it in a drawer. We should hardly
         ever need to protect them.
       bill: {office: 7, independence: 10}
-      calls:
+      occasions:
         - day: 1995-03-27
           text: >-
             A Russian consul has arrived in Petropavl with eleven crates of blank forms. The queue formed before he had found an
@@ -379,7 +379,7 @@ calendar:
         the payroll, wherever that is. Oh, is it?
       bill: {office: 4}
       offends: UNI
-      calls:
+      occasions:
         - day: 1995-05-22
           text: >-
             The budget committee is tied, and your delegate has been hiding in the buffet. Russia has found him. He asks for
@@ -400,7 +400,7 @@ calendar:
         Our people went out to you at twenty, with a song and a tent. They are sixty now, and you want them to learn the dative
         in Kazakh. We have not managed it in Belarusian.
       bill: {office: 12}
-      calls:
+      occasions:
         - day: 1995-04-10
           text: >-
             The chief engineer of a Kustanay elevator has failed the language test, and nobody else knows how to turn it on.
@@ -421,7 +421,7 @@ calendar:
         We hear that you have put something aside for the 40th Army. A soldier eats it and it is gone. A tractor lasts for
         years, if you buy a second one for parts.
       bill: {office: 4}
-      calls:
+      occasions:
         - day: 1995-05-03
           text: >-
             Nine hundred tractors have been unloaded at Akmola, in time for the sowing. Minsk regards your promise as an order,
@@ -442,7 +442,7 @@ calendar:
         We are sending our warheads back to Russia, and feel foolish doing it alone. You say that yours are the Union's. Then
         why do you mention them in every speech?
       bill: {independence: 11}
-      calls:
+      occasions:
         - day: 1995-04-26
           text: >-
             Minsk has hired a hall in Geneva and two pens. Your generals point out that nobody has ever redrawn the borders of a
@@ -462,7 +462,7 @@ calendar:
         You have oil, and we have children. The Union should recognise which is the greater expense. Twenty million more a
         month. You need not pay it; you need only not be paid.
       bill: {office: 5}
-      calls:
+      occasions:
         - day: 1995-03-20
           text: >-
             Tashkent has counted its population again, and found a further million. It moves that the transfers be adjusted, and
@@ -483,7 +483,7 @@ calendar:
         Foreigners are confused about who leads Central Asia. We had observatories when you had sheep. It would be a kindness to
         the foreigners if you told them.
       bill: {office: 6, independence: 6}
-      calls:
+      occasions:
         - day: 1995-06-05
           text: >-
             The American secretary of state has time for one capital in the region, and has chosen yours. Tashkent suggests that
@@ -505,7 +505,7 @@ calendar:
         hardly keep it.
       bill: {office: 4}
       offends: KGZ
-      calls:
+      occasions:
         - day: 1995-06-26
           text: >-
             Bishkek has sent its first bill for the river. Tashkent has torn its copy in half, and sends you the pieces as a
@@ -527,7 +527,7 @@ calendar:
         paid a little, Tashkent would be ashamed not to. Well, it would be alone.
       bill: {office: 5}
       offends: UZB
-      calls:
+      occasions:
         - day: 1995-06-28
           text: >-
             The rice fields of Kzyl-Orda need flooding, and Bishkek has its hand on the wheel. It asks, very gently, whether the
@@ -546,7 +546,7 @@ calendar:
         Our epic is a thousand years old this summer, approximately. We have invited sixty countries, and have since looked in
         the treasury. The hero's mother was very nearly a Kazakh.
       bill: {office: 4}
-      calls:
+      occasions:
         - day: 1995-07-17
           text: >-
             A yurt of three storeys is going up at Talas, and has stopped at two. Bishkek asks for the money that you were
@@ -567,7 +567,7 @@ calendar:
         It is three hours from our capital to yours, and nine posts. Each takes a melon. By Alma-Ata we are exporting the lorry.
         Could we not be one country, for vegetables?
       bill: {office: 5, independence: 5}
-      calls:
+      occasions:
         - day: 1995-07-24
           text: >-
             The melons are ripe, and so is the smell at the Korday bridge. Your customs officers paid a good deal for their
@@ -585,7 +585,7 @@ calendar:
         Everybody has voted to defend our border, and we have the minutes to prove it. We have tried showing them to the
         Afghans. Might we have one battalion as well?
       bill: {office: 5, troops: 0.2}
-      calls:
+      occasions:
         - day: 1995-04-07
           text: >-
             A convoy has been ambushed in a Pamir gorge. Dushanbe asks for your battalion. It is the only one that you have in
@@ -603,7 +603,7 @@ calendar:
       narrative: "to supply wheat on credit"
       text: "We should like to borrow three hundred thousand tonnes of wheat. We say borrow because both of us have parliaments."
       bill: {office: 11}
-      calls:
+      occasions:
         - day: 1995-03-22
           text: >-
             Dushanbe's bakeries are mixing in bran, and then less bran. The wheat must come from your northern farms, which have
@@ -623,7 +623,7 @@ calendar:
         We have a war, and a transfer that was calculated for a peace. Fifteen million more would buy bandages. Nobody will
         propose it, because nobody needs our vote. Do you?
       bill: {office: 5}
-      calls:
+      occasions:
         - day: 1995-06-14
           text: >-
             There is typhoid in Kulob. The Union's treasury says that the money can be found, at the end of the army's payroll,

@@ -6,7 +6,7 @@ cards:
   victory-day:
     bookmark: the-north
     seats: [KAZ]
-    comes: 1995-05-10
+    at: 1995-05-10
     picture: square
     place: capital
     speaker: {office: minister}
@@ -39,7 +39,7 @@ cards:
   the-capital:
     bookmark: the-north
     seats: [KAZ]
-    comes: 1995-07-06
+    at: 1995-07-06
     picture: steppe
     place: capital
     speaker: {office: chief of staff}
@@ -73,8 +73,7 @@ cards:
     seats: [KAZ]
     since: 1995-04-01
     rate: 0.14
-    once: true
-    when: "back_pay(steppe-army) >= 3 and today < '1995-10-09'"
+    if: "back_pay(steppe-army) >= 3 and today < '1995-10-09'"
     picture: border
     place: capital
     speaker: {office: commander}
@@ -106,8 +105,7 @@ cards:
     seats: [KAZ]
     since: 1995-02-01
     rate: 0.2
-    once: true
-    when: "fired(chinese-advance) and today < '1995-10-09'"
+    if: "fired(chinese-advance) and today < '1995-10-09'"
     picture: pipes
     place: capital
     speaker: {office: foreign minister}
@@ -142,8 +140,7 @@ cards:
     seats: [KAZ]
     since: 1995-03-20
     rate: 0.3
-    once: true
-    when: "motion_passed(rotation) and today < '1995-10-09'"
+    if: "motion_passed(rotation) and today < '1995-10-09'"
     picture: hall
     place: capital
     speaker: {office: foreign minister}
@@ -178,8 +175,7 @@ cards:
     seats: [KAZ]
     since: 1995-04-15
     rate: 0.35
-    once: true
-    when: "(pledge_kept(language) or pledge_kept(two-passports) or pledge_kept(test-site)) and today < '1995-10-09'"
+    if: "(pledge_kept(language) or pledge_kept(two-passports) or pledge_kept(test-site)) and today < '1995-10-09'"
     picture: square
     place: capital
     speaker: {office: minister}
@@ -214,8 +210,7 @@ cards:
     seats: [KAZ]
     since: 1995-04-01
     rate: 0.35
-    once: true
-    when: "(pledge_broken(north-pipe) or pledge_broken(two-passports) or pledge_broken(rebate)) and today < '1995-10-09'"
+    if: "(pledge_broken(north-pipe) or pledge_broken(two-passports) or pledge_broken(rebate)) and today < '1995-10-09'"
     picture: office
     place: capital
     speaker: {office: minister}
@@ -248,8 +243,8 @@ cards:
     seats: [KAZ]
     since: 1995-05-05
     rate: 0.35
-    once: true
-    when: "(pledge_kept(combines) or pledge_kept(manas) or pledge_kept(your-transfer) or pledge_kept(clinics)) and today < '1995-10-09'"
+    if: >-
+      (pledge_kept(combines) or pledge_kept(manas) or pledge_kept(your-transfer) or pledge_kept(clinics)) and today < '1995-10-09'
     picture: steppe
     place: capital
     speaker: {office: commander}
@@ -284,8 +279,7 @@ cards:
     seats: [KAZ]
     since: 1995-04-20
     rate: 0.4
-    once: true
-    when: "pledge_kept(battalion) and today < '1995-10-09'"
+    if: "pledge_kept(battalion) and today < '1995-10-09'"
     picture: airfield
     place: capital
     speaker: {office: commander}
@@ -319,8 +313,7 @@ cards:
     seats: [KAZ]
     since: 1995-02-20
     rate: 0.1
-    once: true
-    when: "today < '1995-09-15'"
+    if: "today < '1995-09-15'"
     picture: square
     place: capital
     speaker: {office: foreign minister}

@@ -29,7 +29,7 @@ remove:
   - organisations.CSTO
   - organisations.USS.charter.exit_months
   - states.TAT
-  - states.RUS.objectives
+  - states.RUS.goals
   - map.pieces.AZ-AROUND-KARABAKH.control
 include: [union.yaml, calendar.yaml, cards.yaml]
 
@@ -89,38 +89,38 @@ bookmarks:
     day: 1995-01-16
     until: 1995-12-05
     title: "After the Harvest"
-    line: "You wanted the Union most. Will it come?"
-    story: >-
+    summary: "You wanted the Union most. Will it come?"
+    briefing: >-
       Your north speaks Russian, and its Cossacks will rise after the harvest. The only army there is the Union's, and it is
       last on the payroll. Six governments can send help. Each has a veto, and the hardliners of the Soyuz bloc are lobbying
       them all.
-    scene: square
-    heat: 2
-    more: false
+    picture: square
+    difficulty: middling
+    generic_cards: false
     seats:
       KAZ:
-        line: "Oil, a long border and somebody else's army."
+        summary: "Oil, a long border and somebody else's army."
         office: president
-        aims:
+        goals:
           security:
             title: "Security"
             text: "How few towns and lives the rising costs."
             score: "security(KAZ) / 100"
-            day: 1995-12-05
+            at: 1995-12-05
             won: "The Cossacks' republic is smaller than their map."
             lost: "Too much of the north has been lost or laid waste."
           office:
             title: "Office"
             text: "Your standing. From four months on, back pay costs 2 a month."
             score: "office(KAZ) / 100"
-            day: 1995-12-05
+            at: 1995-12-05
             won: "You are still toasted in both languages."
             lost: "Your two peoples have at last agreed on something."
           independence:
             title: "Independence"
             text: "How little you have signed away."
             score: "independence(KAZ) / 100"
-            day: 1995-12-05
+            at: 1995-12-05
             won: "You are in the Union, and not inside it."
             lost: "You are a republic again, in the old sense."
 
@@ -128,39 +128,41 @@ endings:
   a-turn-in-the-kremlin:
     title: "A Turn in the Kremlin"
     narrative: "Kazakhstan held out against the rising, in a Union whose presidency would now rotate."
-    condition: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50 and variable(presidency-clause) == 2"
+    if: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50 and variable(presidency-clause) == 2"
     text: >-
       The country has held, and the Union's presidency will go round. One day a Kazakh will have to decide whether to send
       troops somewhere.
   two-pipes:
     title: "Two Pipes"
     narrative: "Kazakhstan held out against the rising, and had begun a pipeline to China."
-    condition: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50 and fired(chinese-advance) and not pledge_kept(north-pipe)"
+    if: >-
+      security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50 and fired(chinese-advance) and not
+      pledge_kept(north-pipe)
     text: "The country has held, and there is a line of pegs across the steppe towards China. Next time you may not need to ask."
   the-long-border:
     title: "The Long Border"
     narrative: "Kazakhstan held out against the rising without signing away its independence."
-    condition: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50"
+    if: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50"
     text: "The country has held, and it is still yours. So are seven thousand kilometres of border, and the same neighbour."
   first-secretary:
     title: "First Secretary"
     narrative: "Kazakhstan held out against the rising, at the price of much of its independence."
-    condition: "security(KAZ) >= 50 and independence(KAZ) < 50"
+    if: "security(KAZ) >= 50 and independence(KAZ) < 50"
     text: "You have kept the country, by handing it over in instalments. The work is familiar. You did it before 1991."
   both-languages:
     title: "Cursed in Both Languages"
     narrative: "Kazakhstan held out against the rising, but its president had lost his standing."
-    condition: "security(KAZ) >= 50"
+    if: "security(KAZ) >= 50"
     text: "The rising has not won. The north will not forgive you for resisting it, nor the south for what that cost."
   a-line-on-the-steppe:
     title: "A Line on the Steppe"
     narrative: "The Union voted troops, but the rising still cost Kazakhstan dearly."
-    condition: 'granted(northern-rising) >= "peacekeepers"'
+    if: 'granted(northern-rising) >= "peacekeepers"'
     text: "The council voted troops, and the north has still paid dearly. The Union has a new kind of border, with trenches."
   southern-siberia:
     title: "Southern Siberia"
     narrative: "The Union sent no troops, and the rising cost Kazakhstan dearly."
-    condition: "flag(appealed)"
+    if: "flag(appealed)"
     text: >-
       You called on the Union that you had saved, and it sent no troops. It offers to mediate between you and your provinces.
   a-family-matter:
@@ -172,13 +174,13 @@ endings:
 
 measures:
   troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(northern-rising) >= "peacekeepers"'}
-  back_pay: {title: "Months of back pay at the rising", unit: count, expression: "back_pay(steppe-army)", when: 1995-10-16}
+  back_pay: {title: "Months of back pay at the rising", unit: count, expression: "back_pay(steppe-army)", at: 1995-10-16}
   security: {title: "Kazakhstan's security", unit: points, expression: "security(KAZ)"}
   office: {title: "The president's hold on office", unit: points, expression: "office(KAZ)"}
   independence: {title: "Kazakhstan's independence", unit: points, expression: "independence(KAZ)"}
 
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
-  troops_matter: {mean: "security(KAZ)", given: 'granted(northern-rising) >= "peacekeepers"', at_least: 65}
-  alone_is_costly: {mean: "security(KAZ)", given: 'granted(northern-rising) < "peacekeepers"', at_most: 40}
+  troops_matter: {mean: "security(KAZ)", if: 'granted(northern-rising) >= "peacekeepers"', at_least: 65}
+  alone_is_costly: {mean: "security(KAZ)", if: 'granted(northern-rising) < "peacekeepers"', at_most: 40}
   scarcity_lasts: {measure: back_pay, at_least: 2, because: "the 40th Army is still owed money when the north rises"}

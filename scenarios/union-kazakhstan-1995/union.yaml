@@ -29,13 +29,57 @@ budgets:
 
 # In the order in which they are paid. The garrisons outside the six republics have passed to their hosts.
 garrisons:
-  rocket-forces: {name: "Strategic Rocket Forces", location: RUS, at: [55.1, 51.8], commander: UNI, troops: 140000, pay: 130, deduction: 100, patience: 9}
-  moscow-district: {name: "Moscow Military District", location: RUS, commander: UNI, troops: 110000, pay: 90, deduction: 70, patience: 6}
-  belarus-district: {name: "Belarusian Military District", location: BLR, commander: UNI, troops: 70000, pay: 50, deduction: 35, patience: 6}
-  mountain-division: {name: "8th Guards Division", location: KGZ, commander: UNI, troops: 8000, pay: 10, deduction: 5, patience: 6}
+  rocket-forces:
+    name: "Strategic Rocket Forces"
+    location: RUS
+    at: [55.1, 51.8]
+    commander: UNI
+    troops: 140000
+    pay: 130
+    deduction: 100
+    patience: 9
+  moscow-district:
+    name: "Moscow Military District"
+    location: RUS
+    commander: UNI
+    troops: 110000
+    pay: 90
+    deduction: 70
+    patience: 6
+  belarus-district:
+    name: "Belarusian Military District"
+    location: BLR
+    commander: UNI
+    troops: 70000
+    pay: 50
+    deduction: 35
+    patience: 6
+  mountain-division:
+    name: "8th Guards Division"
+    location: KGZ
+    commander: UNI
+    troops: 8000
+    pay: 10
+    deduction: 5
+    patience: 6
   dushanbe-division: {name: "201st Division", location: TJK, commander: UNI, troops: 9000, pay: 15, deduction: 5, patience: 6}
-  turkestan-district: {name: "Turkestan Military District", location: UZB, commander: UNI, troops: 45000, pay: 45, deduction: 5, patience: 6}
-  russian-districts: {name: "Districts of Russia", location: RUS, at: [82.9, 55.0], commander: UNI, troops: 500000, pay: 220, deduction: 170, patience: 6}
+  turkestan-district:
+    name: "Turkestan Military District"
+    location: UZB
+    commander: UNI
+    troops: 45000
+    pay: 45
+    deduction: 5
+    patience: 6
+  russian-districts:
+    name: "Districts of Russia"
+    location: RUS
+    at: [82.9, 55.0]
+    commander: UNI
+    troops: 500000
+    pay: 220
+    deduction: 170
+    patience: 6
   steppe-army: {name: "40th Army", location: KAZ, commander: UNI, troops: 50000, pay: 40, deduction: 30, patience: 15}
 
 indicators:

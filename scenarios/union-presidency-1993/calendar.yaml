@@ -24,10 +24,10 @@ calendar:
     Three regiments at Tula are unlocking their tank parks. Moscow's own district will stay in barracks, which leaves you the
     guard. Yeltsin is at his dacha, ringing everybody but you. You have time for two calls.
   allies:
-    RUS: {scene: blocks}
+    RUS: {picture: blocks}
     BLR:
       lean: -0.5
-      scene: pipes
+      picture: pipes
       sways: KAZ
       line: "We lost one in four in the last war. Explain slowly why we should join this one."
       hopeful: "Your promise has been referred to a committee. The committee is touched."
@@ -44,7 +44,7 @@ calendar:
         favour: "Minsk has worked it through, and sends Alma-Ata the calculation."
     KAZ:
       lean: 0.5
-      scene: steppe
+      picture: steppe
       sways: UZB
       line: "We wanted this Union more than you did. We did not say that it needed you."
       hopeful: "You promised us the premiership once. We have kept the suit."
@@ -61,7 +61,7 @@ calendar:
         favour: "Alma-Ata had its aircraft fuelled already, and lets Tashkent know who was first."
     UZB:
       lean: 0.3
-      scene: market
+      picture: market
       sways: TJK
       line: "Two Russians are quarrelling over a fortress. What is the price of cotton?"
       hopeful: "At the bazaar a promise is where the conversation starts."
@@ -78,7 +78,7 @@ calendar:
         favour: "Tashkent does not like to be in debt. It tells Dushanbe what Dushanbe thinks."
     KGZ:
       lean: 0.0
-      scene: lake
+      picture: lake
       sways: BLR
       line: "We are a small democracy, with a smaller army. Both would rather stay at home."
       hopeful: "We have put your promise in the budget, under revenue."
@@ -95,7 +95,7 @@ calendar:
         favour: "Bishkek would be honoured, and rings Minsk, as one physicist to another."
     TJK:
       lean: 1.0
-      scene: pass
+      picture: pass
       sways: KGZ
       line: "You want our soldiers? We were about to ask for yours."
       hopeful: "We read your promise out in both squares. Both went quiet for a day."
@@ -241,7 +241,7 @@ calendar:
         A fifth of our land ticks. The reactor was the Union's, and so was the silence. You have a loan coming, which you mean
         to give to colonels. We have children who need to live somewhere else.
       bill: {office: 4}
-      calls:
+      occasions:
         - day: 1993-04-26
           text: >-
             It is seven years today. The procession in Minsk carries a bell, and a list of villages. The loan has reached your
@@ -264,7 +264,7 @@ calendar:
         property. You would get the duties, and we would get through the winter.
       bill: {office: 10}
       offends: KAZ
-      calls:
+      occasions:
         - day: 1993-05-24
           text: >-
             The Mozyr refinery has stopped, and the tractors stand in half-sown fields. Minsk has drafted your decree. Alma-Ata
@@ -285,7 +285,7 @@ calendar:
         One city cannot hold two governments. We have clean streets, and no ambitions. Send us the ministries. You could keep
         the Kremlin, for receptions.
       bill: {office: 5, independence: 10}
-      calls:
+      occasions:
         - day: 1993-06-01
           text: >-
             Minsk has emptied the Higher Party School and hung new curtains. Your own officials have all been to their doctors,
@@ -306,7 +306,7 @@ calendar:
         We were the Union's assembly shop. The parts still come, and the tractors still leave the line. They have filled the
         yard and the football ground. Somebody used to buy them. We think it was you.
       bill: {office: 7}
-      calls:
+      occasions:
         - day: 1993-03-29
           text: >-
             Thirty thousand workers have walked from the tractor works to the government's door, in good order, and sat down.
@@ -328,7 +328,7 @@ calendar:
         For seventy years the first man sat in Moscow and the second was sent to us. Let the presidency go round. We suggest
         beginning in the middle of the alphabet, at about K.
       bill: {office: 5, independence: 14}
-      calls:
+      occasions:
         - day: 1993-06-07
           text: >-
             Alma-Ata is painting its kerbs for the summit, and wants the rotation announced before the guests land. Its protocol
@@ -351,7 +351,7 @@ calendar:
         Give up the Union's share, and we can give them an answer.
       bill: {independence: 8}
       offends: BLR
-      calls:
+      occasions:
         - day: 1993-04-06
           text: >-
             The oilmen from California are in Alma-Ata with a contract for forty years. There is a line on it for the Union's
@@ -372,7 +372,7 @@ calendar:
         You set off four hundred and fifty bombs on our steppe, and told the shepherds to lie in a ditch. The army has had its
         use of us. It can wait a little for its money, as they did.
       bill: {office: 5}
-      calls:
+      occasions:
         - day: 1993-05-17
           text: >-
             The doctors of Semipalatinsk have opened the registers in which they were told to write brucellosis. Alma-Ata has
@@ -393,7 +393,7 @@ calendar:
         A hundred of your largest missiles stand in our pastures. If they are ever fired, the answer will come to our address.
         We do not want the button. We want to be asked.
       bill: {independence: 17}
-      calls:
+      occasions:
         - day: 1993-06-28
           text: >-
             Kazakh signalmen have laid a cable to the missile base at Derzhavinsk, and are standing at the fence with the end of
@@ -413,7 +413,7 @@ calendar:
         We dried up a sea to clothe you, and you paid in tractors that did not start. Liverpool has a price for cotton. It is
         printed every day. We can send you the newspaper.
       bill: {office: 8}
-      calls:
+      occasions:
         - day: 1993-04-19
           text: >-
             It is time to sow, and Tashkent wonders aloud whether to sow wheat. The mills of Ivanovo have cotton for three
@@ -433,9 +433,9 @@ calendar:
       text: >-
         There is a headquarters across the square from our government, and it does not return our calls. You cannot pay it, and
         we can. Think of it as a saving.
-      when: "commands(UNI, turkestan-district)"
+      if: "commands(UNI, turkestan-district)"
       bill: {independence: 13}
-      calls:
+      occasions:
         - day: 1993-05-31
           text: >-
             Tashkent has had forty-five thousand new cap badges struck. They are in a warehouse opposite the district's
@@ -458,7 +458,7 @@ calendar:
         winter. There used to be a man in Moscow who explained this to them.
       bill: {office: 5}
       offends: KGZ
-      calls:
+      occasions:
         - day: 1993-06-21
           text: >-
             The canals of Fergana are down to the mud. Tashkent wants your order to open the Toktogul dam, and is holding a
@@ -479,7 +479,7 @@ calendar:
         We are twenty-one million, and we hear that the Kazakhs are measuring your office. Your last vice-president locked you
         in a villa. Take one of ours. He would ask us first.
       bill: {office: 6, independence: 8}
-      calls:
+      occasions:
         - day: 1993-07-12
           text: >-
             Tashkent's candidate has arrived with two railway wagons of melons, one for each chamber. He would succeed you if
@@ -501,7 +501,7 @@ calendar:
         regard this as theft. Would you tell them that it is physics?
       bill: {independence: 5}
       offends: UZB
-      calls:
+      occasions:
         - day: 1993-06-23
           text: >-
             Uzbek engineers have come to the Toktogul dam with a schedule from 1984 and a large spanner. The watchman has locked
@@ -521,7 +521,7 @@ calendar:
         We have done all that the Western economists advised, and they are very pleased with us. Our pensioners are selling
         their medals. It would be a small sum for you. Everything about us is small.
       bill: {office: 8}
-      calls:
+      occasions:
         - day: 1993-05-04
           text: >-
             Bishkek has had a currency of its own printed in England, and would much rather not unpack it. It needs the larger
@@ -543,7 +543,7 @@ calendar:
         Three summers ago neighbours in Osh killed each other over a field, until your troops came. The field is still there. We
         would sleep better with a regiment that is related to nobody.
       bill: {office: 5, troops: 0.2}
-      calls:
+      occasions:
         - day: 1993-06-04
           text: >-
             It is the anniversary in Osh, and the ironmongers have sold out. Bishkek asks for the regiment. It is one of the few
@@ -563,7 +563,7 @@ calendar:
         Some Canadians have found a mountain of ours to be partly gold. By law it must go to your vault, where it would be
         lonely. Might we sell it ourselves?
       bill: {independence: 11}
-      calls:
+      occasions:
         - day: 1993-07-19
           text: >-
             A tonne and a half of Kyrgyz gold is on an aircraft for Zurich, and your customs officer is sitting on it. Bishkek
@@ -584,7 +584,7 @@ calendar:
         You left Afghanistan, but it has not left us. It comes over the river every night, on inner tubes. It is the Union's
         border. We only live behind it.
       bill: {office: 4, troops: 0.2}
-      calls:
+      occasions:
         - day: 1993-07-14
           text: >-
             A border post on the Panj was overrun yesterday, and half of its men are dead. Dushanbe asks for the regiment that
@@ -605,7 +605,7 @@ calendar:
         The plan told us to grow cotton, and said that bread would be sent. We have kept our half of the plan. There are two
         crowds in Dushanbe, and the bakery is between them.
       bill: {office: 4}
-      calls:
+      occasions:
         - day: 1993-03-22
           text: >-
             It is the new year in Dushanbe, and there is flour for four days. Canada will load wheat as soon as you sign over
@@ -625,9 +625,9 @@ calendar:
       text: >-
         Your division in Dushanbe is neutral. It sells to both sides at the same price. Put it under our orders, and at least
         there will be one customer.
-      when: "commands(UNI, dushanbe-division)"
+      if: "commands(UNI, dushanbe-division)"
       bill: {office: 4, independence: 8}
-      calls:
+      occasions:
         - day: 1993-05-06
           text: >-
             The opposition has borrowed three armoured cars from a museum. The government would like to borrow a division from
@@ -649,7 +649,7 @@ calendar:
         ministers. Tell it that they are chosen in Moscow, as they always were.
       bill: {office: 5}
       offends: UZB
-      calls:
+      occasions:
         - day: 1993-07-26
           text: >-
             Two hundred wagons for the Tajik smelter have been standing at Termez since May. If the furnaces cool, they cannot

@@ -6,7 +6,7 @@ cards:
   army-day:
     bookmark: nine-months-pay
     seats: [UNI]
-    comes: 1993-02-23
+    at: 1993-02-23
     picture: square
     place: capital
     speaker: {office: commander}
@@ -39,7 +39,7 @@ cards:
   old-notes:
     bookmark: nine-months-pay
     seats: [UNI]
-    comes: 1993-07-26
+    at: 1993-07-26
     picture: market
     place: capital
     speaker: {office: minister}
@@ -74,8 +74,7 @@ cards:
     seats: [UNI]
     since: 1993-04-01
     rate: 0.12
-    once: true
-    when: "back_pay(russian-districts) >= 4 and today < '1993-09-15'"
+    if: "back_pay(russian-districts) >= 4 and today < '1993-09-15'"
     picture: office
     place: capital
     speaker: {office: envoy}
@@ -107,8 +106,7 @@ cards:
     seats: [UNI]
     since: 1993-03-20
     rate: 0.3
-    once: true
-    when: "motion_passed(union-tax) and today < '1993-09-15'"
+    if: "motion_passed(union-tax) and today < '1993-09-15'"
     picture: office
     place: capital
     speaker: {office: minister}
@@ -141,8 +139,7 @@ cards:
     seats: [UNI]
     since: 1993-06-20
     rate: 0.4
-    once: true
-    when: "motion_passed(one-army) and today < '1993-09-28'"
+    if: "motion_passed(one-army) and today < '1993-09-28'"
     picture: blocks
     place: capital
     speaker: {office: commander}
@@ -175,8 +172,7 @@ cards:
     seats: [UNI]
     since: 1993-03-25
     rate: 0.3
-    once: true
-    when: "(pledge_kept(chernobyl) or pledge_kept(bread) or pledge_kept(test-site)) and today < '1993-09-28'"
+    if: "(pledge_kept(chernobyl) or pledge_kept(bread) or pledge_kept(test-site)) and today < '1993-09-28'"
     picture: airfield
     place: capital
     speaker: {office: commander}
@@ -213,8 +209,7 @@ cards:
     seats: [UNI]
     since: 1993-06-10
     rate: 0.35
-    once: true
-    when: "(pledge_kept(rotation) or pledge_kept(deputy)) and today < '1993-09-28'"
+    if: "(pledge_kept(rotation) or pledge_kept(deputy)) and today < '1993-09-28'"
     picture: hall
     place: capital
     speaker: {office: chief of staff}
@@ -250,8 +245,9 @@ cards:
     seats: [UNI]
     since: 1993-04-10
     rate: 0.3
-    once: true
-    when: "(pledge_broken(rotation) or pledge_broken(tengiz) or pledge_broken(test-site) or pledge_broken(second-key)) and today < '1993-09-28'"
+    if: >-
+      (pledge_broken(rotation) or pledge_broken(tengiz) or pledge_broken(test-site) or pledge_broken(second-key)) and today <
+      '1993-09-28'
     picture: hall
     place: capital
     speaker: {office: foreign minister}
@@ -284,8 +280,7 @@ cards:
     seats: [UNI]
     since: 1993-05-10
     rate: 0.3
-    once: true
-    when: "(pledge_kept(turkestan) or pledge_kept(division)) and today < '1993-09-28'"
+    if: "(pledge_kept(turkestan) or pledge_kept(division)) and today < '1993-09-28'"
     picture: blocks
     place: capital
     speaker: {office: commander}
@@ -320,8 +315,7 @@ cards:
     seats: [UNI]
     since: 1993-03-15
     rate: 0.1
-    once: true
-    when: "today < '1993-09-15'"
+    if: "today < '1993-09-15'"
     picture: harbour
     place: capital
     speaker: {office: minister}

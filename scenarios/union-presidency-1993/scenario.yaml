@@ -28,7 +28,7 @@ remove:
   - organisations.CSTO
   - organisations.USS.charter.exit_months
   - states.TAT
-  - states.RUS.objectives
+  - states.RUS.goals
   - map.pieces.AZ-AROUND-KARABAKH.control
 include: [union.yaml, calendar.yaml, cards.yaml]
 
@@ -94,38 +94,38 @@ bookmarks:
     day: 1993-01-11
     until: 1993-11-22
     title: "Russia's Empty Chair"
-    line: "You have an army, a palace and no taxpayers."
-    story: >-
+    summary: "You have an army, a palace and no taxpayers."
+    briefing: >-
       Yeltsin has walked out of the council, and taken a quarter of Russia's money with him. Half a million soldiers are two
       months unpaid, and their officers have given you until October. Five republics could defend you. Each has a veto, and a
       list.
-    scene: square
-    heat: 2
-    more: false
+    picture: square
+    difficulty: middling
+    generic_cards: false
     seats:
       UNI:
-        line: "Pay the army, or pay those who would stop it."
+        summary: "Pay the army, or pay those who would stop it."
         office: president
-        aims:
+        goals:
           security:
             title: "Security"
             text: "How few towns and lives the mutiny costs."
             score: "security(UNI) / 100"
-            day: 1993-11-22
+            at: 1993-11-22
             won: "The mutineers came for their wages, and have not got the Kremlin."
             lost: "The mutiny has left the roads to Moscow to whoever has diesel."
           office:
             title: "Office"
             text: "Your standing. From four months on, back pay costs 2 a month."
             score: "office(UNI) / 100"
-            day: 1993-11-22
+            at: 1993-11-22
             won: "When people say the president, some still mean you."
             lost: "You are much admired, abroad."
           independence:
             title: "Independence"
             text: "How few of the Union's powers you have signed away."
             score: "independence(UNI) / 100"
-            day: 1993-11-22
+            at: 1993-11-22
             won: "There are still things that only the Union may decide."
             lost: "The Union keeps the anthem and the stationery."
 
@@ -133,36 +133,36 @@ endings:
   a-state-at-last:
     title: "A State at Last"
     narrative: "The Union held out against the mutiny, and had won a tax of its own."
-    condition: "security(UNI) >= 50 and office(UNI) >= 50 and independence(UNI) >= 50 and variable(tax-clause) == 2"
+    if: "security(UNI) >= 50 and office(UNI) >= 50 and independence(UNI) >= 50 and variable(tax-clause) == 2"
     text: >-
       The Union has held out against a mutiny, and it has a tax. Countries have been founded on less. Yeltsin asks for the date
       of the next council.
   next-payday:
     title: "Until Next Payday"
     narrative: "The Union held out against the mutiny, but still had no tax with which to pay its army."
-    condition: "security(UNI) >= 50 and office(UNI) >= 50 and independence(UNI) >= 50"
+    if: "security(UNI) >= 50 and office(UNI) >= 50 and independence(UNI) >= 50"
     text: "The Kremlin has held, and it is still yours. It still has no tax, and the first of the month is coming."
   hall-porter:
     title: "The Hall Porter"
     narrative: "The presidency held out against the mutiny, having signed most of its powers away."
-    condition: "security(UNI) >= 50 and independence(UNI) < 50"
+    if: "security(UNI) >= 50 and independence(UNI) < 50"
     text: "The Kremlin is being held for the republics, which have had it valued. You may stay on, and show visitors round."
   president-of-nobody:
     title: "President of Nobody"
     narrative: "The Union held out against the mutiny, but its president had lost his standing."
-    condition: "security(UNI) >= 50"
+    if: "security(UNI) >= 50"
     text: "The Union still stands, and nobody forgives you for how. The crowd that once chanted your name now saves its breath."
   war-of-the-garrisons:
     title: "The War of the Garrisons"
     narrative: "The republics voted troops, but the mutiny still cost the Union dearly."
-    condition: 'granted(mutiny) >= "peacekeepers"'
+    if: 'granted(mutiny) >= "peacekeepers"'
     text: >-
       The republics voted troops, and the mutiny has still cost you dearly. Men in one uniform have killed each other over a
       payslip.
   five-telegrams:
     title: "Five Telegrams"
     narrative: "The council sent no troops, and the mutiny cost the Union dearly."
-    condition: "flag(appealed)"
+    if: "flag(appealed)"
     text: >-
       You called, and the council sent no soldiers. Five presidents express their concern, and ask Yeltsin whether he has had a
       good holiday.
@@ -173,13 +173,13 @@ endings:
 
 measures:
   troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(mutiny) >= "peacekeepers"'}
-  back_pay: {title: "Months of back pay at the mutiny", unit: count, expression: "back_pay(russian-districts)", when: 1993-10-03}
+  back_pay: {title: "Months of back pay at the mutiny", unit: count, expression: "back_pay(russian-districts)", at: 1993-10-03}
   security: {title: "The presidency's security", unit: points, expression: "security(UNI)"}
   office: {title: "The president's hold on office", unit: points, expression: "office(UNI)"}
   independence: {title: "The presidency's independence", unit: points, expression: "independence(UNI)"}
 
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
-  troops_matter: {mean: "security(UNI)", given: 'granted(mutiny) >= "peacekeepers"', at_least: 65}
-  alone_is_costly: {mean: "security(UNI)", given: 'granted(mutiny) < "peacekeepers"', at_most: 40}
+  troops_matter: {mean: "security(UNI)", if: 'granted(mutiny) >= "peacekeepers"', at_least: 65}
+  alone_is_costly: {mean: "security(UNI)", if: 'granted(mutiny) < "peacekeepers"', at_most: 40}
   scarcity_lasts: {share: "outlays(union) > income(union)", at_least: 0.9, because: "no single answer ends the deficit"}

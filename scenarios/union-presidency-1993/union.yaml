@@ -3,7 +3,10 @@
 
 states:
   UNI:  # repeated for the start screen, which reads only this folder
-    flag: {picture: '<svg viewBox="0 0 4 3"><rect width="4" height="3" fill="#c8102e"/><polygon points="1,0.35 1.12,0.73 1.52,0.73 1.2,0.97 1.32,1.35 1,1.11 0.68,1.35 0.8,0.97 0.48,0.73 0.88,0.73" fill="#ffd100"/></svg>'}
+    flag:
+      picture: >-
+        <svg viewBox="0 0 4 3"><rect width="4" height="3" fill="#c8102e"/><polygon points="1,0.35 1.12,0.73 1.52,0.73 1.2,0.97
+        1.32,1.35 1,1.11 0.68,1.35 0.8,0.97 0.48,0.73 0.88,0.73" fill="#ffd100"/></svg>
   RUS: {neighbours: [BLR, KAZ, AZE, GEO, UKR, CHN]}
 
 organisations:
@@ -23,7 +26,7 @@ clauses:  # they change only at summits and by pledges
   army-clause: {initiative: 0}
   currency-clause: {initiative: 0}
   resources-clause: {initiative: 0}
-  presidency-clause: {initiative: 0, condition: "present(UNI)"}
+  presidency-clause: {initiative: 0, if: "present(UNI)"}
 
 # Income is 785 against outlays of 965. The shortfall adds half a month to the back pay of Russia's districts every month.
 budgets:
@@ -31,14 +34,58 @@ budgets:
 
 # In the order in which they are paid. The garrisons outside the six republics have passed to their hosts.
 garrisons:
-  rocket-forces: {name: "Strategic Rocket Forces", location: RUS, at: [55.1, 51.8], commander: UNI, troops: 140000, pay: 130, deduction: 100, patience: 9}
-  moscow-district: {name: "Moscow Military District", location: RUS, commander: UNI, troops: 110000, pay: 90, deduction: 70, patience: 6}
-  belarus-district: {name: "Belarusian Military District", location: BLR, commander: UNI, troops: 70000, pay: 50, deduction: 35, patience: 6}
+  rocket-forces:
+    name: "Strategic Rocket Forces"
+    location: RUS
+    at: [55.1, 51.8]
+    commander: UNI
+    troops: 140000
+    pay: 130
+    deduction: 100
+    patience: 9
+  moscow-district:
+    name: "Moscow Military District"
+    location: RUS
+    commander: UNI
+    troops: 110000
+    pay: 90
+    deduction: 70
+    patience: 6
+  belarus-district:
+    name: "Belarusian Military District"
+    location: BLR
+    commander: UNI
+    troops: 70000
+    pay: 50
+    deduction: 35
+    patience: 6
   steppe-army: {name: "40th Army", location: KAZ, commander: UNI, troops: 50000, pay: 40, deduction: 30, patience: 6}
-  mountain-division: {name: "8th Guards Division", location: KGZ, commander: UNI, troops: 8000, pay: 10, deduction: 5, patience: 6}
+  mountain-division:
+    name: "8th Guards Division"
+    location: KGZ
+    commander: UNI
+    troops: 8000
+    pay: 10
+    deduction: 5
+    patience: 6
   dushanbe-division: {name: "201st Division", location: TJK, commander: UNI, troops: 9000, pay: 15, deduction: 5, patience: 6}
-  turkestan-district: {name: "Turkestan Military District", location: UZB, commander: UNI, troops: 45000, pay: 45, deduction: 5, patience: 6}
-  russian-districts: {name: "Districts of Russia", location: RUS, at: [82.9, 55.0], commander: UNI, troops: 500000, pay: 220, deduction: 170, patience: 12}
+  turkestan-district:
+    name: "Turkestan Military District"
+    location: UZB
+    commander: UNI
+    troops: 45000
+    pay: 45
+    deduction: 5
+    patience: 6
+  russian-districts:
+    name: "Districts of Russia"
+    location: RUS
+    at: [82.9, 55.0]
+    commander: UNI
+    troops: 500000
+    pay: 220
+    deduction: 170
+    patience: 12
 
 indicators:
   back-pay:

@@ -27,6 +27,7 @@ from sim.scenario.bytecode.expressions import type_name
 from sim.scenario.models.common import Strict
 from sim.scenario.models.effects import EFFECTS, EffectBody
 from sim.scenario.models.introspection import Shape, fields_of
+from sim.scenario.models.rungs import HELP
 from sim.scenario.models.short_text import MaxLength
 from sim.scenario.models.triggers import narrowed_by
 from sim.scenario.reader.languages import LANGUAGE_CODES
@@ -42,7 +43,7 @@ SELF_EVIDENT = ("the state", "the organisation", "the event", "the unit", "the b
 """Descriptions that only repeat the key's name."""
 VOCABULARY: tuple[tuple[str, Iterable[str]], ...] = (
     ("Kinds of crisis", kinds.CRISIS_KINDS[1:]),
-    ("Instruments, lowest first", kinds.HELP[1:]),
+    ("Measures of help, lowest first", HELP[1:]),
     ("Tasks of a rapid reaction force", kinds.TASKS[1:]),
     ("Scope of collective defence", ("external", "internal")),
     ("Matters of a council", kinds.MATTERS),

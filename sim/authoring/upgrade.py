@@ -46,9 +46,10 @@ def upgraded(name_or_path: str) -> list[Upgraded]:
     """Return the files of a scenario that an upgrade changes. Raises ScenarioError if one cannot be read or converted."""
     main = find(name_or_path)
     document = read(main)
-    if format_of(document) >= FORMAT:
-        return []
+    is_current = format_of(document) == FORMAT
     if (given := path_named(name_or_path)).is_file() and is_packed(given):
+        if is_current:
+            return []
         message = f"{name_or_path} is a packed scenario, which cannot be changed in place; it loads without an upgrade"
         raise ScenarioError([Diagnostic("error", "not-a-world", None, message, "to edit it, unzip it and upgrade the folder")])
     documents = {main: document} | {path: read(path) for path in included_files(main)}

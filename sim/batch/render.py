@@ -213,7 +213,7 @@ def unmet_conditions(summary: Data) -> str:
     if not unmet or not sound:
         return ""
     if summary["crises"] == "drawn":
-        names, remedy = (entry["name"] for entry in unmet), "a `given` that names a recorded crisis needs --crises both"
+        names, remedy = (entry["name"] for entry in unmet), "an `if` that names a recorded crisis needs --crises both"
     else:
         names = (f"{entry['name']} (given: {entry['given']})" for entry in unmet)
         remedy = "change the condition, or raise --runs if it is rare"

@@ -56,7 +56,7 @@ def show_outcomes(name: str, outcomes: "list[ExpectationResult]") -> None:
     ]
     TableOutput().table(head, rows, right=(1, 4), title=name)
     if empty := [outcome.name for outcome in outcomes if outcome.result.n == 0 and not outcome.faults]:
-        show(f"{', '.join(empty)}: no run qualifies: change the `given` of the expectation or its measure, or raise `runs`")
+        show(f"{', '.join(empty)}: no run qualifies: change the `if` of the expectation or its measure, or raise `runs`")
     held = sum(outcome.holds for outcome in outcomes)
     show(f"{held} of {len(outcomes)} hold")
 

@@ -260,6 +260,6 @@ class GameReadings(Bargaining, GameRecord):
     def reading_place(self, state: str, objective: str) -> int:
         """Return the index of a state's objective among the readings. Raises ValueError if it does not exist."""
         for index, reading in enumerate(readings_of(self.scenario)):
-            if reading.path[:4] == ("states", state, "objectives", objective):
+            if reading.path[:4] == ("states", state, "goals", objective):
                 return index
         raise ValueError(f"{state} has no objective {objective!r}")

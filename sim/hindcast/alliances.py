@@ -87,7 +87,7 @@ def small_world(case: Case) -> dict[str, Any]:
     states = {
         name: {
             "name": name,
-            "capital": {"name": name, "latitude": 0.0, "longitude": round(min(longitude, 179.0), 2)},
+            "capital": {"name": name, "at": [round(min(longitude, 179.0), 2), 0.0]},
             "active_military": round(FORCES * (case.leader_share if name == leader else rest)),
             **MIDDLING,
         }

@@ -17,6 +17,7 @@ from sim.scenario.build import Start
 from sim.scenario.build_history import fill_governments, fill_history
 from sim.scenario.models.history_entries import ReferenceEntry
 from sim.scenario.recorded_changes import changes_of
+from sim.utils.yaml_wrapping import wrap_yaml
 from sim.vocab import history
 from sim.world.layout import Setting
 from sim.world.uncertainty import VALUE
@@ -155,4 +156,4 @@ def reference_yaml(reference: ReferenceEntry, command: str) -> str:
         entries = getattr(reference, section)
         lines.append(f"  {section}:" if entries else f"  {section}: {{}}")
         lines += [f'    "{key}": {flow(value)}' for key, value in entries.items()]
-    return "\n".join(lines) + "\n"
+    return wrap_yaml("\n".join(lines) + "\n")

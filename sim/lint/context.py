@@ -215,7 +215,7 @@ def conditions_of(event: EventEntry) -> Iterator[tuple[str, str | None]]:
     yield "when", event.when
     if isinstance(event.hazard, RateEntry):
         yield "hazard.if", event.hazard.condition
-    yield "requires", event.requires
+    yield "if", event.requires
 
 
 def _event_of(path: KeyPath) -> str | None:

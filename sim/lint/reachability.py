@@ -155,7 +155,7 @@ class Reachability:
         if event.after is not None and earliest > self.scenario.span.last:
             reason = f"it could happen on {earliest} at the earliest, after the span, which ends on {self.scenario.span.last}"
             return DeadEventReason("delay" if event.delay else "after", reason, None)
-        for key in ("when", "hazard.if", "requires"):
+        for key in ("when", "hazard.if", "if"):
             rows = self.view.conditions.get((name, key))
             if rows is not None and expression_bounds(rows, self.known).is_never:
                 because = None if expression_bounds(rows, nothing_known).is_never else self._blame(name, key)

@@ -1,6 +1,6 @@
 """Explain why an event did not happen in a run, by tracing the clauses of its conditions over time.
 
-The engine evaluates `when` on Mondays and `requires` on the day the event is due. This module samples the world state at the
+The engine evaluates `when` on Mondays and `if` on the day the event is due. This module samples the world state at the
 start of those days. Hooks are matched against every chronicle row with the engine's own function.
 """
 

@@ -13,13 +13,13 @@ def fill_clauses(world: World, setting: Setting, loaded: LoadedScenario) -> None
     world.clauses["organisation"] = world.clauses["variable"] = NOBODY
     world.clauses["closed_until"] = scenario.span.first.toordinal()
     for index, (name, clause) in enumerate(scenario.clauses.items()):
-        row, condition = world.clauses[index], first.get(("clauses", name, "condition"), 0)
+        row, condition = world.clauses[index], first.get(("clauses", name, "if"), 0)
         row.organisation, row.variable = names.organisation(clause.organisation), names.variable(name)
         row.levels = len(clause.levels)
         setting.clause_definitions[index] = (hash_id(name), condition, clause.initiative, clause.pause)
         for level, (key, entry) in enumerate(clause.levels.items()):
             path = ("clauses", name, "levels", key)
-            setting.clause_levels[index, level] = (entry.votable, first.get((*path, "condition"), 0))
+            setting.clause_levels[index, level] = (entry.votable, first.get((*path, "if"), 0))
             for place, state in enumerate(names.states):
                 may_table = entry.votable and (clause.tabled_by is None or state in clause.tabled_by)
                 setting.clause_stakes[index, level, place] = (may_table, first.get((*path, "interests", state), 0))

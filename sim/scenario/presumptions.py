@@ -149,5 +149,5 @@ def _first_claim(path: tuple[str, ...], text: str, effects: Sequence[EffectEntry
     for topic in TOPICS:
         if (found := topic.wording.search(text)) and not done & topic.backed_by:
             message = f'the result says "{found[0].strip()}", but no effect or order does that'
-            yield Claim(path, message, f"add {topic.remedy}, state the fact under `when`, or reword it")
+            yield Claim(path, message, f"add {topic.remedy}, state the fact under `if`, or reword it")
             return

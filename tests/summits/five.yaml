@@ -7,16 +7,16 @@ focus: PACT
 parameters: {calendar_spread: 0, calendar_call: 1, calendar_rival: 0}
 flags: {is_delivered: false, is_known: false}
 states:
-  ARD: {name: Ardia, capital: {name: A, latitude: 45, longitude: 42}, population: 100000000, gdp: 500000000000,
+  ARD: {name: Ardia, capital: {name: A, at: [42, 45]}, population: 100000000, gdp: 500000000000,
         active_military: 900000, readiness: 0.6, great_power: true, neighbours: [CEL]}
-  BOR: {name: Borland, capital: {name: B, latitude: 54, longitude: 27}, population: 10000000, gdp: 20000000000, active_military: 70000}
-  CEL: {name: Celia, capital: {name: C, latitude: 40, longitude: 44}, population: 3000000, gdp: 9000000000, active_military: 20000,
+  BOR: {name: Borland, capital: {name: B, at: [27, 54]}, population: 10000000, gdp: 20000000000, active_military: 70000}
+  CEL: {name: Celia, capital: {name: C, at: [44, 40]}, population: 3000000, gdp: 9000000000, active_military: 20000,
         neighbours: [ARD, FEN], playable: true}
-  DUN: {name: Dunia, capital: {name: D, latitude: 38, longitude: 68}, population: 6000000, gdp: 5000000000, active_military: 9000}
-  EST: {name: Estaria, capital: {name: E, latitude: 43, longitude: 74}, population: 6000000, gdp: 5000000000, active_military: 9000}
-  FEN: {name: Fenland, capital: {name: F, latitude: 40, longitude: 49}, population: 10000000, gdp: 50000000000,
+  DUN: {name: Dunia, capital: {name: D, at: [68, 38]}, population: 6000000, gdp: 5000000000, active_military: 9000}
+  EST: {name: Estaria, capital: {name: E, at: [74, 43]}, population: 6000000, gdp: 5000000000, active_military: 9000}
+  FEN: {name: Fenland, capital: {name: F, at: [49, 40]}, population: 10000000, gdp: 50000000000,
         active_military: 70000, neighbours: [CEL]}
-  GAR: {name: Garland, capital: {name: G, latitude: 39, longitude: -77}, population: 90000000, gdp: 900000000000, active_military: 90000}
+  GAR: {name: Garland, capital: {name: G, at: [-77, 39]}, population: 90000000, gdp: 900000000000, active_military: 90000}
 pairs:
   ARD-CEL: {affinity: 0.5}
   CEL-FEN: {affinity: -0.8}
@@ -56,15 +56,15 @@ bookmarks:
     day: 2000-02-01
     until: 2001-06-30
     title: "The eve"
-    line: "Will they come?"
-    story: "Fenland will attack in December."
+    summary: "Will they come?"
+    briefing: "Fenland will attack in December."
     seats:
       CEL:
-        line: "Win four allies."
-        aims:
-          security: {title: Security, score: "security(CEL) / 100", day: 2001-06-30, won: Won., lost: Lost.}
-          office: {title: Office, score: "office(CEL) / 100", day: 2001-06-30, won: Won., lost: Lost.}
-          independence: {title: Independence, score: "independence(CEL) / 100", day: 2001-06-30, won: Won., lost: Lost.}
+        summary: "Win four allies."
+        goals:
+          security: {title: Security, score: "security(CEL) / 100", at: 2001-06-30, won: Won., lost: Lost.}
+          office: {title: Office, score: "office(CEL) / 100", at: 2001-06-30, won: Won., lost: Lost.}
+          independence: {title: Independence, score: "independence(CEL) / 100", at: 2001-06-30, won: Won., lost: Lost.}
 calendar:
   state: CEL
   opens: 2000-02-01
@@ -83,16 +83,16 @@ calendar:
   asks:
     base:
       {holder: ARD, title: "A base", text: "Lease it.", bill: {independence: 20}, kept: Leased., broken: Refused., taken: "Fen leases one",
-       calls: [{day: 2000-05-01, text: "The lease has come."}], do: [{set: {flag: is_delivered, to: true}}]}
+       occasions: [{day: 2000-05-01, text: "The lease has come."}], do: [{set: {flag: is_delivered, to: true}}]}
     side:
       {holder: BOR, title: "Your side", text: "Take it.", bill: {office: 2}, offends: DUN, kept: Taken., broken: Refused.,
-       taken: "Fen takes it", calls: [{day: 2000-05-08, text: "Speak now."}]}
+       taken: "Fen takes it", occasions: [{day: 2000-05-08, text: "Speak now."}]}
     river:
       {holder: DUN, thing: brigade, title: "A brigade for the river", text: "Send it.", bill: {office: 4, troops: 0.5}, kept: Sent.,
-       broken: Refused., taken: "Fen sends one", calls: [{day: 2000-05-15, text: "The river is crossed."}]}
+       broken: Refused., taken: "Fen sends one", occasions: [{day: 2000-05-15, text: "The river is crossed."}]}
     hills:
       {holder: EST, thing: brigade, title: "A brigade for the hills", text: "Send it.", bill: {troops: 0.5}, kept: Sent.,
-       broken: Refused., taken: "Fen sends one", calls: [{day: 2000-05-22, text: "The hills burn."}]}
+       broken: Refused., taken: "Fen sends one", occasions: [{day: 2000-05-22, text: "The hills burn."}]}
     silence:
-      {holder: BOR, title: "Your silence", text: "Keep it.", when: "today > '2000-04-01'", bill: {office: 8}, kept: Kept.,
-       broken: Refused., taken: "Fen says nothing", calls: [{day: 2000-10-02, when: "flag(is_known)", text: "Say nothing."}]}
+      {holder: BOR, title: "Your silence", text: "Keep it.", if: "today > '2000-04-01'", bill: {office: 8}, kept: Kept.,
+       broken: Refused., taken: "Fen says nothing", occasions: [{day: 2000-10-02, if: "flag(is_known)", text: "Say nothing."}]}

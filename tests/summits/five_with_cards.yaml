@@ -7,7 +7,7 @@ cards:
   march:
     bookmark: eve
     seats: [CEL]
-    comes: 2000-02-10
+    at: 2000-02-10
     place: capital
     speaker: {office: minister}
     title: "A march"
@@ -24,9 +24,8 @@ cards:
   square:
     bookmark: eve
     seats: [CEL]
-    when: pledge_kept(base)
+    if: pledge_kept(base)
     rate: 1
-    once: true
     place: capital
     speaker: {office: minister}
     title: "The square"
@@ -39,7 +38,7 @@ cards:
   late:
     bookmark: eve
     seats: [CEL]
-    comes: 2000-12-05
+    at: 2000-12-05
     place: capital
     speaker: {office: minister}
     title: "Too late"

@@ -53,7 +53,7 @@ def test_paying_russia_first_shows_its_gain_and_turns_the_other_hosts():
     game, idle = (table.game for table in tables)
     order = Order("UNI", "garrison", "pay_first", game.names.garrisons.index("russian-districts"))
     assert {effect.sign for effect in Finances(game, "UNI").preview(order)} >= {1, -1}
-    assert game.try_order(order) is None
+    assert game.give(order) is None
     event = game.names.events.index("turkestan-unpaid")
     for table in tables:
         while table.game.today.month < 6:

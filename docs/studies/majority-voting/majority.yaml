@@ -1,4 +1,4 @@
-format: 3
+format: 4
 id: majority
 title: Majority voting on force
 extends: real-timeline

@@ -1,6 +1,6 @@
-format: 3
+format: 4
 id: peace-majority
 title: No invasion of Ukraine, and majority voting on force
 extends: majority.yaml
 events:
-  ukraine_2022: {requires: "false"}
+  ukraine_2022: {if: "false"}

@@ -1,7 +1,7 @@
-format: 3
+format: 4
 id: peace
 title: No invasion of Ukraine
 extends: real-timeline
 remove: [expect]
 events:
-  ukraine_2022: {requires: "false"}
+  ukraine_2022: {if: "false"}

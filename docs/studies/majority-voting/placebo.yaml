@@ -1,4 +1,4 @@
-format: 3
+format: 4
 id: placebo
 title: Majority voting on sanctions
 extends: real-timeline

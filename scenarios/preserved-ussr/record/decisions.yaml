@@ -1,10 +1,13 @@
 # The course that the source tells, for `article4 run preserved-ussr --as-recorded`. It is fiction.
 #
-# The source's: a reformed Soviet state survives; six states sign the treaty in 1992; the members are later Russia, Armenia, Belarus,
-# Kazakhstan, Kyrgyzstan and Tajikistan; peacekeepers go to regional conflicts; a rapid reaction force for disasters and wars is deployed
+# The source's: a reformed Soviet state survives; six states sign the treaty in 1992; the members are later Russia, Armenia,
+# Belarus,
+# Kazakhstan, Kyrgyzstan and Tajikistan; peacekeepers go to regional conflicts; a rapid reaction force for disasters and wars is
+# deployed
 # several times; rights groups criticise the alliance for suppressing unrest in member states.
 # Invented: every date but the year 1992, and every crisis with its place, contributors and outcome. The source names no occasion.
-# Each row says which statement it illustrates. The options taken in choices are marked `recorded` in the events, and are invented too.
+# Each row says which statement it illustrates. The options taken in choices are marked `recorded` in the events, and are invented
+# too.
 records:
 - id: signatures
   type: membership

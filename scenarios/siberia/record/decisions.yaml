@@ -1,9 +1,12 @@
 # The course that the source tells, for `article4 run siberia --as-recorded`. It is fiction, and ends with 2011.
 #
-# The source's: the proposal of 12 December 2009; the visits in February; ratification and fireworks on 2 March 2010; the African partner on
-# 13 April; Costa Rica as observer; help against rebels in Nicaragua and Costa Rica; three brigades, the first in October 2010, and their base;
+# The source's: the proposal of 12 December 2009; the visits in February; ratification and fireworks on 2 March 2010; the African
+# partner on
+# 13 April; Costa Rica as observer; help against rebels in Nicaragua and Costa Rica; three brigades, the first in October 2010,
+# and their base;
 # the relief of the Siberian troops in May 2011; the death of the head in September 2011, and Fernández as his successor.
-# Invented: every other date, the votes, the contributors and the outcomes. The options taken in choices are marked `recorded` in the events.
+# Invented: every other date, the votes, the contributors and the outcomes. The options taken in choices are marked `recorded` in
+# the events.
 records:
 - id: signatures
   type: membership

@@ -21,7 +21,7 @@ from sim.utils.tables.table import Row, Table, quoted
 MAX_ROWS = 100_000
 """Limit of a table of states; every state in every year since 1789 makes about 30,000 rows."""
 MAX_DEGREES = {"latitude": 90, "longitude": 180}
-BONN = {"name": "Bonn", "latitude": 50.73, "longitude": 7.1}
+BONN = {"name": "Bonn", "at": [7.1, 50.73]}
 
 
 class Membership(NamedTuple):
@@ -103,10 +103,10 @@ def _capital(table: Table, id: str, name: str, rows: list[Row], notes: Notes) ->
                     table.note(f"the rows of {id} give several capitals; the last was used")
                 capital[part] = value
     if id not in known_states() or MAX_DEGREES.keys() <= capital.keys():
-        return {"name": name, **capital}
+        return {"name": capital.get("name", name), "at": [capital["longitude"], capital["latitude"]]}
     known = known_states()[id]
     notes.assumed("the present-day capital, from GeoNames", id)
-    place = BONN if name == "West Germany" else {"name": known.capital, "latitude": known.latitude, "longitude": known.longitude}
+    place = BONN if name == "West Germany" else {"name": known.capital, "at": [known.longitude, known.latitude]}
     return {**place, "name": capital.get("name", place["name"])}
 
 

@@ -15,6 +15,7 @@ from sim.authoring.table_import.csv_reader import read, table_diagnostics
 from sim.authoring.table_import.notes import NOTES_FILE, Notes, listed
 from sim.authoring.table_import.organisations import organisations_of
 from sim.scenario.errors import Diagnostic, ScenarioError
+from sim.scenario.reader.formats import FORMAT
 from sim.utils.fast_yaml import DUMPER
 from sim.utils.tables.reader import read_table
 from sim.utils.tables.table import Table
@@ -90,7 +91,7 @@ def files_of(
     _tell_of_cold_allies(organisations, between, notes)
     disputes = _disputes(found.entries, between, notes)
     head = {
-        "format": 2,
+        "format": FORMAT,
         "id": name,
         "title": organisations[focus]["name"],
         "span": {"from": str(days[0]), "to": str(days[1])},
@@ -168,7 +169,7 @@ def _shots(target: str, aggressor: str) -> dict[str, Any]:
 def _map(entries: dict[str, Any]) -> dict[str, Any]:
     """Return map settings centred on the capitals, or a world map if they are far apart."""
     places = [entry["capital"] for entry in entries.values()]
-    longitudes, latitudes = ([place[part] for place in places] for part in ("longitude", "latitude"))
+    longitudes, latitudes = zip(*(place["at"] for place in places), strict=True)
     west, east, south, north = min(longitudes), max(longitudes), min(latitudes), max(latitudes)
     if east - west > 120:
         return {"projection": "natural_earth", "longitude": 0, "latitude": 0}

@@ -3,7 +3,7 @@
 #   article4 check NAME        report every error with its location
 #   article4 run NAME          simulate one run and print its events
 #   article4 test NAME         check the expected outcomes (the `expect` block below)
-format: 2
+format: 4
 id: NAME
 title: A treaty between neighbours
 summary: Two states have a treaty. A third has a quarrel with the smaller one.
@@ -16,7 +16,7 @@ flags: {let-down: false}
 states:
   BIG:
     name: Bigland
-    capital: {name: Bigton, latitude: 55, longitude: 37}
+    capital: {name: Bigton, at: [37, 55]}
     neighbours: [MID, RIV]
     population: 90000000
     gdp: 900000000000 # USD a year
@@ -25,7 +25,7 @@ states:
     great_power: true
   MID:
     name: Midland
-    capital: {name: Midtown, latitude: 45, longitude: 42}
+    capital: {name: Midtown, at: [42, 45]}
     neighbours: [BIG, RIV]
     population: 8000000
     gdp: 20000000000
@@ -33,12 +33,12 @@ states:
     stability: {value: 0.5, range: [0.4, 0.6], source: "judgement: an election every four years"}
     playable: true # a player may govern it: article4 play
     briefing: You govern Midland. The river is low, and the neighbour upstream is not kind.
-    objectives:
+    goals:
       peace: {title: No attack, condition: not fired(attack), always: true, weight: 2}
       seat: {title: In the Pact at the end, condition: "member(MID, PACT)"}
   RIV:
     name: Rivalia
-    capital: {name: Rivalon, latitude: 44, longitude: 52}
+    capital: {name: Rivalon, at: [52, 44]}
     neighbours: [BIG, MID]
     population: 15000000
     gdp: {2000: 80000000000, 2005: 110000000000} # by year: interpolated linearly
@@ -73,8 +73,8 @@ organisations:
       exit_months: 6
 
 units:
-  big-brigade: {organisation: PACT, owner: BIG, name: The Bigland Brigade, force: rapid_reaction_force, personnel: 4000}
-  mid-company: {organisation: PACT, owner: MID, name: The Midland Company, force: rapid_reaction_force, personnel: 300}
+  big-brigade: {organisation: PACT, owner: BIG, name: The Bigland Brigade, force: force, personnel: 4000}
+  mid-company: {organisation: PACT, owner: MID, name: The Midland Company, force: force, personnel: 300}
 
 # Crises that are randomly generated with --crises drawn or both.
 hazards:
@@ -89,7 +89,7 @@ events:
   disappointment:
     after: shots
     delay: 60
-    requires: granted(shots) < 'material_aid'
+    if: granted(shots) < 'aid'
     do:
       - set: {flag: let-down, to: true}
       - message: {text: In Midland they ask what the Pact is for.}
@@ -106,7 +106,7 @@ events:
 
 # Columns of the results of article4 batch.
 measures:
-  belief: {title: Mean credibility, unit: index, expression: credibility(PACT), when: mean}
+  belief: {title: Mean credibility, unit: index, expression: credibility(PACT), at: mean}
 
 # Expected outcomes, tested over `runs` seeds.
 expect:

@@ -2,7 +2,7 @@
 # TITLE, with one thing changed. Everything that is not set here is inherited.
 #   article4 check NAME               report every error with its location
 #   article4 resolve NAME --why PATH  show where a value comes from
-format: 2
+format: 4
 id: NAME
 title: What if the council voted by ballot
 extends: PARENT

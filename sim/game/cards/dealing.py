@@ -31,7 +31,7 @@ SEEN = 0.5
 REAL = 0.8
 """A minor card is dealt only if this share of all answers dealt still gives an order or has an effect."""
 URGENT = 0.4
-"""The monthly chance from which a generic card is dealt even if generic cards have had their share (`more_share`)."""
+"""The monthly chance from which a generic card is dealt even if generic cards have had their share (`generic_share`)."""
 GAP_REWORDED, GAP_GENERIC, GAP_OTHER = 12, 15, 36
 """Months until a card may return: with an `again` text, a generic one that is not rationed, and any other."""
 FORGOTTEN = 3652

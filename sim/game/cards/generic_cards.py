@@ -23,6 +23,7 @@ class FoundCard(CardEntry):
     bookmark: Identifier = "any"
     seats: list[Identifier] = Field(default_factory=list)
     place: str = ""
+    once: bool = False
     answers: Annotated[dict[Identifier, AnswerEntry], Field(min_length=2, max_length=12)]
     retired: bool = False
     """Marks a card of an old save whose trigger was code of that version. It is shown and resolved, but not dealt again."""

@@ -12,6 +12,7 @@ from sim.game.core.replay_check import DERIVED_TABLES
 from sim.game.storage.contents import Index, StoredTable
 from sim.game.storage.world_validation import REFERENCES
 from sim.scenario.build import Start
+from sim.scenario.migration.upgrade_keys import upgrade_entry
 from sim.script.opcodes import BY_DATE
 from sim.vocab import deals, history, kinds, law, theatre
 from sim.vocab.calendar import NEVER
@@ -127,7 +128,7 @@ class LayoutMigration:
 
     def card(self, entry: dict[str, Any]) -> FoundCard:
         """Return a generic card of the save. Raises ValidationError if it is damaged."""
-        return FoundCard.model_validate(entry)
+        return FoundCard.model_validate(upgrade_entry(entry, "CardEntry"))
 
     def ledger(self, ledger: Ledger, space: StateBuffer, state: int) -> None:
         """Convert a checkpoint's ledger of a state in place, together with the checkpoint's world."""

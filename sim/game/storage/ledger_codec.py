@@ -12,6 +12,7 @@ from typing import Any, Union, get_args, get_origin, get_type_hints
 from pydantic import BaseModel
 
 from sim.game.cards.ledger import Ledger
+from sim.scenario.migration.upgrade_keys import upgrade_entry
 
 
 def encode_ledger(ledger: Ledger, before: Ledger | None) -> dict[str, Any]:
@@ -95,5 +96,5 @@ def _from_json(value: Any, hint: Any) -> Any:
     if origin in (dict, Mapping):
         return {_from_json(key, parts[0]): _from_json(item, parts[1]) for key, item in value}
     if issubclass(hint, BaseModel):
-        return hint.model_validate(value)
+        return hint.model_validate(upgrade_entry(value, hint.__name__))
     return hint(**{name: _from_json(value[name], part) for name, part in _hints(hint).items() if name in value})

@@ -10,6 +10,7 @@ from sim.history.coding.disputed import Declared, declared, grievance
 from sim.history.coding.opinion import opinion
 from sim.history.coding.record import CodingSources
 from sim.history.coding.regimes import democracy, readiness, stability
+from sim.utils.yaml_wrapping import wrap_yaml
 
 HEAD = """\
 # yaml-language-server: $schema=../scenario.schema.json
@@ -52,7 +53,7 @@ def states_file(record: CodingSources) -> str:
     lines = [HEAD.format(what="Populations, GDP and forces are measured; the rest is coded."), "states:"]
     for code in record.codes:
         lines += _state(record, code)
-    return "\n".join(lines) + "\n"
+    return wrap_yaml("\n".join(lines) + "\n")
 
 
 def _state(record: CodingSources, code: str) -> list[str]:
@@ -64,7 +65,7 @@ def _state(record: CodingSources, code: str) -> list[str]:
         "",
         f"  {code}:",
         f"    name: {text(state['name'])}",
-        f"    capital: {{name: {text(capital['name'])}, latitude: {capital['lat']:g}, longitude: {capital['lon']:g}}}",
+        f"    capital: {{name: {text(capital['name'])}, at: [{capital['lon']:g}, {capital['lat']:g}]}}",
         f"    neighbours: [{', '.join(neighbours)}]",
     ]
     lines += [f"    {flag}: true" for flag in ("neutral", "great_power", "playable") if added.get(flag)]
@@ -103,7 +104,7 @@ def pairs_file(record: CodingSources) -> str:
     lines = [HEAD.format(what=what), "pairs:"]
     for pair in record.dyads:
         lines += _pair(record, pair)
-    return "\n".join(lines) + "\n"
+    return wrap_yaml("\n".join(lines) + "\n")
 
 
 def _pair(record: CodingSources, pair: Pair) -> list[str]:
@@ -126,7 +127,7 @@ def disputes_file(record: CodingSources) -> str:
     lines = [HEAD.format(what="These disputes generate random crises, if those are enabled."), "disputes:"]
     for entry in declared(record):
         lines += _dispute(entry)
-    return "\n".join(lines) + "\n"
+    return wrap_yaml("\n".join(lines) + "\n")
 
 
 def _dispute(entry: Declared) -> list[str]:

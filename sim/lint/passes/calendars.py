@@ -18,7 +18,7 @@ DAY = timedelta(days=1)
 
 
 def occasions_that_never_arise(view: LintContext) -> None:
-    """Report an ask whose `when` holds at the beginning of no act, and a call whose `when` cannot hold on its eve."""
+    """Report an ask whose `if` holds at the beginning of no act, and a call whose `if` cannot hold on its eve."""
     calendar = view.scenario.calendar
     if calendar is None:
         return
@@ -27,12 +27,12 @@ def occasions_that_never_arise(view: LintContext) -> None:
         if ask.when is not None and not any(_can_hold(view, ask.when, day) for day in beginnings):
             message = "this ask is never shown: its condition cannot be true when an act begins"
             hint = f"acts begin on {', '.join(map(str, beginnings))}"
-            view.tell("ask-never-arises", ("calendar", "asks", name, "when"), message, hint, confidence=CERTAIN)
+            view.tell("ask-never-arises", ("calendar", "asks", name, "if"), message, hint, confidence=CERTAIN)
         for index, call in enumerate(ask.calls):
             if call.when is not None and not _can_hold(view, call.when, call.day - DAY):
                 message = f"this occasion cannot arise: its condition cannot be true on {call.day - DAY}"
                 hint = "give it a later day, or look for parts that contradict each other"
-                path = ("calendar", "asks", name, "calls", index, "when")
+                path = ("calendar", "asks", name, "occasions", index, "if")
                 view.tell("ask-never-arises", path, message, hint, confidence=CERTAIN)
 
 

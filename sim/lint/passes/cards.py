@@ -69,7 +69,7 @@ def _possible_answers(deck: Mapping[str, CardEntry]) -> Answers:
 def _unmet(name: str, card: CardEntry, possible: Answers) -> Iterator[tuple[KeyPath, str]]:
     """Yield the path within a card of each requirement that the possible answers cannot meet, and the card that it names."""
     if card.follows is not None and not any((card.follows.card, answer) in possible for answer in card.follows.after):
-        yield ("follows", "card"), card.follows.card
+        yield ("after", "card"), card.follows.card
     pasts: list[tuple[KeyPath, PastEntry | None]] = [((), card.past)]
     pasts += [(("answers", key), answer.past) for key, answer in card.answers.items()]
     pasts += [(("variants", index), variant.past) for index, variant in enumerate(card.variants)]
@@ -82,7 +82,7 @@ def _unmet(name: str, card: CardEntry, possible: Answers) -> Iterator[tuple[KeyP
 
 def _blocks_card(path: KeyPath) -> bool:
     """Return whether a requirement applies to the whole card, not to one answer or wording."""
-    return path[0] in ("follows", "past")
+    return path[0] in ("after", "past")
 
 
 def _report_unmet(view: LintContext, name: str, path: KeyPath, other: str) -> None:

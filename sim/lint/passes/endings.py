@@ -41,5 +41,5 @@ def _report_early_default(view: LintContext, name: str) -> None:
     names = [*view.scenario.endings]
     if later := names[names.index(name) + 1 :]:
         message = f"this ending has no condition and always matches, so {', '.join(later)} can never be reached"
-        hint = "give it a `condition`, or move it to the end; `replace: [endings]` drops inherited endings"
+        hint = "give it an `if`, or move it to the end; `replace: [endings]` drops inherited endings"
         view.tell("ending-never-holds", ("endings", name), message, hint, confidence=CERTAIN, at_key=True)

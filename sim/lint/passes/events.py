@@ -11,7 +11,7 @@ from sim.scenario.merging.removals import names_in
 from sim.scenario.validation.pydantic_errors import dotted
 
 EXPRESSIONS = (
-    "when", "requires", "presumes", "if", "times", "condition", "weight", "expression", "score", "share", "mean", "given",
+    "when", "presumes", "if", "times", "condition", "weight", "expression", "score", "share", "mean",
 )  # fmt: skip
 """Keys whose texts are expressions."""
 _OPERANDS = re.compile(r"\b(?!(?:and|or|not)\b)[a-z_]+\s*\(\s*[A-Za-z][\w-]*(?:\s*,\s*[A-Za-z][\w-]*)*\s*\)")
@@ -65,7 +65,7 @@ def dead_events(view: LintContext) -> None:
 
 
 def always_true_conditions(view: LintContext) -> None:
-    """Report conditions that are always true: such a `when` fires on the first Monday, and such a `requires` is redundant."""
+    """Report conditions that are always true: such a `when` fires on the first Monday, and such an `if` is redundant."""
     reach = Reachability.of(view)
     for (name, key), rows in view.conditions.items():
         if name in reach.dead or not (

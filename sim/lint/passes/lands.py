@@ -101,8 +101,8 @@ def swapped_capitals(view: LintContext) -> None:
             message = (
                 f"{latitude:g} north, {longitude:g} east is not in the territory of {name}, but would be with the two swapped"
             )
-            hint = f"write latitude: {longitude:g}, longitude: {latitude:g}"
-            view.tell("swapped-coordinates", ("states", name, "capital", "latitude"), message, hint)
+            hint = f"longitude comes first: write the location as `at: [{latitude:g}, {longitude:g}]`"
+            view.tell("swapped-coordinates", ("states", name, "capital", "at"), message, hint)
 
 
 NORTH_POLE = 90.0

@@ -107,7 +107,7 @@ def _check_event(view: LintContext, index: LeaderIndex, name: str, event: EventE
     for passage, leader in _unguarded(index, event_passages(event), event.at or date.max, installed):
         guard, hint = f"recorded_leader({leader.state})", "write the office instead of the name"
         if passage.path == ("title",):
-            hint = f"add `presumes: {guard}` and a `plain_title` without the name, or `requires: {guard}`"
+            hint = f"add `presumes: {guard}` and a `plain_title` without the name, or `if: {guard}`"
         elif "choice" in passage.path:
             hint = f"add `presumes: {guard}` to the choice, or {hint}"
         view.tell(CODE, ("events", name, *passage.path), _describe(leader), hint, at_key=True)
@@ -164,7 +164,7 @@ def titles_without_effect(view: LintContext) -> None:
             view.tell("unused-title", ("events", name, "plain_title"), message, hint, confidence=CERTAIN, at_key=True)
         elif event.presumes is not None and event.title is None:
             message = "it only chooses the title, and the event has no `title`"
-            hint = "add a `title`, or write `requires` if the event is to depend on the condition"
+            hint = "add a `title`, or write `if` if the event is to depend on the condition"
             view.tell("unused-title", ("events", name, "presumes"), message, hint, confidence=CERTAIN, at_key=True)
 
 

@@ -37,7 +37,7 @@ def presumed_outcomes(view: LintContext) -> None:
             deed = None if other == name else _presumption(name, event, crisis, follower)
             if deed is not None:
                 ends = crisis.ends or ("territory_lost" if crisis.kind == "aggression" else "government_fallen")
-                hint = f'add a condition such as requires: outcome({name}) == "{ends}"'
+                hint = f'add a condition such as if: outcome({name}) == "{ends}"'
                 view.tell(CODE, ("events", other), f"it {deed}, however {name} ends in the simulation", hint, at_key=True)
 
 
@@ -74,7 +74,7 @@ def _check_map(view: LintContext, name: str, event: EventEntry, crisis: CrisisEf
     for piece, day, holder in _dated_control(view, crisis):
         if attacker is not None and holder == attacker and day >= (event.at or view.scenario.span.first):
             message = f"{piece} goes to {attacker} on {day}, even if {name} fails or does not happen"
-            hint = f'move the date to an event with an `occupy` effect that requires outcome({name}) == "territory_lost"'
+            hint = f'move the date to an event with an `occupy` effect and if: outcome({name}) == "territory_lost"'
             view.tell(CODE, ("map", "pieces", piece, "control"), message, hint, at_key=True)
 
 

@@ -49,7 +49,7 @@ def _remedy(entry: KeyPath, passage: Passage, condition: str) -> str:
     if "choice" in passage.path:
         return f"add `presumes: {condition}` to the choice"
     retitle = ", or `presumes` and a `plain_title`" if passage.path == ("title",) else ""
-    return f"add `requires: {condition}` to the event{retitle}"
+    return f"add `if: {condition}` to the event{retitle}"
 
 
 def _can_be_false(view: LintContext, passage: Passage, fact: str, seat: str, whom: str) -> bool:

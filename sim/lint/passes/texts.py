@@ -25,7 +25,7 @@ NOT_SHOWN = ("note", "source")
 def texts_without_words(view: LintContext) -> None:
     """Report empty texts, which would leave a button, a name or a heading blank."""
     for path in view.gathered.blanks:
-        if path[-1] in READ or path[-1] in LANGUAGE_CODES or path[0] == "words":
+        if path[-1] in READ or path[-1] in LANGUAGE_CODES or path[0] == "labels":
             view.tell("empty-text", path, "it is empty, so the player sees no text here", confidence=CERTAIN)
 
 

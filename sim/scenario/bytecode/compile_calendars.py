@@ -63,7 +63,7 @@ def compile_calendar(calendar: CalendarEntry, crisis_day: date, encoder: Encoder
         steps += [StepRow(crisis_day.toordinal() - 1, kind) for kind in night]
     for number, (name, ask) in enumerate(calendar.asks.items()):
         for index, call in enumerate(ask.calls):
-            when = encoder.expression(call.when, ("calendar", "asks", name, "calls", index, "when"), (A_TRUTH,))
+            when = encoder.expression(call.when, ("calendar", "asks", name, "occasions", index, "if"), (A_TRUTH,))
             steps.append(StepRow(call.day.toordinal(), calendars.CALL, number, when))
     return CompiledCalendar(tuple(sorted(steps, key=lambda step: (step.day, ORDER_IN_DAY.index(step.kind)))), asks)
 
@@ -97,6 +97,6 @@ def compile_ask(name: str, ask: AskEntry, encoder: Encoder) -> AskRow:
         troops=ask.bill.troops,
         offends=encoder.state(ask.offends, "offends"),
         effects=encoder.put([*encoder.rows, Instruction(opcodes.END)]) if encoder.rows else 0,
-        when=encoder.expression(ask.when, (*path, "when"), (A_TRUTH,)),
+        when=encoder.expression(ask.when, (*path, "if"), (A_TRUTH,)),
         last_call=max(call.day for call in ask.calls).toordinal(),
     )

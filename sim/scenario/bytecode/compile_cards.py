@@ -112,7 +112,7 @@ class Deck:
                     effects.append((("answers", answer, way), outcome.do))
         for where, text in conditions:
             if text is not None:
-                yield tuple(map(str, where)), self._put(self._condition(text, (*path, *where, "when")))
+                yield tuple(map(str, where)), self._put(self._condition(text, (*path, *where, "if")))
         if card.presumes is not None:
             yield PRESUMES, self._put(self._condition(card.presumes, (*path, "presumes")))
         for where, written in effects:
@@ -258,7 +258,7 @@ def answers_unknown(card: CardEntry, path: KeyPath, cards: Mapping[str, CardEntr
     ]
     follows = card.follows
     if follows is not None:
-        found += [((*path, "follows", "card"), follows.card, answer) for answer in follows.after]
+        found += [((*path, "after", "card"), follows.card, answer) for answer in follows.after]
     for where, other, answer in found:
         known = (*cards[other].answers, LEFT) if other in cards else ()
         if answer not in known:

@@ -35,9 +35,9 @@ def compile_clauses(scenario: Scenario, lookup: Lookup, put: Callable[[list[Inst
             never.add(path)
 
     for name, clause in scenario.clauses.items():
-        add(("clauses", name, "condition"), clause.condition, A_TRUTH)
+        add(("clauses", name, "if"), clause.condition, A_TRUTH)
         for key, level in clause.levels.items():
-            add(("clauses", name, "levels", key, "condition"), level.condition, A_TRUTH)
+            add(("clauses", name, "levels", key, "if"), level.condition, A_TRUTH)
             path, faulty = ("clauses", name, "levels", key, "interests"), set()
             for state in scenario.states:
                 written = state if state in level.interests else OTHERS
@@ -49,8 +49,8 @@ def compile_clauses(scenario: Scenario, lookup: Lookup, put: Callable[[list[Inst
                 if own.missteps:
                     lookup.missteps += own.missteps
                     faulty.add(written)
-        ways = [("clauses", name, "levels", key, "condition") for key, level in clause.levels.items() if level.votable]
-        if (whole := ("clauses", name, "condition")) in never or (ways and never.issuperset(ways)):
+        ways = [("clauses", name, "levels", key, "if") for key, level in clause.levels.items() if level.votable]
+        if (whole := ("clauses", name, "if")) in never or (ways and never.issuperset(ways)):
             message = "no member can table this clause, because this condition never holds"
             lookup.missteps.append(ScriptError("bad-value", whole if whole in never else ways[0], message, "change or remove it"))
     for name, risk in scenario.office_risks.items():

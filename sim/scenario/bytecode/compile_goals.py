@@ -70,7 +70,7 @@ def compile_goals(scenario: Scenario, lookup: Lookup, put: Callable[[list[Instru
         rows = compile_goal(source, lookup if source.bookmark else quiet if source.state else generic)
         row = Definition(source.number, entry.way, put(rows), entry.weight)
         if isinstance(entry, GenericGoal):
-            when = compile_condition(entry.when, generic, (*source.path, "when")) if entry.when else []
+            when = compile_condition(entry.when, generic, (*source.path, "if")) if entry.when else []
             names_rival = any(goals.RIVAL in (step.a, step.b) for step in (*rows, *when))
             row = row._replace(theme=goals.THEMES.index(entry.theme), when=put(when) if when else 0, names_rival=int(names_rival))
         elif source.bookmark and not lookup.missteps:

@@ -163,7 +163,7 @@ class _ScriptCompiler:
             self.asked.append(AskedRow(reading.way, first, reading.day))
         for key, entries in (("routes", self.scenario.routes), ("supplies", self.scenario.supplies)):
             for name, entry in entries.items():
-                self.conditions[key, name] = self.expression(entry.condition, (key, name, "condition"))
+                self.conditions[key, name] = self.expression(entry.condition, (key, name, "if"))
         for name, line in self.scenario.supplies.items():
             text = "1 > 0" if line.assignable is True else line.assignable or None
             self.conditions["assignable", name] = self.expression(text, ("supplies", name, "assignable"))
@@ -182,7 +182,7 @@ class _ScriptCompiler:
             for key, sorts in STORY_SORTS.items():
                 text = getattr(sentence, key)
                 if text is not None:
-                    self.compiled(text, ("expect", name, key), sorts)
+                    self.compiled(text, ("expect", name, "if" if key == "given" else key), sorts)
 
     def calendar(self) -> CompiledCalendar:
         """Compile the scenario's calendar, and resolve the ids that it names."""
@@ -244,8 +244,8 @@ class _ScriptCompiler:
             self.release(name, place, event.crisis.unless)
 
     def requirement(self, name: str, event: EventEntry, effects: list[Instruction]) -> int:
-        """Compile an event's `requires` together with what the choice among its compiled `effects` presumes."""
-        path: KeyPath = ("events", name, "requires")
+        """Compile an event's `if` together with what the choice among its compiled `effects` presumes."""
+        path: KeyPath = ("events", name, "if")
         presumed = next((int(row.x) for row in effects if row.op == opcodes.CHOICE), 0)
         if event.requires is None or not presumed:
             return presumed or self.expression(event.requires, path)

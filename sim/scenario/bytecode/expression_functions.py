@@ -1,5 +1,6 @@
 """The vocabulary of expressions: functions, quantifiers and bare names, with their signatures."""
 
+from sim.scenario.models.rungs import HELP
 from sim.script import opcodes
 from sim.script.opcodes import OPCODES, Operation
 from sim.vocab import kinds, theatre
@@ -22,7 +23,7 @@ OF_TWO = {"max": opcodes.GREATER_OF, "min": opcodes.LESSER_OF}
 
 NAMED_VALUES: dict[str, tuple[str, ...]] = {
     A_STATUS: kinds.SEAT_STATUSES,
-    AN_INSTRUMENT: kinds.HELP,
+    AN_INSTRUMENT: HELP,
     AN_OUTCOME: ("none", *theatre.OUTCOMES[1:]),
     A_DATE: (),
 }

@@ -10,7 +10,7 @@ from sim.scenario.models.encoder import Instruction
 from sim.script import opcodes
 from sim.script.opcodes import A_NUMBER, A_TRUTH
 
-DOMAINS = "write states, organisations, members(organisation) or neighbours(state)"
+DOMAINS = "write states, organisations, a group, members(organisation) or neighbours(state)"
 OVER = {"members": "organisation", "neighbours": "state"}
 """Domain functions, with the type of their argument."""
 MAX_ROWS = 20_000
@@ -62,11 +62,13 @@ class Quantifiers(InstructionBuilder):
         return ExpressionType(sort)
 
     def domain(self, node: ast.expr) -> Domain | None:
-        """Parse a domain: all states, all organisations, an organisation's members or a state's neighbours. None on error."""
+        """Parse a domain: all states or organisations, a group, members or neighbours. None on error."""
         text = self.source(node)
         if isinstance(node, ast.Name) and text in ("states", "organisations"):
             present = opcodes.STATE_PRESENT if text == "states" else opcodes.ORGANISATION_PRESENT
             return Domain(text[:-1], self.lookup.known(text[:-1]), present, -1)
+        if text in self.lookup.scenario.groups:
+            return Domain("state", tuple(self.lookup.scenario.groups[text]), opcodes.STATE_PRESENT, -1)
         if isinstance(node, ast.Call) and len(node.args) == 1 and not node.keywords:
             function, name = self.source(node.func), self.meant(self.source(node.args[0]))
             sort = OVER.get(function)

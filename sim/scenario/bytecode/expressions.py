@@ -25,6 +25,7 @@ from sim.scenario.bytecode.expression_quantifiers import Quantifiers
 from sim.scenario.bytecode.expression_steps import CompilationAborted, ExpressionType
 from sim.scenario.errors import did_you_mean, nearest, quote
 from sim.scenario.models.encoder import ENDING, FACT, Instruction, Lookup
+from sim.scenario.models.rungs import shorten
 from sim.scenario.models.suggestions import remedy_for_day
 from sim.scenario.reader.document import KeyPath
 from sim.script import opcodes
@@ -437,11 +438,11 @@ class _Compiler(Quantifiers):
         if sort == A_DATE:
             return self.day(node, str(term.literal))
         values = NAMED_VALUES[str(sort)]
-        if term.literal not in values:
+        if shorten(term.literal) not in values:
             hint = did_you_mean(term.literal, values) or f"one of {', '.join(values)}"
             self.tell("unknown-name", node, f"there is no {sort} {quote(term.literal)}", hint)
             return 0.0
-        return float(values.index(str(term.literal)))
+        return float(values.index(shorten(term.literal)))
 
     def day(self, node: ast.expr, text: str) -> float:
         """Convert a date literal to an ordinal, or report an error and return 0."""

@@ -5,7 +5,7 @@
 
 nobody-leaves:
   theme: alliance
-  when: "leads(me, alliance) and member(me, alliance) and departures(alliance) == 0"
+  if: "leads(me, alliance) and member(me, alliance) and departures(alliance) == 0"
   condition: "member(me, alliance) and departures(alliance) == 0"
   title: "Nobody leaves the alliance"
   text: "You are a member, and no member has left, given notice or frozen its seat."
@@ -13,7 +13,7 @@ nobody-leaves:
   lost: "The flags were moved apart, so that the gap would not show."
 help-against-risings:
   theme: alliance
-  when: "member(me, alliance) and stability(me) < 0.5 and not troops_allowed(alliance, revolt)"
+  if: "member(me, alliance) and stability(me) < 0.5 and not troops_allowed(alliance, revolt)"
   condition: "member(me, alliance) and troops_allowed(alliance, revolt)"
   title: "The charter allows troops against a rising"
   text: "You are a member, and the charter allows troops in case of a revolt."
@@ -21,7 +21,7 @@ help-against-risings:
   lost: "If your own square fills, no treaty promises you soldiers."
 troops-by-majority:
   theme: alliance
-  when: "leads(me, alliance) and member(me, alliance) and not by_ballot(alliance, use_of_force)"
+  if: "leads(me, alliance) and member(me, alliance) and not by_ballot(alliance, use_of_force)"
   condition: "member(me, alliance) and by_ballot(alliance, use_of_force)"
   title: "A majority can send the troops"
   text: "You are a member, and the council decides on force by majority."
@@ -29,7 +29,7 @@ troops-by-majority:
   lost: "You have no majority that could send a single soldier."
 good-standing:
   theme: alliance
-  when: "member(me, alliance)"
+  if: "member(me, alliance)"
   condition: "status(me, alliance) == 'member' and arrears(me, alliance) < 0.5"
   title: "A member in good standing"
   text: "You are a full member and owe less than half a year's dues."
@@ -37,7 +37,7 @@ good-standing:
   lost: "The secretariat has a file on you, and it is not the thin one."
 own-way:
   theme: alliance
-  when: "not member(me, alliance)"
+  if: "not member(me, alliance)"
   condition: "troops_hosted(me) < 1"
   title: "No alliance's troops on your soil"
   text: "No collective force is in the country on that day."
@@ -46,7 +46,7 @@ own-way:
 
 end-the-crisis:
   theme: security
-  when: "crises(me) > 0 and not lost_land(me)"
+  if: "crises(me) > 0 and not lost_land(me)"
   condition: "crises(me) == 0 and not lost_land(me)"
   title: "End the crisis and lose no land"
   text: "No crisis is open in the country on that day, and no war has cost it land."
@@ -54,7 +54,7 @@ end-the-crisis:
   lost: "The map in your office still has pins in it."
 peace-with-the-rival:
   theme: security
-  when: "disputed(me, rival) and not at_war(me, rival)"
+  if: "disputed(me, rival) and not at_war(me, rival)"
   condition: "not at_war(me, rival)"
   always: true
   title: "No fighting with your rival"
@@ -63,7 +63,7 @@ peace-with-the-rival:
   lost: "The dispute was continued by other means."
 no-coffins:
   theme: security
-  when: "soldiers_lost(me) < 1"
+  if: "soldiers_lost(me) < 1"
   condition: "soldiers_lost(me) < 1"
   always: true
   title: "Every soldier comes home"
@@ -80,7 +80,7 @@ quiet-country:
 
 stay-in-office:
   theme: home
-  when: "not overthrown(me)"
+  if: "not overthrown(me)"
   condition: "not overthrown(me)"
   always: true
   title: "The government is not overthrown"
@@ -89,7 +89,7 @@ stay-in-office:
   lost: "The portraits were changed in a hurry."
 firm-hold:
   theme: home
-  level: home
+  meter: home
   at_least: 50
   title: "A firm hold on the country"
   won: "Your orders are carried out, often the same week."
@@ -99,7 +99,7 @@ firm-hold:
 quiet-nights:
   theme: none
   title: "A year of quiet nights"
-  level: threat
+  meter: threat
   at_most: 56
   won: "Your commander reports that there is nothing to report."
   lost: "The nights were not quiet, and the mornings were worse."
@@ -108,7 +108,7 @@ quiet-nights:
 road-south:
   theme: none
   title: "The roads stay open"
-  level: threat
+  meter: threat
   at_most: 58
   won: "The lorries came through, even in March."
   lost: "There is a roadblock on each road. Some belong to you."
@@ -117,7 +117,7 @@ road-south:
 second-term:
   theme: none
   title: "They would elect you again"
-  level: home
+  meter: home
   at_least: 50
   won: "They would, and they say so without being asked."
   lost: "They would not, and they say so in the queue."
@@ -126,7 +126,7 @@ second-term:
 warm-winter:
   theme: none
   title: "Nobody freezes this winter"
-  level: home
+  meter: home
   at_least: 49
   won: "The radiators hissed. Nobody else did."
   lost: "People went to bed in their coats, and got up angry."
@@ -135,7 +135,7 @@ warm-winter:
 telephone:
   theme: none
   title: "They call you first"
-  level: trust
+  meter: trust
   at_least: 51
   won: "It was your telephone that rang first."
   lost: "You heard about it on the radio."
@@ -144,7 +144,7 @@ telephone:
 majority:
   theme: none
   title: "A majority in the council"
-  level: trust
+  meter: trust
   at_least: 50
   won: "You counted the hands before they went up."
   lost: "You counted the hands twice. There were no more of them."
@@ -153,7 +153,7 @@ majority:
 doors:
   theme: none
   title: "Friends without a treaty"
-  level: trust
+  meter: trust
   at_least: 44
   won: "They came to the harvest, and nobody brought a folder."
   lost: "The invitations came back, with a stamp on them."

@@ -17,12 +17,12 @@ from sim.scenario.merging.released_keys import has_path, load_released_keys
 from sim.scenario.merging.removals import drop_dependents, drop_endings_about, events_outside, with_followers
 from sim.scenario.merging.retired_entries import Repairs, ignore_entries, stand_in_for_retired, undo_changes_to_retired
 from sim.scenario.migration.retired import retired_key_warnings
+from sim.scenario.migration.upgrade_keys import upgrade_source
 from sim.scenario.models.translations import find_texts
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.catalogues import Catalogue, catalogues_of
 from sim.scenario.reader.discovery import MAIN_FILE, find_parent, shipped_id, unknown
 from sim.scenario.reader.document import FileDocument, KeyPath
-from sim.scenario.reader.formats import FORMAT, NEWEST_FORMAT
 from sim.scenario.reader.merged_source import (
     MAX_NODES_IN_ALL,
     MergedSource,
@@ -41,7 +41,7 @@ TAKEN_OUT = ("remove", "replace")
 FAULTS_ON_LOADING = 3
 """Maximum number of warnings about one catalogue's entries that every command prints."""
 OLD_FORMATS = (1,)
-"""Formats of earlier releases, which are upgraded in memory when they are read."""
+"""Formats with the older charters, whose text is upgraded in memory when they are read."""
 
 
 class Cut(NamedTuple):
@@ -84,7 +84,7 @@ class ReadContext:
         """Return the sections of a scenario that are asked for."""
         if self.is_wanted is None:
             return whole
-        wanted = {key: value for key, value in whole.data.items() if self.is_wanted(key) or key == "extends"}
+        wanted = {key: value for key, value in whole.data.items() if self.is_wanted(key) or key in ("extends", "format")}
         for key in TAKEN_OUT:
             listed = whole.data.get(key)
             if isinstance(listed, list):
@@ -164,8 +164,10 @@ class Extending(NamedTuple):
 def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], together: ReadContext) -> Resolved:
     """Merge a file's own data onto its parents."""
     parents, catalogues = list(_parents(own)), () if file is None else catalogues_of(file)
+    inherited = [_parent(own, *parent, file, way, together)[0].data for parent in parents]
     if type(own.data.get("format")) is int and own.data["format"] in OLD_FORMATS:
-        own = together.select(_upgrade(own, [_parent(own, *parent, file, way, together)[0].data for parent in parents]))
+        own = together.select(_upgrade(own, inherited))
+    upgrade_source(own, inherited)
     if not parents:
         faults = [
             own.fault("nothing-inherited", (key,), _NO_PARENT.format(key), at_key=True) for key in TAKEN_OUT if own.data.get(key)
@@ -177,12 +179,11 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
 
     base: MergedSource | None = None
     layers: tuple[Layer, ...] = ()
-    formats, shipped = [], []
+    shipped: list[str] = []
     for path, name in parents:
         parent, below = _parent(own, path, name, file, way, together)
         layers += below
         shipped += [id] if (id := shipped_id(_find(name, file))) else below[-1].shipped_parents
-        formats.append(parent.data.get("format"))
         if base is None:
             base = inheritable_copy(parent)
         else:
@@ -220,9 +221,6 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
         base.drop(("events", name))
     merge_over(base, own)
     undo_changes_to_retired(base, own, base.never - placeholders)
-    if type(base.data.get("format")) is int and FORMAT <= base.data["format"] < NEWEST_FORMAT:
-        # The merged scenario has its parents' keys, so it needs their format.
-        base.data["format"] = max(one for one in range(FORMAT, NEWEST_FORMAT + 1) if one in (*formats, base.data["format"]))
     for path in unfounded:
         base.drop(path)
     fit_to_span(base, own, {name for name in gone if base.value(("events", name)) is None})

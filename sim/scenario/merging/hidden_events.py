@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from sim.scenario.merging.templates import Assembled, LayerMerger, TemplateLayer
+from sim.scenario.merging.assembly import Assembled, LayerMerger, TemplateLayer
 from sim.scenario.models.card_events import hidden_event_id, needs_event
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
@@ -62,7 +62,7 @@ def _bindings(data: dict[str, Any], card: dict[str, Any], effects: list[dict[str
     values = [str(_mapping(body).get(key)) for effect in effects for body in effect.values() for key in NAMING]
     speaker = _mapping(card.get("speaker")).get("of")
     about = card.get("whom") or (speaker if speaker not in (ME, WHOM) else None)
-    is_about = about or card.get("follows") or any(_mapping(one).get("order") for one in _mapping(card.get("answers")).values())
+    is_about = about or card.get("after") or any(_mapping(one).get("order") for one in _mapping(card.get("answers")).values())
     for state in card["seats"] if isinstance(card.get("seats"), list) else ():
         if not isinstance(state, str) or state not in states:
             continue

@@ -17,8 +17,8 @@ GAME = ("bookmarks", "cards")
 CARD, BOOKMARK, SEAT, GOAL, ANSWER = "card", "bookmark", "seat", "goal", "answer"
 REQUIRED = {
     CARD: ("bookmark", "seats", "place", "speaker", "title", "text", "stake", "answers", "leave"),
-    BOOKMARK: ("day", "until", "title", "line", "story", "seats"),
-    SEAT: ("line", "aims"),
+    BOOKMARK: ("day", "until", "title", "summary", "briefing", "seats"),
+    SEAT: ("summary", "goals"),
     GOAL: ("title", "won", "lost"),
     ANSWER: ("title", "works"),
 }
@@ -29,7 +29,7 @@ SIMULATED = (
 )  # fmt: skip
 """Sections in which a change alters history from the first day."""
 ONLY_SHOWN = (
-    "name", "short", "flag", "at", "briefing", "playable", "difficulty", "objectives", "source", "note", "title", "secretaries",
+    "name", "short", "flag", "at", "briefing", "playable", "difficulty", "goals", "source", "note", "title", "secretaries",
 )  # fmt: skip
 """Keys of their entries that no run reads."""
 SHOWN = 4
@@ -42,8 +42,8 @@ def game_entries(data: dict[str, Any]) -> Iterator[tuple[str, KeyPath, dict[str,
         yield BOOKMARK, ("bookmarks", name), bookmark
         for state, seat in _entries(bookmark.get("seats")):
             yield SEAT, ("bookmarks", name, "seats", state), seat
-            for aim, goal in _entries(seat.get("aims")):
-                yield GOAL, ("bookmarks", name, "seats", state, "aims", aim), goal
+            for aim, goal in _entries(seat.get("goals")):
+                yield GOAL, ("bookmarks", name, "seats", state, "goals", aim), goal
     for name, card in _entries(data.get("cards")):
         yield CARD, ("cards", name), card
 
@@ -110,7 +110,7 @@ def fit_to_span(base: MergedSource, own: MergedSource, lost_events: set[str]) ->
             entry["until"] = min(entry["until"], last)
         if own.value(path) is not None:
             continue
-        day = next((entry[key] for key in ("day", "by", "at", "comes", "since") if isinstance(entry.get(key), str)), "")
+        day = next((entry[key] for key in ("day", "by", "at", "since") if isinstance(entry.get(key), str)), "")
         if day[:1].isdigit() and (day > last or (kind == BOOKMARK and not first <= day < last)):
             misfits[path] = "dated outside the span"
         elif kind in (CARD, GOAL) and lost_events and (named := names_in(entry) & lost_events):
@@ -122,7 +122,7 @@ def mark_differences(base: MergedSource, own: MergedSource, since: str | None) -
     """Record in each later bookmark with an inherited story that history differs since a day, which the start screen tells."""
     marked = []
     for name, bookmark in _entries(base.data.get("bookmarks")):
-        if own.value(("bookmarks", name, "story")) is not None:
+        if own.value(("bookmarks", name, "briefing")) is not None:
             if own.value(("bookmarks", name, "differs_since")) is None:
                 bookmark.pop("differs_since", None)
         elif since is not None and since < str(bookmark.get("day")):
@@ -141,7 +141,7 @@ def misfits_in(faults: Iterable[Diagnostic], own: MergedSource) -> dict[KeyPath,
     for fault in faults:
         path = fault.path
         if fault.severity == "error" and fault.key.startswith("unknown-") and fault.key != "unknown-key" and path[1:]:
-            depth = {"cards": 2, "bookmarks": 6 if path[4:5] == ("aims",) else 4 if path[2:3] == ("seats",) else 2}.get(
+            depth = {"cards": 2, "bookmarks": 6 if path[4:5] == ("goals",) else 4 if path[2:3] == ("seats",) else 2}.get(
                 str(path[0])
             )
             if depth is not None and own.value(path[:depth]) is None:
@@ -177,7 +177,7 @@ def _orphans(base: MergedSource, own: MergedSource) -> Iterator[tuple[KeyPath, s
             continue
         if kind == BOOKMARK and entry.get("seats") == {}:
             yield path, "no seat is left"
-        elif kind == SEAT and (entry.get("aims") == {} or path[-1] not in states):
+        elif kind == SEAT and (entry.get("goals") == {} or path[-1] not in states):
             yield path, "no goal is left" if path[-1] in states else f"there is no state {path[-1]}"
         elif kind == CARD and str(entry.get("bookmark")) not in bookmarks:
             yield path, "the bookmark is not in this scenario"
@@ -199,7 +199,7 @@ def _narrow(card: dict[str, Any], changed: dict[str, Any], bookmarks: set[str], 
 
 def _awaited(card: dict[str, Any]) -> set[str]:
     """Return the cards that a card follows or needs an answer to."""
-    follows, past = card.get("follows"), card.get("past")
+    follows, past = card.get("after"), card.get("past")
     answered = past.get("answered") if isinstance(past, dict) else None
     return {*([str(follows.get("card"))] if isinstance(follows, dict) else []), *(answered if isinstance(answered, dict) else ())}
 

@@ -5,6 +5,7 @@ errors point into the argument itself.
 """
 
 from collections.abc import Iterable
+from copy import deepcopy
 from dataclasses import replace
 from typing import Any
 
@@ -12,11 +13,13 @@ from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_y
 from sim.scenario.migration.old_overrides import OldOverrideError, OldOverrides
 from sim.scenario.migration.old_paths import rename_draft_keys
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
+from sim.scenario.migration.upgrade_keys import apply_changes, find_changes
 from sim.scenario.models.common import first_day_of
 from sim.scenario.models.introspection import SCENARIO, Shape, describe_value
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
+from sim.scenario.reader.renamed_keys import follow_path, rename_path
 from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.validation.pydantic_errors import dotted
 from sim.scenario.validation.references import split_pair
@@ -52,7 +55,8 @@ def overridden(
 def _translate(old_paths: OldOverrides, text: str) -> list[str]:
     """Return the override itself, or its replacements if it has a path of an older format. Raises ScenarioError."""
     name, sign, value = text.partition("=")
-    if (renamed := rename_draft_keys(name)) != name:
+    is_current = old_paths.scenario.value(tuple(name.split("."))) is not None
+    if not is_current and (renamed := rename_path(rename_draft_keys(name))) != name:
         warn_deprecated(f"`{name}`", f"use `{renamed}`")
         name, text = renamed, f"{renamed}{sign}{value}"
     if not value.strip() or not name.strip().startswith(("organisations.", "events.")):
@@ -73,10 +77,9 @@ def _set(written: MergedSource, text: str) -> KeyPath:
     document = _read_value(text, value)
     path = _existing_path(written, text, name.split("."))
     holder = _holder(written, text, path)
-    if isinstance(holder, list):
-        holder[int(path[-1])] = document.data
-    else:
-        holder[path[-1]] = document.data
+    data = deepcopy(document.data)
+    apply_changes(find_changes(data, follow_path(path)[1], is_old=True))  # an override declares no format
+    holder[int(path[-1]) if isinstance(holder, list) else path[-1]] = data
     _replace_origins(written, path, document)
     return path
 

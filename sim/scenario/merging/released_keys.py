@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.renamed_keys import follow_path
 
 RECORD = Path(__file__).parents[1] / "data" / "released-keys.xz"
 """One line for each scenario: its id, a space, and its `KeyTree` as JSON."""
@@ -41,7 +42,15 @@ def read_record() -> dict[str, str]:
 @cache
 def load_released_keys(scenario: str) -> KeyTree:
     """Return the keys that a shipped scenario had in any release; none if it is not released yet."""
-    return json.loads(read_record().get(scenario, "{}"))
+    return _with_current_keys(json.loads(read_record().get(scenario, "{}")), (), {})
+
+
+def _with_current_keys(tree: KeyTree, above: KeyPath, merged: KeyTree) -> KeyTree:
+    """Add a tree to `merged`, under the keys of the current format, and return that."""
+    for key, below in tree.items():
+        current = str(follow_path((*above, key))[0][len(above)])
+        _with_current_keys(below, (*above, current), merged.setdefault(current, {}))
+    return merged
 
 
 def has_path(tree: KeyTree, path: KeyPath) -> bool:

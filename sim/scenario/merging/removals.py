@@ -50,7 +50,7 @@ def drop_dependents(base: MergedSource, own: MergedSource, gone: Iterable[str]) 
     lost = {name for name in gone if base.value(("events", name)) is None}
     span = own.data.get("span")
     for path, body in list(_questions(base)):
-        dates = [body.get(key) for key in ("when", "at", "by")]
+        dates = [body.get(key) for key in ("at", "by")]
         is_outside = isinstance(span, dict) and not all(_is_day(day) is False or _within(day, span) for day in dates)
         if own.value(path) is None and (is_outside or names_in(body) & lost):
             base.drop(path)
@@ -70,7 +70,7 @@ def drop_endings_about(base: MergedSource, own: MergedSource, gone: Iterable[str
     """Drop the inherited endings whose conditions name a state or an organisation that no longer exists."""
     lost = {name for name in gone if all(own.value((section, name)) is None for section in ("states", "organisations"))}
     for name, body in _entries(base.data.get("endings")):
-        if own.value(("endings", name)) is None and lost.intersection(re.findall(r"[\w-]+", str(body.get("condition")))):
+        if own.value(("endings", name)) is None and lost.intersection(re.findall(r"[\w-]+", str(body.get("if")))):
             base.drop(("endings", name))
 
 
@@ -80,8 +80,8 @@ def _questions(base: MergedSource) -> Iterator[tuple[KeyPath, dict[str, Any]]]:
         for name, body in _entries(base.data.get(section)):
             yield (section, name), body
     for state, entry in _entries(base.data.get("states")):
-        for name, body in _entries(entry.get("objectives")):
-            yield ("states", state, "objectives", name), body
+        for name, body in _entries(entry.get("goals")):
+            yield ("states", state, "goals", name), body
 
 
 def _inherited_events(base: MergedSource, own: MergedSource) -> Iterator[tuple[str, dict[str, Any]]]:

@@ -100,7 +100,7 @@ class Resolved(NamedTuple):
         from sim.scenario.migration.old_paths import upgrade_path  # deferred: it imports the schema
         from sim.scenario.models.introspection import SCENARIO
 
-        current = upgrade_path(dotted)
+        current = dotted if self.written.value(path_of(dotted)) is not None else upgrade_path(dotted)
         path: KeyPath = ()
         for part in path_of(current):
             path = (*path, int(part) if str(part).isdecimal() and isinstance(self.written.value(path), list) else part)

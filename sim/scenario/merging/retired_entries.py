@@ -10,8 +10,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from sim.scenario.errors import Diagnostic, quote
+from sim.scenario.merging.assembly import PROSE
 from sim.scenario.merging.removals import NEVER
-from sim.scenario.merging.templates import PROSE, TRIGGERS
+from sim.scenario.merging.templates import TRIGGERS
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 

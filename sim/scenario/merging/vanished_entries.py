@@ -21,7 +21,7 @@ from sim.scenario.reader.merged_source import MergedSource
 
 Reader = Callable[[ReadContext], Resolved]
 """Reads a scenario with its parents."""
-NESTED = ("seats", "aims", "objectives", "members")
+NESTED = ("seats", "goals", "members")
 """The keys of a bookmark, state or organisation that hold entries of their own."""
 _QUOTED = re.compile(r'"(?:[^"\\]|\\.)*"')
 

@@ -3,6 +3,7 @@
 from sim.scenario.migration.format1_law import OLD_KEYS
 from sim.scenario.migration.upgrade_law import CHANGES, MOVED
 from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.renamed_keys import rename_path
 
 DRAFT_KEYS: tuple[tuple[KeyPath, str], ...] = (
     (("map", "lon0"), "longitude"),
@@ -42,7 +43,7 @@ def split_charter_path(parts: list[str]) -> tuple[list[str], list[str]]:
 
 def upgrade_path(dotted: str) -> str:
     """Return the path that holds the setting of an older format's path today. A current path is returned as it is."""
-    dotted = rename_draft_keys(dotted)
+    dotted = rename_path(rename_draft_keys(dotted))
     head, keys = split_charter_path(dotted.split("."))
     if not keys or keys[0] not in OLD_KEYS:
         return dotted

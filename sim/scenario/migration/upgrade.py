@@ -1,7 +1,7 @@
 """The steps from each older scenario format to the next.
 
 A step edits the text of the files rather than their data, so that `article4 upgrade` keeps comments and layout. The loader
-runs the same steps in memory, so a scenario means the same before and after it is upgraded on disk.
+makes the same changes in memory, so a scenario means the same before and after it is upgraded on disk.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -10,11 +10,14 @@ from typing import Any, NamedTuple
 
 from sim.scenario.errors import ScenarioError
 from sim.scenario.migration.old_paths import rename_draft_key
+from sim.scenario.migration.rewrite_keys import rewrite_keys
 from sim.scenario.migration.rewriting import Edit, Files, with_edits
+from sim.scenario.migration.upgrade_keys import look_up_in
 from sim.scenario.migration.upgrade_law import check_charters, law_by_cases, old_law
 from sim.scenario.migration.upgrade_paths import overrides, paths_by_cases
 from sim.scenario.reader.document import Document, FileDocument
-from sim.scenario.reader.formats import FORMAT, NEWEST_FORMAT
+from sim.scenario.reader.formats import FORMAT, FORMATS_WITH_OLD_KEYS
+from sim.scenario.reader.renamed_keys import ROOT
 from sim.scenario.reader.strict_yaml import read_text, with_whole_letters
 from sim.utils.text_layout import with_unix_line_ends
 
@@ -32,13 +35,14 @@ DRAFT = 0
 
 
 def upgrade_texts(
-    documents: Mapping[Path, FileDocument], parents: Sequence[Mapping[str, Any]]
+    documents: Mapping[Path, FileDocument], parents: Sequence[Mapping[str, Any]], to: int = FORMAT
 ) -> tuple[dict[Path, str], dict[Path, list[str]]]:
     """Rewrite the files of a scenario in the current format.
 
     Args:
         documents: The main file, then the files that it includes.
         parents: The resolved data of each scenario that it extends, in the current format.
+        to: The format at which to stop.
 
     Returns:
         The new text of each file, with Unix line ends, and a description of each change to it.
@@ -50,7 +54,8 @@ def upgrade_texts(
     current = dict(documents)
     texts = {path: with_unix_line_ends(document.content.decode()) for path, document in documents.items()}
     changes: dict[Path, list[str]] = {path: [] for path in documents}
-    for step in STEPS[format_of(documents[main]) :]:
+    # A file of the current format may still have deprecated keys.
+    for step in STEPS[min(format_of(documents[main]), FORMAT - 1) : to]:
         for path, text in texts.items():
             texts[path] = with_whole_letters(text)
             if texts[path].encode() != current[path].content:
@@ -64,13 +69,13 @@ def upgrade_texts(
 
 
 def upgrade_documents(documents: Sequence[FileDocument], parents: Sequence[Mapping[str, Any]]) -> list[Document]:
-    """Upgrade a scenario in memory. Takes and raises the same as `upgrade_texts`.
+    """Upgrade a scenario in memory, as far as that needs its text. Takes and raises the same as `upgrade_texts`.
 
     Returns:
-        Documents with data in the current format, whose source locations still point into the user's files.
+        Documents with data in format 2, whose source locations still point into the user's files.
     """
     by_path = {Path(document.name): document for document in documents}
-    texts, changes = upgrade_texts(by_path, parents)
+    texts, changes = upgrade_texts(by_path, parents, FORMATS_WITH_OLD_KEYS[0])
     return [_relocate(read_text(texts[path], old.name), old) if changes[path] else old for path, old in by_path.items()]
 
 
@@ -85,8 +90,8 @@ def format_of(document: Document) -> int:
     if not isinstance(document.data, dict):
         raise ScenarioError([document.fault("wrong-type", (), "a scenario is a mapping, such as `id: my-scenario`")])
     found = document.data.get("format", DRAFT)
-    if type(found) is not int or not DRAFT <= found <= NEWEST_FORMAT:
-        message = f"format {found} is not supported: this version reads 1 to {NEWEST_FORMAT}, and upgrades unnumbered drafts"
+    if type(found) is not int or not DRAFT <= found <= FORMAT:
+        message = f"format {found} is not supported: this version reads 1 to {FORMAT}, and upgrades unnumbered drafts"
         raise ScenarioError([document.fault("unknown-format", ("format",), message)])
     return found
 
@@ -113,6 +118,16 @@ def _law_by_cases(files: Files) -> Iterable[tuple[Path, Edit]]:
     yield from paths_by_cases(files, law)
 
 
+def _one_word_for_each_thing(files: Files) -> Iterable[tuple[Path, Edit]]:
+    """Migrate format 2 or 3 to 4."""
+    yield from _say_format(files, FORMAT)
+    main = files.documents[files.main].data
+    inherited = look_up_in(files.parents, main.get("replace"))
+    for file, document in files.documents.items():
+        for edit in rewrite_keys(files.texts[file], document.data, ROOT, main["format"] < FORMAT, inherited):
+            yield file, edit
+
+
 def _say_format(files: Files, number: int) -> Iterable[tuple[Path, Edit]]:
     """Set the format number in the main file."""
     document = files.documents[files.main]
@@ -125,6 +140,8 @@ def _say_format(files: Files, number: int) -> Iterable[tuple[Path, Edit]]:
 STEPS: tuple[MigrationStep, ...] = (
     MigrationStep(DRAFT, "files declare their format; some keys are renamed", _from_drafts),
     MigrationStep(1, "charters are organised by case", _law_by_cases),
+    MigrationStep(2, "keys are only added", lambda files: ()),
+    MigrationStep(3, "one key for each thing; a card comes once by default", _one_word_for_each_thing),
 )
 """The migration steps, indexed by the format that each starts from."""
 if tuple(step.of for step in STEPS) != tuple(range(FORMAT)):

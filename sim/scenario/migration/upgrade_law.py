@@ -100,7 +100,7 @@ class OldLaw:
 
     def woken(self, organisation: str) -> str:
         """Return the day on which an event founds the rapid reaction force, or ""."""
-        days = [day for day, body in self.bodies(organisation) if body.get("kind") == "rapid_reaction_force"]
+        days = [day for day, body in self.bodies(organisation) if body.get("kind") in ("rapid_reaction_force", "force")]
         return days[0] if days else ""
 
     def sleeps(self, organisation: str, day: str) -> bool:

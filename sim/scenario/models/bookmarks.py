@@ -1,12 +1,13 @@
 """Schema of bookmarks (days on which a game can start), their seats and the seats' goals."""
 
+from datetime import date
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 
-from pydantic import Field, model_validator
+from pydantic import BeforeValidator, Field, model_validator
 
 from sim.scenario.models.common import Day, Identifier, Share, Strict
 from sim.scenario.models.crises import At
-from sim.scenario.models.objectives import END, GoalEntry, Level100
+from sim.scenario.models.objectives import DIFFICULTIES, Difficulty, GoalEntry, Level100
 from sim.scenario.models.pictures import SCENES, Scene
 from sim.scenario.models.short_text import Line, Said, Story, Title
 from sim.vocab import cards as words
@@ -32,25 +33,28 @@ class AimEntry(GoalEntry):
     """A goal of a seat in games from a bookmark. It has a date, and its texts must fit the goal panel."""
 
     title: Line
-    day: Day = Field(  # pyrefly: ignore[bad-override]
-        description="evaluated on this day, or with `always` until this day; may be written as `by` or `at`"
-    )
     won: Said = Field(description="closing text if the goal was achieved")
     lost: Said = Field(description="closing text if the goal was missed")
     headline: Line | None = Field(None, description="title of an ending in which the goal was achieved")
     missed: Line | None = Field(None, description="title of an ending in which the goal was missed")
 
-    @model_validator(mode="before")
-    @classmethod
-    def _dated(cls, written: Any) -> Any:
-        day = written.get("by") or written.get("at") if isinstance(written, dict) else None
-        return {"day": day, **written} if day is not None and day != END else written
+    @model_validator(mode="after")
+    def _dated(self) -> "AimEntry":
+        if self.deadline is None:
+            raise ValueError("a seat's goal needs a date under `at` or `by`")
+        return self
+
+    @property
+    def day(self) -> date:
+        """The day on which it is judged at the latest."""
+        assert self.deadline is not None
+        return self.deadline
 
 
 class SeatStart(Strict):
     """A country that can be played from a bookmark."""
 
-    line: Line = Field(description="description of the country on the selection screen")
+    line: Line = Field(alias="summary", description="description of the country on the selection screen")
     office: Office = Field("minister", description="accepted for older files; a country is shown by its leader's portrait")
     begins: Levels = Field(MIDDLE, description="accepted for older files; the meters are readings of the world")
     drawn_to: Levels = Field(MIDDLE, description="accepted for older files; the meters are readings of the world")
@@ -60,7 +64,12 @@ class SeatStart(Strict):
     income: Annotated[float, Field(ge=0, le=5)] = Field(
         1.0, description="accepted for older files; money is the state's treasury"
     )
-    aims: Annotated[dict[Identifier, AimEntry], Field(min_length=1, max_length=7)]
+    aims: Annotated[dict[Identifier, AimEntry], Field(min_length=1, max_length=7)] = Field(alias="goals")
+
+
+def _named(difficulty: Any) -> Any:
+    """Name a difficulty of formats 2 and 3, which was a number of flames."""
+    return DIFFICULTIES[difficulty - 1] if type(difficulty) is int and 1 <= difficulty <= len(DIFFICULTIES) else difficulty
 
 
 class BookmarkEntry(Strict):
@@ -72,20 +81,24 @@ class BookmarkEntry(Strict):
         None, description="the last day of an evening's game; by default the end of the fourth year after the bookmark's"
     )
     title: Title
-    line: Line = Field(description="summary shown below the picture")
-    story: Story = Field(description="briefing shown to the player before the first day")
+    line: Line = Field(alias="summary", description="summary shown below the picture")
+    story: Story = Field(alias="briefing", description="briefing shown to the player before the first day")
     scene: Scene = Field(
         "square",
+        alias="picture",
         description=f"its picture: a PNG, JPEG or WebP file in the scenario's folder, or one of {', '.join(SCENES)}",
     )
     differs_since: Day | None = Field(
-        None, description="the day from which history differs from what `story` assumes; `extends` sets it, and the game says so"
+        None,
+        description="the day from which history differs from what `briefing` assumes; `extends` sets it, and the game says so",
     )
-    heat: Annotated[int, Field(ge=1, le=3)] = Field(2, description="difficulty, shown as flames")
+    difficulty: Annotated[Difficulty, BeforeValidator(_named)] = Field("middling", description="shown as one to three flames")
     places: dict[str, At] = Field(default_factory=dict, description="card locations other than capitals and towns")
-    more: bool = Field(True, description="whether the game adds generic cards that suit any state")
+    more: bool = Field(True, alias="generic_cards", description="whether the game adds generic cards that suit any state")
     more_share: Share = Field(
-        1.0, description="the largest share of generic cards among a seat's cards; urgent ones, as in a war, may exceed it"
+        1.0,
+        alias="generic_share",
+        description="the largest share of generic cards among a seat's cards; urgent ones, as in a war, may exceed it",
     )
     seats: Annotated[dict[Identifier, SeatStart], Field(min_length=1)]
 
@@ -94,3 +107,8 @@ class BookmarkEntry(Strict):
         if self.evening is not None and self.evening < self.until:
             raise ValueError(f"the evening's game ends on {self.evening}, before the hour's: write {self.until} or a later day")
         return self
+
+    @property
+    def heat(self) -> int:
+        """The difficulty as a number of flames."""
+        return DIFFICULTIES.index(self.difficulty) + 1

@@ -8,6 +8,7 @@ from pydantic import Field, model_validator
 from sim.scenario.models.common import Day, Identifier, Strict, Text
 from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.objectives import Expression, Level100
+from sim.scenario.models.rungs import TroopRung
 from sim.scenario.models.short_text import AnswerTitle, Line, Said, Story, Title
 from sim.vocab import calendars
 
@@ -29,9 +30,7 @@ class AnnouncedCrisis(Strict):
     event: Identifier = Field(description="a dated event with a `crisis` whose target is the calendar's state")
     title: AnswerTitle = Field(description="the warning that stays on screen")
     ruling: Line = Field(description="what the council must find, such as `call it aggression`")
-    measure: Literal["peacekeepers", "rapid_reaction_force", "collective_defence"] = Field(
-        "collective_defence", description="the troops that the state asks for"
-    )
+    measure: TroopRung = Field("collective_defence", description="the troops that the state asks for")
     until: Day = Field(description="the day on which the calendar closes if the fighting goes on")
 
 
@@ -84,7 +83,7 @@ class AllyEntry(Strict):
     hopeful: Said | None = Field(None, description="what it says instead while it is owed a pledge")
     friend: Said | None = Field(None, description="what it says after a pledge to it was kept")
     betrayed: Said | None = Field(None, description="what it says after a pledge to it was broken")
-    scene: Landscape | None = Field(None, description="the picture on its card and behind its calls")
+    scene: Landscape | None = Field(None, alias="picture", description="the picture on its card and behind its calls")
     sways: Identifier | None = Field(None, description="the member that listens to it, when it is betrayed or returns a favour")
     phone: PhoneEntry | None = Field(None, description="lets it be telephoned in the `last_night`")
 
@@ -134,7 +133,7 @@ class CallEntry(Strict):
     """An occasion on which a pledge may be called."""
 
     day: Day
-    when: Expression | None = Field(None, description="what must be true on the day before")
+    when: Expression | None = Field(None, alias="if", description="what must be true on the day before")
     text: Story = Field(description="the scene")
 
 
@@ -146,10 +145,10 @@ class AskEntry(Strict):
     title: AnswerTitle
     narrative: Deed = None
     text: Story = Field(description="the request, in the holder's voice")
-    when: Expression | None = Field(None, description="what must be true for the ask to be shown in an act")
+    when: Expression | None = Field(None, alias="if", description="what must be true for the ask to be shown in an act")
     bill: BillEntry = Field(default_factory=BillEntry)
     offends: Identifier | None = Field(None, description="the member whose red line keeping it crosses")
-    calls: Annotated[list[CallEntry], Field(min_length=1, max_length=6)] = Field(description="its occasions")
+    calls: Annotated[list[CallEntry], Field(min_length=1, max_length=6)] = Field(alias="occasions", description="its occasions")
     kept: Said = Field(description="what follows if it is kept")
     broken: Said = Field(description="what follows if it is broken")
     taken: Line = Field(description="how the rival meets it")

@@ -10,4 +10,4 @@ def capital_on(scenario: Scenario, state: str, day: date) -> Capital:
     capital = scenario.states[state].capital
     former = scenario.map.former_capitals.get(capital.name.get("en", ""))
     seat = former if former is not None and day < former.until else capital
-    return Capital.model_construct(name=scenario.map.name_on(seat.name, day), latitude=seat.latitude, longitude=seat.longitude)
+    return Capital.model_construct(name=scenario.map.name_on(seat.name, day), at=seat.at)

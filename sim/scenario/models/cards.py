@@ -11,12 +11,13 @@ from itertools import permutations
 from operator import ge
 from typing import TYPE_CHECKING, Annotated, Literal
 
-from pydantic import Field, model_validator
+from pydantic import Field, ValidationInfo, field_validator, model_validator
 
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.common import Day, Identifier, Strict, Text
 from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.pictures import Illustration
+from sim.scenario.models.rungs import lengthen, shorten
 from sim.scenario.models.short_text import AnswerTitle, Line, Said, Story, Title
 from sim.vocab import cards as words
 
@@ -48,7 +49,7 @@ class SpeakerEntry(Strict):
     flag: Annotated[str, Field(pattern=r"^[a-z]{2}$")] | None = Field(
         None, description="two-letter code of the speaker's home country, such as ie, if it differs from the state represented"
     )
-    called: Line | None = Field(None, description="title of the office, such as `Minister of Energy`")
+    called: Line | None = Field(None, alias="title", description="title of the office, such as `Minister of Energy`")
     line: Line | None = Field(None, description="what the speaker says")
 
 
@@ -67,12 +68,14 @@ class OutcomeEntry(Strict):
         None, description="the answer and its result as a past-tense clause for the article; may use {state}, {leader} and {whom}"
     )
     when: str | None = Field(
-        None, description="facts that the outcome assumes; if they do not hold on its day, it is dropped with a notice"
+        None,
+        alias="if",
+        description="facts that the outcome assumes; if they do not hold on its day, it is dropped with a notice",
     )
     threat: Points = 0.0
     home: Points = 0.0
     trust: Points = 0.0
-    season: Season = 0
+    season: Season = Field(0, alias="influence")
     do: list[PlainEffect] = Field(default_factory=list, description="further effects, as in events")
 
     @property
@@ -134,11 +137,16 @@ class OrderEntry(Strict):
         ),
     )
 
+    @field_validator("option")
+    @classmethod
+    def _as_in_the_engine(cls, option: str, info: ValidationInfo) -> str:
+        return lengthen(option) if info.data.get("kind") == "appeal" else option
+
     @model_validator(mode="after")
     def _lawful(self) -> "OrderEntry":
         options = words.ORDERS[self.kind]
         if options and self.option not in options:
-            raise ValueError(f"{self.kind} has no option {self.option}; write one of {', '.join(options)}")
+            raise ValueError(f"{self.kind} has no option {self.option}; write one of {', '.join(map(shorten, options))}")
         if self.kind == "choose" and self.of is None:
             raise ValueError("name the event that offers the choice under `of`")
         if self.kind != "budget" and self.value is not None and self.value > 1:
@@ -161,8 +169,8 @@ class AnswerEntry(Strict):
 
     title: AnswerTitle
     button: Title | None = Field(None, description="the label of the confirmation button, such as `Make the offer`")
-    act: Act = Field("talk", description="the type of action, which selects the icon")
-    when: str | None = Field(None, description="condition for the answer to be offered")
+    act: Act = Field("talk", alias="icon", description="the type of action, which selects the icon")
+    when: str | None = Field(None, alias="if", description="condition for the answer to be offered")
     costs: Price = Field(default_factory=Price, description="the cost, beside the engine's price for an `order`")
     days: Annotated[int, Field(ge=0, le=120)] = Field(0, description="days until the answer resolves; 0 for immediately")
     chance: Annotated[float, Field(gt=0, le=1)] | Literal["judged"] = Field(
@@ -219,7 +227,7 @@ class LeaveEntry(Strict):
     threat: Points = 0.0
     home: Points = 0.0
     trust: Points = 0.0
-    season: Season = 0
+    season: Season = Field(0, alias="influence")
     answer: Identifier | None = Field(None, description="an answer that ministers carry out at 60% of its effect")
 
     @property
@@ -238,9 +246,13 @@ class FollowsEntry(Strict):
     """The trigger of a follow-up card: an answer on another card, and a delay."""
 
     card: Identifier = Field(description="the card that it follows from")
-    after: Annotated[list[Identifier], Field(min_length=1)] = Field(description="the answers that trigger it, or `left`")
-    days: Annotated[int, Field(ge=1, le=90)] = Field(description="how many days after that answer")
-    went: Literal["works", "fails"] | None = Field(None, description="only if that answer has succeeded, or has failed, by then")
+    after: Annotated[list[Identifier], Field(min_length=1)] = Field(
+        alias="answers", description="the answers that trigger it, or `left`"
+    )
+    days: Annotated[int, Field(ge=1, le=90)] = Field(alias="delay", description="how many days after that answer")
+    went: Literal["works", "fails"] | None = Field(
+        None, alias="outcome", description="only if that answer has succeeded, or has failed, by then"
+    )
 
 
 class WordsEntry(Strict):
@@ -256,7 +268,7 @@ class WordsEntry(Strict):
 class VariantEntry(WordsEntry):
     """Alternative text that a card uses when a condition holds in the current game."""
 
-    when: str | None = Field(None, description="condition for using this wording")
+    when: str | None = Field(None, alias="if", description="condition for using this wording")
     past: PastEntry | None = Field(None, description="what must have happened for this wording to be used")
 
 
@@ -266,12 +278,12 @@ class CardEntry(Strict):
     bookmark: Identifier = Field(description="the bookmark in whose games it is dealt")
     also: list[Identifier] = Field(default_factory=list, description="further bookmarks in whose games it is dealt")
     seats: Annotated[list[Identifier], Field(min_length=1)] = Field(description="the states whose governments are asked")
-    calls: Level = Field("trust", description="the meter that the card is mainly about, which selects its colour")
+    calls: Level = Field("trust", alias="meter", description="the meter that the card is mainly about, which selects its colour")
     whom: Identifier | None = Field(
         None,
         description=(
             f"the state that the card is about: an id, or a role ({', '.join(words.ROLES)}), which binds the first state in "
-            "that role for which `when` holds. Defaults to the speaker's state"
+            "that role for which `if` holds. Defaults to the speaker's state"
         ),
     )
     rate: Annotated[float, Field(gt=0, le=1)] | None = Field(
@@ -281,20 +293,27 @@ class CardEntry(Strict):
     since: Day | None = None
     until: Day | None = None
     comes: Day | None = Field(
-        None, description="instead of being dealt, the card appears on this day, even in mid-month, and pauses the game"
+        None,
+        alias="at",
+        description="instead of being dealt, the card appears on this day, even in mid-month, and pauses the game",
     )
     follows: FollowsEntry | None = Field(
         None,
+        alias="after",
         description="instead of being dealt, the card appears some days after an answer to another card, and pauses the game",
     )
-    when: str | None = Field(None, description="condition required for the card to be dealt")
+    when: str | None = Field(None, alias="if", description="condition required for the card to be dealt")
     presumes: str | None = Field(
-        None, description="what the texts take for granted; unlike `when`, it must still hold when an answer is given or resolves"
+        None, description="what the texts take for granted; unlike `if`, it must still hold when an answer is given or resolves"
     )
     past: PastEntry | None = Field(None, description="what must have happened in this game for it to be dealt")
     opens: bool = Field(False, description="always dealt in the first month, or in the month of `since`")
-    once: bool = Field(False, description="dealt at most once per game")
-    calm: bool = Field(False, description="a peacetime card: not dealt during fighting in the country or just after a lost war")
+    once: bool = Field(True, description="false allows it to be dealt again")
+    calm: bool = Field(
+        False,
+        alias="peacetime",
+        description="a peacetime card: not dealt during fighting in the country or just after a lost war",
+    )
     after_fight: bool = Field(
         False,
         description=(
@@ -379,7 +398,7 @@ class CardEntry(Strict):
 
 
 def first_deal(card: CardEntry, bookmark: BookmarkEntry, last: date) -> date | None:
-    """Return the first day on which a card can be dealt: the bookmark's day, the first of a month, or its `comes` date.
+    """Return the first day on which a card can be dealt: the bookmark's day, the first of a month, or its `at` date.
 
     `last` is the scenario's last day. Returns None if no such day lies between the card's `since` and `until`.
     """

@@ -13,11 +13,9 @@ from pydantic.config import JsonDict
 
 from sim.scenario.errors import did_you_mean
 from sim.scenario.models.common import Cited, Identifier, Share, Strict, unknown_word
+from sim.scenario.models.rungs import MEASURES
 from sim.vocab import kinds, law
 
-SHORT = {"aid": "material_aid", "force": "rapid_reaction_force", "defence": "collective_defence"}
-"""Short names used in charters for three of `kinds.INSTRUMENTS`."""
-MEASURES = tuple({long: short for short, long in SHORT.items()}.get(name, name) for name in kinds.INSTRUMENTS)
 MATTERS = ("use_of_force", "aid", "statement", "accession", "amendment", "procedure", "recognition", "foreign_base", "sanctions",
            "suspension")  # fmt: skip
 """The matters that are voted on, in the order of `kinds.MATTERS`, where `accession` is called `membership`."""

@@ -19,7 +19,7 @@ class ClauseLevelEntry(Strict):
         default_factory=dict,
         description="by member, or for all `others`: what the level is worth to it in logits, as an expression that may use `me`",
     )
-    condition: str | None = Field(None, description="the level cannot be tabled while this is false")
+    condition: str | None = Field(None, alias="if", description="the level cannot be tabled while this is false")
     votable: bool = Field(True, description="false for a level that only the scenario's start or an effect can set")
 
 
@@ -32,7 +32,7 @@ class ClauseEntry(Strict):
         description="what it can say"
     )
     tabled_by: list[Identifier] | None = Field(None, description="the members that may table it; defaults to all")
-    condition: str | None = Field(None, description="no level can be tabled while this is false")
+    condition: str | None = Field(None, alias="if", description="no level can be tabled while this is false")
     initiative: Annotated[float, Field(ge=0, le=12)] = Field(
         0.2, description="how often in a year computer states consider tabling it of their own accord"
     )

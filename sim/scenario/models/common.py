@@ -216,14 +216,12 @@ Cited = Annotated[
 
 if TYPE_CHECKING:  # a type checker cannot evaluate these Literal values
     Matter = str
-    Instrument = str
     CrisisKind = str
     SeatStatus = str
     OrganisationKind = str
     Function = str
 else:
     Matter = Literal[kinds.MATTERS]
-    Instrument = Literal[kinds.HELP[1:]]
     CrisisKind = Literal[kinds.CRISIS_KINDS[1:]]
     SeatStatus = Literal[kinds.SEAT_STATUSES[: kinds.ENDED]]
     OrganisationKind = Literal[kinds.ORGANISATION_KINDS]

@@ -25,6 +25,22 @@ else:
     Troops = Literal[words.TROOPS]
 
 
+class Located(Strict):
+    """Something with a fixed location."""
+
+    at: At
+
+    @property
+    def longitude(self) -> float:
+        """Degrees east."""
+        return self.at[0]
+
+    @property
+    def latitude(self) -> float:
+        """Degrees north."""
+        return self.at[1]
+
+
 class TownEntry(Strict):
     """A town of a state. List the largest first. Crises that name no places are fought over these towns."""
 

@@ -16,7 +16,7 @@ class EndingEntry(Strict):
     text: Text | None = Field(None, description="what has become of the world, in a few sentences")
     narrative: Text | None = Field(None, description="what the article says instead of `text`, in an encyclopedia's voice")
     condition: Expression | None = Field(
-        None, description="when it applies; the last ending may omit it, to cover all other runs"
+        None, alias="if", description="when it applies; the last ending may omit it, to cover all other runs"
     )
     games_from: Day | None = Field(
         None, description="a game that ends before this day is not named after it; batches ignore this"

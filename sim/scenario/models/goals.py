@@ -21,7 +21,7 @@ class GenericGoal(GoalEntry):
     """A goal for any state in a certain situation. Its expressions may name `me`, `rival` and `alliance`."""
 
     theme: Literal[goals.THEMES] = Field(description="a state gets one goal of each theme; `none` is never set")  # type: ignore[valid-type]
-    when: Expression | None = Field(None, description="the situation for which it is set")
+    when: Expression | None = Field(None, alias="if", description="the situation for which it is set")
 
 
 GOAL_TEXTS = BuiltInTexts({GENERIC_FILE: dict[str, GenericGoal]}, "goals")
@@ -57,7 +57,8 @@ class GoalSource(NamedTuple):
     @property
     def number(self) -> int:
         """The stable number by which world states and saves refer to it."""
-        return hash_id("/".join(map(str, self.path)))
+        key = "aims" if self.bookmark else "objectives" if self.state else "goals"  # as when the first saves were written
+        return hash_id("/".join(map(str, (*self.path[:-2], key, self.name))))
 
 
 def read_generic_goals(file: Path) -> dict[str, GenericGoal]:
@@ -82,10 +83,10 @@ def written_goals(scenario: Scenario) -> Iterator[GoalSource]:
     for bookmark, mark in scenario.bookmarks.items():
         for state, seat in mark.seats.items():
             for name, aim in seat.aims.items():
-                yield GoalSource(("bookmarks", bookmark, "seats", state, "aims", name), aim, state, bookmark)
+                yield GoalSource(("bookmarks", bookmark, "seats", state, "goals", name), aim, state, bookmark)
     for state, entry in scenario.states.items():
         for name, objective in entry.objectives.items():
-            yield GoalSource(("states", state, "objectives", name), objective, state)
+            yield GoalSource(("states", state, "goals", name), objective, state)
 
 
 def goals_of(scenario: Scenario) -> list[GoalSource]:

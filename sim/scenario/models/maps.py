@@ -6,6 +6,7 @@ from typing import Annotated, Any, Literal, NamedTuple
 from pydantic import BeforeValidator, Field, WithJsonSchema, model_validator
 
 from sim.scenario.models.common import Called, Day, Identifier, Moment, Strict, Text, first_day_of
+from sim.scenario.models.crises import Located
 from sim.scenario.models.pictures import LongText
 
 Projection = Literal["albers", "natural_earth", "equirectangular"]
@@ -79,12 +80,10 @@ class LandEntry(Strict):
     wasteland: bool = Field(False, description="nobody governs it: it is hatched and has no borders inside")
 
 
-class FormerCapital(Strict):
+class FormerCapital(Located):
     """The city from which a state was governed before its `capital`. Distances are still measured from the `capital`."""
 
     name: Text = Field(description="the city's name")
-    latitude: Annotated[float, Field(ge=-90, le=90, description="degrees north")]
-    longitude: Annotated[float, Field(ge=-180, le=180, description="degrees east")]
     until: Day = Field(description="the day on which the government moves")
 
 

@@ -4,7 +4,7 @@ All three use the expression language of event conditions (`sim.scenario.bytecod
 """
 
 from datetime import date
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Literal, get_args
 
 from pydantic import BeforeValidator, Field, WithJsonSchema, model_validator
 
@@ -28,6 +28,7 @@ MeasuredOn = Annotated[
 ]
 Level100 = Annotated[float, Field(ge=0, le=100)]
 Difficulty = Literal["easy", "middling", "hard"]
+DIFFICULTIES = get_args(Difficulty)
 Expression = Annotated[str, Field(description="an expression, as in the conditions of events")]
 
 
@@ -40,12 +41,11 @@ class GoalEntry(Strict):
     score: Expression | None = Field(
         None, description="a number, higher is better; a range of 0 to 1 has the same weight as a condition"
     )
-    level: Level | None = Field(None, description="a meter that must be `at_most` or `at_least` a threshold")
+    level: Level | None = Field(None, alias="meter", description="a meter that must be `at_most` or `at_least` a threshold")
     at_most: Level100 | None = Field(None, description="the meter's maximum")
     at_least: Level100 | None = Field(None, description="the meter's minimum")
-    day: Day | None = Field(None, description="evaluated on this day, or with `always` until this day")
     by: Day | None = Field(None, description="fulfilled when the condition holds in some week up to this day")
-    at: LastOrDay | None = Field(None, description="the same as `day`, or `end`, the last day, which is the default")
+    at: LastOrDay | None = Field(None, description="evaluated on this day, or with `always` until it; by default `end`")
     always: bool = Field(False, description="fulfilled when the condition holds in every week")
     weight: Positive = Field(1.0, description="weight in the score")
     won: Text | None = Field(None, description="closing text if the goal was achieved")
@@ -56,13 +56,11 @@ class GoalEntry(Strict):
     @model_validator(mode="after")
     def _one_question(self) -> "GoalEntry":
         if sum(one is not None for one in (self.condition, self.score, self.level)) != 1:
-            raise ValueError("a goal needs exactly one of `condition`, `score` and `level`")
+            raise ValueError("a goal needs exactly one of `condition`, `score` and `meter`")
         if (self.at_most is not None) + (self.at_least is not None) != (self.level is not None):
-            raise ValueError("`level` needs exactly one of `at_most` and `at_least`, and they need `level`")
-        if (self.by is not None) + (self.at is not None) + self.always > 1:
-            raise ValueError("a goal takes only one of `by` (a date), `at` (a date or the end) and `always`")
-        if self.day is not None and (self.by or self.at or self.day) != self.day:
-            raise ValueError("a goal has one date: write only one of `day`, `by` and `at`")
+            raise ValueError("`meter` needs exactly one of `at_most` and `at_least`, and they need `meter`")
+        if self.by is not None and (self.at is not None or self.always):
+            raise ValueError("a goal that is met `by` a date takes neither `at` nor `always`")
         if self.score is not None and (self.by is not None or self.always):
             raise ValueError("a score is evaluated `at` a date or the end; `by` and `always` require a condition")
         return self
@@ -70,12 +68,12 @@ class GoalEntry(Strict):
     @property
     def key(self) -> str:
         """The key that holds what is asked."""
-        return "condition" if self.condition is not None else "score" if self.score is not None else "level"
+        return "condition" if self.condition is not None else "score" if self.score is not None else "meter"
 
     @property
     def deadline(self) -> date | None:
         """The day on which it is judged at the latest, or None for the last day."""
-        return self.day or self.by or (self.at if isinstance(self.at, date) else None)
+        return self.by or (self.at if isinstance(self.at, date) else None)
 
     @property
     def way(self) -> int:
@@ -103,10 +101,13 @@ class MeasureEntry(Strict):
     expression: Expression = Field(description="a number, or a condition that counts 1 or 0")
     when: MeasuredOn = Field(
         END,
+        alias="at",
         description="a date, `end`, `mean`, `lowest` or `highest` over all weeks, or `first`: days until it first holds",
     )
     given: Expression | None = Field(
-        None, description="the measure has a value only in runs in which this holds on its date, or else on the last day"
+        None,
+        alias="if",
+        description="the measure has a value only in runs in which this holds on its date, or else on the last day",
     )
 
 
@@ -117,7 +118,7 @@ class ExpectEntry(Strict):
     share: Expression | None = Field(None, description="condition on the last day; the share of runs in which it holds")
     mean: Expression | None = Field(None, description="number on the last day; its mean over the runs")
     measure: Identifier | None = Field(None, description="a measure; its mean over the runs that have it")
-    given: Expression | None = Field(None, description="only runs in which this holds on the last day count")
+    given: Expression | None = Field(None, alias="if", description="only runs in which this holds on the last day count")
     at_least: float | None = None
     at_most: float | None = None
     margin: Positive = Field(0.0, description="how far outside the bounds a result may be before the test fails")

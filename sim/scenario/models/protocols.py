@@ -72,6 +72,10 @@ class ScenarioView(Protocol):
     """The part of `sim.scenario.models.schema.Scenario` that compiling needs."""
 
     @property
+    def groups(self) -> Mapping[str, list[str]]:
+        """The states of each group."""
+
+    @property
     def focus(self) -> str: ...
     @property
     def flags(self) -> Mapping[str, bool]: ...

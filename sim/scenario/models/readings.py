@@ -50,7 +50,7 @@ class Reading(NamedTuple):
     @property
     def is_given(self) -> bool:
         """True for the condition under which a measure has a value."""
-        return self.path[0] == "measures" and self.path[-1] == "given"
+        return self.path[0] == "measures" and self.path[-1] == "if"
 
     @property
     def is_ending(self) -> bool:
@@ -59,18 +59,18 @@ class Reading(NamedTuple):
 
 
 def readings_of(scenario: Scenario) -> Iterator[Reading]:
-    """Yield the measures, the objectives of each state, the condition of each ending, and then each measure's `given`."""
+    """Yield the measures, the objectives of each state, the condition of each ending, and then each measure's `if`."""
     for name, measure in scenario.measures.items():
         yield _measure(("measures", name), measure)
     for state, entry in scenario.states.items():
         for name, objective in entry.objectives.items():
-            yield _objective(("states", state, "objectives", name), objective)
+            yield _objective(("states", state, "goals", name), objective)
     for name, ending in scenario.endings.items():
-        yield Reading(("endings", name, "condition"), ending.condition or "true", (A_TRUTH,), readings.AT_END, NEVER)
+        yield Reading(("endings", name, "if"), ending.condition or "true", (A_TRUTH,), readings.AT_END, NEVER)
     for name, measure in scenario.measures.items():
         if measure.given is not None:
             when = (readings.AT_DAY, measure.when.toordinal()) if isinstance(measure.when, date) else (readings.AT_END, NEVER)
-            yield Reading(("measures", name, "given"), measure.given, (A_TRUTH,), *when)
+            yield Reading(("measures", name, "if"), measure.given, (A_TRUTH,), *when)
 
 
 def _measure(path: KeyPath, measure: MeasureEntry) -> Reading:

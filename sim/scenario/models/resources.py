@@ -22,7 +22,7 @@ class RouteEntry(Strict):
     through: list[Identifier] = Field(
         default_factory=list, description="states that control a passage, and close it while at war with a state at either end"
     )
-    condition: str | None = Field(None, description="the route is closed while this is false")
+    condition: str | None = Field(None, alias="if", description="the route is closed while this is false")
     waypoints: list[At] = Field(
         default_factory=list,
         max_length=100,
@@ -69,7 +69,7 @@ class SupplyEntry(Strict):
     lift: Amount = Field(description="units of lift that it is promised, before the route's `lift_factor`")
     stock: Identifier | None = Field(None, description="the stock that it fills")
     delivers: Amount = Field(0.0, description="what each unit of lift adds to the stock in a month")
-    condition: str | None = Field(None, description="the line is idle while this is false")
+    condition: str | None = Field(None, alias="if", description="the line is idle while this is false")
     assignable: bool | str = Field(False, description="whether its sender may assign it more or less lift; may be a condition")
     resentment: Annotated[float, Field(ge=0, le=1)] = Field(
         0.04, description="the receiver's grievance against the sender, for each month and unit of promised lift withheld"

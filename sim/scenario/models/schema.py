@@ -31,7 +31,7 @@ from sim.scenario.models.common import (
 )
 from sim.scenario.models.common import Coded as Coded
 from sim.scenario.models.common import first_day_of as first_day_of
-from sim.scenario.models.crises import ActorEntry, At, CrisisEffect, TownEntry
+from sim.scenario.models.crises import ActorEntry, At, CrisisEffect, Located, TownEntry
 from sim.scenario.models.effects import Effect
 from sim.scenario.models.endings import EndingEntry, IndicatorEntry
 from sim.scenario.models.facts import FactEntry
@@ -41,16 +41,15 @@ from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.objectives import Difficulty, ExpectEntry, MeasureEntry, ObjectiveEntry
 from sim.scenario.models.portraits import PortraitEntry
 from sim.scenario.models.resources import Amount, BudgetEntry, GarrisonEntry, RouteEntry, StockEntry, SupplyEntry
+from sim.scenario.models.rungs import StandingForce
 from sim.scenario.models.threads import ThreadEntry
 from sim.scenario.models.triggers import Hazard, Hooked, RateEntry
 
 
-class Capital(Strict):
+class Capital(Located):
     """A state's capital, from which distances are measured."""
 
     name: Text
-    latitude: Annotated[float, Field(ge=-90, le=90)]
-    longitude: Annotated[float, Field(ge=-180, le=180)]
 
 
 class StateEntry(Strict):
@@ -89,7 +88,7 @@ class StateEntry(Strict):
     playable: bool = Field(False, description="whether a player may govern it in the game")
     difficulty: Difficulty | None = Field(None, description="difficulty, shown on the selection screen")
     briefing: Text | None = Field(None, description="briefing shown to its player at the start")
-    objectives: dict[Identifier, ObjectiveEntry] = Field(default_factory=dict)
+    objectives: dict[Identifier, ObjectiveEntry] = Field(alias="goals", default_factory=dict)
     source: str | None = None
 
 
@@ -183,7 +182,7 @@ class UnitEntry(Strict):
     organisation: Identifier
     owner: Identifier
     name: Text
-    force: Literal["peacekeepers", "rapid_reaction_force"]
+    force: StandingForce
     personnel: Positive
     formed: bool = Field(True, description="false for a unit that is formed later by an event")
     home: Identifier | None = Field(None, description="the host state; defaults to the owner")
@@ -230,7 +229,7 @@ class EventEntry(Strict):
     when: str | None = None
     on: Hooked | None = Field(None, description="an engine hook; the event follows on the next day")
     hazard: Hazard | None = Field(None, description="yearly rate")
-    requires: str | None = Field(None, description="condition without which the event is skipped")
+    requires: str | None = Field(None, alias="if", description="condition without which the event is skipped")
     occurs: Literal["fixed", "decided", "conditioned"] = "fixed"
     risk: RiskEntry | None = None
     explains: ExplainsEntry | None = None
@@ -333,7 +332,7 @@ class Scenario(Strict):
     """A whole scenario."""
 
     format: Literal[2, 3, 4] = Field(
-        description="version of this file format; 3 adds living history, and 4 rulings and calendars"
+        description="version of this file format: write 4. Older files still load, and `article4 upgrade` rewrites them"
     )
     id: Identifier
     title: Text
@@ -366,7 +365,7 @@ class Scenario(Strict):
     patrons: Pair | None = Field(None, description="the two states between which new governments realign; used by living history")
     reference: ReferenceEntry | None = None
     groups: dict[Identifier, list[Identifier]] = Field(
-        default_factory=dict, description="states, or other groups, under one name: for `members`, `pairs` and `for`"
+        default_factory=dict, description="states, or other groups, under one name: valid wherever states are listed"
     )
     templates: dict[Identifier, dict[str, Any]] = Field(default_factory=dict, description="event templates, used with `like`")
     parameters: dict[str, Quantity] = Field(default_factory=dict, description="values of model parameters, by name")
@@ -376,6 +375,7 @@ class Scenario(Strict):
     facts: dict[Identifier, FactEntry] = Field(default_factory=dict, description="named conditions that texts presume")
     words: dict[Identifier, Text] = Field(
         default_factory=dict,
+        alias="labels",
         description="the label shown to players for a flag or variable that an answer changes; hidden if omitted",
     )
     states: dict[Identifier, StateEntry] = Field(min_length=1)

@@ -21,7 +21,7 @@ SAID_OTHERWISE: dict[str, tuple[str, ...]] = {
     "color": ("flag",),
     "colour": ("flag",),
     "chance": ("hazard", "weight", "per_year"),
-    "condition": ("when", "if", "requires"),
+    "condition": ("if", "when"),
     "country": ("state",),
     "date": ("at",),
     "day": ("at",),
@@ -31,7 +31,7 @@ SAID_OTHERWISE: dict[str, tuple[str, ...]] = {
     "effects": ("do",),
     "event": ("crisis", "of", "after"),
     "hook": ("what",),
-    "if": ("condition", "requires", "when"),
+    "if": ("condition",),
     "label": ("title",),
     "members": ("signatories",),
     "name": ("title", "organisation"),
@@ -48,7 +48,7 @@ SAID_OTHERWISE: dict[str, tuple[str, ...]] = {
 
 SAID_ELSEWHERE: dict[str, tuple[str, str]] = {
     "to": ("shift", "`shift` adds an amount under `by`; `set` gives a value under `to`"),
-    "option": ("on", "test it next to `on`: requires: chosen(EVENT) == 'OPTION'"),
+    "option": ("on", "test it next to `on`: if: chosen(EVENT) == 'OPTION'"),
     "if": ("do", "an effect has no condition of its own: write `requires` at the event, or another event"),
     "when": ("do", "an effect has no condition of its own: write `requires` at the event, or another event"),
     "requires": ("do", "an effect has no condition of its own: write `requires` at the event, or another event"),
@@ -243,13 +243,18 @@ def remedy_for_period(path: KeyPath, value: Any) -> str | None:
 def remedy_for_range(written: MergedSource, path: KeyPath) -> str | None:
     """Suggest swapping latitude and longitude if that would bring the latitude into range."""
     place = written.value(path[:-1])
-    if path[-1] != "latitude" or not isinstance(place, dict):
+    if path[-2:] == ("at", 1) and isinstance(place, list):
+        longitude, latitude = place[:2]
+    elif path[-1] == "latitude" and isinstance(place, dict):
+        latitude, longitude = place.get("latitude"), place.get("longitude")
+    else:
         return None
-    latitude, longitude = place.get("latitude"), place.get("longitude")
     if not isinstance(latitude, int | float) or not isinstance(longitude, int | float):
         return None
     if abs(longitude) > 90 or abs(latitude) > 180:
         return None
+    if isinstance(place, list):
+        return f"longitude comes first: write the location as `at: [{latitude:g}, {longitude:g}]`"
     return f"the two are swapped: write latitude: {longitude:g}, longitude: {latitude:g}"
 
 
@@ -260,7 +265,7 @@ def remedy_for_rule(words: str, value: Any) -> str | None:
     if not isinstance(value, dict):
         return None
     if words.startswith("an event needs exactly one of") and "when" in value and {"at", "after", "on"} & set(value):
-        return "put an additional condition under `requires`"
+        return "put an additional condition under `if`"
     percent = re.match("a share must be from 0 to 1, unlike (\\w+)", words)
     number = value.get(percent.group(1)) if percent else None
     return f"write {number / 100:g}" if isinstance(number, int | float) and 1 < number <= 100 else None

@@ -4,7 +4,8 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import BeforeValidator, Discriminator, Field, Tag, model_validator
 
-from sim.scenario.models.common import CrisisKind, Identifier, Instrument, Matter, Strict, unknown_word
+from sim.scenario.models.common import CrisisKind, Identifier, Matter, Strict, unknown_word
+from sim.scenario.models.rungs import Rung
 from sim.vocab.events import TARGET
 from sim.vocab.hooks import HOOKS, Hook
 
@@ -51,9 +52,9 @@ def narrowed_by(hook: Hook) -> dict[str, bool]:
         "state": bool(hook.state),
         "other": bool(hook.other),
         "kind": hook.detail == "crisis",
-        # Chronicle rows identify a force by its own serial, not by its crisis, so filter those by `other` and `instrument`.
+        # Chronicle rows identify a force by its own serial, not by its crisis, so filter those by `other` and `measure`.
         "crisis": TARGET in (hook.state, hook.other) or hook.name in OF_A_CRISIS,
-        "instrument": hook.detail == "instrument",
+        "measure": hook.detail == "instrument",
         "matter": hook.name.startswith(("vote", "abstained")),
     }
 
@@ -67,14 +68,14 @@ class HookEntry(Strict):
     organisation: Identifier | None = None
     crisis: Identifier | None = Field(None, description="the event that opened the crisis, or that offered the choice")
     kind: CrisisKind | None = Field(None, description="kind of the crisis")
-    instrument: Instrument | None = Field(None, description="rung of the ladder")
+    instrument: Rung | None = Field(None, alias="measure", description="rung of the ladder")
     matter: Matter | None = Field(None, description="matter of the motion")
 
     @model_validator(mode="after")
     def _askable(self) -> "HookEntry":
-        hook = HOOK[self.what]
+        hook, given = HOOK[self.what], self.model_dump(by_alias=True, exclude_none=True)
         for key, may in narrowed_by(hook).items():
-            if getattr(self, key) is not None and not may:
+            if key in given and not may:
                 raise ValueError(f"`{key}` is not a valid filter for {self.what} ({hook.meaning})")
         return self
 

@@ -58,7 +58,7 @@ def embed_files(data: dict[str, Any], origins: Origins, folder: Path | None) -> 
                 yield from faults
             else:
                 holder[path[-1]], document = _picture(
-                    file, _content(file), pictures.SCENE if path[-1] == "scene" else pictures.FLAG
+                    file, _content(file), pictures.SCENE if path[0] == "bookmarks" else pictures.FLAG
                 )
                 origins[(*path, name)] = (document, path)  # below the key, so that errors still point to the scenario's line
         except UnusableFile as error:
@@ -88,8 +88,9 @@ def _named_files(data: dict[str, Any]) -> Iterator[tuple[KeyPath, dict[Any, Any]
     if isinstance(data.get("map"), dict) and isinstance(data["map"].get("borders"), str):
         yield BORDERS, data["map"]
     for name, bookmark in _mappings(data.get("bookmarks")):
-        if _is_file_name(bookmark.get("scene")):
-            yield ("bookmarks", name, "scene"), bookmark
+        for key in ("picture", "scene"):  # the latter in formats 2 and 3
+            if _is_file_name(bookmark.get(key)):
+                yield ("bookmarks", name, key), bookmark
     for section in ("states", "events", "templates", "cards"):
         yield from _flags(data.get(section), (section,))
 

@@ -1,6 +1,6 @@
 """The numbers of the scenario format."""
 
-FORMAT = 2
-"""The oldest format that needs no conversion, and the one that `article4 upgrade` writes."""
-NEWEST_FORMAT = 4
-"""Formats 3 and 4 only add keys and effects to format 2, so that a file of an earlier one is read as it is."""
+FORMAT = 4
+"""The current format, which `article4 upgrade` writes."""
+FORMATS_WITH_OLD_KEYS = (2, 3)
+"""The formats that differ from it only as `sim.scenario.migration.upgrade_keys` describes."""

@@ -14,6 +14,7 @@ from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.reader.attachments import Problem, embed_files
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.document import Document, KeyPath
+from sim.scenario.reader.renamed_keys import list_former_keys
 from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.reader.text_files import bytes_of
 
@@ -26,7 +27,7 @@ MERGED = (
     "variables",
     "clauses",
     "office_risks",
-    "words",
+    *("labels", "words"),  # files are merged before their keys are brought to the current format
     "states",
     "pairs",
     "disputes",
@@ -50,7 +51,7 @@ NOT_INCLUDED = {
     "remove": "only the main file may use `remove`",
     "replace": "only the main file may use `replace`",
 }
-SPREAD = ("objectives", "members")
+SPREAD = ("goals", "objectives", "members")
 """Keys of an entry whose own entries may also be spread over several files."""
 OWN_KEYS = ("format", "id", "title", "extends", "include", "remove", "replace", "retired")
 """Keys that describe the file itself, and are therefore not inherited."""
@@ -134,13 +135,15 @@ class MergedSource:
 def _inside(document: Document, path: KeyPath) -> KeyPath:
     """Return the longest prefix of a path that exists in a document, with the keys as the document has them.
 
-    `1992:` is an integer in the file and a string in the merged data.
+    `1992:` is an integer in the file and a string in the merged data, and a file of an older format has the former keys.
     """
     node = document.data
     inside: KeyPath = ()
     for part in path:
         if isinstance(node, dict) and part not in node and isinstance(part, str) and part.isdecimal():
             part = int(part)
+        if isinstance(node, dict) and part not in node:
+            part = next((old for old in list_former_keys(part) if old in node), part)
         if (*inside, part) not in document.places:
             break
         inside = (*inside, part)

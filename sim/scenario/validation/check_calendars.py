@@ -124,7 +124,7 @@ def check_calls(review: ValidationContext, calendar: CalendarEntry, crisis_day: 
         for index in misplaced:
             message = f"this occasion cannot arise: no pledge is owed on {ask.calls[index].day}"
             hint = f"write a day after the first visit on {first_visit}, before the crisis on {crisis_day}"
-            review.error("calendar", ("calendar", "asks", name, "calls", index, "day"), message, hint)
+            review.error("calendar", ("calendar", "asks", name, "occasions", index, "day"), message, hint)
         if not misplaced and all(call.day <= last_visit for call in ask.calls):
             message = "this ask is never shown, because no occasion follows the visits of the first act"
-            review.error("calendar", ("calendar", "asks", name, "calls"), message, f"add one after {last_visit}")
+            review.error("calendar", ("calendar", "asks", name, "occasions"), message, f"add one after {last_visit}")

@@ -9,16 +9,15 @@ from sim.scenario.validation.context import ValidationContext
 def check_story(review: ValidationContext) -> None:
     """Check that measures and objectives are evaluated within the span, and that a state with objectives is playable."""
     for name, measure in review.scenario.measures.items():
-        _check_day(review, ("measures", name, "when"), measure.when)
+        _check_day(review, ("measures", name, "at"), measure.when)
     for state, entry in review.scenario.states.items():
         for name, objective in entry.objectives.items():
-            path: KeyPath = ("states", state, "objectives", name)
-            _check_day(review, (*path, "day"), objective.day)
+            path: KeyPath = ("states", state, "goals", name)
             _check_day(review, (*path, "by"), objective.by)
             _check_day(review, (*path, "at"), objective.at)
         if entry.objectives and not entry.playable:
             review.warn(
-                "not-playable", ("states", state, "objectives"), "this state is not playable: write playable: true", at_key=True
+                "not-playable", ("states", state, "goals"), "this state is not playable: write playable: true", at_key=True
             )
 
 

@@ -25,9 +25,10 @@ from sim.scenario.models.suggestions import (
 )
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.reader.document import KeyPath
-from sim.scenario.reader.formats import FORMAT, NEWEST_FORMAT
+from sim.scenario.reader.formats import FORMAT
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
+from sim.scenario.reader.renamed_keys import KINDS, follow_path
 from sim.scenario.reader.text_files import MAX_FAULTS
 
 KEY_MARK = "[key]"
@@ -72,17 +73,17 @@ def invalid_paths(written: MergedSource) -> tuple[Scenario | None, list[KeyPath]
 def _format_fault(written: MergedSource) -> Diagnostic | None:
     """Return an error if the file has another format version, in which case nothing else can be validated."""
     found = written.data.get("format", FORMAT)
-    if type(found) is int and FORMAT <= found <= NEWEST_FORMAT:
+    if type(found) is int and found == FORMAT:
         return None
     if type(found) is int and 0 <= found < FORMAT:
-        message = f"format {found} is older than this version, which reads formats {FORMAT} to {NEWEST_FORMAT}"
+        message = f"format {found} is older than this version, which reads formats 1 to {FORMAT}"
         document, inside = written.inside(("format",))
         file = document.place(inside).file.removesuffix(f"/{MAIN_FILE}")
         hint = f"`article4 upgrade {file}` converts it and preserves comments and layout"
         return written.fault("unknown-format", ("format",), message, hint)
-    message = f"format must be from {FORMAT} to {NEWEST_FORMAT}, not {describe_value(found)}: this version reads no other"
-    newer = isinstance(found, int) and found > NEWEST_FORMAT
-    hint = "it was written for a newer Article 4: install a newer one" if newer else f"write {NEWEST_FORMAT}"
+    message = f"format must be from 1 to {FORMAT}, not {describe_value(found)}: this version reads no other"
+    newer = isinstance(found, int) and found > FORMAT
+    hint = "it was written for a newer Article 4: install a newer one" if newer else f"write {FORMAT}"
     return written.fault("unknown-format", ("format",), message, hint)
 
 
@@ -192,7 +193,10 @@ def _fault(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
 
 def _unknown_key(written: MergedSource, path: KeyPath, meant: str | None) -> Diagnostic:
     """Return the error for an unknown key. `meant` is the missing key that it probably stands for."""
-    shape = SCENARIO.at(path[:-1])
+    shape, kind = SCENARIO.at(path[:-1]), KINDS.get(follow_path(path[:-1])[1])
+    if kind is not None and (current := kind.renamed.get(str(path[-1]))) and current in written.value(path[:-1]):
+        message = f"{quote(path[-1])} is an older name of {quote(current)}, which is given too"
+        return written.fault("duplicate-key", path, message, f"write one `{current}`", at_key=True)
     known = (meant,) if meant else shape.key_names() if shape else ()
     suggestion = remedy_for_key(written, path, shape) or did_you_mean(path[-1], known)
     if suggestion is None:

@@ -1,28 +1,132 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-# Sixteen fights drawn from the lists of lists.md, and coded before any of them was run, when the rules had been revised after what the 26 of
+# Sixteen fights drawn from the lists of lists.md, and coded before any of them was run, when the rules had been revised after
+# what the 26 of
 # scenario.yaml and later.yaml show. Their outcomes are in record/drawn.yaml.
 #
-# Intensity is the highest line that the papers of the first days would have borne out: 0.15 a palace taken without a shot, 0.25 clubs and
-# gas, 0.3 dozens dead, 0.4 a rising in a valley or a city, 0.5 hundreds dead, 0.75 a capital in flames. `men` and `holders` are given where
+# Intensity is the highest line that the papers of the first days would have borne out: 0.15 a palace taken without a shot, 0.25
+# clubs and
+# gas, 0.3 dozens dead, 0.4 a rising in a valley or a city, 0.5 hundreds dead, 0.75 a capital in flames. `men` and `holders` are
+# given where
 # a source counts those of the first days; "thousands" in the streets are what kind and intensity give.
 states:
-  LBR: {name: {en: Liberia}, capital: {name: Monrovia, latitude: 6.3, longitude: -10.8}, population: 2200000, gdp: 850000000, active_military: 6800, stability: 0.35, readiness: 0.27}
-  SOM: {name: {en: Somalia}, capital: {name: Mogadishu, latitude: 2.0, longitude: 45.3}, population: 4000000, gdp: 1000000000, active_military: 51500, stability: 0.35, readiness: 0.45}
-  TTO: {name: {en: Trinidad and Tobago}, capital: {name: Port of Spain, latitude: 10.7, longitude: -61.5}, population: 1200000, gdp: 5000000000, active_military: 2600, stability: 0.65, readiness: 0.2}
-  BOL: {name: {en: Bolivia}, capital: {name: La Paz, latitude: -16.5, longitude: -68.1}, population: 11500000, gdp: 41000000000, active_military: 34000, democracy: 0.55, stability: 0.65, readiness: 0.22}
-  IRN: {name: {en: Iran}, capital: {name: Tehran, latitude: 35.7, longitude: 51.4}, population: 36000000, gdp: 78000000000, active_military: 415000, democracy: 0.1, stability: 0.5, readiness: 0.45, party_army: 1979-02-11}
-  SDN: {name: {en: Sudan}, capital: {name: Khartoum, latitude: 15.6, longitude: 32.5}, population: 37000000, gdp: 53000000000, active_military: 244000, democracy: {1964: 0.1, 2013: 0.15}, stability: 0.5, readiness: 0.35}
-  SSD: {name: {en: South Sudan}, capital: {name: Juba, latitude: 4.9, longitude: 31.6}, population: 11000000, gdp: 18000000000, active_military: 150000, stability: 0.35, readiness: 0.45}
-  LBY: {name: {en: Libya}, capital: {name: Tripoli, latitude: 32.9, longitude: 13.2}, population: 2600000, gdp: 19000000000, active_military: 30000, stability: 0.65, readiness: 0.35}
-  ISR: {name: {en: Israel}, capital: {name: Jerusalem, latitude: 31.8, longitude: 35.2}, population: 2800000, gdp: 4600000000, active_military: 75000, stability: 0.8, readiness: 0.45}
-  JOR: {name: {en: Jordan}, capital: {name: Amman, latitude: 31.9, longitude: 35.9}, population: 1500000, gdp: 560000000, active_military: 55000, stability: 0.35, readiness: 0.45}
-  YAR: {name: {en: North Yemen}, capital: {name: Sanaa, latitude: 15.4, longitude: 44.2}, population: 6400000, gdp: 600000000, active_military: 21000, stability: 0.35, readiness: 0.4}
-  PDY: {name: {en: South Yemen}, capital: {name: Aden, latitude: 12.8, longitude: 45.0}, population: 1500000, gdp: 200000000, active_military: 11000, stability: 0.35, readiness: 0.45}
+  LBR:
+    name: {en: Liberia}
+    capital: {name: Monrovia, at: [-10.8, 6.3]}
+    population: 2200000
+    gdp: 850000000
+    active_military: 6800
+    stability: 0.35
+    readiness: 0.27
+  SOM:
+    name: {en: Somalia}
+    capital: {name: Mogadishu, at: [45.3, 2.0]}
+    population: 4000000
+    gdp: 1000000000
+    active_military: 51500
+    stability: 0.35
+    readiness: 0.45
+  TTO:
+    name: {en: Trinidad and Tobago}
+    capital: {name: Port of Spain, at: [-61.5, 10.7]}
+    population: 1200000
+    gdp: 5000000000
+    active_military: 2600
+    stability: 0.65
+    readiness: 0.2
+  BOL:
+    name: {en: Bolivia}
+    capital: {name: La Paz, at: [-68.1, -16.5]}
+    population: 11500000
+    gdp: 41000000000
+    active_military: 34000
+    democracy: 0.55
+    stability: 0.65
+    readiness: 0.22
+  IRN:
+    name: {en: Iran}
+    capital: {name: Tehran, at: [51.4, 35.7]}
+    population: 36000000
+    gdp: 78000000000
+    active_military: 415000
+    democracy: 0.1
+    stability: 0.5
+    readiness: 0.45
+    party_army: 1979-02-11
+  SDN:
+    name: {en: Sudan}
+    capital: {name: Khartoum, at: [32.5, 15.6]}
+    population: 37000000
+    gdp: 53000000000
+    active_military: 244000
+    democracy: {1964: 0.1, 2013: 0.15}
+    stability: 0.5
+    readiness: 0.35
+  SSD:
+    name: {en: South Sudan}
+    capital: {name: Juba, at: [31.6, 4.9]}
+    population: 11000000
+    gdp: 18000000000
+    active_military: 150000
+    stability: 0.35
+    readiness: 0.45
+  LBY:
+    name: {en: Libya}
+    capital: {name: Tripoli, at: [13.2, 32.9]}
+    population: 2600000
+    gdp: 19000000000
+    active_military: 30000
+    stability: 0.65
+    readiness: 0.35
+  ISR:
+    name: {en: Israel}
+    capital: {name: Jerusalem, at: [35.2, 31.8]}
+    population: 2800000
+    gdp: 4600000000
+    active_military: 75000
+    stability: 0.8
+    readiness: 0.45
+  JOR:
+    name: {en: Jordan}
+    capital: {name: Amman, at: [35.9, 31.9]}
+    population: 1500000
+    gdp: 560000000
+    active_military: 55000
+    stability: 0.35
+    readiness: 0.45
+  YAR:
+    name: {en: North Yemen}
+    capital: {name: Sanaa, at: [44.2, 15.4]}
+    population: 6400000
+    gdp: 600000000
+    active_military: 21000
+    stability: 0.35
+    readiness: 0.4
+  PDY:
+    name: {en: South Yemen}
+    capital: {name: Aden, at: [45.0, 12.8]}
+    population: 1500000
+    gdp: 200000000
+    active_military: 11000
+    stability: 0.35
+    readiness: 0.45
 
 actors:
-  khalistan: {name: {en: Armed Sikhs of Punjab}, sponsor: PAK, homeland: true, men: 200, source: "Wikipedia, Operation Blue Star: 80 to 200 in the temple; covert support of Pakistan"}
-  maitatsine: {name: {en: Followers of Maitatsine}, men: 2000, troops: police, source: "E. Isichei, The Maitatsine Risings in Nigeria: two thousand by one estimate, with bows, machetes and captured guns"}
-  SPLM-IO: {name: {en: SPLM in Opposition}, homeland: true, men: 10700, source: "military-history.fandom.com, South Sudanese Civil War: at least 10,700 defectors"}
+  khalistan:
+    name: {en: Armed Sikhs of Punjab}
+    sponsor: PAK
+    homeland: true
+    men: 200
+    source: "Wikipedia, Operation Blue Star: 80 to 200 in the temple; covert support of Pakistan"
+  maitatsine:
+    name: {en: Followers of Maitatsine}
+    men: 2000
+    troops: police
+    source: "E. Isichei, The Maitatsine Risings in Nigeria: two thousand by one estimate, with bows, machetes and captured guns"
+  SPLM-IO:
+    name: {en: SPLM in Opposition}
+    homeland: true
+    men: 10700
+    source: "military-history.fandom.com, South Sudanese Civil War: at least 10,700 defectors"
   houthi: {name: {en: Houthi}, homeland: true, men: 2000, source: "Wikipedia, Houthi insurgency: 2,000 in 2004"}
 
 events:
@@ -75,7 +179,9 @@ events:
     title: {en: "Martial law in Tehran, and shots on Jaleh Square"}
     at: 1978-09-08
     crisis: {kind: unrest, united: true, target: IRN, intensity: 0.5, men: 60000, troops: crowd}
-    source: "onenewsbox.com, 8 September 2025: 60,000 marched on 4 September by the count of the secret police, others said half a million"
+    source: >-
+      onenewsbox.com, 8 September 2025: 60,000 marched on 4 September by the count of the secret police, others said half a
+      million
 
   san_salvador_1979:
     title: {en: "Young officers take the barracks of El Salvador"}
@@ -86,8 +192,18 @@ events:
   kano_1980:
     title: {en: "The followers of Maitatsine rise in Kano"}
     at: 1980-12-18
-    crisis: {kind: insurgency, target: NGA, by: maitatsine, aim: land, intensity: 0.4, external: 0.1, places: {yan-awaki: {kind: city, at: [8.5, 12.0], status: contested, people: 1.0}, shahuci: {kind: town, at: [8.5, 12.0], status: contested}}}
-    source: "cluuex.com, Survivors relive Maitatsine violence: four units of police overwhelmed, close to 100 dead on the first night"
+    crisis:
+      kind: insurgency
+      target: NGA
+      by: maitatsine
+      aim: land
+      intensity: 0.4
+      external: 0.1
+      places:
+        yan-awaki: {kind: city, at: [8.5, 12.0], status: contested, people: 1.0}
+        shahuci: {kind: town, at: [8.5, 12.0], status: contested}
+    source: >-
+      cluuex.com, Survivors relive Maitatsine violence: four units of police overwhelmed, close to 100 dead on the first night
 
   punjab_1984:
     title: {en: "The army surrounds the Golden Temple"}
@@ -121,7 +237,17 @@ events:
   saada_2004:
     title: {en: "Yemen sends its army into the mountains of Saada"}
     at: 2004-06-18
-    crisis: {kind: insurgency, target: YEM, by: houthi, aim: land, intensity: 0.4, external: 0.1, places: {marran: {kind: valley, at: [43.4, 17.0], status: lost}, haydan: {kind: villages, at: [43.5, 16.8], status: contested}, saada: {kind: town, at: [43.8, 16.9], status: held}}}
+    crisis:
+      kind: insurgency
+      target: YEM
+      by: houthi
+      aim: land
+      intensity: 0.4
+      external: 0.1
+      places:
+        marran: {kind: valley, at: [43.4, 17.0], status: lost}
+        haydan: {kind: villages, at: [43.5, 16.8], status: contested}
+        saada: {kind: town, at: [43.8, 16.9], status: held}
     source: "globalsecurity.org, Houthis, six wars: holed up in the mountains of Marran"
 
   khartoum_2013:

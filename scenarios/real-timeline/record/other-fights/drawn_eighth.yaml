@@ -1,46 +1,264 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-# An eighth draw (lists.md): twenty-four fights, coded as those of drawn_seventh.yaml after the rules for crowds and risings had been made
-# again after what all earlier ones showed, and before any of them was run. Their outcomes are in record/drawn_eighth.yaml. Numbers are
+# An eighth draw (lists.md): twenty-four fights, coded as those of drawn_seventh.yaml after the rules for crowds and risings had
+# been made
+# again after what all earlier ones showed, and before any of them was run. Their outcomes are in record/drawn_eighth.yaml.
+# Numbers are
 # background: no page was looked up for them.
 #
-# New are `modest` (what people asked for on that day could be granted by a government that stays), `aged_ruler` (seventy or older, or
+# New are `modest` (what people asked for on that day could be granted by a government that stays), `aged_ruler` (seventy or
+# older, or
 # known to be ill), and how democratic a state was in the year before (V-Dem's electoral index as a model remembers it).
 states:
-  AR1: {name: {en: Argentina in 2001}, capital: {name: Buenos Aires, latitude: -34.6, longitude: -58.4}, population: 37000000, gdp: 269000000000, active_military: 70000, democracy: 0.85, stability: 0.65, readiness: 0.22}
-  EC7: {name: {en: Ecuador in 1997}, capital: {name: Quito, latitude: -0.2, longitude: -78.5}, population: 11800000, gdp: 28000000000, active_military: 57000, democracy: 0.7, stability: 0.5, readiness: 0.26}
-  GT5: {name: {en: Guatemala in 2015}, capital: {name: Guatemala City, latitude: 14.6, longitude: -90.5}, population: 16000000, gdp: 62000000000, active_military: 17300, democracy: 0.6, stability: 0.65, readiness: 0.17}
-  IR6: {name: {en: Iran in 1963}, capital: {name: Tehran, latitude: 35.7, longitude: 51.4}, population: 23000000, gdp: 5000000000, active_military: 200000, democracy: 0.12, stability: 0.5, readiness: 0.38}
-  CIV: {name: {en: Ivory Coast}, capital: {name: Abidjan, latitude: 5.3, longitude: -4.0}, population: 16500000, gdp: 10700000000, active_military: 13900, democracy: 0.25, stability: 0.35, readiness: 0.2}
-  NG0: {name: {en: Nigeria in 2020}, capital: {name: Abuja, latitude: 9.05, longitude: 7.5}, population: 206000000, gdp: 432000000000, active_military: 143000, democracy: 0.5, stability: 0.5, readiness: 0.18}
-  PE0: {name: {en: Peru in 2020}, capital: {name: Lima, latitude: -12.0, longitude: -77.0}, population: 33000000, gdp: 202000000000, active_military: 81000, democracy: 0.78, stability: 0.5, readiness: 0.21}
-  TH3: {name: {en: Thailand in 1973}, capital: {name: Bangkok, latitude: 13.8, longitude: 100.5}, population: 39000000, gdp: 10800000000, active_military: 180000, democracy: 0.1, stability: 0.5, readiness: 0.33}
-  AR5: {name: {en: Argentina in 1975}, capital: {name: Buenos Aires, latitude: -34.6, longitude: -58.4}, population: 26000000, gdp: 52000000000, active_military: 133000, stability: 0.35, readiness: 0.25}
-  TC0: {name: {en: Chad in 1990}, capital: {name: "N'Djamena", latitude: 12.1, longitude: 15.0}, population: 6000000, gdp: 1700000000, active_military: 17000, stability: 0.35, readiness: 0.4}
-  ET7: {name: {en: Ethiopia in 2007}, capital: {name: Addis Ababa, latitude: 9.0, longitude: 38.7}, population: 78000000, gdp: 19700000000, active_military: 138000, stability: 0.5, readiness: 0.25, party_army: 1991-05-28}
-  IQ6: {name: {en: Iraq in 1961}, capital: {name: Baghdad, latitude: 33.3, longitude: 44.4}, population: 7000000, gdp: 1700000000, active_military: 70000, stability: 0.35, readiness: 0.45}
-  MKD: {name: {en: Macedonia}, capital: {name: Skopje, latitude: 42.0, longitude: 21.4}, population: 2030000, gdp: 3700000000, active_military: 16000, stability: 0.65, readiness: 0.25}
-  UNK: {name: {en: Kosovo under the United Nations}, capital: {name: Pristina, latitude: 42.65, longitude: 21.15}, population: 1700000, gdp: 2000000000, active_military: 100, stability: 0.35, readiness: 0.2}
-  NI1: {name: {en: Nicaragua in 1981}, capital: {name: Managua, latitude: 12.1, longitude: -86.3}, population: 3300000, gdp: 2500000000, active_military: 39000, stability: 0.35, readiness: 0.4, party_army: 1979-07-19}
-  HND: {name: {en: Honduras}, capital: {name: Tegucigalpa, latitude: 14.1, longitude: -87.2}, population: 3800000, gdp: 2800000000, active_military: 14500, stability: 0.5, readiness: 0.25}
-  PK7: {name: {en: Pakistan in 2007}, capital: {name: Islamabad, latitude: 33.7, longitude: 73.1}, population: 160000000, gdp: 152000000000, active_military: 619000, stability: 0.5, readiness: 0.33}
-  RH2: {name: {en: Rhodesia in 1972}, capital: {name: Salisbury, latitude: -17.8, longitude: 31.0}, population: 5600000, gdp: 2700000000, active_military: 4700, stability: 0.5, readiness: 0.28, party_army: 1965-11-11}
-  ZMB: {name: {en: Zambia}, capital: {name: Lusaka, latitude: -15.4, longitude: 28.3}, population: 4500000, gdp: 1900000000, active_military: 6000, stability: 0.65, readiness: 0.25}
-  FJI: {name: {en: Fiji}, capital: {name: Suva, latitude: -18.1, longitude: 178.4}, population: 720000, gdp: 1200000000, active_military: 2600, stability: 0.65, readiness: 0.21}
-  KE2: {name: {en: Kenya in 1982}, capital: {name: Nairobi, latitude: -1.3, longitude: 36.8}, population: 17500000, gdp: 6400000000, active_military: 16000, stability: 0.65, readiness: 0.35}
-  RWA: {name: {en: Rwanda}, capital: {name: Kigali, latitude: -1.95, longitude: 30.05}, population: 4000000, gdp: 290000000, active_military: 3700, stability: 0.5, readiness: 0.25}
-  MY1: {name: {en: Burma in 2001}, capital: {name: Rangoon, latitude: 16.8, longitude: 96.2}, population: 46000000, gdp: 6500000000, active_military: 344000, stability: 0.5, readiness: 0.3}
-  VE6: {name: {en: Venezuela in 1966}, capital: {name: Caracas, latitude: 10.5, longitude: -66.9}, population: 9300000, gdp: 8500000000, active_military: 35000, stability: 0.5, readiness: 0.25}
-  GUY: {name: {en: Guyana}, capital: {name: Georgetown, latitude: 6.8, longitude: -58.15}, population: 650000, gdp: 230000000, active_military: 500, stability: 0.5, readiness: 0.2}
+  AR1:
+    name: {en: Argentina in 2001}
+    capital: {name: Buenos Aires, at: [-58.4, -34.6]}
+    population: 37000000
+    gdp: 269000000000
+    active_military: 70000
+    democracy: 0.85
+    stability: 0.65
+    readiness: 0.22
+  EC7:
+    name: {en: Ecuador in 1997}
+    capital: {name: Quito, at: [-78.5, -0.2]}
+    population: 11800000
+    gdp: 28000000000
+    active_military: 57000
+    democracy: 0.7
+    stability: 0.5
+    readiness: 0.26
+  GT5:
+    name: {en: Guatemala in 2015}
+    capital: {name: Guatemala City, at: [-90.5, 14.6]}
+    population: 16000000
+    gdp: 62000000000
+    active_military: 17300
+    democracy: 0.6
+    stability: 0.65
+    readiness: 0.17
+  IR6:
+    name: {en: Iran in 1963}
+    capital: {name: Tehran, at: [51.4, 35.7]}
+    population: 23000000
+    gdp: 5000000000
+    active_military: 200000
+    democracy: 0.12
+    stability: 0.5
+    readiness: 0.38
+  CIV:
+    name: {en: Ivory Coast}
+    capital: {name: Abidjan, at: [-4.0, 5.3]}
+    population: 16500000
+    gdp: 10700000000
+    active_military: 13900
+    democracy: 0.25
+    stability: 0.35
+    readiness: 0.2
+  NG0:
+    name: {en: Nigeria in 2020}
+    capital: {name: Abuja, at: [7.5, 9.05]}
+    population: 206000000
+    gdp: 432000000000
+    active_military: 143000
+    democracy: 0.5
+    stability: 0.5
+    readiness: 0.18
+  PE0:
+    name: {en: Peru in 2020}
+    capital: {name: Lima, at: [-77.0, -12.0]}
+    population: 33000000
+    gdp: 202000000000
+    active_military: 81000
+    democracy: 0.78
+    stability: 0.5
+    readiness: 0.21
+  TH3:
+    name: {en: Thailand in 1973}
+    capital: {name: Bangkok, at: [100.5, 13.8]}
+    population: 39000000
+    gdp: 10800000000
+    active_military: 180000
+    democracy: 0.1
+    stability: 0.5
+    readiness: 0.33
+  AR5:
+    name: {en: Argentina in 1975}
+    capital: {name: Buenos Aires, at: [-58.4, -34.6]}
+    population: 26000000
+    gdp: 52000000000
+    active_military: 133000
+    stability: 0.35
+    readiness: 0.25
+  TC0:
+    name: {en: Chad in 1990}
+    capital: {name: "N'Djamena", at: [15.0, 12.1]}
+    population: 6000000
+    gdp: 1700000000
+    active_military: 17000
+    stability: 0.35
+    readiness: 0.4
+  ET7:
+    name: {en: Ethiopia in 2007}
+    capital: {name: Addis Ababa, at: [38.7, 9.0]}
+    population: 78000000
+    gdp: 19700000000
+    active_military: 138000
+    stability: 0.5
+    readiness: 0.25
+    party_army: 1991-05-28
+  IQ6:
+    name: {en: Iraq in 1961}
+    capital: {name: Baghdad, at: [44.4, 33.3]}
+    population: 7000000
+    gdp: 1700000000
+    active_military: 70000
+    stability: 0.35
+    readiness: 0.45
+  MKD:
+    name: {en: Macedonia}
+    capital: {name: Skopje, at: [21.4, 42.0]}
+    population: 2030000
+    gdp: 3700000000
+    active_military: 16000
+    stability: 0.65
+    readiness: 0.25
+  UNK:
+    name: {en: Kosovo under the United Nations}
+    capital: {name: Pristina, at: [21.15, 42.65]}
+    population: 1700000
+    gdp: 2000000000
+    active_military: 100
+    stability: 0.35
+    readiness: 0.2
+  NI1:
+    name: {en: Nicaragua in 1981}
+    capital: {name: Managua, at: [-86.3, 12.1]}
+    population: 3300000
+    gdp: 2500000000
+    active_military: 39000
+    stability: 0.35
+    readiness: 0.4
+    party_army: 1979-07-19
+  HND:
+    name: {en: Honduras}
+    capital: {name: Tegucigalpa, at: [-87.2, 14.1]}
+    population: 3800000
+    gdp: 2800000000
+    active_military: 14500
+    stability: 0.5
+    readiness: 0.25
+  PK7:
+    name: {en: Pakistan in 2007}
+    capital: {name: Islamabad, at: [73.1, 33.7]}
+    population: 160000000
+    gdp: 152000000000
+    active_military: 619000
+    stability: 0.5
+    readiness: 0.33
+  RH2:
+    name: {en: Rhodesia in 1972}
+    capital: {name: Salisbury, at: [31.0, -17.8]}
+    population: 5600000
+    gdp: 2700000000
+    active_military: 4700
+    stability: 0.5
+    readiness: 0.28
+    party_army: 1965-11-11
+  ZMB:
+    name: {en: Zambia}
+    capital: {name: Lusaka, at: [28.3, -15.4]}
+    population: 4500000
+    gdp: 1900000000
+    active_military: 6000
+    stability: 0.65
+    readiness: 0.25
+  FJI:
+    name: {en: Fiji}
+    capital: {name: Suva, at: [178.4, -18.1]}
+    population: 720000
+    gdp: 1200000000
+    active_military: 2600
+    stability: 0.65
+    readiness: 0.21
+  KE2:
+    name: {en: Kenya in 1982}
+    capital: {name: Nairobi, at: [36.8, -1.3]}
+    population: 17500000
+    gdp: 6400000000
+    active_military: 16000
+    stability: 0.65
+    readiness: 0.35
+  RWA:
+    name: {en: Rwanda}
+    capital: {name: Kigali, at: [30.05, -1.95]}
+    population: 4000000
+    gdp: 290000000
+    active_military: 3700
+    stability: 0.5
+    readiness: 0.25
+  MY1:
+    name: {en: Burma in 2001}
+    capital: {name: Rangoon, at: [96.2, 16.8]}
+    population: 46000000
+    gdp: 6500000000
+    active_military: 344000
+    stability: 0.5
+    readiness: 0.3
+  VE6:
+    name: {en: Venezuela in 1966}
+    capital: {name: Caracas, at: [-66.9, 10.5]}
+    population: 9300000
+    gdp: 8500000000
+    active_military: 35000
+    stability: 0.5
+    readiness: 0.25
+  GUY:
+    name: {en: Guyana}
+    capital: {name: Georgetown, at: [-58.15, 6.8]}
+    population: 650000
+    gdp: 230000000
+    active_military: 500
+    stability: 0.5
+    readiness: 0.2
 
 actors:
   ERP: {name: {en: People's Revolutionary Army}, men: 150, source: "background: some hundred to two hundred in the hills"}
-  MPS: {name: {en: Patriotic Salvation Movement}, sponsor: LB7, base: SDN, men: 2000, source: "background: some two thousand, armed by Libya, with camps in Darfur"}
-  ONLF: {name: {en: Ogaden National Liberation Front}, sponsor: ERI, homeland: true, men: 1500, source: "background: one to two thousand"}
-  barzani: {name: {en: Kurds of Mustafa Barzani}, homeland: true, men: 5000, source: "background: some hundreds of his own, and thousands of tribesmen"}
-  UCK: {name: {en: National Liberation Army}, base: UNK, homeland: true, men: 1000, source: "background: some hundreds to two thousand"}
-  contras: {name: {en: Nicaraguan Democratic Force}, sponsor: USA, base: HND, men: 1000, source: "background: a thousand at first"}
+  MPS:
+    name: {en: Patriotic Salvation Movement}
+    sponsor: LB7
+    base: SDN
+    men: 2000
+    source: "background: some two thousand, armed by Libya, with camps in Darfur"
+  ONLF:
+    name: {en: Ogaden National Liberation Front}
+    sponsor: ERI
+    homeland: true
+    men: 1500
+    source: "background: one to two thousand"
+  barzani:
+    name: {en: Kurds of Mustafa Barzani}
+    homeland: true
+    men: 5000
+    source: "background: some hundreds of his own, and thousands of tribesmen"
+  UCK:
+    name: {en: National Liberation Army}
+    base: UNK
+    homeland: true
+    men: 1000
+    source: "background: some hundreds to two thousand"
+  contras:
+    name: {en: Nicaraguan Democratic Force}
+    sponsor: USA
+    base: HND
+    men: 1000
+    source: "background: a thousand at first"
   TNSM: {name: {en: Fazlullah's men}, men: 4500, source: "background: some four and a half thousand"}
-  ZANLA: {name: {en: Zimbabwe African National Liberation Army}, sponsor: CHN, base: ZMB, men: 300, source: "background: some hundreds"}
+  ZANLA:
+    name: {en: Zimbabwe African National Liberation Army}
+    sponsor: CHN
+    base: ZMB
+    men: 300
+    source: "background: some hundreds"
 
 events:
   kurdistan_1961:
@@ -69,7 +287,16 @@ events:
   ankoko_1966:
     title: {en: "Venezuelans occupy the island of Ankoko"}
     at: 1966-10-14
-    crisis: {kind: aggression, target: GUY, by: VE6, intensity: 0.15, external: 1.0, delimited: false, men: 50, holders: 5, places: {ankoko: {kind: villages, at: [-61.1, 6.7], status: lost, people: 0.0}}}
+    crisis:
+      kind: aggression
+      target: GUY
+      by: VE6
+      intensity: 0.15
+      external: 1.0
+      delimited: false
+      men: 50
+      holders: 5
+      places: {ankoko: {kind: villages, at: [-61.1, 6.7], status: lost, people: 0.0}}
     source: "background: some dozens, no shot"
 
   centenary_1972:
@@ -150,7 +377,19 @@ events:
   three_villages_1984:
     title: {en: "Thai soldiers occupy three villages on the border of Laos"}
     at: 1984-06-06
-    crisis: {kind: aggression, target: LAO, by: THA, intensity: 0.25, external: 1.0, delimited: false, men: 500, holders: 50, places: {ban-mai: {kind: villages, at: [101.1, 17.9], status: lost}, ban-klang: {kind: villages, at: [101.1, 17.95], status: lost}, ban-sawang: {kind: villages, at: [101.15, 17.9], status: lost}}}
+    crisis:
+      kind: aggression
+      target: LAO
+      by: THA
+      intensity: 0.25
+      external: 1.0
+      delimited: false
+      men: 500
+      holders: 50
+      places:
+        ban-mai: {kind: villages, at: [101.1, 17.9], status: lost}
+        ban-klang: {kind: villages, at: [101.1, 17.95], status: lost}
+        ban-sawang: {kind: villages, at: [101.15, 17.9], status: lost}
     source: "background: hardly a shot"
 
   suva_1987:
@@ -192,7 +431,8 @@ events:
     title: {en: "General Guei stops the count of the vote in Ivory Coast"}
     at: 2000-10-24
     crisis: {kind: unrest, target: CIV, intensity: 0.3, men: 30000, troops: crowd}
-    source: "background: tens of thousands, called by one party; dozens dead. The capital by law is Yamoussoukro, where nobody governed"
+    source: >-
+      background: tens of thousands, called by one party; dozens dead. The capital by law is Yamoussoukro, where nobody governed
 
   mae_sai_2001:
     title: {en: "Burmese and Thais shell each other at Mae Sai"}

@@ -1,21 +1,93 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-# A fifth and last sixteen, drawn from the same lists (lists.md) after the rules had been revised after what drawn_fourth.yaml showed, coded as
-# those, and before any of them was run; no rule was changed afterwards. Their outcomes are in record/drawn_fifth.yaml. Numbers are
+# A fifth and last sixteen, drawn from the same lists (lists.md) after the rules had been revised after what drawn_fourth.yaml
+# showed, coded as
+# those, and before any of them was run; no rule was changed afterwards. Their outcomes are in record/drawn_fifth.yaml. Numbers
+# are
 # background: no page was looked up for them.
 states:
-  GNQ: {name: {en: Equatorial Guinea}, capital: {name: Malabo, latitude: 3.75, longitude: 8.8}, population: 250000, gdp: 50000000, active_military: 2000, stability: 0.35, readiness: 0.25}
-  MRT: {name: {en: Mauritania}, capital: {name: Nouakchott, latitude: 18.1, longitude: -16.0}, population: 3000000, gdp: 2200000000, active_military: 15700, stability: 0.35, readiness: 0.3}
-  AGO: {name: {en: Angola}, capital: {name: Luanda, latitude: -8.8, longitude: 13.2}, population: 12700000, gdp: 8300000000, active_military: 60000, stability: 0.2, readiness: 0.45, party_army: 1975-11-11}
-  ZAR: {name: {en: Zaire}, capital: {name: Kinshasa, latitude: -4.3, longitude: 15.3}, population: 38000000, gdp: 8200000000, active_military: 50000, stability: 0.35, readiness: 0.25}
-  AFG: {name: {en: Afghanistan}, capital: {name: Kabul, latitude: 34.5, longitude: 69.2}, population: 12000000, gdp: 1700000000, active_military: 80000, stability: 0.5, readiness: 0.25}
-  SVN: {name: {en: South Vietnam}, capital: {name: Saigon, latitude: 10.8, longitude: 106.7}, population: 19000000, gdp: 5000000000, active_military: 700000, stability: 0.2, readiness: 0.45}
-  PRK: {name: {en: North Korea}, capital: {name: Pyongyang, latitude: 39.0, longitude: 125.8}, population: 24500000, gdp: 14000000000, active_military: 1190000, stability: 0.65, readiness: 0.45}
+  GNQ:
+    name: {en: Equatorial Guinea}
+    capital: {name: Malabo, at: [8.8, 3.75]}
+    population: 250000
+    gdp: 50000000
+    active_military: 2000
+    stability: 0.35
+    readiness: 0.25
+  MRT:
+    name: {en: Mauritania}
+    capital: {name: Nouakchott, at: [-16.0, 18.1]}
+    population: 3000000
+    gdp: 2200000000
+    active_military: 15700
+    stability: 0.35
+    readiness: 0.3
+  AGO:
+    name: {en: Angola}
+    capital: {name: Luanda, at: [13.2, -8.8]}
+    population: 12700000
+    gdp: 8300000000
+    active_military: 60000
+    stability: 0.2
+    readiness: 0.45
+    party_army: 1975-11-11
+  ZAR:
+    name: {en: Zaire}
+    capital: {name: Kinshasa, at: [15.3, -4.3]}
+    population: 38000000
+    gdp: 8200000000
+    active_military: 50000
+    stability: 0.35
+    readiness: 0.25
+  AFG:
+    name: {en: Afghanistan}
+    capital: {name: Kabul, at: [69.2, 34.5]}
+    population: 12000000
+    gdp: 1700000000
+    active_military: 80000
+    stability: 0.5
+    readiness: 0.25
+  SVN:
+    name: {en: South Vietnam}
+    capital: {name: Saigon, at: [106.7, 10.8]}
+    population: 19000000
+    gdp: 5000000000
+    active_military: 700000
+    stability: 0.2
+    readiness: 0.45
+  PRK:
+    name: {en: North Korea}
+    capital: {name: Pyongyang, at: [125.8, 39.0]}
+    population: 24500000
+    gdp: 14000000000
+    active_military: 1190000
+    stability: 0.65
+    readiness: 0.45
 
 actors:
-  UNITA: {name: {en: UNITA}, sponsor: ZAR, base: ZAR, homeland: true, men: 40000, source: "background: forty to fifty thousand still under arms"}
-  badr: {name: {en: Risen Shia of southern Iraq}, sponsor: IRN, men: 10000, source: "background: deserters and men of the Badr brigade, nobody counted them"}
-  baloch: {name: {en: Balochistan People's Liberation Front}, sponsor: AFG, base: AFG, homeland: true, men: 10000, source: "background: some ten thousand"}
-  JVP-71: {name: {en: People's Liberation Front of 1971}, men: 5000, troops: police, source: "background: some five thousand with shotguns and home-made bombs"}
+  UNITA:
+    name: {en: UNITA}
+    sponsor: ZAR
+    base: ZAR
+    homeland: true
+    men: 40000
+    source: "background: forty to fifty thousand still under arms"
+  badr:
+    name: {en: Risen Shia of southern Iraq}
+    sponsor: IRN
+    men: 10000
+    source: "background: deserters and men of the Badr brigade, nobody counted them"
+  baloch:
+    name: {en: Balochistan People's Liberation Front}
+    sponsor: AFG
+    base: AFG
+    homeland: true
+    men: 10000
+    source: "background: some ten thousand"
+  JVP-71:
+    name: {en: People's Liberation Front of 1971}
+    men: 5000
+    troops: police
+    source: "background: some five thousand with shotguns and home-made bombs"
 
 events:
   seoul_1960:
@@ -27,7 +99,17 @@ events:
   sand_war_1963:
     title: {en: "Algeria and Morocco fight over wells in the desert"}
     at: 1963-10-08
-    crisis: {kind: aggression, target: DZA, by: MAR, intensity: 0.4, external: 1.0, delimited: false, places: {hassi-beida: {kind: villages, at: [-5.0, 30.2], status: contested}, tinjoub: {kind: villages, at: [-5.6, 29.9], status: contested}, tindouf: {kind: town, at: [-8.1, 27.7], status: held}}}
+    crisis:
+      kind: aggression
+      target: DZA
+      by: MAR
+      intensity: 0.4
+      external: 1.0
+      delimited: false
+      places:
+        hassi-beida: {kind: villages, at: [-5.0, 30.2], status: contested}
+        tinjoub: {kind: villages, at: [-5.6, 29.9], status: contested}
+        tindouf: {kind: town, at: [-8.1, 27.7], status: held}
     source: "background"
 
   ogaden_1964:
@@ -74,7 +156,18 @@ events:
   paracels_1974:
     title: {en: "China and South Vietnam fight over the Crescent group of the Paracels"}
     at: 1974-01-19
-    crisis: {kind: aggression, target: SVN, by: CHN, intensity: 0.3, external: 1.0, delimited: false, men: 600, holders: 100, places: {duncan: {kind: villages, at: [111.7, 16.45], status: contested, people: 0.0}, pattle: {kind: villages, at: [111.6, 16.5], status: held, people: 0.0}}}
+    crisis:
+      kind: aggression
+      target: SVN
+      by: CHN
+      intensity: 0.3
+      external: 1.0
+      delimited: false
+      men: 600
+      holders: 100
+      places:
+        duncan: {kind: villages, at: [111.7, 16.45], status: contested, people: 0.0}
+        pattle: {kind: villages, at: [111.6, 16.5], status: held, people: 0.0}
     source: "background: eight ships, some seventy dead"
 
   buenos_aires_1976:

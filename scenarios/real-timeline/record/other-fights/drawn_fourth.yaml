@@ -1,18 +1,73 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-# A fourth sixteen, drawn from the same lists (lists.md) after the rules had been revised after what drawn_third.yaml showed, coded as those, and
-# before any of them was run. Their outcomes are in record/drawn_fourth.yaml. Numbers are background: no page was looked up for them.
+# A fourth sixteen, drawn from the same lists (lists.md) after the rules had been revised after what drawn_third.yaml showed,
+# coded as those, and
+# before any of them was run. Their outcomes are in record/drawn_fourth.yaml. Numbers are background: no page was looked up for
+# them.
 states:
-  TCD: {name: {en: Chad}, capital: {name: "N'Djamena", latitude: 12.1, longitude: 15.0}, population: 4100000, gdp: 860000000, active_military: 5000, stability: 0.35, readiness: 0.3}
-  PRT: {name: {en: Portugal}, capital: {name: Lisbon, latitude: 38.7, longitude: -9.1}, population: 9100000, gdp: 19000000000, active_military: 130000, stability: 0.35, readiness: 0.35}
-  BFA: {name: {en: Burkina Faso}, capital: {name: Ouagadougou, latitude: 12.4, longitude: -1.5}, population: 17500000, gdp: 14000000000, active_military: 11200, democracy: 0.4, stability: 0.5, readiness: 0.22}
-  UGA: {name: {en: Uganda}, capital: {name: Kampala, latitude: 0.3, longitude: 32.6}, population: 12700000, gdp: 1300000000, active_military: 10000, stability: 0.2, readiness: 0.3}
-  SAU: {name: {en: Saudi Arabia}, capital: {name: Riyadh, latitude: 24.7, longitude: 46.7}, population: 5600000, gdp: 4200000000, active_military: 34000, stability: 0.65, readiness: 0.45}
-  RAK: {name: {en: Ras al-Khaimah}, capital: {name: Ras al-Khaimah, latitude: 25.8, longitude: 55.95}, population: 24000, gdp: 20000000, active_military: 300, stability: 0.65, readiness: 0.2}
+  TCD:
+    name: {en: Chad}
+    capital: {name: "N'Djamena", at: [15.0, 12.1]}
+    population: 4100000
+    gdp: 860000000
+    active_military: 5000
+    stability: 0.35
+    readiness: 0.3
+  PRT:
+    name: {en: Portugal}
+    capital: {name: Lisbon, at: [-9.1, 38.7]}
+    population: 9100000
+    gdp: 19000000000
+    active_military: 130000
+    stability: 0.35
+    readiness: 0.35
+  BFA:
+    name: {en: Burkina Faso}
+    capital: {name: Ouagadougou, at: [-1.5, 12.4]}
+    population: 17500000
+    gdp: 14000000000
+    active_military: 11200
+    democracy: 0.4
+    stability: 0.5
+    readiness: 0.22
+  UGA:
+    name: {en: Uganda}
+    capital: {name: Kampala, at: [32.6, 0.3]}
+    population: 12700000
+    gdp: 1300000000
+    active_military: 10000
+    stability: 0.2
+    readiness: 0.3
+  SAU:
+    name: {en: Saudi Arabia}
+    capital: {name: Riyadh, at: [46.7, 24.7]}
+    population: 5600000
+    gdp: 4200000000
+    active_military: 34000
+    stability: 0.65
+    readiness: 0.45
+  RAK:
+    name: {en: Ras al-Khaimah}
+    capital: {name: Ras al-Khaimah, at: [55.95, 25.8]}
+    population: 24000
+    gdp: 20000000
+    active_military: 300
+    stability: 0.65
+    readiness: 0.2
 
 actors:
-  URNG: {name: {en: Guerrillas of Guatemala}, sponsor: CUB, men: 6000, source: "background: six to eight thousand at their height"}
+  URNG:
+    name: {en: Guerrillas of Guatemala}
+    sponsor: CUB
+    men: 6000
+    source: "background: six to eight thousand at their height"
   CPN-M: {name: {en: Maoists of Nepal}, men: 300, source: "background: a few hundred with old rifles"}
-  SNM: {name: {en: Somali National Movement}, sponsor: ETH, base: ETH, homeland: true, men: 3000, source: "background: some three thousand came back from Ethiopia"}
+  SNM:
+    name: {en: Somali National Movement}
+    sponsor: ETH
+    base: ETH
+    homeland: true
+    men: 3000
+    source: "background: some three thousand came back from Ethiopia"
   NRA: {name: {en: National Resistance Army}, men: 200, source: "background: forty at first, a few hundred in the first months"}
 
 events:
@@ -25,13 +80,29 @@ events:
   wadiah_1969:
     title: {en: "South Yemenis take the fort of Al-Wadiah"}
     at: 1969-11-26
-    crisis: {kind: aggression, target: SAU, by: PDY, intensity: 0.3, external: 1.0, delimited: false, places: {wadiah: {kind: villages, at: [47.1, 17.3], status: lost}, sharurah: {kind: town, at: [47.1, 17.5], status: held}}}
+    crisis:
+      kind: aggression
+      target: SAU
+      by: PDY
+      intensity: 0.3
+      external: 1.0
+      delimited: false
+      places: {wadiah: {kind: villages, at: [47.1, 17.3], status: lost}, sharurah: {kind: town, at: [47.1, 17.5], status: held}}
     source: "background"
 
   tunb_1971:
     title: {en: "Iran lands on the Tunbs"}
     at: 1971-11-30
-    crisis: {kind: aggression, target: RAK, by: IRN, intensity: 0.2, external: 1.0, delimited: false, men: 500, holders: 6, places: {greater-tunb: {kind: villages, at: [55.3, 26.25], status: contested}}}
+    crisis:
+      kind: aggression
+      target: RAK
+      by: IRN
+      intensity: 0.2
+      external: 1.0
+      delimited: false
+      men: 500
+      holders: 6
+      places: {greater-tunb: {kind: villages, at: [55.3, 26.25], status: contested}}
     source: "background: six policemen, seven dead"
 
   ndjamena_1975:

@@ -1,43 +1,240 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-# A ninth draw (lists.md): twenty-four fights, coded as those of drawn_eighth.yaml after the rules had been revised after what these showed, and
-# before any of them was run. Their outcomes are in record/drawn_ninth.yaml. Numbers are background: no page was looked up for them.
+# A ninth draw (lists.md): twenty-four fights, coded as those of drawn_eighth.yaml after the rules had been revised after what
+# these showed, and
+# before any of them was run. Their outcomes are in record/drawn_ninth.yaml. Numbers are background: no page was looked up for
+# them.
 #
-# New are `minority` (an elected government without a majority in parliament) and `homeland` (an armed group that fights for a people with a
+# New are `minority` (an elected government without a majority in parliament) and `homeland` (an armed group that fights for a
+# people with a
 # land of its own).
 states:
-  DZ9: {name: {en: Algeria in 2019}, capital: {name: Algiers, latitude: 36.8, longitude: 3.1}, population: 43000000, gdp: 171000000000, active_military: 130000, democracy: 0.3, stability: 0.65, readiness: 0.45, party_army: 1962-07-05}
-  CL3: {name: {en: Chile in 1983}, capital: {name: Santiago, latitude: -33.45, longitude: -70.65}, population: 11700000, gdp: 20000000000, active_military: 96000, democracy: 0.08, stability: 0.5, readiness: 0.4}
-  ET5: {name: {en: Ethiopia in 2005}, capital: {name: Addis Ababa, latitude: 9.0, longitude: 38.7}, population: 76000000, gdp: 12400000000, active_military: 182500, democracy: 0.25, stability: 0.5, readiness: 0.28, party_army: 1991-05-28}
-  IR0: {name: {en: Iran in 2019}, capital: {name: Tehran, latitude: 35.7, longitude: 51.4}, population: 83000000, gdp: 290000000000, active_military: 610000, democracy: 0.22, stability: 0.65, readiness: 0.27, party_army: 1979-02-11}
-  PA7: {name: {en: Panama in 1987}, capital: {name: Panama City, latitude: 9.0, longitude: -79.5}, population: 2250000, gdp: 5600000000, active_military: 12000, democracy: 0.25, stability: 0.5, readiness: 0.22}
-  KR7: {name: {en: South Korea in 1987}, capital: {name: Seoul, latitude: 37.6, longitude: 127.0}, population: 41600000, gdp: 147000000000, active_military: 629000, democracy: 0.2, stability: 0.5, readiness: 0.38}
-  YU1: {name: {en: Yugoslavia in March 1991}, capital: {name: Belgrade, latitude: 44.8, longitude: 20.5}, population: 23000000, gdp: 80000000000, active_military: 169000, democracy: 0.3, stability: 0.35, readiness: 0.35, party_army: 1945-11-29}
-  ZM0: {name: {en: Zambia in 1990}, capital: {name: Lusaka, latitude: -15.4, longitude: 28.3}, population: 8000000, gdp: 3300000000, active_military: 16000, democracy: 0.2, stability: 0.5, readiness: 0.25}
-  AF9: {name: {en: Afghanistan in 1989}, capital: {name: Kabul, latitude: 34.5, longitude: 69.2}, population: 12000000, gdp: 3000000000, active_military: 150000, stability: 0.2, readiness: 0.45}
-  CM0: {name: {en: Cameroon in 1960}, capital: {name: Yaounde, latitude: 3.9, longitude: 11.5}, population: 5000000, gdp: 620000000, active_military: 3000, stability: 0.35, readiness: 0.2}
-  ET9: {name: {en: Ethiopia in 1989}, capital: {name: Addis Ababa, latitude: 9.0, longitude: 38.7}, population: 47000000, gdp: 11500000000, active_military: 250000, stability: 0.2, readiness: 0.45}
-  IR7: {name: {en: Iran in 1979}, capital: {name: Tehran, latitude: 35.7, longitude: 51.4}, population: 38000000, gdp: 90000000000, active_military: 300000, stability: 0.35, readiness: 0.35, party_army: 1979-02-11}
-  LBN: {name: {en: Lebanon}, capital: {name: Beirut, latitude: 33.9, longitude: 35.5}, population: 4100000, gdp: 24800000000, active_military: 56000, stability: 0.35, readiness: 0.3}
-  NAM: {name: {en: Namibia}, capital: {name: Windhoek, latitude: -22.55, longitude: 17.1}, population: 1800000, gdp: 3400000000, active_military: 9000, stability: 0.65, readiness: 0.27}
-  NG6: {name: {en: Nigeria in 2006}, capital: {name: Abuja, latitude: 9.05, longitude: 7.5}, population: 140000000, gdp: 236000000000, active_military: 85000, stability: 0.5, readiness: 0.18}
-  PH2: {name: {en: Philippines in 1972}, capital: {name: Manila, latitude: 14.6, longitude: 121.0}, population: 38000000, gdp: 8000000000, active_military: 55000, stability: 0.35, readiness: 0.22}
-  CAF: {name: {en: Central African Republic}, capital: {name: Bangui, latitude: 4.4, longitude: 18.6}, population: 2400000, gdp: 700000000, active_military: 2300, stability: 0.35, readiness: 0.2}
-  SD1: {name: {en: Sudan in 1971}, capital: {name: Khartoum, latitude: 15.6, longitude: 32.5}, population: 14000000, gdp: 2200000000, active_military: 36000, stability: 0.35, readiness: 0.35}
-  VE2: {name: {en: Venezuela in 2002}, capital: {name: Caracas, latitude: 10.5, longitude: -66.9}, population: 25000000, gdp: 93000000000, active_military: 82000, stability: 0.5, readiness: 0.21}
-  BD1: {name: {en: Bangladesh in 2001}, capital: {name: Dhaka, latitude: 23.7, longitude: 90.4}, population: 130000000, gdp: 54000000000, active_military: 137000, stability: 0.5, readiness: 0.2}
-  NI8: {name: {en: Nicaragua in 1988}, capital: {name: Managua, latitude: 12.1, longitude: -86.3}, population: 3900000, gdp: 2600000000, active_military: 77000, stability: 0.2, readiness: 0.45}
-  TZA: {name: {en: Tanzania}, capital: {name: Dar es Salaam, latitude: -6.8, longitude: 39.3}, population: 14000000, gdp: 1900000000, active_military: 11000, stability: 0.65, readiness: 0.25}
-  UG2: {name: {en: Uganda in 1972}, capital: {name: Kampala, latitude: 0.3, longitude: 32.6}, population: 10000000, gdp: 1500000000, active_military: 12000, stability: 0.35, readiness: 0.3}
+  DZ9:
+    name: {en: Algeria in 2019}
+    capital: {name: Algiers, at: [3.1, 36.8]}
+    population: 43000000
+    gdp: 171000000000
+    active_military: 130000
+    democracy: 0.3
+    stability: 0.65
+    readiness: 0.45
+    party_army: 1962-07-05
+  CL3:
+    name: {en: Chile in 1983}
+    capital: {name: Santiago, at: [-70.65, -33.45]}
+    population: 11700000
+    gdp: 20000000000
+    active_military: 96000
+    democracy: 0.08
+    stability: 0.5
+    readiness: 0.4
+  ET5:
+    name: {en: Ethiopia in 2005}
+    capital: {name: Addis Ababa, at: [38.7, 9.0]}
+    population: 76000000
+    gdp: 12400000000
+    active_military: 182500
+    democracy: 0.25
+    stability: 0.5
+    readiness: 0.28
+    party_army: 1991-05-28
+  IR0:
+    name: {en: Iran in 2019}
+    capital: {name: Tehran, at: [51.4, 35.7]}
+    population: 83000000
+    gdp: 290000000000
+    active_military: 610000
+    democracy: 0.22
+    stability: 0.65
+    readiness: 0.27
+    party_army: 1979-02-11
+  PA7:
+    name: {en: Panama in 1987}
+    capital: {name: Panama City, at: [-79.5, 9.0]}
+    population: 2250000
+    gdp: 5600000000
+    active_military: 12000
+    democracy: 0.25
+    stability: 0.5
+    readiness: 0.22
+  KR7:
+    name: {en: South Korea in 1987}
+    capital: {name: Seoul, at: [127.0, 37.6]}
+    population: 41600000
+    gdp: 147000000000
+    active_military: 629000
+    democracy: 0.2
+    stability: 0.5
+    readiness: 0.38
+  YU1:
+    name: {en: Yugoslavia in March 1991}
+    capital: {name: Belgrade, at: [20.5, 44.8]}
+    population: 23000000
+    gdp: 80000000000
+    active_military: 169000
+    democracy: 0.3
+    stability: 0.35
+    readiness: 0.35
+    party_army: 1945-11-29
+  ZM0:
+    name: {en: Zambia in 1990}
+    capital: {name: Lusaka, at: [28.3, -15.4]}
+    population: 8000000
+    gdp: 3300000000
+    active_military: 16000
+    democracy: 0.2
+    stability: 0.5
+    readiness: 0.25
+  AF9:
+    name: {en: Afghanistan in 1989}
+    capital: {name: Kabul, at: [69.2, 34.5]}
+    population: 12000000
+    gdp: 3000000000
+    active_military: 150000
+    stability: 0.2
+    readiness: 0.45
+  CM0:
+    name: {en: Cameroon in 1960}
+    capital: {name: Yaounde, at: [11.5, 3.9]}
+    population: 5000000
+    gdp: 620000000
+    active_military: 3000
+    stability: 0.35
+    readiness: 0.2
+  ET9:
+    name: {en: Ethiopia in 1989}
+    capital: {name: Addis Ababa, at: [38.7, 9.0]}
+    population: 47000000
+    gdp: 11500000000
+    active_military: 250000
+    stability: 0.2
+    readiness: 0.45
+  IR7:
+    name: {en: Iran in 1979}
+    capital: {name: Tehran, at: [51.4, 35.7]}
+    population: 38000000
+    gdp: 90000000000
+    active_military: 300000
+    stability: 0.35
+    readiness: 0.35
+    party_army: 1979-02-11
+  LBN:
+    name: {en: Lebanon}
+    capital: {name: Beirut, at: [35.5, 33.9]}
+    population: 4100000
+    gdp: 24800000000
+    active_military: 56000
+    stability: 0.35
+    readiness: 0.3
+  NAM:
+    name: {en: Namibia}
+    capital: {name: Windhoek, at: [17.1, -22.55]}
+    population: 1800000
+    gdp: 3400000000
+    active_military: 9000
+    stability: 0.65
+    readiness: 0.27
+  NG6:
+    name: {en: Nigeria in 2006}
+    capital: {name: Abuja, at: [7.5, 9.05]}
+    population: 140000000
+    gdp: 236000000000
+    active_military: 85000
+    stability: 0.5
+    readiness: 0.18
+  PH2:
+    name: {en: Philippines in 1972}
+    capital: {name: Manila, at: [121.0, 14.6]}
+    population: 38000000
+    gdp: 8000000000
+    active_military: 55000
+    stability: 0.35
+    readiness: 0.22
+  CAF:
+    name: {en: Central African Republic}
+    capital: {name: Bangui, at: [18.6, 4.4]}
+    population: 2400000
+    gdp: 700000000
+    active_military: 2300
+    stability: 0.35
+    readiness: 0.2
+  SD1:
+    name: {en: Sudan in 1971}
+    capital: {name: Khartoum, at: [32.5, 15.6]}
+    population: 14000000
+    gdp: 2200000000
+    active_military: 36000
+    stability: 0.35
+    readiness: 0.35
+  VE2:
+    name: {en: Venezuela in 2002}
+    capital: {name: Caracas, at: [-66.9, 10.5]}
+    population: 25000000
+    gdp: 93000000000
+    active_military: 82000
+    stability: 0.5
+    readiness: 0.21
+  BD1:
+    name: {en: Bangladesh in 2001}
+    capital: {name: Dhaka, at: [90.4, 23.7]}
+    population: 130000000
+    gdp: 54000000000
+    active_military: 137000
+    stability: 0.5
+    readiness: 0.2
+  NI8:
+    name: {en: Nicaragua in 1988}
+    capital: {name: Managua, at: [-86.3, 12.1]}
+    population: 3900000
+    gdp: 2600000000
+    active_military: 77000
+    stability: 0.2
+    readiness: 0.45
+  TZA:
+    name: {en: Tanzania}
+    capital: {name: Dar es Salaam, at: [39.3, -6.8]}
+    population: 14000000
+    gdp: 1900000000
+    active_military: 11000
+    stability: 0.65
+    readiness: 0.25
+  UG2:
+    name: {en: Uganda in 1972}
+    capital: {name: Kampala, at: [32.6, 0.3]}
+    population: 10000000
+    gdp: 1500000000
+    active_military: 12000
+    stability: 0.35
+    readiness: 0.3
 
 actors:
-  mujahideen: {name: {en: Afghan mujahideen}, sponsor: PAK, base: PAK, men: 40000, source: "background: ten thousand at Jalalabad, forty thousand and more in all"}
+  mujahideen:
+    name: {en: Afghan mujahideen}
+    sponsor: PAK
+    base: PAK
+    men: 40000
+    source: "background: ten thousand at Jalalabad, forty thousand and more in all"
   UPC: {name: {en: Union of the Peoples of Cameroon}, men: 1500, source: "background: one to two thousand"}
-  EPRDF: {name: {en: Tigray People's Liberation Front and its allies}, base: SDN, homeland: true, men: 30000, source: "background: twenty to forty thousand"}
+  EPRDF:
+    name: {en: Tigray People's Liberation Front and its allies}
+    base: SDN
+    homeland: true
+    men: 30000
+    source: "background: twenty to forty thousand"
   KDPI: {name: {en: Kurds of Iran}, homeland: true, men: 10000, source: "background: some ten thousand of several parties"}
   fatah-al-islam: {name: {en: Fatah al-Islam}, men: 450, source: "background: some hundreds"}
   CLA: {name: {en: Caprivi Liberation Army}, homeland: true, men: 200, source: "background: one to three hundred"}
-  MEND: {name: {en: Movement for the Emancipation of the Niger Delta}, homeland: true, men: 1000, source: "background: some hundreds to some thousands"}
-  MNLF-72: {name: {en: Moro National Liberation Front}, sponsor: LBY, base: MYS, homeland: true, men: 5000, source: "background: some thousands at first, armed by Libya, with camps in Sabah"}
+  MEND:
+    name: {en: Movement for the Emancipation of the Niger Delta}
+    homeland: true
+    men: 1000
+    source: "background: some hundreds to some thousands"
+  MNLF-72:
+    name: {en: Moro National Liberation Front}
+    sponsor: LBY
+    base: MYS
+    homeland: true
+    men: 5000
+    source: "background: some thousands at first, armed by Libya, with camps in Sabah"
 
 events:
   dschang_1960:
@@ -147,7 +344,17 @@ events:
   bocay_1988:
     title: {en: "Nicaragua's army follows the contras into Honduras"}
     at: 1988-03-15
-    crisis: {kind: aggression, target: HND, by: NI8, aim: raid, intensity: 0.4, external: 1.0, men: 2000, places: {bocay: {kind: valley, at: [-85.3, 14.35], status: contested}, san-andres: {kind: villages, at: [-85.2, 14.4], status: held}}}
+    crisis:
+      kind: aggression
+      target: HND
+      by: NI8
+      aim: raid
+      intensity: 0.4
+      external: 1.0
+      men: 2000
+      places:
+        bocay: {kind: valley, at: [-85.3, 14.35], status: contested}
+        san-andres: {kind: villages, at: [-85.2, 14.4], status: held}
     source: "background: some two thousand, against camps"
 
   shire_1989:
@@ -194,7 +401,9 @@ events:
     title: {en: "Belgrade marches against its television"}
     at: 1991-03-09
     crisis: {kind: unrest, target: YU1, modest: true, intensity: 0.25, men: 70000, troops: crowd, united: true}
-    source: "background: forty to a hundred thousand, called by the opposition for the heads of television and police; two dead, tanks by night"
+    source: >-
+      background: forty to a hundred thousand, called by the opposition for the heads of television and police; two dead, tanks by
+      night
 
   yeonpyeong_1999:
     title: {en: "Ships of both Koreas fight off Yeonpyeong"}
@@ -205,7 +414,16 @@ events:
   katima_mulilo_1999:
     title: {en: "Separatists attack Katima Mulilo"}
     at: 1999-08-02
-    crisis: {kind: insurgency, target: NAM, by: CLA, aim: land, intensity: 0.3, external: 0.1, places: {katima-mulilo: {kind: town, at: [24.27, -17.5], status: contested}, mpacha: {kind: airport, at: [24.2, -17.63], status: held}}}
+    crisis:
+      kind: insurgency
+      target: NAM
+      by: CLA
+      aim: land
+      intensity: 0.3
+      external: 0.1
+      places:
+        katima-mulilo: {kind: town, at: [24.27, -17.5], status: contested}
+        mpacha: {kind: airport, at: [24.2, -17.63], status: held}
     source: "background: some fourteen dead"
 
   pyrdiwah_2001:
@@ -245,7 +463,16 @@ events:
   nahr_al_bared_2007:
     title: {en: "Fatah al-Islam shoots soldiers at Nahr al-Bared"}
     at: 2007-05-20
-    crisis: {kind: insurgency, target: LBN, by: fatah-al-islam, aim: land, intensity: 0.4, external: 0.2, places: {camp: {kind: city, at: [35.96, 34.5], status: lost, people: 1.0}, tripoli: {kind: city, at: [35.85, 34.45], status: contested}}}
+    crisis:
+      kind: insurgency
+      target: LBN
+      by: fatah-al-islam
+      aim: land
+      intensity: 0.4
+      external: 0.2
+      places:
+        camp: {kind: city, at: [35.96, 34.5], status: lost, people: 1.0}
+        tripoli: {kind: city, at: [35.85, 34.45], status: contested}
     source: "background: dozens dead on the first day"
 
   algiers_2019:

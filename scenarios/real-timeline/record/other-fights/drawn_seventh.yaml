@@ -1,40 +1,225 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-# A seventh and last draw (lists.md): twenty-four fights, coded as those of drawn_sixth.yaml after the rules had been revised after what these
-# showed, and before any of them was run; no rule was changed afterwards. Their outcomes are in record/drawn_seventh.yaml. Numbers are
+# A seventh and last draw (lists.md): twenty-four fights, coded as those of drawn_sixth.yaml after the rules had been revised
+# after what these
+# showed, and before any of them was run; no rule was changed afterwards. Their outcomes are in record/drawn_seventh.yaml. Numbers
+# are
 # background: no page was looked up for them.
 states:
-  BGR: {name: {en: Bulgaria}, capital: {name: Sofia, latitude: 42.7, longitude: 23.3}, population: 8300000, gdp: 11300000000, active_military: 101500, democracy: 0.65, stability: 0.5, readiness: 0.28}
-  EC9: {name: {en: Ecuador in 2019}, capital: {name: Quito, latitude: -0.2, longitude: -78.5}, population: 17300000, gdp: 108000000000, active_military: 41000, democracy: 0.68, stability: 0.65, readiness: 0.27}
-  GRC: {name: {en: Greece}, capital: {name: Athens, latitude: 38.0, longitude: 23.7}, population: 8900000, gdp: 22000000000, active_military: 160000, democracy: 0.05, stability: 0.35, readiness: 0.35}
-  IR9: {name: {en: Iran in 2009}, capital: {name: Tehran, latitude: 35.7, longitude: 51.4}, population: 73000000, gdp: 414000000000, active_military: 523000, democracy: 0.2, stability: 0.65, readiness: 0.3, party_army: 1979-02-11}
-  KE9: {name: {en: Kenya in 1990}, capital: {name: Nairobi, latitude: -1.3, longitude: 36.8}, population: 23000000, gdp: 8600000000, active_military: 23000, democracy: 0.2, stability: 0.5, readiness: 0.3}
-  ZAF: {name: {en: South Africa}, capital: {name: Pretoria, latitude: -25.75, longitude: 28.2}, population: 25000000, gdp: 36000000000, active_military: 51500, democracy: 0.25, stability: 0.65, readiness: 0.35, party_army: 1948-05-26}
-  UG1: {name: {en: Uganda in 2011}, capital: {name: Kampala, latitude: 0.3, longitude: 32.6}, population: 33000000, gdp: 21000000000, active_military: 45000, democracy: 0.35, stability: 0.65, readiness: 0.25}
-  BO6: {name: {en: Bolivia in 1967}, capital: {name: La Paz, latitude: -16.5, longitude: -68.1}, population: 4000000, gdp: 760000000, active_military: 17000, stability: 0.35, readiness: 0.25}
-  EG9: {name: {en: Egypt in 1992}, capital: {name: Cairo, latitude: 30.0, longitude: 31.2}, population: 58000000, gdp: 42000000000, active_military: 410000, stability: 0.5, readiness: 0.35}
-  KE6: {name: {en: Kenya in 1963}, capital: {name: Nairobi, latitude: -1.3, longitude: 36.8}, population: 8900000, gdp: 930000000, active_military: 2700, stability: 0.5, readiness: 0.2}
-  MO3: {name: {en: Mozambique in 2013}, capital: {name: Maputo, latitude: -26.0, longitude: 32.6}, population: 26000000, gdp: 17000000000, active_military: 11200, stability: 0.65, readiness: 0.2, party_army: 1975-06-25}
-  NG9: {name: {en: Nigeria in 2009}, capital: {name: Abuja, latitude: 9.05, longitude: 7.5}, population: 154000000, gdp: 295000000000, active_military: 85000, stability: 0.5, readiness: 0.2}
-  SD3: {name: {en: Sudan in 2003}, capital: {name: Khartoum, latitude: 15.6, longitude: 32.5}, population: 29000000, gdp: 21000000000, active_military: 104500, stability: 0.35, readiness: 0.35}
-  COG: {name: {en: Congo-Brazzaville}, capital: {name: Brazzaville, latitude: -4.25, longitude: 15.25}, population: 1200000, gdp: 250000000, active_military: 2000, stability: 0.35, readiness: 0.25}
-  LSO: {name: {en: Lesotho}, capital: {name: Maseru, latitude: -29.3, longitude: 27.5}, population: 1600000, gdp: 300000000, active_military: 2000, stability: 0.35, readiness: 0.3}
-  SO6: {name: {en: Somalia in 1969}, capital: {name: Mogadishu, latitude: 2.0, longitude: 45.3}, population: 3000000, gdp: 300000000, active_military: 12000, stability: 0.5, readiness: 0.35}
-  TGO: {name: {en: Togo}, capital: {name: Lome, latitude: 6.15, longitude: 1.2}, population: 1800000, gdp: 230000000, active_military: 1200, stability: 0.35, readiness: 0.2}
-  TC7: {name: {en: Chad in 1987}, capital: {name: "N'Djamena", latitude: 12.1, longitude: 15.0}, population: 5200000, gdp: 1100000000, active_military: 17000, stability: 0.2, readiness: 0.45}
-  LB7: {name: {en: Libya in 1987}, capital: {name: Tripoli, latitude: 32.9, longitude: 13.2}, population: 3900000, gdp: 21000000000, active_military: 76500, stability: 0.65, readiness: 0.45}
-  TLS: {name: {en: East Timor}, capital: {name: Dili, latitude: -8.55, longitude: 125.6}, population: 650000, gdp: 100000000, active_military: 2500, stability: 0.35, readiness: 0.2}
-  QAT: {name: {en: Qatar}, capital: {name: Doha, latitude: 25.3, longitude: 51.5}, population: 480000, gdp: 7600000000, active_military: 7500, stability: 0.8, readiness: 0.35}
-  SA9: {name: {en: Saudi Arabia in 1992}, capital: {name: Riyadh, latitude: 24.7, longitude: 46.7}, population: 17000000, gdp: 137000000000, active_military: 157000, stability: 0.8, readiness: 0.45}
+  BGR:
+    name: {en: Bulgaria}
+    capital: {name: Sofia, at: [23.3, 42.7]}
+    population: 8300000
+    gdp: 11300000000
+    active_military: 101500
+    democracy: 0.65
+    stability: 0.5
+    readiness: 0.28
+  EC9:
+    name: {en: Ecuador in 2019}
+    capital: {name: Quito, at: [-78.5, -0.2]}
+    population: 17300000
+    gdp: 108000000000
+    active_military: 41000
+    democracy: 0.68
+    stability: 0.65
+    readiness: 0.27
+  GRC:
+    name: {en: Greece}
+    capital: {name: Athens, at: [23.7, 38.0]}
+    population: 8900000
+    gdp: 22000000000
+    active_military: 160000
+    democracy: 0.05
+    stability: 0.35
+    readiness: 0.35
+  IR9:
+    name: {en: Iran in 2009}
+    capital: {name: Tehran, at: [51.4, 35.7]}
+    population: 73000000
+    gdp: 414000000000
+    active_military: 523000
+    democracy: 0.2
+    stability: 0.65
+    readiness: 0.3
+    party_army: 1979-02-11
+  KE9:
+    name: {en: Kenya in 1990}
+    capital: {name: Nairobi, at: [36.8, -1.3]}
+    population: 23000000
+    gdp: 8600000000
+    active_military: 23000
+    democracy: 0.2
+    stability: 0.5
+    readiness: 0.3
+  ZAF:
+    name: {en: South Africa}
+    capital: {name: Pretoria, at: [28.2, -25.75]}
+    population: 25000000
+    gdp: 36000000000
+    active_military: 51500
+    democracy: 0.25
+    stability: 0.65
+    readiness: 0.35
+    party_army: 1948-05-26
+  UG1:
+    name: {en: Uganda in 2011}
+    capital: {name: Kampala, at: [32.6, 0.3]}
+    population: 33000000
+    gdp: 21000000000
+    active_military: 45000
+    democracy: 0.35
+    stability: 0.65
+    readiness: 0.25
+  BO6:
+    name: {en: Bolivia in 1967}
+    capital: {name: La Paz, at: [-68.1, -16.5]}
+    population: 4000000
+    gdp: 760000000
+    active_military: 17000
+    stability: 0.35
+    readiness: 0.25
+  EG9:
+    name: {en: Egypt in 1992}
+    capital: {name: Cairo, at: [31.2, 30.0]}
+    population: 58000000
+    gdp: 42000000000
+    active_military: 410000
+    stability: 0.5
+    readiness: 0.35
+  KE6:
+    name: {en: Kenya in 1963}
+    capital: {name: Nairobi, at: [36.8, -1.3]}
+    population: 8900000
+    gdp: 930000000
+    active_military: 2700
+    stability: 0.5
+    readiness: 0.2
+  MO3:
+    name: {en: Mozambique in 2013}
+    capital: {name: Maputo, at: [32.6, -26.0]}
+    population: 26000000
+    gdp: 17000000000
+    active_military: 11200
+    stability: 0.65
+    readiness: 0.2
+    party_army: 1975-06-25
+  NG9:
+    name: {en: Nigeria in 2009}
+    capital: {name: Abuja, at: [7.5, 9.05]}
+    population: 154000000
+    gdp: 295000000000
+    active_military: 85000
+    stability: 0.5
+    readiness: 0.2
+  SD3:
+    name: {en: Sudan in 2003}
+    capital: {name: Khartoum, at: [32.5, 15.6]}
+    population: 29000000
+    gdp: 21000000000
+    active_military: 104500
+    stability: 0.35
+    readiness: 0.35
+  COG:
+    name: {en: Congo-Brazzaville}
+    capital: {name: Brazzaville, at: [15.25, -4.25]}
+    population: 1200000
+    gdp: 250000000
+    active_military: 2000
+    stability: 0.35
+    readiness: 0.25
+  LSO:
+    name: {en: Lesotho}
+    capital: {name: Maseru, at: [27.5, -29.3]}
+    population: 1600000
+    gdp: 300000000
+    active_military: 2000
+    stability: 0.35
+    readiness: 0.3
+  SO6:
+    name: {en: Somalia in 1969}
+    capital: {name: Mogadishu, at: [45.3, 2.0]}
+    population: 3000000
+    gdp: 300000000
+    active_military: 12000
+    stability: 0.5
+    readiness: 0.35
+  TGO:
+    name: {en: Togo}
+    capital: {name: Lome, at: [1.2, 6.15]}
+    population: 1800000
+    gdp: 230000000
+    active_military: 1200
+    stability: 0.35
+    readiness: 0.2
+  TC7:
+    name: {en: Chad in 1987}
+    capital: {name: "N'Djamena", at: [15.0, 12.1]}
+    population: 5200000
+    gdp: 1100000000
+    active_military: 17000
+    stability: 0.2
+    readiness: 0.45
+  LB7:
+    name: {en: Libya in 1987}
+    capital: {name: Tripoli, at: [13.2, 32.9]}
+    population: 3900000
+    gdp: 21000000000
+    active_military: 76500
+    stability: 0.65
+    readiness: 0.45
+  TLS:
+    name: {en: East Timor}
+    capital: {name: Dili, at: [125.6, -8.55]}
+    population: 650000
+    gdp: 100000000
+    active_military: 2500
+    stability: 0.35
+    readiness: 0.2
+  QAT:
+    name: {en: Qatar}
+    capital: {name: Doha, at: [51.5, 25.3]}
+    population: 480000
+    gdp: 7600000000
+    active_military: 7500
+    stability: 0.8
+    readiness: 0.35
+  SA9:
+    name: {en: Saudi Arabia in 1992}
+    capital: {name: Riyadh, at: [46.7, 24.7]}
+    population: 17000000
+    gdp: 137000000000
+    active_military: 157000
+    stability: 0.8
+    readiness: 0.45
 
 actors:
   ELN-67: {name: {en: Guevara's guerrillas}, sponsor: CUB, men: 50, source: "background: some fifty"}
   gamaa: {name: {en: Gamaa al-Islamiya}, men: 1000, source: "background: some hundreds to some thousands"}
-  naxalites: {name: {en: Peasants of Naxalbari}, men: 300, troops: police, source: "background: some hundreds with bows and a few guns"}
-  shifta: {name: {en: Shifta}, sponsor: SOM, base: SOM, homeland: true, men: 1000, source: "background: some hundreds to two thousand, armed and sheltered by Somalia"}
+  naxalites:
+    name: {en: Peasants of Naxalbari}
+    men: 300
+    troops: police
+    source: "background: some hundreds with bows and a few guns"
+  shifta:
+    name: {en: Shifta}
+    sponsor: SOM
+    base: SOM
+    homeland: true
+    men: 1000
+    source: "background: some hundreds to two thousand, armed and sheltered by Somalia"
   RENAMO-13: {name: {en: RENAMO's old fighters}, men: 500, source: "background: some hundreds"}
-  yusuf: {name: {en: Followers of Mohammed Yusuf}, men: 1000, troops: police, source: "background: some hundreds with machetes, bottles and few guns"}
+  yusuf:
+    name: {en: Followers of Mohammed Yusuf}
+    men: 1000
+    troops: police
+    source: "background: some hundreds with machetes, bottles and few guns"
   MILF: {name: {en: Moro Islamic Liberation Front}, homeland: true, men: 12000, source: "background: twelve to fifteen thousand"}
-  SLA: {name: {en: Rebels of Darfur}, sponsor: ERI, homeland: true, men: 3000, source: "background: some thousands, with money from Eritrea"}
+  SLA:
+    name: {en: Rebels of Darfur}
+    sponsor: ERI
+    homeland: true
+    men: 3000
+    source: "background: some thousands, with money from Eritrea"
 
 events:
   garissa_1963:
@@ -79,7 +264,16 @@ events:
   naxalbari_1967:
     title: {en: "Peasants of Naxalbari shoot a policeman with arrows"}
     at: 1967-05-25
-    crisis: {kind: insurgency, target: IND, by: naxalites, aim: land, intensity: 0.25, external: 0.1, places: {naxalbari: {kind: villages, at: [88.2, 26.7], status: contested}, kharibari: {kind: villages, at: [88.2, 26.55], status: contested}}}
+    crisis:
+      kind: insurgency
+      target: IND
+      by: naxalites
+      aim: land
+      intensity: 0.25
+      external: 0.1
+      places:
+        naxalbari: {kind: villages, at: [88.2, 26.7], status: contested}
+        kharibari: {kind: villages, at: [88.2, 26.55], status: contested}
     source: "background: about ten dead"
 
   brazzaville_1968:
@@ -127,13 +321,35 @@ events:
   soweto_1976:
     title: {en: "Police shoot at pupils in Soweto"}
     at: 1976-06-16
-    crisis: {kind: unrest, target: ZAF, modest: true, intensity: 0.5, men: 15000, troops: crowd, places: {soweto: {kind: city, at: [27.9, -26.25], status: contested}, alexandra: {kind: town, at: [28.1, -26.1], status: held}}}
+    crisis:
+      kind: unrest
+      target: ZAF
+      modest: true
+      intensity: 0.5
+      men: 15000
+      troops: crowd
+      places:
+        soweto: {kind: city, at: [27.9, -26.25], status: contested}
+        alexandra: {kind: town, at: [28.1, -26.1], status: held}
     source: "background: more than a hundred dead in three days"
 
   siachen_1984:
     title: {en: "Indian soldiers land on the passes above the Siachen"}
     at: 1984-04-13
-    crisis: {kind: aggression, target: PAK, by: IND, intensity: 0.15, external: 1.0, delimited: false, treaty_territory: false, men: 300, holders: 100, places: {bilafond-la: {kind: pass, at: [76.95, 35.4], status: lost}, sia-la: {kind: pass, at: [76.75, 35.6], status: lost}, gyong-la: {kind: pass, at: [77.1, 35.15], status: held}}}
+    crisis:
+      kind: aggression
+      target: PAK
+      by: IND
+      intensity: 0.15
+      external: 1.0
+      delimited: false
+      treaty_territory: false
+      men: 300
+      holders: 100
+      places:
+        bilafond-la: {kind: pass, at: [76.95, 35.4], status: lost}
+        sia-la: {kind: pass, at: [76.75, 35.6], status: lost}
+        gyong-la: {kind: pass, at: [77.1, 35.15], status: held}
     source: "background: no shot before June"
 
   maseru_1986:
@@ -166,7 +382,9 @@ events:
     title: {en: "Nairobi on the seventh of July"}
     at: 1990-07-07
     crisis: {kind: unrest, target: KE9, intensity: 0.3}
-    source: "background: thousands, some twenty dead in three days; two former ministers had called for it, and no party but one was allowed"
+    source: >-
+      background: thousands, some twenty dead in three days; two former ministers had called for it, and no party but one was
+      allowed
 
   dairut_1992:
     title: {en: "Thirteen Copts are shot near Dairut"}
@@ -240,7 +458,16 @@ events:
   maiduguri_2009:
     title: {en: "The followers of Mohammed Yusuf attack police stations"}
     at: 2009-07-26
-    crisis: {kind: insurgency, target: NG9, by: yusuf, aim: land, intensity: 0.5, external: 0.1, places: {railway-quarter: {kind: city, at: [13.15, 11.85], status: contested, people: 1.0}, potiskum: {kind: town, at: [11.1, 11.7], status: contested}}}
+    crisis:
+      kind: insurgency
+      target: NG9
+      by: yusuf
+      aim: land
+      intensity: 0.5
+      external: 0.1
+      places:
+        railway-quarter: {kind: city, at: [13.15, 11.85], status: contested, people: 1.0}
+        potiskum: {kind: town, at: [11.1, 11.7], status: contested}
     source: "background: more than a hundred dead on the first two days"
 
   kampala_2011:

@@ -1,41 +1,195 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-# Twenty-four more, half of them crowds and risings of which the rules knew least: drawn from what was left of the lists (lists.md) after the
-# rules had been revised after what all earlier fights showed, coded as those, and before any of them was run. Their outcomes are in
+# Twenty-four more, half of them crowds and risings of which the rules knew least: drawn from what was left of the lists
+# (lists.md) after the
+# rules had been revised after what all earlier fights showed, coded as those, and before any of them was run. Their outcomes are
+# in
 # record/drawn_sixth.yaml. Numbers are background: no page was looked up for them.
 #
 # New is `united`: whether several parties, or one with unions or churches, had called people out together before that day; and
-# `party_army`: since when the army is that of a party that took the country by arms, for the regimes that Lachapelle, Levitsky, Way and
-# Casey count as revolutionary (Social Revolution and Authoritarian Durability, 2020). Where a state stands in an earlier file as it was
+# `party_army`: since when the army is that of a party that took the country by arms, for the regimes that Lachapelle, Levitsky,
+# Way and
+# Casey count as revolutionary (Social Revolution and Authoritarian Durability, 2020). Where a state stands in an earlier file as
+# it was
 # at another time, it has an id of its own here, so that nothing that was coded before changes.
 states:
-  BO3: {name: {en: Bolivia in 2003}, capital: {name: La Paz, latitude: -16.5, longitude: -68.1}, population: 9000000, gdp: 8100000000, active_military: 31500, democracy: 0.6, stability: 0.5, readiness: 0.23}
-  CHL: {name: {en: Chile}, capital: {name: Santiago, latitude: -33.45, longitude: -70.65}, population: 19000000, gdp: 279000000000, active_military: 77000, democracy: 0.85, stability: 0.8, readiness: 0.24}
-  HKG: {name: {en: Hong Kong}, capital: {name: Hong Kong, latitude: 22.3, longitude: 114.2}, population: 7500000, gdp: 363000000000, active_military: 36000, democracy: 0.3, stability: 0.65, readiness: 0.2, party_army: 1997-07-01}
-  MEX: {name: {en: Mexico}, capital: {name: Mexico City, latitude: 19.4, longitude: -99.1}, population: 46000000, gdp: 29000000000, active_military: 62000, democracy: 0.2, stability: 0.65, readiness: 0.19, party_army: 1920-12-01}
-  FRY: {name: {en: Serbia and Montenegro}, capital: {name: Belgrade, latitude: 44.8, longitude: 20.5}, population: 10500000, gdp: 17000000000, active_military: 113900, democracy: 0.3, stability: 0.35, readiness: 0.45}
-  SD8: {name: {en: Sudan in 1985}, capital: {name: Khartoum, latitude: 15.6, longitude: 32.5}, population: 22000000, gdp: 12400000000, active_military: 56600, democracy: 0.1, stability: 0.35, readiness: 0.3}
-  VEN: {name: {en: Venezuela}, capital: {name: Caracas, latitude: 10.5, longitude: -66.9}, population: 30000000, gdp: {2014: 482000000000, 2017: 144000000000}, active_military: {2014: 115000, 2017: 123000}, democracy: {2014: 0.4, 2017: 0.25}, stability: 0.5, readiness: 0.21}
-  MY9: {name: {en: Burma in 2009}, capital: {name: Naypyidaw, latitude: 19.75, longitude: 96.1}, population: 50000000, gdp: 37000000000, active_military: 406000, stability: 0.5, readiness: 0.35}
-  DJI: {name: {en: Djibouti}, capital: {name: Djibouti, latitude: 11.6, longitude: 43.15}, population: 590000, gdp: 460000000, active_military: 3500, stability: 0.5, readiness: 0.45}
-  KEN: {name: {en: Kenya}, capital: {name: Nairobi, latitude: -1.3, longitude: 36.8}, population: 37000000, gdp: 26000000000, active_military: 24000, stability: 0.65, readiness: 0.23}
-  NER: {name: {en: Niger}, capital: {name: Niamey, latitude: 13.5, longitude: 2.1}, population: 14000000, gdp: 5700000000, active_military: 5300, stability: 0.5, readiness: 0.2}
-  PE6: {name: {en: Peru in 1965}, capital: {name: Lima, latitude: -12.0, longitude: -77.0}, population: 11500000, gdp: 5200000000, active_military: 60000, stability: 0.35, readiness: 0.28}
-  SD6: {name: {en: Sudan in 1963}, capital: {name: Khartoum, latitude: 15.6, longitude: 32.5}, population: 12500000, gdp: 1300000000, active_military: 12000, stability: 0.35, readiness: 0.25}
-  DOM: {name: {en: Dominican Republic}, capital: {name: Santo Domingo, latitude: 18.5, longitude: -69.9}, population: 3500000, gdp: 940000000, active_military: 18000, stability: 0.35, readiness: 0.35}
-  IS3: {name: {en: Israel in 1973}, capital: {name: Jerusalem, latitude: 31.8, longitude: 35.2}, population: 3300000, gdp: 9400000000, active_military: 115000, stability: 0.8, readiness: 0.45}
-  EG3: {name: {en: Egypt in 1973}, capital: {name: Cairo, latitude: 30.0, longitude: 31.2}, population: 35000000, gdp: 9000000000, active_military: 400000, stability: 0.5, readiness: 0.45}
-  KW3: {name: {en: Kuwait in 1973}, capital: {name: Kuwait City, latitude: 29.4, longitude: 48.0}, population: 900000, gdp: 5400000000, active_military: 10000, stability: 0.8, readiness: 0.3}
-  IR3: {name: {en: Iraq in 1973}, capital: {name: Baghdad, latitude: 33.3, longitude: 44.4}, population: 10500000, gdp: 5100000000, active_military: 102000, stability: 0.35, readiness: 0.45}
+  BO3:
+    name: {en: Bolivia in 2003}
+    capital: {name: La Paz, at: [-68.1, -16.5]}
+    population: 9000000
+    gdp: 8100000000
+    active_military: 31500
+    democracy: 0.6
+    stability: 0.5
+    readiness: 0.23
+  CHL:
+    name: {en: Chile}
+    capital: {name: Santiago, at: [-70.65, -33.45]}
+    population: 19000000
+    gdp: 279000000000
+    active_military: 77000
+    democracy: 0.85
+    stability: 0.8
+    readiness: 0.24
+  HKG:
+    name: {en: Hong Kong}
+    capital: {name: Hong Kong, at: [114.2, 22.3]}
+    population: 7500000
+    gdp: 363000000000
+    active_military: 36000
+    democracy: 0.3
+    stability: 0.65
+    readiness: 0.2
+    party_army: 1997-07-01
+  MEX:
+    name: {en: Mexico}
+    capital: {name: Mexico City, at: [-99.1, 19.4]}
+    population: 46000000
+    gdp: 29000000000
+    active_military: 62000
+    democracy: 0.2
+    stability: 0.65
+    readiness: 0.19
+    party_army: 1920-12-01
+  FRY:
+    name: {en: Serbia and Montenegro}
+    capital: {name: Belgrade, at: [20.5, 44.8]}
+    population: 10500000
+    gdp: 17000000000
+    active_military: 113900
+    democracy: 0.3
+    stability: 0.35
+    readiness: 0.45
+  SD8:
+    name: {en: Sudan in 1985}
+    capital: {name: Khartoum, at: [32.5, 15.6]}
+    population: 22000000
+    gdp: 12400000000
+    active_military: 56600
+    democracy: 0.1
+    stability: 0.35
+    readiness: 0.3
+  VEN:
+    name: {en: Venezuela}
+    capital: {name: Caracas, at: [-66.9, 10.5]}
+    population: 30000000
+    gdp: {2014: 482000000000, 2017: 144000000000}
+    active_military: {2014: 115000, 2017: 123000}
+    democracy: {2014: 0.4, 2017: 0.25}
+    stability: 0.5
+    readiness: 0.21
+  MY9:
+    name: {en: Burma in 2009}
+    capital: {name: Naypyidaw, at: [96.1, 19.75]}
+    population: 50000000
+    gdp: 37000000000
+    active_military: 406000
+    stability: 0.5
+    readiness: 0.35
+  DJI:
+    name: {en: Djibouti}
+    capital: {name: Djibouti, at: [43.15, 11.6]}
+    population: 590000
+    gdp: 460000000
+    active_military: 3500
+    stability: 0.5
+    readiness: 0.45
+  KEN:
+    name: {en: Kenya}
+    capital: {name: Nairobi, at: [36.8, -1.3]}
+    population: 37000000
+    gdp: 26000000000
+    active_military: 24000
+    stability: 0.65
+    readiness: 0.23
+  NER:
+    name: {en: Niger}
+    capital: {name: Niamey, at: [2.1, 13.5]}
+    population: 14000000
+    gdp: 5700000000
+    active_military: 5300
+    stability: 0.5
+    readiness: 0.2
+  PE6:
+    name: {en: Peru in 1965}
+    capital: {name: Lima, at: [-77.0, -12.0]}
+    population: 11500000
+    gdp: 5200000000
+    active_military: 60000
+    stability: 0.35
+    readiness: 0.28
+  SD6:
+    name: {en: Sudan in 1963}
+    capital: {name: Khartoum, at: [32.5, 15.6]}
+    population: 12500000
+    gdp: 1300000000
+    active_military: 12000
+    stability: 0.35
+    readiness: 0.25
+  DOM:
+    name: {en: Dominican Republic}
+    capital: {name: Santo Domingo, at: [-69.9, 18.5]}
+    population: 3500000
+    gdp: 940000000
+    active_military: 18000
+    stability: 0.35
+    readiness: 0.35
+  IS3:
+    name: {en: Israel in 1973}
+    capital: {name: Jerusalem, at: [35.2, 31.8]}
+    population: 3300000
+    gdp: 9400000000
+    active_military: 115000
+    stability: 0.8
+    readiness: 0.45
+  EG3:
+    name: {en: Egypt in 1973}
+    capital: {name: Cairo, at: [31.2, 30.0]}
+    population: 35000000
+    gdp: 9000000000
+    active_military: 400000
+    stability: 0.5
+    readiness: 0.45
+  KW3:
+    name: {en: Kuwait in 1973}
+    capital: {name: Kuwait City, at: [48.0, 29.4]}
+    population: 900000
+    gdp: 5400000000
+    active_military: 10000
+    stability: 0.8
+    readiness: 0.3
+  IR3:
+    name: {en: Iraq in 1973}
+    capital: {name: Baghdad, at: [44.4, 33.3]}
+    population: 10500000
+    gdp: 5100000000
+    active_military: 102000
+    stability: 0.35
+    readiness: 0.45
 
 actors:
   MNDAA: {name: {en: Kokang's army}, homeland: true, men: 1500, source: "background: a thousand or more"}
-  FRUD: {name: {en: Front for the Restoration of Unity and Democracy}, homeland: true, men: 3000, source: "background: some three thousand"}
-  MNF: {name: {en: Mizo National Front}, sponsor: PAK, base: PAK, homeland: true, men: 1500, source: "background: one to two thousand, with camps in East Pakistan"}
+  FRUD:
+    name: {en: Front for the Restoration of Unity and Democracy}
+    homeland: true
+    men: 3000
+    source: "background: some three thousand"
+  MNF:
+    name: {en: Mizo National Front}
+    sponsor: PAK
+    base: PAK
+    homeland: true
+    men: 1500
+    source: "background: one to two thousand, with camps in East Pakistan"
   SLDF: {name: {en: Sabaot Land Defence Force}, homeland: true, men: 500, source: "background: some hundreds"}
   cabanas: {name: {en: Party of the Poor}, men: 50, source: "background: some dozens"}
   MNJ: {name: {en: Niger Movement for Justice}, homeland: true, men: 500, source: "background: some hundreds at first"}
   MIR: {name: {en: Movement of the Revolutionary Left}, men: 100, source: "background: some hundred in three places"}
-  anyanya: {name: {en: Anyanya}, base: UGA, homeland: true, men: 500, source: "background: some hundreds at first, with camps over the border"}
+  anyanya:
+    name: {en: Anyanya}
+    base: UGA
+    homeland: true
+    men: 500
+    source: "background: some hundreds at first, with camps over the border"
 
 events:
   santo_domingo_1963:
@@ -138,7 +292,18 @@ events:
   samita_1973:
     title: {en: "Iraqis occupy the Kuwaiti post of Samita"}
     at: 1973-03-20
-    crisis: {kind: aggression, target: KW3, by: IR3, intensity: 0.25, external: 1.0, delimited: false, men: 3000, holders: 100, places: {samita: {kind: villages, at: [47.9, 29.95], status: lost}, bubiyan: {kind: villages, at: [48.2, 29.8], status: held}}}
+    crisis:
+      kind: aggression
+      target: KW3
+      by: IR3
+      intensity: 0.25
+      external: 1.0
+      delimited: false
+      men: 3000
+      holders: 100
+      places:
+        samita: {kind: villages, at: [47.9, 29.95], status: lost}
+        bubiyan: {kind: villages, at: [48.2, 29.8], status: held}
     source: "background: two border guards dead"
 
   suez_1973:
@@ -205,25 +370,65 @@ events:
   mount_elgon_2006:
     title: {en: "Armed men drive families from the slopes of Mount Elgon"}
     at: 2006-10-15
-    crisis: {kind: insurgency, target: KEN, by: SLDF, aim: land, intensity: 0.3, external: 0.0, places: {elgon-forest: {kind: valley, at: [34.6, 0.95], status: lost}, kopsiro: {kind: villages, at: [34.7, 0.9], status: contested}, kapsokwony: {kind: town, at: [34.7, 0.85], status: held}}}
+    crisis:
+      kind: insurgency
+      target: KEN
+      by: SLDF
+      aim: land
+      intensity: 0.3
+      external: 0.0
+      places:
+        elgon-forest: {kind: valley, at: [34.6, 0.95], status: lost}
+        kopsiro: {kind: villages, at: [34.7, 0.9], status: contested}
+        kapsokwony: {kind: town, at: [34.7, 0.85], status: held}
     source: "background: dozens dead in the first months"
 
   air_2007:
     title: {en: "Tuareg attack soldiers at Iferouane"}
     at: 2007-02-08
-    crisis: {kind: insurgency, target: NER, by: MNJ, aim: land, intensity: 0.3, external: 0.1, places: {air: {kind: valley, at: [8.5, 18.8], status: lost}, iferouane: {kind: town, at: [8.4, 19.1], status: contested}, arlit: {kind: depot, at: [7.4, 18.7], status: held}, agadez: {kind: city, at: [8.0, 17.0], status: held}}}
+    crisis:
+      kind: insurgency
+      target: NER
+      by: MNJ
+      aim: land
+      intensity: 0.3
+      external: 0.1
+      places:
+        air: {kind: valley, at: [8.5, 18.8], status: lost}
+        iferouane: {kind: town, at: [8.4, 19.1], status: contested}
+        arlit: {kind: depot, at: [7.4, 18.7], status: held}
+        agadez: {kind: city, at: [8.0, 17.0], status: held}
     source: "background"
 
   kokang_2009:
     title: {en: "Burma's army marches into Kokang"}
     at: 2009-08-08
-    crisis: {kind: insurgency, target: MY9, by: MNDAA, aim: land, intensity: 0.4, external: 0.1, places: {laukkai: {kind: town, at: [98.75, 23.7], status: lost}, kokang-hills: {kind: valley, at: [98.6, 23.8], status: lost}}}
+    crisis:
+      kind: insurgency
+      target: MY9
+      by: MNDAA
+      aim: land
+      intensity: 0.4
+      external: 0.1
+      places:
+        laukkai: {kind: town, at: [98.75, 23.7], status: lost}
+        kokang-hills: {kind: valley, at: [98.6, 23.8], status: lost}
     source: "background"
 
   heglig_2012:
     title: {en: "South Sudan takes the oil field of Heglig"}
     at: 2012-04-10
-    crisis: {kind: aggression, target: SDN, by: SSD, intensity: 0.5, external: 1.0, delimited: false, places: {heglig: {kind: depot, at: [29.4, 10.0], status: lost}, kharasana: {kind: road, at: [29.3, 10.4], status: held}, abyei: {kind: town, at: [28.4, 9.6], status: held}}}
+    crisis:
+      kind: aggression
+      target: SDN
+      by: SSD
+      intensity: 0.5
+      external: 1.0
+      delimited: false
+      places:
+        heglig: {kind: depot, at: [29.4, 10.0], status: lost}
+        kharasana: {kind: road, at: [29.3, 10.4], status: held}
+        abyei: {kind: town, at: [28.4, 9.6], status: held}
     source: "background"
 
   caracas_2014:

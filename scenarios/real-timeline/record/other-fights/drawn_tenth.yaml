@@ -1,40 +1,240 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-# A tenth and last draw (lists.md): twenty-four fights, coded as those of drawn_ninth.yaml after the rules had been revised after what these
-# showed, and before any of them was run; no rule was changed afterwards. Their outcomes are in record/drawn_tenth.yaml. Numbers are
+# A tenth and last draw (lists.md): twenty-four fights, coded as those of drawn_ninth.yaml after the rules had been revised after
+# what these
+# showed, and before any of them was run; no rule was changed afterwards. Their outcomes are in record/drawn_tenth.yaml. Numbers
+# are
 # background: no page was looked up for them.
 states:
-  BR2: {name: {en: Brazil in 1992}, capital: {name: Brasilia, latitude: -15.8, longitude: -47.9}, population: 153000000, gdp: 330000000000, active_military: 296000, democracy: 0.85, stability: 0.65, readiness: 0.22}
-  HT9: {name: {en: Haiti in 2019}, capital: {name: Port-au-Prince, latitude: 18.5, longitude: -72.3}, population: 11200000, gdp: 15000000000, active_military: 500, democracy: 0.45, stability: 0.5, readiness: 0.15}
-  JO2: {name: {en: Jordan in 2012}, capital: {name: Amman, latitude: 31.9, longitude: 35.9}, population: 7900000, gdp: 31000000000, active_military: 100500, democracy: 0.25, stability: 0.65, readiness: 0.4}
-  MWI: {name: {en: Malawi}, capital: {name: Lilongwe, latitude: -13.95, longitude: 33.8}, population: 15000000, gdp: 8000000000, active_military: 5300, democracy: 0.5, stability: 0.65, readiness: 0.2}
-  MNG: {name: {en: Mongolia}, capital: {name: Ulan Bator, latitude: 47.9, longitude: 106.9}, population: 2700000, gdp: 5600000000, active_military: 10000, democracy: 0.68, stability: 0.65, readiness: 0.2}
-  PK4: {name: {en: Pakistan in 2014}, capital: {name: Islamabad, latitude: 33.7, longitude: 73.1}, population: 195000000, gdp: 244000000000, active_military: 644000, democracy: 0.45, stability: 0.35, readiness: 0.33}
-  KR4: {name: {en: South Korea in 1964}, capital: {name: Seoul, latitude: 37.6, longitude: 127.0}, population: 28000000, gdp: 3400000000, active_military: 600000, democracy: 0.35, stability: 0.35, readiness: 0.35}
-  ZW9: {name: {en: Zimbabwe in 2019}, capital: {name: Harare, latitude: -17.8, longitude: 31.0}, population: 15000000, gdp: 21000000000, active_military: 29000, democracy: 0.3, stability: 0.5, readiness: 0.25, party_army: 1980-04-18}
-  CD6: {name: {en: Congo-Kinshasa in 2006}, capital: {name: Kinshasa, latitude: -4.3, longitude: 15.3}, population: 56000000, gdp: 14000000000, active_military: 120000, stability: 0.2, readiness: 0.25}
-  PK2: {name: {en: Pakistan in 1992}, capital: {name: Islamabad, latitude: 33.7, longitude: 73.1}, population: 113000000, gdp: 49000000000, active_military: 580000, stability: 0.5, readiness: 0.45}
-  SA7: {name: {en: Saudi Arabia in 1979}, capital: {name: Riyadh, latitude: 24.7, longitude: 46.7}, population: 9300000, gdp: 112000000000, active_military: 79000, stability: 0.8, readiness: 0.45}
-  SD5: {name: {en: Sudan in 1995}, capital: {name: Khartoum, latitude: 15.6, longitude: 32.5}, population: 25000000, gdp: 13800000000, active_military: 89000, stability: 0.2, readiness: 0.3}
-  TH5: {name: {en: Thailand in 1965}, capital: {name: Bangkok, latitude: 13.8, longitude: 100.5}, population: 31000000, gdp: 4400000000, active_military: 132000, stability: 0.65, readiness: 0.28}
-  UG6: {name: {en: Uganda in 1962}, capital: {name: Kampala, latitude: 0.3, longitude: 32.6}, population: 7200000, gdp: 450000000, active_military: 1500, stability: 0.5, readiness: 0.18}
-  URY: {name: {en: Uruguay}, capital: {name: Montevideo, latitude: -34.9, longitude: -56.2}, population: 2800000, gdp: 2200000000, active_military: 16000, stability: 0.35, readiness: 0.27}
-  BF3: {name: {en: Upper Volta in 1983}, capital: {name: Ouagadougou, latitude: 12.4, longitude: -1.5}, population: 7200000, gdp: 1600000000, active_military: 4000, stability: 0.35, readiness: 0.28}
-  HT1: {name: {en: Haiti in 1991}, capital: {name: Port-au-Prince, latitude: 18.5, longitude: -72.3}, population: 7100000, gdp: 3500000000, active_military: 7400, stability: 0.35, readiness: 0.22}
-  PH9: {name: {en: Philippines in 1989}, capital: {name: Manila, latitude: 14.6, longitude: 121.0}, population: 61000000, gdp: 43000000000, active_military: 112000, stability: 0.35, readiness: 0.22}
-  AF7: {name: {en: Afghanistan in 2017}, capital: {name: Kabul, latitude: 34.5, longitude: 69.2}, population: 36000000, gdp: 19000000000, active_military: 174000, stability: 0.2, readiness: 0.3}
-  PK1: {name: {en: Pakistan in 2017}, capital: {name: Islamabad, latitude: 33.7, longitude: 73.1}, population: 208000000, gdp: 305000000000, active_military: 654000, stability: 0.5, readiness: 0.33}
-  KH8: {name: {en: Democratic Kampuchea}, capital: {name: Phnom Penh, latitude: 11.6, longitude: 104.9}, population: 6500000, gdp: 500000000, active_military: 70000, stability: 0.35, readiness: 0.4, party_army: 1975-04-17}
-  VN8: {name: {en: Vietnam in 1978}, capital: {name: Hanoi, latitude: 21.0, longitude: 105.8}, population: 52000000, gdp: 8000000000, active_military: 615000, stability: 0.65, readiness: 0.45, party_army: 1945-09-02}
-  CN9: {name: {en: China in 1979}, capital: {name: Beijing, latitude: 39.9, longitude: 116.4}, population: 970000000, gdp: 178000000000, active_military: 4360000, stability: 0.5, readiness: 0.4, party_army: 1949-10-01}
-  KE7: {name: {en: Kenya in 1987}, capital: {name: Nairobi, latitude: -1.3, longitude: 36.8}, population: 21000000, gdp: 8000000000, active_military: 23000, stability: 0.65, readiness: 0.28}
-  UG7: {name: {en: Uganda in 1987}, capital: {name: Kampala, latitude: 0.3, longitude: 32.6}, population: 15500000, gdp: 6300000000, active_military: 35000, stability: 0.2, readiness: 0.3}
+  BR2:
+    name: {en: Brazil in 1992}
+    capital: {name: Brasilia, at: [-47.9, -15.8]}
+    population: 153000000
+    gdp: 330000000000
+    active_military: 296000
+    democracy: 0.85
+    stability: 0.65
+    readiness: 0.22
+  HT9:
+    name: {en: Haiti in 2019}
+    capital: {name: Port-au-Prince, at: [-72.3, 18.5]}
+    population: 11200000
+    gdp: 15000000000
+    active_military: 500
+    democracy: 0.45
+    stability: 0.5
+    readiness: 0.15
+  JO2:
+    name: {en: Jordan in 2012}
+    capital: {name: Amman, at: [35.9, 31.9]}
+    population: 7900000
+    gdp: 31000000000
+    active_military: 100500
+    democracy: 0.25
+    stability: 0.65
+    readiness: 0.4
+  MWI:
+    name: {en: Malawi}
+    capital: {name: Lilongwe, at: [33.8, -13.95]}
+    population: 15000000
+    gdp: 8000000000
+    active_military: 5300
+    democracy: 0.5
+    stability: 0.65
+    readiness: 0.2
+  MNG:
+    name: {en: Mongolia}
+    capital: {name: Ulan Bator, at: [106.9, 47.9]}
+    population: 2700000
+    gdp: 5600000000
+    active_military: 10000
+    democracy: 0.68
+    stability: 0.65
+    readiness: 0.2
+  PK4:
+    name: {en: Pakistan in 2014}
+    capital: {name: Islamabad, at: [73.1, 33.7]}
+    population: 195000000
+    gdp: 244000000000
+    active_military: 644000
+    democracy: 0.45
+    stability: 0.35
+    readiness: 0.33
+  KR4:
+    name: {en: South Korea in 1964}
+    capital: {name: Seoul, at: [127.0, 37.6]}
+    population: 28000000
+    gdp: 3400000000
+    active_military: 600000
+    democracy: 0.35
+    stability: 0.35
+    readiness: 0.35
+  ZW9:
+    name: {en: Zimbabwe in 2019}
+    capital: {name: Harare, at: [31.0, -17.8]}
+    population: 15000000
+    gdp: 21000000000
+    active_military: 29000
+    democracy: 0.3
+    stability: 0.5
+    readiness: 0.25
+    party_army: 1980-04-18
+  CD6:
+    name: {en: Congo-Kinshasa in 2006}
+    capital: {name: Kinshasa, at: [15.3, -4.3]}
+    population: 56000000
+    gdp: 14000000000
+    active_military: 120000
+    stability: 0.2
+    readiness: 0.25
+  PK2:
+    name: {en: Pakistan in 1992}
+    capital: {name: Islamabad, at: [73.1, 33.7]}
+    population: 113000000
+    gdp: 49000000000
+    active_military: 580000
+    stability: 0.5
+    readiness: 0.45
+  SA7:
+    name: {en: Saudi Arabia in 1979}
+    capital: {name: Riyadh, at: [46.7, 24.7]}
+    population: 9300000
+    gdp: 112000000000
+    active_military: 79000
+    stability: 0.8
+    readiness: 0.45
+  SD5:
+    name: {en: Sudan in 1995}
+    capital: {name: Khartoum, at: [32.5, 15.6]}
+    population: 25000000
+    gdp: 13800000000
+    active_military: 89000
+    stability: 0.2
+    readiness: 0.3
+  TH5:
+    name: {en: Thailand in 1965}
+    capital: {name: Bangkok, at: [100.5, 13.8]}
+    population: 31000000
+    gdp: 4400000000
+    active_military: 132000
+    stability: 0.65
+    readiness: 0.28
+  UG6:
+    name: {en: Uganda in 1962}
+    capital: {name: Kampala, at: [32.6, 0.3]}
+    population: 7200000
+    gdp: 450000000
+    active_military: 1500
+    stability: 0.5
+    readiness: 0.18
+  URY:
+    name: {en: Uruguay}
+    capital: {name: Montevideo, at: [-56.2, -34.9]}
+    population: 2800000
+    gdp: 2200000000
+    active_military: 16000
+    stability: 0.35
+    readiness: 0.27
+  BF3:
+    name: {en: Upper Volta in 1983}
+    capital: {name: Ouagadougou, at: [-1.5, 12.4]}
+    population: 7200000
+    gdp: 1600000000
+    active_military: 4000
+    stability: 0.35
+    readiness: 0.28
+  HT1:
+    name: {en: Haiti in 1991}
+    capital: {name: Port-au-Prince, at: [-72.3, 18.5]}
+    population: 7100000
+    gdp: 3500000000
+    active_military: 7400
+    stability: 0.35
+    readiness: 0.22
+  PH9:
+    name: {en: Philippines in 1989}
+    capital: {name: Manila, at: [121.0, 14.6]}
+    population: 61000000
+    gdp: 43000000000
+    active_military: 112000
+    stability: 0.35
+    readiness: 0.22
+  AF7:
+    name: {en: Afghanistan in 2017}
+    capital: {name: Kabul, at: [69.2, 34.5]}
+    population: 36000000
+    gdp: 19000000000
+    active_military: 174000
+    stability: 0.2
+    readiness: 0.3
+  PK1:
+    name: {en: Pakistan in 2017}
+    capital: {name: Islamabad, at: [73.1, 33.7]}
+    population: 208000000
+    gdp: 305000000000
+    active_military: 654000
+    stability: 0.5
+    readiness: 0.33
+  KH8:
+    name: {en: Democratic Kampuchea}
+    capital: {name: Phnom Penh, at: [104.9, 11.6]}
+    population: 6500000
+    gdp: 500000000
+    active_military: 70000
+    stability: 0.35
+    readiness: 0.4
+    party_army: 1975-04-17
+  VN8:
+    name: {en: Vietnam in 1978}
+    capital: {name: Hanoi, at: [105.8, 21.0]}
+    population: 52000000
+    gdp: 8000000000
+    active_military: 615000
+    stability: 0.65
+    readiness: 0.45
+    party_army: 1945-09-02
+  CN9:
+    name: {en: China in 1979}
+    capital: {name: Beijing, at: [116.4, 39.9]}
+    population: 970000000
+    gdp: 178000000000
+    active_military: 4360000
+    stability: 0.5
+    readiness: 0.4
+    party_army: 1949-10-01
+  KE7:
+    name: {en: Kenya in 1987}
+    capital: {name: Nairobi, at: [36.8, -1.3]}
+    population: 21000000
+    gdp: 8000000000
+    active_military: 23000
+    stability: 0.65
+    readiness: 0.28
+  UG7:
+    name: {en: Uganda in 1987}
+    capital: {name: Kampala, at: [32.6, 0.3]}
+    population: 15500000
+    gdp: 6300000000
+    active_military: 35000
+    stability: 0.2
+    readiness: 0.3
 
 actors:
-  CNDP: {name: {en: "Nkunda's men"}, base: RWA, homeland: true, men: 4000, source: "background: some thousands of Tutsi, with a back door to Rwanda"}
+  CNDP:
+    name: {en: "Nkunda's men"}
+    base: RWA
+    homeland: true
+    men: 4000
+    source: "background: some thousands of Tutsi, with a back door to Rwanda"
   khuzestan: {name: {en: Arabs of Khuzestan}, sponsor: IRQ, homeland: true, men: 1000, source: "background: nobody counted them"}
   MQM: {name: {en: Gunmen of the MQM}, men: 2000, troops: police, source: "background: some thousands with rifles"}
   juhayman: {name: {en: Followers of Juhayman}, men: 400, source: "background: some hundreds"}
-  beja: {name: {en: Beja Congress and Sudanese Alliance}, sponsor: ERI, base: ERI, homeland: true, men: 2000, source: "background: some thousands, with camps in Eritrea"}
+  beja:
+    name: {en: Beja Congress and Sudanese Alliance}
+    sponsor: ERI
+    base: ERI
+    homeland: true
+    men: 2000
+    source: "background: some thousands, with camps in Eritrea"
   CPT: {name: {en: Communists of Thailand}, sponsor: CHN, men: 1000, source: "background: some hundreds to a thousand at first"}
   rwenzururu: {name: {en: Rwenzururu}, homeland: true, men: 500, source: "background: some hundreds with spears and a few rifles"}
   tupamaros: {name: {en: Tupamaros}, men: 1500, source: "background: one to two thousand"}
@@ -82,7 +282,17 @@ events:
   montevideo_1972:
     title: {en: "The Tupamaros kill four officials in a morning"}
     at: 1972-04-14
-    crisis: {kind: insurgency, target: URY, by: tupamaros, aim: power, intensity: 0.3, external: 0.0, places: {suburbs: {kind: city, at: [-56.15, -34.85], status: contested}, paysandu: {kind: town, at: [-58.1, -32.3], status: held}, montevideo: {kind: capital, status: held}}}
+    crisis:
+      kind: insurgency
+      target: URY
+      by: tupamaros
+      aim: power
+      intensity: 0.3
+      external: 0.0
+      places:
+        suburbs: {kind: city, at: [-56.15, -34.85], status: contested}
+        paysandu: {kind: town, at: [-58.1, -32.3], status: held}
+        montevideo: {kind: capital, status: held}
     source: "background: a dozen dead on the day"
 
   bangkok_1977:
@@ -130,13 +340,29 @@ events:
   khorramshahr_1979:
     title: {en: "Arabs and revolutionary guards fight in Khorramshahr"}
     at: 1979-05-30
-    crisis: {kind: insurgency, target: IR7, by: khuzestan, aim: land, intensity: 0.4, external: 0.4, places: {khorramshahr: {kind: city, at: [48.2, 30.4], status: contested}, abadan: {kind: city, at: [48.3, 30.35], status: held}}}
+    crisis:
+      kind: insurgency
+      target: IR7
+      by: khuzestan
+      aim: land
+      intensity: 0.4
+      external: 0.4
+      places:
+        khorramshahr: {kind: city, at: [48.2, 30.4], status: contested}
+        abadan: {kind: city, at: [48.3, 30.35], status: held}
     source: "background: dozens to a hundred dead"
 
   mecca_1979:
     title: {en: "Armed men close the gates of the Great Mosque"}
     at: 1979-11-20
-    crisis: {kind: insurgency, target: SA7, by: juhayman, aim: land, intensity: 0.4, external: 0.0, places: {great-mosque: {kind: city, at: [39.8, 21.4], status: lost, people: 1.0}}}
+    crisis:
+      kind: insurgency
+      target: SA7
+      by: juhayman
+      aim: land
+      intensity: 0.4
+      external: 0.0
+      places: {great-mosque: {kind: city, at: [39.8, 21.4], status: lost, people: 1.0}}
     source: "background"
 
   ouagadougou_1983:
@@ -166,7 +392,17 @@ events:
   karachi_1992:
     title: {en: "Pakistan's army goes into Karachi"}
     at: 1992-06-19
-    crisis: {kind: insurgency, target: PK2, by: MQM, aim: land, intensity: 0.3, external: 0.1, places: {korangi: {kind: city, at: [67.1, 24.85], status: contested}, nazimabad: {kind: city, at: [67.03, 24.92], status: contested}, port: {kind: port, at: [66.98, 24.83], status: held}}}
+    crisis:
+      kind: insurgency
+      target: PK2
+      by: MQM
+      aim: land
+      intensity: 0.3
+      external: 0.1
+      places:
+        korangi: {kind: city, at: [67.1, 24.85], status: contested}
+        nazimabad: {kind: city, at: [67.03, 24.92], status: contested}
+        port: {kind: port, at: [66.98, 24.83], status: held}
     source: "background"
 
   sao_paulo_1992:

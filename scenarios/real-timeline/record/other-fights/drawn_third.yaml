@@ -1,21 +1,109 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-# Sixteen more, drawn from the same lists (lists.md) after the rules had been revised after what drawn_again.yaml showed, coded as those, and
-# before any of them was run. Their outcomes are in record/drawn_third.yaml. Numbers are background: no page was looked up for them.
+# Sixteen more, drawn from the same lists (lists.md) after the rules had been revised after what drawn_again.yaml showed, coded as
+# those, and
+# before any of them was run. Their outcomes are in record/drawn_third.yaml. Numbers are background: no page was looked up for
+# them.
 states:
-  ARG: {name: {en: Argentina}, capital: {name: Buenos Aires, latitude: -34.6, longitude: -58.4}, population: 32600000, gdp: 141000000000, active_military: 83000, stability: 0.5, readiness: 0.22}
-  ETH: {name: {en: Ethiopia}, capital: {name: Addis Ababa, latitude: 9.0, longitude: 38.7}, population: 22000000, gdp: 900000000, active_military: 30000, stability: 0.65, readiness: 0.25}
-  BGD: {name: {en: Bangladesh}, capital: {name: Dhaka, latitude: 23.7, longitude: 90.4}, population: 105000000, gdp: 31000000000, active_military: {1977: 71000, 1990: 103000}, democracy: 0.2, stability: {1978: 0.35, 1990: 0.5}, readiness: 0.2}
-  HTI: {name: {en: Haiti}, capital: {name: Port-au-Prince, latitude: 18.5, longitude: -72.3}, population: 6400000, gdp: 2300000000, active_military: 6900, democracy: 0.1, stability: 0.5, readiness: 0.2}
-  NPL: {name: {en: Nepal}, capital: {name: Kathmandu, latitude: 27.7, longitude: 85.3}, population: 26000000, gdp: 9000000000, active_military: 69000, democracy: 0.15, stability: 0.35, readiness: 0.25}
-  PNG: {name: {en: Papua New Guinea}, capital: {name: Port Moresby, latitude: -9.4, longitude: 147.2}, population: 4100000, gdp: 3500000000, active_military: 3500, stability: 0.65, readiness: 0.22}
-  SUN: {name: {en: Soviet Union}, capital: {name: Moscow, latitude: 55.8, longitude: 37.6}, population: 240000000, gdp: 400000000000, active_military: 3300000, stability: 0.8, readiness: 0.45, great_power: true}
-  GRD: {name: {en: Grenada}, capital: {name: "St. George's", latitude: 12.05, longitude: -61.75}, population: 95000, gdp: 90000000, active_military: 1500, stability: 0.35, readiness: 0.3}
-  MLI: {name: {en: Mali}, capital: {name: Bamako, latitude: 12.6, longitude: -8.0}, population: 6300000, gdp: 540000000, active_military: 4000, democracy: 0.1, stability: 0.5, readiness: 0.25}
-  HVO: {name: {en: Upper Volta}, capital: {name: Ouagadougou, latitude: 12.4, longitude: -1.5}, population: 5900000, gdp: 750000000, active_military: 3000, stability: 0.5, readiness: 0.22}
+  ARG:
+    name: {en: Argentina}
+    capital: {name: Buenos Aires, at: [-58.4, -34.6]}
+    population: 32600000
+    gdp: 141000000000
+    active_military: 83000
+    stability: 0.5
+    readiness: 0.22
+  ETH:
+    name: {en: Ethiopia}
+    capital: {name: Addis Ababa, at: [38.7, 9.0]}
+    population: 22000000
+    gdp: 900000000
+    active_military: 30000
+    stability: 0.65
+    readiness: 0.25
+  BGD:
+    name: {en: Bangladesh}
+    capital: {name: Dhaka, at: [90.4, 23.7]}
+    population: 105000000
+    gdp: 31000000000
+    active_military: {1977: 71000, 1990: 103000}
+    democracy: 0.2
+    stability: {1978: 0.35, 1990: 0.5}
+    readiness: 0.2
+  HTI:
+    name: {en: Haiti}
+    capital: {name: Port-au-Prince, at: [-72.3, 18.5]}
+    population: 6400000
+    gdp: 2300000000
+    active_military: 6900
+    democracy: 0.1
+    stability: 0.5
+    readiness: 0.2
+  NPL:
+    name: {en: Nepal}
+    capital: {name: Kathmandu, at: [85.3, 27.7]}
+    population: 26000000
+    gdp: 9000000000
+    active_military: 69000
+    democracy: 0.15
+    stability: 0.35
+    readiness: 0.25
+  PNG:
+    name: {en: Papua New Guinea}
+    capital: {name: Port Moresby, at: [147.2, -9.4]}
+    population: 4100000
+    gdp: 3500000000
+    active_military: 3500
+    stability: 0.65
+    readiness: 0.22
+  SUN:
+    name: {en: Soviet Union}
+    capital: {name: Moscow, at: [37.6, 55.8]}
+    population: 240000000
+    gdp: 400000000000
+    active_military: 3300000
+    stability: 0.8
+    readiness: 0.45
+    great_power: true
+  GRD:
+    name: {en: Grenada}
+    capital: {name: "St. George's", at: [-61.75, 12.05]}
+    population: 95000
+    gdp: 90000000
+    active_military: 1500
+    stability: 0.35
+    readiness: 0.3
+  MLI:
+    name: {en: Mali}
+    capital: {name: Bamako, at: [-8.0, 12.6]}
+    population: 6300000
+    gdp: 540000000
+    active_military: 4000
+    democracy: 0.1
+    stability: 0.5
+    readiness: 0.25
+  HVO:
+    name: {en: Upper Volta}
+    capital: {name: Ouagadougou, at: [-1.5, 12.4]}
+    population: 5900000
+    gdp: 750000000
+    active_military: 3000
+    stability: 0.5
+    readiness: 0.22
 
 actors:
-  shanti-bahini: {name: {en: Shanti Bahini}, sponsor: IND, base: IND, homeland: true, men: 2000, source: "background: two to five thousand, with camps in Tripura"}
-  fedayeen: {name: {en: Palestinian fedayeen}, sponsor: SYR, base: SYR, men: 15000, source: "background: fifteen to twenty thousand"}
+  shanti-bahini:
+    name: {en: Shanti Bahini}
+    sponsor: IND
+    base: IND
+    homeland: true
+    men: 2000
+    source: "background: two to five thousand, with camps in Tripura"
+  fedayeen:
+    name: {en: Palestinian fedayeen}
+    sponsor: SYR
+    base: SYR
+    men: 15000
+    source: "background: fifteen to twenty thousand"
   BRA: {name: {en: Bougainville Revolutionary Army}, homeland: true, men: 500, source: "background: some hundreds at first"}
   JVP: {name: {en: People's Liberation Front}, men: 2000, source: "background: some two thousand under arms"}
 
@@ -92,13 +180,34 @@ events:
   grenada_1983:
     title: {en: "The United States land on Grenada"}
     at: 1983-10-25
-    crisis: {kind: aggression, target: GRD, by: USA, aim: power, intensity: 0.9, external: 1.0, men: 7000, holders: 2200, places: {point-salines: {kind: airport, at: [-61.8, 12.0], status: contested}, pearls: {kind: airport, at: [-61.6, 12.15], status: lost}, st-georges: {kind: capital, status: held}}}
+    crisis:
+      kind: aggression
+      target: GRD
+      by: USA
+      aim: power
+      intensity: 0.9
+      external: 1.0
+      men: 7000
+      holders: 2200
+      places:
+        point-salines: {kind: airport, at: [-61.8, 12.0], status: contested}
+        pearls: {kind: airport, at: [-61.6, 12.15], status: lost}
+        st-georges: {kind: capital, status: held}
     source: "background: 7,000 against 1,500 and some 700 Cubans"
 
   haiti_1986:
     title: {en: "Cap-Haitien marches against Duvalier"}
     at: 1986-01-27
-    crisis: {kind: unrest, target: HTI, intensity: 0.25, men: 40000, troops: crowd, places: {cap-haitien: {kind: city, at: [-72.2, 19.75], status: contested}, gonaives: {kind: town, at: [-72.7, 19.45], status: contested}, port-au-prince: {kind: capital, status: held}}}
+    crisis:
+      kind: unrest
+      target: HTI
+      intensity: 0.25
+      men: 40000
+      troops: crowd
+      places:
+        cap-haitien: {kind: city, at: [-72.2, 19.75], status: contested}
+        gonaives: {kind: town, at: [-72.7, 19.45], status: contested}
+        port-au-prince: {kind: capital, status: held}
     source: "background: some 40,000, three dead"
 
   jvp_1987:

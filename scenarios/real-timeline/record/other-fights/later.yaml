@@ -1,25 +1,74 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
-# Ten more fights, coded as those of scenario.yaml after the rules had been revised after what these showed, and before any of the ten was run.
+# Ten more fights, coded as those of scenario.yaml after the rules had been revised after what these showed, and before any of the
+# ten was run.
 # Their outcomes are in record/later.yaml.
 states:
-  HYD: {name: {en: Hyderabad}, capital: {name: Hyderabad, latitude: 17.4, longitude: 78.5}, population: 17000000, gdp: 1000000000, active_military: 22000, stability: 0.35, readiness: 0.25}
-  NGA: {name: {en: Nigeria}, capital: {name: Lagos, latitude: 6.5, longitude: 3.4}, population: 52000000, gdp: 5200000000, active_military: {1968: 100000, 1980: 146000}, stability: {1968: 0.2, 1980: 0.35}, readiness: 0.25}
-  KHM: {name: {en: Khmer Republic}, capital: {name: Phnom Penh, latitude: 11.6, longitude: 104.9}, population: 7000000, gdp: 600000000, active_military: 60000, stability: 0.2, readiness: 0.45}
-  THA: {name: {en: Thailand}, capital: {name: Bangkok, latitude: 13.8, longitude: 100.5}, population: 50000000, gdp: 40000000000, active_military: 235000, democracy: {1992: 0.3, 2010: 0.4}, stability: 0.5, readiness: 0.35}
-  LAO: {name: {en: Laos}, capital: {name: Vientiane, latitude: 18.0, longitude: 102.6}, population: 3900000, gdp: 1000000000, active_military: 55000, stability: 0.5, readiness: 0.45, party_army: 1975-12-02}
+  HYD:
+    name: {en: Hyderabad}
+    capital: {name: Hyderabad, at: [78.5, 17.4]}
+    population: 17000000
+    gdp: 1000000000
+    active_military: 22000
+    stability: 0.35
+    readiness: 0.25
+  NGA:
+    name: {en: Nigeria}
+    capital: {name: Lagos, at: [3.4, 6.5]}
+    population: 52000000
+    gdp: 5200000000
+    active_military: {1968: 100000, 1980: 146000}
+    stability: {1968: 0.2, 1980: 0.35}
+    readiness: 0.25
+  KHM:
+    name: {en: Khmer Republic}
+    capital: {name: Phnom Penh, at: [104.9, 11.6]}
+    population: 7000000
+    gdp: 600000000
+    active_military: 60000
+    stability: 0.2
+    readiness: 0.45
+  THA:
+    name: {en: Thailand}
+    capital: {name: Bangkok, at: [100.5, 13.8]}
+    population: 50000000
+    gdp: 40000000000
+    active_military: 235000
+    democracy: {1992: 0.3, 2010: 0.4}
+    stability: 0.5
+    readiness: 0.35
+  LAO:
+    name: {en: Laos}
+    capital: {name: Vientiane, at: [102.6, 18.0]}
+    population: 3900000
+    gdp: 1000000000
+    active_military: 55000
+    stability: 0.5
+    readiness: 0.45
+    party_army: 1975-12-02
   IDN:
     name: {en: Indonesia}
-    capital: {name: Jakarta, latitude: -6.2, longitude: 106.8}
+    capital: {name: Jakarta, at: [106.8, -6.2]}
     population: 210000000
     gdp: 200000000000
     active_military: 300000
     democracy: 0.2
     stability: {1998: 0.5, 2003: 0.35}
     readiness: 0.2
-  TUR: {name: {en: Turkey}, capital: {name: Ankara, latitude: 39.9, longitude: 32.9}, population: 44000000, gdp: 69000000000, active_military: 570000, stability: 0.35, readiness: 0.38}
+  TUR:
+    name: {en: Turkey}
+    capital: {name: Ankara, at: [32.9, 39.9]}
+    population: 44000000
+    gdp: 69000000000
+    active_military: 570000
+    stability: 0.35
+    readiness: 0.38
 
 actors:
-  biafra: {name: {en: Biafra}, homeland: true, men: 30000, source: "piglix.com, Biafran War: 10,000 to 100,000 in 1967, possibly 30,000"}
+  biafra:
+    name: {en: Biafra}
+    homeland: true
+    men: 30000
+    source: "piglix.com, Biafran War: 10,000 to 100,000 in 1967, possibly 30,000"
   khmer-rouge: {name: {en: Khmer Rouge}, sponsor: CHN, men: 40000, source: "Wikipedia, Fall of Phnom Penh: 40,000"}
   GAM: {name: {en: Free Aceh Movement}, homeland: true, men: 5000, source: "Jakarta Post, 28 August 2003: 5,000"}
 

@@ -1,22 +1,24 @@
 # Generic cards about the alliance in focus: its dues, its charter, its members and one's own seat.
 
 the-dues:
-  when: member(me, alliance) and arrears(me, alliance) > 0.1
+  if: member(me, alliance) and arrears(me, alliance) > 0.1
   rate: 0.2
-  calm: true
+  peacetime: true
   speaker: {office: secretary general, line: "I do not wish to mention money. How much is it?"}
   title: "The alliance sends a bill"
-  text: "You are behind with your dues. The secretary general never mentions it. He only seats you next to the kitchen. A member that owes too much can lose its vote."
+  text: >-
+    You are behind with your dues. The secretary general never mentions it. He only seats you next to the kitchen. A member that
+    owes too much can lose its vote.
   stake: "Your vote in the council"
   answers:
     full:
       title: "Pay it all"
-      act: money
+      icon: money
       order: {kind: membership, option: pay_dues}
       works: {says: "You have ordered the debt paid."}
     stop:
       title: "Stop paying altogether"
-      act: home
+      icon: home
       order: {kind: membership, option: stop_dues}
       works:
         says: "You pay no more dues, and say so on television."
@@ -24,12 +26,14 @@ the-dues:
   leave: {says: "The bill stays in the drawer."}
 
 what-is-it-for:
-  when: member(me, alliance) and not leads(me, alliance) and 0.3 <= opinion(me, alliance) < 0.48
-  calls: home
-  calm: true
+  if: member(me, alliance) and not leads(me, alliance) and 0.3 <= opinion(me, alliance) < 0.48
+  meter: home
+  peacetime: true
   speaker: {office: minister, line: "They ask what we get for the money. So do I."}
   title: "What is the alliance for?"
-  text: "Less than half of your people support the alliance, and the opposition has noticed. You can spend your standing on defending it, or gain some by staying away from its sessions."
+  text: >-
+    Less than half of your people support the alliance, and the opposition has noticed. You can spend your standing on defending
+    it, or gain some by staying away from its sessions.
   stake: "Your public or your allies"
   answers:
     defend:
@@ -40,7 +44,7 @@ what-is-it-for:
         do: [shift: {opinion: [me, alliance], by: 0.08}, shift: {legitimacy: me, by: -0.02}]
     boycott:
       title: "Stay away from its sessions"
-      act: home
+      icon: home
       order: {kind: membership, option: boycott}
       works:
         says: "You have announced a boycott. It is popular at home."
@@ -48,37 +52,44 @@ what-is-it-for:
   leave: &nothing {says: "You do nothing about it."}
 
 the-way-out:
-  when: status(me, alliance) == "member" and not leads(me, alliance) and (opinion(me, alliance) < 0.3 or grievance_with(me, alliance) > 0.45)
+  if: >-
+    status(me, alliance) == "member" and not leads(me, alliance) and (opinion(me, alliance) < 0.3 or grievance_with(me, alliance)
+    > 0.45)
   rate: 0.2
   speaker: {office: foreign minister, line: "I have drafted three letters. One is polite."}
   title: "Stay or go"
-  text: "The country has lost faith in the alliance. You can freeze your seat and keep the treaty, give notice, or stay and take the blame. Outside, nobody is bound to help you."
+  text: >-
+    The country has lost faith in the alliance. You can freeze your seat and keep the treaty, give notice, or stay and take the
+    blame. Outside, nobody is bound to help you.
   stake: &seat "Your membership"
   answers:
     freeze:
       title: "Freeze your participation"
-      act: law
+      icon: law
       order: {kind: membership, option: freeze}
       works:
         says: "You have frozen your participation."
         do: [shift: {legitimacy: me, by: 0.03}]
     notice: &notice
       title: "Give notice"
-      act: law
+      icon: law
       order: {kind: membership, option: give_notice}
       works:
         says: "You have given notice. The leading power takes it badly."
         do: [shift: {legitimacy: me, by: 0.05}, shift: {affinity: [me, leader], by: -0.12}]
     stay:
       title: "Stay, and draw a line under it"
-      act: pledge
+      icon: pledge
       works:
         says: "You have let the matter rest. It has cost you support at home."
-        do: [shift: {grievance_with: [me, alliance], by: -0.15}, shift: {affinity: [me, leader], by: 0.05}, shift: {legitimacy: me, by: -0.04}]
+        do:
+          - shift: {grievance_with: [me, alliance], by: -0.15}
+          - shift: {affinity: [me, leader], by: 0.05}
+          - shift: {legitimacy: me, by: -0.04}
   leave: *nothing
 
 the-empty-chair:
-  when: status(me, alliance) == "frozen" and not leads(me, alliance)
+  if: status(me, alliance) == "frozen" and not leads(me, alliance)
   rate: 0.15
   speaker: {office: secretary general, line: "We dust your chair every month."}
   title: "The empty chair"
@@ -87,7 +98,7 @@ the-empty-chair:
   answers:
     return:
       title: "Take your seat again"
-      act: pledge
+      icon: pledge
       order: {kind: membership, option: unfreeze}
       works:
         says: "You take part again. Some at home call it a surrender."
@@ -97,19 +108,27 @@ the-empty-chair:
 
 an-open-door:
   whom: leader
-  when: in_force(alliance) and not member(me, alliance) and affinity(me, whom) > 0.15 and status(me, alliance) != "applicant" and status(me, alliance) != "signatory"
-  calm: true
+  if: >-
+    in_force(alliance) and not member(me, alliance) and affinity(me, whom) > 0.15 and status(me, alliance) != "applicant" and
+    status(me, alliance) != "signatory"
+  peacetime: true
   speaker: {office: foreign minister, line: "They have not asked. They would like to be asked."}
   title: "Join the alliance?"
-  text: "You are on good terms with {whom}, but you have no claim on its allies. Members may call the council, and are called on in turn. Every application is voted on."
+  text: >-
+    You are on good terms with {whom}, but you have no claim on its allies. Members may call the council, and are called on in
+    turn. Every application is voted on.
   stake: "Protection or a free hand"
   again:
-    - text: "Your officers have watched the alliance's exercise from the guests' stand, and liked what they saw. The ambassador of {whom} has left an application form on your desk."
-    - text: "Parliament has spent three days on whether to join the alliance, deal with {whom} alone or stay out of every bloc. It has resolved that you should decide."
+    - text: >-
+        Your officers have watched the alliance's exercise from the guests' stand, and liked what they saw. The ambassador of
+        {whom} has left an application form on your desk.
+    - text: >-
+        Parliament has spent three days on whether to join the alliance, deal with {whom} alone or stay out of every bloc. It has
+        resolved that you should decide.
   answers:
     apply:
       title: "Apply for membership"
-      act: pledge
+      icon: pledge
       order: {kind: membership, option: apply}
       works: {says: "You have applied."}
     closer:
@@ -120,37 +139,41 @@ an-open-door:
         do: [shift: {affinity: [me, whom], by: 0.1}, shift: {dependence: [me, whom], by: 0.05, lasting: true}]
     neutral:
       title: "Declare that you join no bloc"
-      act: home
+      icon: home
       works:
         says: "Your people like it. {whom} does not."
-        do: [shift: {legitimacy: me, by: 0.03}, shift: {opinion: [me, alliance], by: -0.08}, shift: {affinity: [me, whom], by: -0.08}]
+        do:
+          [shift: {legitimacy: me, by: 0.03}, shift: {opinion: [me, alliance], by: -0.08},
+           shift: {affinity: [me, whom], by: -0.08}]
   leave: *nothing
 
 one-no-is-enough:
-  when: status(me, alliance) == "member" and members(alliance) > 2
-  calm: true
+  if: status(me, alliance) == "member" and members(alliance) > 2
+  peacetime: true
   speaker: {office: foreign minister, line: "Every veto is somebody's. One of them is ours."}
   title: "Who decides?"
-  text: "Under consensus one member can block help for you, and you can block any war that you dislike. Under a majority neither is possible. Any member may propose a change."
+  text: >-
+    Under consensus one member can block help for you, and you can block any war that you dislike. Under a majority neither is
+    possible. Any member may propose a change.
   stake: "Your protection or your veto"
   answers:
     force:
       title: "Propose a majority for sending troops"
-      act: law
+      icon: law
       costs: {influence: 1}
       works:
         says: &tabled "Your amendment is before the council."
         do: [propose_amendment: {organisation: alliance, by: me, set: {votes: {use_of_force: majority}}}]
     aid:
       title: "Propose a majority for aid only"
-      act: law
+      icon: law
       costs: {influence: 1}
       works:
         says: *tabled
         do: [propose_amendment: {organisation: alliance, by: me, set: {votes: {aid: majority}}}]
     veto:
       title: "Propose consensus for sending troops"
-      act: law
+      icon: law
       costs: {influence: 1}
       works:
         says: *tabled
@@ -158,24 +181,28 @@ one-no-is-enough:
   leave: &no-motion {says: "You propose nothing."}
 
 enemies-within:
-  when: status(me, alliance) == "member" and (stability(me) < 0.4 or democracy(me) > 0.6)
-  calls: home
-  calm: true
+  if: status(me, alliance) == "member" and (stability(me) < 0.4 or democracy(me) > 0.6)
+  meter: home
+  peacetime: true
   speaker: {office: minister, line: "Governments here rarely fall to foreigners."}
   title: "Troops against a revolt?"
-  text: "Should the alliance be allowed to send troops against a member's own people? It could save your government one day. It could also send your soldiers to save another's."
+  text: >-
+    Should the alliance be allowed to send troops against a member's own people? It could save your government one day. It could
+    also send your soldiers to save another's.
   stake: "What the alliance is for"
   answers:
     allow:
       title: "Propose allowing force in a revolt"
-      act: law
+      icon: law
       costs: {influence: 1}
       works:
         says: "Your amendment is before the council. Your people have read it too."
-        do: [propose_amendment: {organisation: alliance, by: me, set: {in_case_of: {revolt: force}}}, shift: {legitimacy: me, by: -0.02}]
+        do:
+          - propose_amendment: {organisation: alliance, by: me, set: {in_case_of: {revolt: force}}}
+          - shift: {legitimacy: me, by: -0.02}
     forbid:
       title: "Propose allowing only aid in a revolt"
-      act: law
+      icon: law
       costs: {influence: 1}
       works:
         says: *tabled
@@ -183,23 +210,25 @@ enemies-within:
   leave: *no-motion
 
 who-pays:
-  when: status(me, alliance) == "member" and deployed(alliance) > 0
+  if: status(me, alliance) == "member" and deployed(alliance) > 0
   rate: 0.15
   speaker: {office: minister, line: "Solidarity is billed by the day."}
   title: "Who pays for the force?"
-  text: "The alliance has troops in the field, and the bills have begun to arrive. The charter says how long a mandate runs and how much of it the leading power pays. Both can be amended."
+  text: >-
+    The alliance has troops in the field, and the bills have begun to arrive. The charter says how long a mandate runs and how
+    much of it the leading power pays. Both can be amended.
   stake: "The price of the next deployment"
   answers:
     leader:
       title: "Propose that the leader pays 80 %"
-      act: law
+      icon: law
       costs: {influence: 1}
       works:
         says: *tabled
         do: [propose_amendment: {organisation: alliance, by: me, set: {leader_pays: 0.8}}]
     shorter:
       title: "Propose mandates of 90 days"
-      act: law
+      icon: law
       costs: {influence: 1}
       works:
         says: *tabled
@@ -207,100 +236,116 @@ who-pays:
   leave: *no-motion
 
 six-kinds-of-radio:
-  when: status(me, alliance) == "member" and in_force(alliance) and interoperability(alliance) < 0.7
-  calls: threat
-  calm: true
+  if: status(me, alliance) == "member" and in_force(alliance) and interoperability(alliance) < 0.7
+  meter: threat
+  peacetime: true
   speaker: {office: chief of staff, line: "Last time we spoke to each other by mobile phone."}
   title: "Armies that cannot talk"
-  text: "The allied armies have different radios, maps and habits. Somebody has to pay for practice, or for the common radar. Whoever pays, pays for all."
+  text: >-
+    The allied armies have different radios, maps and habits. Somebody has to pay for practice, or for the common radar. Whoever
+    pays, pays for all.
   stake: "How well your allies fight for you"
   answers:
     exercise:
       title: "Pay for joint staff training"
-      act: arms
+      icon: arms
       costs: {treasury: 1}
       days: 30
       works:
         says: "The allied staffs have trained together, at your expense."
-        when: member(me, alliance)
+        if: member(me, alliance)
         do: [shift: {interoperability: alliance, by: 0.06}, shift: {readiness: me, by: 0.03}]
     radar:
       title: "Pay into the joint air defence"
-      act: money
+      icon: money
       costs: {treasury: 2}
       days: 60
       works:
         says: "Your radars are part of the joint air defence."
-        when: member(me, alliance)
+        if: member(me, alliance)
         do: [shift: {air_defence: alliance, by: 0.08}, shift: {credibility: alliance, by: 0.02}]
   leave: *nothing
 
 say-it-aloud:
   whom: rival
-  when: status(me, alliance) == "member" and threat(me, whom) > 0.35 and not allied(me, whom)
-  calls: threat
+  if: status(me, alliance) == "member" and threat(me, whom) > 0.35 and not allied(me, whom)
+  meter: threat
   speaker: {office: foreign minister, line: "They are all with us, in private."}
   title: "Will they say it aloud?"
-  text: "You fear {whom}, and some of your allies trade with it. You can ask the council for a statement of support. One that names {whom} says more, and is harder to pass."
+  text: >-
+    You fear {whom}, and some of your allies trade with it. You can ask the council for a statement of support. One that names
+    {whom} says more, and is harder to pass.
   stake: "Where your allies stand"
   answers:
     name:
       title: "Table a statement that names it"
-      act: law
+      icon: law
       costs: {influence: 1}
       works:
         says: "Your text is before the council. {whom} resents it."
-        do: [propose: {organisation: alliance, by: me, about: me, names: whom}, shift: {grievance: [whom, me], by: 0.04}, shift: {legitimacy: me, by: 0.02}]
+        do:
+          - propose: {organisation: alliance, by: me, about: me, names: whom}
+          - shift: {grievance: [whom, me], by: 0.04}
+          - shift: {legitimacy: me, by: 0.02}
     mild:
       title: "Table a statement that names nobody"
-      act: law
+      icon: law
       works:
         says: &text "Your text is before the council."
         do: [propose: {organisation: alliance, by: me, about: me}]
   leave: *no-motion
 
 nobody-came:
-  when: member(me, alliance) and not leads(me, alliance) and grievance_with(me, alliance) > 0.15
+  if: member(me, alliance) and not leads(me, alliance) and grievance_with(me, alliance) > 0.15
   past: {refused: true, guests: false}
   rate: 0.25
-  calls: home
+  meter: home
   speaker: {office: minister, line: "People want a name. It need not be yours."}
   title: "Somebody must be to blame"
-  text: "You have asked the alliance for more than it gave, and your people know it. You can blame your allies in public, or swallow it and let the leading power feel that it owes you."
+  text: >-
+    You have asked the alliance for more than it gave, and your people know it. You can blame your allies in public, or swallow it
+    and let the leading power feel that it owes you.
   stake: "Your next appeal"
   answers:
     blame:
       title: "Blame the alliance"
-      act: home
+      icon: home
       works:
         says: "Your people blame the alliance instead of you. Its word is worth less."
-        do: [shift: {legitimacy: me, by: 0.05}, shift: {opinion: [me, alliance], by: -0.1}, shift: {credibility: alliance, by: -0.04}, shift: {affinity: [me, leader], by: -0.06}]
+        do:
+          [shift: {legitimacy: me, by: 0.05}, shift: {opinion: [me, alliance], by: -0.1},
+           shift: {credibility: alliance, by: -0.04}, shift: {affinity: [me, leader], by: -0.06}]
     swallow:
       title: "Thank them for their efforts"
       works:
         says: "The leading power owes you a favour. Your people are not grateful."
-        do: [shift: {debt: [leader, me], by: 0.25}, shift: {grievance_with: [me, alliance], by: -0.08}, shift: {legitimacy: me, by: -0.04}]
+        do:
+          - shift: {debt: [leader, me], by: 0.25}
+          - shift: {grievance_with: [me, alliance], by: -0.08}
+          - shift: {legitimacy: me, by: -0.04}
   leave: *nothing
 
 ally-in-trouble:
   whom: ally_in_crisis
   rate: 0.5
-  calm: true
+  peacetime: true
   speaker: {office: foreign minister, line: "They are counting who calls."}
   title: "{whom} is in trouble"
-  text: "{trouble}: it is on every screen. Whatever the council does, {whom} counts who calls, who sends something, and who has a long weekend."
+  text: >-
+    {trouble}: it is on every screen. Whatever the council does, {whom} counts who calls, who sends something, and who has a long
+    weekend.
   stake: &who-comes "Who comes when you call"
   answers:
     aid:
       title: &send-aid "Send aid of your own"
-      act: aid
+      icon: aid
       order: {kind: pay, option: aid}
       works:
         says: "You have sent aid. {whom} owes you a favour."
         do: [shift: {debt: [whom, me], by: 0.15}]
     words:
       title: "Table a statement of support"
-      act: law
+      icon: law
       costs: {influence: 1}
       works:
         says: *text
@@ -311,8 +356,8 @@ ally-in-trouble:
 
 cool-ally:
   whom: ally
-  when: affinity(me, whom) - grievance(whom, me) < 0.3 and not at_war(me, whom)
-  calm: true
+  if: affinity(me, whom) - grievance(whom, me) < 0.3 and not at_war(me, whom)
+  peacetime: true
   speaker: {office: ambassador, of: whom, line: "We are not angry. We are taking notes."}
   title: "{whom} keeps its distance"
   text: "Three invitations, three regrets. {whom} is your ally on paper only, and it has a vote like everybody else."
@@ -330,12 +375,12 @@ cool-ally:
       fails: {says: "{whom} gave you a state dinner, and nothing else."}
     trade:
       title: &discount "Sell to it at a discount"
-      act: money
+      icon: money
       order: {kind: pay, option: price_discount}
       works: &discounted {says: "You have granted {whom} a discount."}
     word:
       title: &unread "Promise it your vote, unread"
-      act: pledge
+      icon: pledge
       promise: &support {to: whom, give: support, months: 12}
       works:
         says: "{whom} has written down your promise, and underlined it."
@@ -344,12 +389,15 @@ cool-ally:
 
 one-foot-outside:
   whom: ally
-  when: not leads(whom, alliance) and not at_war(me, whom) and (grievance_with(whom, alliance) > 0.3 or opinion(whom, alliance) < 0.35)
+  if: >-
+    not leads(whom, alliance) and not at_war(me, whom) and (grievance_with(whom, alliance) > 0.3 or opinion(whom, alliance) <
+    0.35)
   rate: 0.12
-  calm: true
+  peacetime: true
   speaker: {office: foreign minister, line: "They have asked for a copy of the exit clause."}
   title: "{whom} may leave"
-  text: "{whom} is disappointed with the alliance. If it leaves, there is one army less on your side and one veto less in your way."
+  text: >-
+    {whom} is disappointed with the alliance. If it leaves, there is one army less on your side and one veto less in your way.
   stake: "A member of the alliance"
   answers:
     listen:
@@ -358,11 +406,11 @@ one-foot-outside:
       days: 20
       works:
         says: "You spoke for {whom} among the allies. It is less bitter."
-        when: member(whom, alliance)
+        if: member(whom, alliance)
         do: [shift: {grievance_with: [whom, alliance], by: -0.15}, shift: {debt: [whom, me], by: 0.1}]
     pay:
       title: "Send aid in the alliance's name"
-      act: aid
+      icon: aid
       order: {kind: pay, option: aid}
       works:
         says: "You have sent aid. The alliance is better liked in {whom}."
@@ -376,32 +424,34 @@ one-foot-outside:
 
 the-ally-who-does-not-pay:
   whom: ally
-  when: arrears(whom, alliance) > 0.9 and gdp(me) > gdp(whom) and not at_war(me, whom)
-  calm: true
+  if: arrears(whom, alliance) > 0.9 and gdp(me) > gdp(whom) and not at_war(me, whom)
+  peacetime: true
   speaker: {office: secretary general, line: "Their cheque is in the post. It has been for a year."}
   title: "{whom} does not pay"
-  text: "{whom} owes the alliance about a year of dues or more. You could pay a year for it and be owed a favour, or make an example of it."
+  text: >-
+    {whom} owes the alliance about a year of dues or more. You could pay a year for it and be owed a favour, or make an example of
+    it.
   stake: *a-vote
   answers:
     cover:
       title: "Pay a year of its dues"
-      act: money
+      icon: money
       costs: {treasury: 1}
       works:
         says: "You have paid for {whom}. It owes you a favour."
         do: [shift: {arrears: [whom, alliance], by: -1}, shift: {debt: [whom, me], by: 0.3}]
     press:
       title: &ban "Stop its goods at your border"
-      act: law
+      icon: law
       order: {kind: press, option: trade_ban, value: 0.3}
       works: {says: "You have banned goods from {whom}."}
   leave: *nothing
 
 an-old-favour:
   whom: close_ally
-  when: debt(me, whom) > 0.15 and not at_war(me, whom)
+  if: debt(me, whom) > 0.15 and not at_war(me, whom)
   rate: 0.12
-  calm: true
+  peacetime: true
   speaker: {office: ambassador, of: whom, line: "Between friends one does not count. I have the total."}
   title: "{whom} remembers"
   text: "You owe {whom} a favour, and its ambassador has come to mention it. As long as you owe it, you have less to ask for."
@@ -409,21 +459,21 @@ an-old-favour:
   answers:
     pay:
       title: "Settle it in money"
-      act: money
+      icon: money
       order: {kind: pay, option: aid}
       works:
         says: "You have paid, and owe {whom} less."
         do: [shift: {debt: [me, whom], by: -0.15}]
     word:
       title: *unread
-      act: pledge
+      icon: pledge
       promise: *support
       works:
         says: "You owe {whom} a vote instead of a favour."
         do: [shift: {debt: [me, whom], by: -0.15}]
     deny:
       title: "Remember nothing"
-      act: home
+      icon: home
       works:
         says: "You owe nothing now. {whom} will remember that instead."
         do: [set: {debt: [me, whom], to: 0}, shift: {grievance: [whom, me], by: 0.15}]
@@ -431,19 +481,23 @@ an-old-favour:
 
 the-leaders-war:
   whom: leader
-  when: member(me, alliance) and engaged(whom) > 0.35 and not at_war(me, whom)
+  if: member(me, alliance) and engaged(whom) > 0.35 and not at_war(me, whom)
   rate: 0.12
-  calm: true
+  peacetime: true
   speaker: {office: ambassador, of: whom, line: "We ask for nothing. We notice everything."}
   title: "{whom} is busy"
-  text: "Much of the army of {whom} is tied down in its own war. It has less to spare for you, and more need of friends. Your people want no part in it."
+  text: >-
+    Much of the army of {whom} is tied down in its own war. It has less to spare for you, and more need of friends. Your people
+    want no part in it.
   stake: "Your protector's goodwill"
   again:
-    - text: "The war of {whom} goes on, and its envoy has stopped giving a date for the victory. He asks for a few public words. Your ministers note that he is in no position to insist."
+    - text: >-
+        The war of {whom} goes on, and its envoy has stopped giving a date for the victory. He asks for a few public words. Your
+        ministers note that he is in no position to insist.
   answers:
     back:
       title: "Back it in public"
-      act: pledge
+      icon: pledge
       works:
         says: "{whom} owes you a favour. You are less popular at home."
         do: [shift: {debt: [whom, me], by: 0.25}, shift: {affinity: [me, whom], by: 0.06}, shift: {legitimacy: me, by: -0.04}]
@@ -452,27 +506,32 @@ the-leaders-war:
       costs: {treasury: 1}
       works:
         says: "You depend less on {whom}. It resents the timing."
-        do: [shift: {dependence: [me, whom], by: -0.08, lasting: true}, shift: {grievance: [whom, me], by: 0.08}, shift: {legitimacy: me, by: 0.02}]
+        do:
+          - shift: {dependence: [me, whom], by: -0.08, lasting: true}
+          - shift: {grievance: [whom, me], by: 0.08}
+          - shift: {legitimacy: me, by: 0.02}
   leave: {says: "You call for peace in general."}
 
 the-guests:
-  when: crises(me) == 0
+  if: crises(me) == 0
   after_fight: true
-  calls: home
+  meter: home
   speaker: {office: commander, line: "We can stay. We have unpacked."}
   title: "The guests are still here"
-  text: "The fighting is over, and allied troops are still in your country. If they stay, they will be here for the next crisis. Your people will see them every day."
+  text: >-
+    The fighting is over, and allied troops are still in your country. If they stay, they will be here for the next crisis. Your
+    people will see them every day.
   stake: "Safety or sovereignty"
   answers:
     stay:
       title: "Ask them to stay"
-      act: pledge
+      icon: pledge
       works:
         says: "The allied troops stay until their mandate ends."
         do: [guests: {in: me, do: stay}]
     leave:
       title: "Thank them, and send them home"
-      act: home
+      icon: home
       works:
         says: "The allied troops have been ordered home."
         do: [guests: {in: me, do: leave}, shift: {legitimacy: me, by: 0.02}]

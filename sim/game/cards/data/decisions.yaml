@@ -1,34 +1,36 @@
 # Cards that present an open decision of the engine. They are never dealt.
 
 asked-appeal:
-  calls: threat
+  meter: threat
   speaker: {office: foreign minister, line: "The treaty is on the table. Do we call?"}
   title: "Call the council?"
-  text: "{trouble}. You can ask your allies for help ({alliance}). The more you ask for, the likelier a refusal, and a refusal is public."
+  text: >-
+    {trouble}. You can ask your allies for help ({alliance}). The more you ask for, the likelier a refusal, and a refusal is
+    public.
   stake: "Who comes"
   answers:
     defence:
       title: "Invoke collective defence"
       button: &call "Make the call"
-      act: appeal
+      icon: appeal
       days: 2
       chance: judged
       works: &granted {says: "The council has granted what you asked for."}
       fails: &refused {says: "The council has not granted what you asked for."}
-      order: {kind: appeal, option: collective_defence}
+      order: {kind: appeal, option: defence}
     force:
       title: "Ask for the rapid reaction force"
       button: *call
-      act: appeal
+      icon: appeal
       days: 2
       chance: judged
       works: *granted
       fails: *refused
-      order: {kind: appeal, option: rapid_reaction_force}
+      order: {kind: appeal, option: force}
     troops:
       title: "Ask for peacekeepers"
       button: *call
-      act: appeal
+      icon: appeal
       days: 2
       chance: judged
       works: *granted
@@ -37,7 +39,7 @@ asked-appeal:
     mission:
       title: "Ask for observers"
       button: *call
-      act: appeal
+      icon: appeal
       days: 2
       chance: judged
       works: *granted
@@ -46,12 +48,12 @@ asked-appeal:
     aid:
       title: "Ask for supplies"
       button: *call
-      act: appeal
+      icon: appeal
       days: 2
       chance: judged
       works: *granted
       fails: *refused
-      order: {kind: appeal, option: material_aid}
+      order: {kind: appeal, option: aid}
     words:
       title: "Ask for a statement of support"
       days: 2
@@ -68,7 +70,7 @@ asked-appeal:
       order: {kind: appeal, option: consultation}
     none:
       title: "Ask nobody"
-      act: home
+      icon: home
       works: {says: "You have not appealed."}
       order: {kind: appeal, option: "none"}
   leave: &ministers {says: "Ministers will do as they think best."}
@@ -79,43 +81,47 @@ asked-appeal:
 asked-contribute:
   speaker: {office: secretary general, line: "The council has voted. May I write down a number?"}
   title: "Troops for {whom}"
-  text: "{trouble}. The council has decided to send a force to {whom} and asks for your share. Your soldiers would be missing at home. A refusal will be remembered when you call."
+  text: >-
+    {trouble}. The council has decided to send a force to {whom} and asks for your share. Your soldiers would be missing at home.
+    A refusal will be remembered when you call.
   stake: "Who comes when you call"
   answers:
     send:
       title: "Send what is asked"
       button: &send "Send them"
-      act: arms
+      icon: arms
       works: {says: "You have pledged your full contingent."}
       order: {kind: contribute, option: "yes"}
     token:
       title: "Send a quarter of it"
       button: *send
-      act: arms
+      icon: arms
       works: {says: "You have pledged a quarter of your contingent."}
       order: {kind: contribute, option: "yes", value: 0.25}
     keep:
       title: "Keep them at home"
-      act: home
+      icon: home
       works: {says: "Your soldiers stay at home."}
       order: {kind: contribute, option: "no"}
   leave: *ministers
 
 asked-consent:
-  calls: threat
+  meter: threat
   speaker: {office: secretary general, line: "We are at the door. It would be your door."}
   title: "May they come in?"
-  text: "{trouble}. Foreign troops are on offer ({alliance}), but they cannot enter without your consent. They could stop the fighting. They would also be on your land."
+  text: >-
+    {trouble}. Foreign troops are on offer ({alliance}), but they cannot enter without your consent. They could stop the fighting.
+    They would also be on your land.
   stake: &land "Who stands on your land"
   answers: &consent
     "yes":
       title: "Give your consent"
-      act: pledge
+      icon: pledge
       works: {says: "You have given your consent."}
       order: {kind: consent, option: "yes"}
     "no":
       title: "Not on your land"
-      act: law
+      icon: law
       works: {says: "You have refused."}
       order: {kind: consent, option: "no"}
   leave: *ministers
@@ -123,7 +129,9 @@ asked-consent:
 asked-consent-base:
   speaker: {office: envoy, line: "One runway. You would hardly hear it."}
   title: "A request for a base"
-  text: "You are asked to allow a foreign base on your land: {base}. It would tie you to its holder. Where the charter says so, your allies vote on it too."
+  text: >-
+    You are asked to allow a foreign base on your land: {base}. It would tie you to its holder. Where the charter says so, your
+    allies vote on it too.
   stake: *land
   answers: *consent
   leave: *ministers
@@ -137,20 +145,20 @@ asked-renew:
     sign:
       title: "Sign for another term"
       button: &sign "Sign"
-      act: pledge
+      icon: pledge
       works: {says: "You have signed for another term."}
       order: {kind: renew, option: "yes"}
     pocket:
       title: "Keep your pen in your pocket"
       button: "Put the pen away"
-      act: home
+      icon: home
       works: {says: "You have not signed."}
       order: {kind: renew, option: "no"}
     aloud:
       title: "Leave aloud, and say who is to blame"
       button: "Call the newspapers"
-      act: home
-      when: not leads(me, alliance) and opinion(me, alliance) < 0.55
+      icon: home
+      if: not leads(me, alliance) and opinion(me, alliance) < 0.55
       works:
         says: "You have not signed, and have blamed the leading power. At home they clap."
         do: [shift: {legitimacy: me, by: 0.06}, shift: {affinity: [me, leader], by: -0.18}]
@@ -160,27 +168,31 @@ asked-renew:
 asked-sign:
   speaker: {office: foreign minister, line: "The pens are laid out. One of them is yours."}
   title: "A new treaty"
-  text: "A founding treaty is open for your signature: {alliance}. Members can ask each other for help, and will be asked. It binds you once it is ratified."
+  text: >-
+    A founding treaty is open for your signature: {alliance}. Members can ask each other for help, and will be asked. It binds you
+    once it is ratified.
   stake: "A seat among the founders"
   answers:
     "yes":
       title: "Sign the treaty"
       button: *sign
-      act: pledge
+      icon: pledge
       works: {says: "You have signed."}
       order: {kind: sign, option: "yes"}
     "no":
       title: "Stay out"
-      act: home
+      icon: home
       works: {says: "You have not signed."}
       order: {kind: sign, option: "no"}
   leave: *ministers
 
 asked-escalate:
-  calls: threat
+  meter: threat
   speaker: {office: chief of staff, line: "They hit us at four. It is five. Well?"}
   title: "They have fired again"
-  text: "The guns on the other side have found the range. Yours have it too. Whatever you do now, both sides will later say that the other began it."
+  text: >-
+    The guns on the other side have found the range. Yours have it too. Whatever you do now, both sides will later say that the
+    other began it.
   stake: "A clash, or a war"
   answers:
     cool:
@@ -190,19 +202,19 @@ asked-escalate:
       order: {kind: escalate, option: stand_down}
     hold:
       title: "Stay where you are"
-      act: law
+      icon: law
       works: {says: "You have ordered your troops to hold."}
       order: {kind: escalate, option: hold}
     hit:
       title: "Hit back harder"
       button: "Give the order"
-      act: arms
+      icon: arms
       works: {says: "You have ordered your troops to hit back."}
       order: {kind: escalate, option: escalate}
   leave: *ministers
 
 asked-escalate-reaction:
-  calls: threat
+  meter: threat
   speaker: {office: chief of staff, line: "Their council has spoken. My columns are waiting."}
   title: "Their allies have answered"
   text: "{whom} asked for troops against you and has its answer. {relief} Your army needs its orders today."
@@ -216,13 +228,13 @@ asked-escalate-reaction:
     hold:
       title: "Hold"
       button: *order
-      act: law
+      icon: law
       works: {says: "You have ordered your troops to keep to the plan."}
       order: {kind: escalate, option: hold}
     press:
       title: "Press on"
       button: *order
-      act: arms
+      icon: arms
       works: {says: "You have ordered your troops to press on."}
       order: {kind: escalate, option: escalate}
   leave: *ministers
@@ -236,12 +248,12 @@ asked-membership:
     apply:
       title: "Apply"
       button: "Send the letter"
-      act: pledge
+      icon: pledge
       works: {says: "You have applied."}
       order: {kind: membership, option: apply}
     stay:
       title: "Stay as you are"
-      act: law
+      icon: law
       works: {says: "You have declined, with thanks."}
       order: {kind: membership, option: stay}
   leave: *ministers
@@ -255,7 +267,7 @@ asked-deal:
     "yes":
       title: "Accept the offer"
       button: "Shake hands"
-      act: pledge
+      icon: pledge
       works: {says: "You have accepted."}
       order: {kind: deal, option: "yes"}
     "no":
@@ -272,13 +284,13 @@ asked-keep:
   answers:
     keep:
       title: "Keep it"
-      act: pledge
+      icon: pledge
       works: {says: "You have kept your word."}
       order: {kind: keep, option: "yes"}
     break:
       title: "Break it"
       button: "Break your word"
-      act: home
+      icon: home
       works: {says: "You have broken your word. Every member will hear of it."}
       order: {kind: keep, option: "no"}
   leave: *ministers

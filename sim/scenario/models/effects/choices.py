@@ -25,7 +25,7 @@ class OptionEntry(Strict):
         description="the decision as a past-tense clause for the article, to follow a date; may use {state} and {leader}",
     )
     text: Text | None = Field(None, description="description shown to the player")
-    condition: str | None = Field(None, description="condition for the option to be available")
+    condition: str | None = Field(None, alias="if", description="condition for the option to be available")
     weight: str | float = Field(1.0, description="number or expression: relative weight with which a computer player chooses it")
     do: list[PlainEffect] = Field(default_factory=list, description="effects of choosing it")
 
@@ -70,10 +70,10 @@ class Choice(EffectBody):
         options, forced = [], self.options.get(encoder.lookup.scenario.choices.get(str(base[1]), "") if base[1:] else "")
         for name, option in self.options.items():
             inside = (*base, "options", name)
-            condition = encoder.expression(option.condition, (*inside, "condition"), (A_TRUTH,))
+            condition = encoder.expression(option.condition, (*inside, "if"), (A_TRUTH,))
             if forced is not None and option is not forced and not encoder.lookup.missteps:
                 others = f"not ({forced.condition or 'true'}) and ({option.condition or 'true'})"
-                condition = encoder.expression(others, (*inside, "condition"), (A_TRUTH,))
+                condition = encoder.expression(others, (*inside, "if"), (A_TRUTH,))
             if isinstance(option.weight, str):
                 weight = encoder.expression(option.weight, (*inside, "weight"), (A_NUMBER,))
             else:

@@ -10,6 +10,7 @@ from sim.scenario.models.crises import CrisisEffect, Outcome
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.wording import Reader, amount_of, of_event, of_organisation
 from sim.scenario.models.encoder import Instruction
+from sim.scenario.models.rungs import TroopRung
 from sim.script import opcodes
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
@@ -230,7 +231,7 @@ class AskMandate(EffectBody):
     crisis: Identifier = Field(description="the event that opened the crisis")
     of: Identifier = Field(description="the arbiter")
     organisation: Identifier = Field(description="the organisation that would act under the mandate")
-    instrument: Literal["peacekeepers", "rapid_reaction_force", "collective_defence"] = "peacekeepers"
+    instrument: TroopRung = Field("peacekeepers", alias="measure")
 
     def encode(self, encoder: Encoder) -> None:
         """Emit one row."""

@@ -7,10 +7,11 @@ from pydantic import Field, model_validator
 
 from sim.scenario.models.charter_clauses import clauses_of
 from sim.scenario.models.charters import FIRST_AGAINST, MEASURES, Charter, Measure, amended
-from sim.scenario.models.common import Identifier, Instrument, Positive, Share, Text
+from sim.scenario.models.common import Identifier, Positive, Share, Text
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.wording import Reader, of_organisation, of_seat
 from sim.scenario.models.encoder import Instruction
+from sim.scenario.models.rungs import Rung, StandingForce
 from sim.script import opcodes
 from sim.vocab import kinds
 from sim.world.law import CLAUSE, NUMBER
@@ -133,7 +134,7 @@ class Propose(EffectBody):
     organisation: Identifier
     by: Identifier = Field(description="the member that proposes it")
     matter: Literal["statement", "aid", "use_of_force"] = "statement"
-    instrument: Instrument | None = Field(None, description="rung of the ladder; `statement` for a statement")
+    instrument: Rung | None = Field(None, description="rung of the ladder; `statement` for a statement")
     measure: Measure | None = Field(
         None,
         description=(
@@ -259,11 +260,11 @@ class Force(EffectBody):
     """Creates a collective force, which makes its rung of the ladder available."""
 
     key = "force"
-    example = "force: {organisation: CSTO, kind: rapid_reaction_force, signed_by: [ARM], case_by_case: [UZB]}"
+    example = "force: {organisation: CSTO, kind: force, signed_by: [ARM], case_by_case: [UZB]}"
     op = opcodes.FORCE
     brings = (kinds.E_FORCE_CREATED,)
     organisation: Identifier
-    kind: Literal["peacekeepers", "rapid_reaction_force"]
+    kind: StandingForce
     signed_by: list[Identifier] = Field(
         default_factory=list, description="members that contribute to the rapid reaction force by treaty"
     )

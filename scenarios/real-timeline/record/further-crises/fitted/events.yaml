@@ -66,7 +66,9 @@ events:
         horadiz: {kind: town, at: [47.03, 39.45], status: contested}
         zangilan: {kind: town, at: [46.65, 39.08], status: held}
         beylagan: {kind: town, at: [47.62, 39.77], status: held}
-    source: "background: a truce broke on 21 October; tens of thousands fled to Iran; Yerevan said that only Karabakh forces fought. Baku had signed on 24 September"
+    source: >-
+      background: a truce broke on 21 October; tens of thousands fled to Iran; Yerevan said that only Karabakh forces fought. Baku
+      had signed on 24 September
 
   ganja_1994:
     title: {en: "Special police and men of the prime minister move against Aliyev"}
@@ -81,8 +83,9 @@ events:
         ganja: {kind: city, at: [46.36, 40.68], status: held}
         ganja-airport: {kind: airport, at: [46.32, 40.74], status: held}
         baku-police-base: {kind: barracks, at: [49.93, 40.41], status: contested}
-    source: "background: the prosecutor general was seized on 2 October, buildings at Ganja on the 4th; Aliyev called it a coup and hinted at Moscow. Status is that
-      for the plotters"
+    source: >-
+      background: the prosecutor general was seized on 2 October, buildings at Ganja on the 4th; Aliyev called it a coup and
+      hinted at Moscow. Status is that for the plotters
 
   baku_1995:
     title: {en: "Mutiny of the special police in Azerbaijan"}
@@ -99,7 +102,9 @@ events:
         qazax: {kind: town, at: [45.37, 41.09], status: contested}
         police-base: {kind: barracks, at: [49.93, 40.41], status: lost}
         baku: {kind: government_quarter, at: [49.83, 40.37], status: held}
-    source: "Los Angeles Times, 18 March 1995: about 700 mutinous police. A mutiny against a government that stayed in its seat, so coded like wagner_2023"
+    source: >-
+      Los Angeles Times, 18 March 1995: about 700 mutinous police. A mutiny against a government that stayed in its seat, so coded
+      like wagner_2023
 
   kizlyar_1996:
     title: {en: "Chechen raid on Kizlyar in Dagestan"}
@@ -116,13 +121,25 @@ events:
       places:
         kizlyar: {kind: town, at: [46.71, 43.85], status: contested}
         pervomayskoye: {kind: villages, at: [46.35, 43.42], status: contested}
-    source: "background: airfield attacked, some 2,000 hostages in the hospital; the column was stopped at Pervomayskoye on the next day"
+    source: >-
+      background: airfield attacked, some 2,000 hostages in the hospital; the column was stopped at Pervomayskoye on the next day
 
   yerevan_1996:
     title: {en: "A crowd storms parliament after the election in Armenia"}
     at: 1996-09-23
-    crisis: {kind: unrest, target: ARM, intensity: 0.3, external: 0.0, clarity: 0.55, men: 50000, troops: crowd, fire: 0.02, united: true}
-    source: "background: rallies for the joint candidate Manukyan from 23 September, by counts of 40,000 to over 100,000; the speaker beaten on the 25th"
+    crisis:
+      kind: unrest
+      target: ARM
+      intensity: 0.3
+      external: 0.0
+      clarity: 0.55
+      men: 50000
+      troops: crowd
+      fire: 0.02
+      united: true
+    source: >-
+      background: rallies for the joint candidate Manukyan from 23 September, by counts of 40,000 to over 100,000; the speaker
+      beaten on the 25th
 
   senaki_1998:
     title: {en: "Soldiers from Senaki march on Kutaisi"}
@@ -151,7 +168,9 @@ events:
     title: {en: "Blocks of flats are blown up in Russia"}
     at: 1999-09-09
     crisis: {kind: terror, target: RUS, intensity: 0.5, external: 0.35, clarity: 0.45}
-    source: "background: some 90 dead in Moscow on 9 September and some 120 on the 13th, after some 60 at Buynaksk on the 4th; nobody owned to it"
+    source: >-
+      background: some 90 dead in Moscow on 9 September and some 120 on the 13th, after some 60 at Buynaksk on the 4th; nobody
+      owned to it
 
   batken_2000:
     title: {en: "Second raid of the Islamic Movement of Uzbekistan on Batken"}
@@ -206,13 +225,26 @@ events:
         jalal-abad: {kind: city, at: [73.0, 40.93], status: lost}
         osh: {kind: city, at: [72.8, 40.53], status: contested}
         white-house: {kind: government_quarter, at: [74.6, 42.88], status: held}
-    source: "agency report of 22 March 2005 (girodivite.it): police headquarters burnt at Jalal-Abad, 15,000 in the street, police fled at Osh, nobody killed"
+    source: >-
+      agency report of 22 March 2005 (girodivite.it): police headquarters burnt at Jalal-Abad, 15,000 in the street, police fled
+      at Osh, nobody killed
 
   bishkek_2006:
     title: {en: "The opposition camps in Bishkek for a new constitution or the resignation of Bakiyev"}
     at: 2006-11-02
-    crisis: {kind: unrest, target: KGZ, intensity: 0.25, external: 0.0, clarity: 0.7, men: 15000, troops: crowd, fire: 0.01, united: true, modest: true}
-    source: "registan.net, 6 November 2006: about 10,000 on that day; some 15,000 on the first (background); reform was the first demand"
+    crisis:
+      kind: unrest
+      target: KGZ
+      intensity: 0.25
+      external: 0.0
+      clarity: 0.7
+      men: 15000
+      troops: crowd
+      fire: 0.01
+      united: true
+      modest: true
+    source: >-
+      registan.net, 6 November 2006: about 10,000 on that day; some 15,000 on the first (background); reform was the first demand
 
   minsk_metro_2011:
     title: {en: "A bomb in the metro of Minsk"}
@@ -253,7 +285,8 @@ events:
       places:
         agdam-line: {kind: villages, at: [46.95, 40.05], status: contested}
         martakert-line: {kind: villages, at: [46.9, 40.25], status: held}
-    source: "background, confidence high: about twenty soldiers dead in the first days, most of them Azerbaijani; each blamed the other"
+    source: >-
+      background, confidence high: about twenty soldiers dead in the first days, most of them Azerbaijani; each blamed the other
 
   grozny_2014:
     title: {en: "Gunmen of the Caucasus Emirate fight in the centre of Grozny"}
@@ -287,7 +320,9 @@ events:
         vahdat: {kind: town, at: [69.02, 38.56], status: contested}
         romit: {kind: valley, at: [69.33, 38.73], status: lost}
         dushanbe: {kind: capital, at: [68.78, 38.56], status: held}
-    source: "blogs.blouinnews.com, 2015-09-14: 17 dead on the first day, an arms store raided, flight to the Romit gorge; men by background"
+    source: >-
+      blogs.blouinnews.com, 2015-09-14: 17 dead on the first day, an arms store raided, flight to the Romit gorge; men by
+      background
 
   su24_2015:
     title: {en: "Turkey shoots down a Russian bomber on the border of Syria"}
@@ -341,7 +376,8 @@ events:
       places:
         erebuni-police: {kind: barracks, at: [44.52, 40.15], status: lost}
         government-quarter: {kind: government_quarter, at: [44.51, 40.19], status: held}
-    source: "background, confidence high: a colonel killed, hostages taken, the resignation of the president demanded; crowds in support"
+    source: >-
+      background, confidence high: a colonel killed, hostages taken, the resignation of the president demanded; crowds in support
 
   yerevan_protests_2018:
     title: {en: "Crowds block Yerevan against Serzh Sargsyan"}
@@ -356,7 +392,9 @@ events:
       men: 15000
       troops: crowd
       fire: 0.01
-    source: "background, confidence high: thousands at first, some tens of thousands by 17 April; called by one small party; stun grenades, nobody dead"
+    source: >-
+      background, confidence high: thousands at first, some tens of thousands by 17 April; called by one small party; stun
+      grenades, nobody dead
 
   korday_2020:
     title: {en: "Crowds burn Dungan villages in the Korday district of Kazakhstan"}
@@ -373,7 +411,9 @@ events:
       places:
         masanchi: {kind: villages, at: [75.3, 42.93], status: contested}
         sortobe: {kind: villages, at: [75.27, 42.86], status: contested}
-    source: "background, confidence high: about a thousand rioters, eight dead by the first count and eleven later; thousands fled to Kyrgyzstan"
+    source: >-
+      background, confidence high: about a thousand rioters, eight dead by the first count and eleven later; thousands fled to
+      Kyrgyzstan
 
   belarus_protests_2020:
     title: {en: "Mass protests against the election result in Belarus"}
@@ -389,7 +429,9 @@ events:
       troops: crowd
       fire: 0.02
       united: true
-    source: "tass.com/world/1190077; crowds of the first week, three campaigns joined, strikes and a foreign hand claimed by the president by background"
+    source: >-
+      tass.com/world/1190077; crowds of the first week, three campaigns joined, strikes and a foreign hand claimed by the
+      president by background
 
   yerevan_riots_2020:
     title: {en: "Crowds storm parliament in Yerevan after the ceasefire"}
@@ -405,7 +447,9 @@ events:
       troops: crowd
       fire: 0.01
       united: true
-    source: "background, confidence high: government house and parliament overrun for a night, the speaker beaten; seventeen parties demand resignation"
+    source: >-
+      background, confidence high: government house and parliament overrun for a night, the speaker beaten; seventeen parties
+      demand resignation
 
   syunik_november_2021:
     title: {en: "Battle on the eastern border of Armenia"}
@@ -422,7 +466,9 @@ events:
       places:
         ishkhanasar: {kind: villages, at: [46.2, 39.62], status: contested}
         sisian: {kind: town, at: [46.03, 39.52], status: held}
-    source: "english.pravda.ru, 2021-11-16: artillery and armour, twelve Armenians taken prisoner; 13 or more dead and two posts lost by background"
+    source: >-
+      english.pravda.ru, 2021-11-16: artillery and armour, twelve Armenians taken prisoner; 13 or more dead and two posts lost by
+      background
 
   badakhshan_2022:
     title: {en: "Protests and fighting in Khorog and Rushan in Tajikistan"}
@@ -440,8 +486,9 @@ events:
       places:
         khorog: {kind: town, at: [71.55, 37.49], status: contested}
         rushan: {kind: road, at: [71.56, 37.94], status: contested}
-    source: "background, confidence medium: they asked for a governor to go and a killing to be looked into; nine dead by the first official count, 25 to 40 by
-      others"
+    source: >-
+      background, confidence medium: they asked for a governor to go and a killing to be looked into; nine dead by the first
+      official count, 25 to 40 by others
 
   belgorod_shelling_2023:
     title: {en: "Rockets from Ukraine hit the centre of Belgorod"}
@@ -470,4 +517,5 @@ events:
       external: 0.6
       clarity: 0.65
       men: 4
-    source: "background, confidence high: over 130 dead by the second day; the Islamic State claimed it, Moscow pointed to Ukraine"
+    source: >-
+      background, confidence high: over 130 dead by the second day; the Islamic State claimed it, Moscow pointed to Ukraine

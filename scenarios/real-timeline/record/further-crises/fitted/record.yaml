@@ -1,4 +1,5 @@
-# What was asked and done in the crises of events.yaml; coded as ../../decisions.yaml. `criterion`: the part of the rule in ../lists.md that admits one.
+# What was asked and done in the crises of events.yaml; coded as ../../decisions.yaml. `criterion`: the part of the rule in
+# ../lists.md that admits one.
 records:
 - id: prigorodny_1992
   date: '1992-10-31'
@@ -19,7 +20,10 @@ records:
   title: "Armenian forces attack Horadiz and Zangilan in Azerbaijan"
   target: AZE
   requested_by: AZE
-  decision: {outcome: none, date: null, text: "Aliyev put the attack before the CIS summit of 1993-12-24, citing the treaty; no decision found."}
+  decision:
+    outcome: none
+    date: null
+    text: "Aliyev put the attack before the CIS summit of 1993-12-24, citing the treaty; no decision found."
   ended: territory_lost
   sources:
   - "https://lib.aliyev-heritage.org/print.php?lang=en&page=4095409 (statement at Ashgabat, two months after the fighting)"
@@ -57,7 +61,10 @@ records:
   title: "Chechen raid on Kizlyar in Dagestan"
   target: RUS
   requested_by: null
-  decision: {outcome: none, date: null, text: "The CIS summit of 1996-01-19 agreed in principle to fight terrorism together; no act on the raid itself found."}
+  decision:
+    outcome: none
+    date: null
+    text: "The CIS summit of 1996-01-19 agreed in principle to fight terrorism together; no act on the raid itself found."
   sources:
   - "https://jamestown.org/program/chechen-crisis-turns-cis-summit-into-ceremonial-affair/"
   - "background, confidence high: village stormed, but the leader broke out with hostages, so the end is left open"
@@ -104,8 +111,10 @@ records:
   title: "Blocks of flats are blown up in Russia"
   target: RUS
   requested_by: RUS
-  decision: {outcome: statement, date: "1999-10-01", text: "CIS ministers condemned terrorism at the urging of Russia; the same meetings as for the raid on
-    Dagestan."}
+  decision:
+    outcome: statement
+    date: "1999-10-01"
+    text: "CIS ministers condemned terrorism at the urging of Russia; the same meetings as for the raid on Dagestan."
   sources:
   - "https://jamestown.org/program/cis-ministers-discuss-cooperation-against-terrorism/"
   - "background, confidence medium: some 300 dead; the communiques were general, so none is arguable"
@@ -117,8 +126,11 @@ records:
   title: "Second raid of the Islamic Movement of Uzbekistan on Batken"
   target: KGZ
   requested_by: null
-  decision: {outcome: statement, date: "2000-10-11", text: "The Bishkek summit promised help against armed attacks by terrorists. Arms were sought from Russia and
-    given bilaterally."}
+  decision:
+    outcome: statement
+    date: "2000-10-11"
+    text: >-
+      The Bishkek summit promised help against armed attacks by terrorists. Arms were sought from Russia and given bilaterally.
   ended: held
   sources:
   - "http://en.special.kremlin.ru/events/president/news/39438 (declaration)"
@@ -144,8 +156,11 @@ records:
   title: "Protesters take the south of Kyrgyzstan after a disputed election"
   target: KGZ
   requested_by: null
-  decision: {outcome: statement, date: "2005-03", text: "The Secretary General offered consultations, which Akayev declined, and spoke of it in public afterwards; no
-    organ decided."}
+  decision:
+    outcome: statement
+    date: "2005-03"
+    text: >-
+      The Secretary General offered consultations, which Akayev declined, and spoke of it in public afterwards; no organ decided.
   ended: government_fallen
   sources:
   - "https://freerepublic.com/focus/f-news/1374021/posts (RIA Novosti, 2005-03-29)"
@@ -171,7 +186,10 @@ records:
   title: "A bomb in the metro of Minsk"
   target: BLR
   requested_by: null
-  decision: {outcome: statement, date: "2011-04-12", text: "An emergency session of the Permanent Council heard the envoy of Belarus and condemned the attack."}
+  decision:
+    outcome: statement
+    date: "2011-04-12"
+    text: "An emergency session of the Permanent Council heard the envoy of Belarus and condemned the attack."
   sources:
   - "https://telegraf.by/arhiv/csto_secretary_general_urges_to_consolidate_efforts_to_combat_terrorism/"
   - "https://m.21.by/society/2011/04/13/285124.html (who called the session is not said)"
@@ -194,8 +212,9 @@ records:
   - https://sputniknews.com/voiceofrussia/2012_11_20/Russian-contingent-in-Tajikistan-to-remain-neutral/
   - background
   confidence: medium
-  notes: "Lukashenko spoke on 31 July of an appeal of the Tajik president; no request to the organisation is documented. Truce, arms handed in and troops withdrawn
-    by background."
+  notes: >-
+    Lukashenko spoke on 31 July of an appeal of the Tajik president; no request to the organisation is documented. Truce, arms
+    handed in and troops withdrawn by background.
 - id: karabakh_august_2014
   date: '2014-07-31'
   end_date: '2014-08-10'
@@ -243,9 +262,11 @@ records:
   decision:
     outcome: none
     date: null
-    text: "The regular summit met in Dushanbe on 15 September; no act on the mutiny was found. The Secretary General played it down."
+    text: >-
+      The regular summit met in Dushanbe on 15 September; no act on the mutiny was found. The Secretary General played it down.
   sources:
-  - https://asiaplus.news/en/news/tajikistan/security/20150921/armed-clashes-tajikistan-entail-no-destabilization-country-says-csto-chief
+  - >-
+    https://asiaplus.news/en/news/tajikistan/security/20150921/armed-clashes-tajikistan-entail-no-destabilization-country-says-csto-chief
   - https://asiatimes.com/2015/09/russia-led-csto-pledges-to-counter-external-internal-challenges/
   confidence: medium
   notes: "Putin promised support in his own name."
@@ -261,7 +282,9 @@ records:
   decision:
     outcome: statement
     date: "2015-11-25"
-    text: "The Permanent Council met at the call of Russia and spoke of a grave breach of law; the summit of 21 December voiced solidarity."
+    text: >-
+      The Permanent Council met at the call of Russia and spoke of a grave breach of law; the summit of 21 December voiced
+      solidarity.
   sources:
   - https://www.belvpo.com/61187.html/
   - https://grozny.tv/news/politics/9562
@@ -353,7 +376,8 @@ records:
     text: "Secretariat and Secretary General said that no request had come and that Belarus would cope by itself."
   sources:
   - https://tass.com/world/1190077
-  - https://www.sb.by/articles/zas-odkb-ne-vmeshivaetsya-v-situatsiyu-v-belarusi-no-gotova-v-sluchae-neobkhodimosti-okazat-pomoshch.html
+  - >-
+    https://www.sb.by/articles/zas-odkb-ne-vmeshivaetsya-v-situatsiyu-v-belarusi-no-gotova-v-sluchae-neobkhodimosti-okazat-pomoshch.html
   confidence: high
   notes: "Lukashenko turned to Putin, naming the treaty; Russia readied a police reserve on its own (background)."
 - id: yerevan_riots_2020
@@ -390,8 +414,9 @@ records:
   - https://english.pravda.ru/news/hotspots/149633-armenia_azerbaijan/
   - https://www.7or.am/ru/news/view/227700/
   confidence: medium
-  notes: "Armenia appealed to Russia under the treaty of 1997; some papers called it an appeal to the organisation. The day is the end_date of syunik_2021, so it is
-    not fully new."
+  notes: >-
+    Armenia appealed to Russia under the treaty of 1997; some papers called it an appeal to the organisation. The day is the
+    end_date of syunik_2021, so it is not fully new.
 - id: badakhshan_2022
   date: '2022-05-16'
   end_date: '2022-06-18'
@@ -438,6 +463,7 @@ records:
     date: null
     text: "The Secretary General and the council of the Parliamentary Assembly condemned it within days."
   sources:
-  - https://eng.belta.by/society/view/csto-secretary-general-praises-belarus-assistance-following-attack-on-crocus-city-hall-157023-2024/
+  - >-
+    https://eng.belta.by/society/view/csto-secretary-general-praises-belarus-assistance-following-attack-on-crocus-city-hall-157023-2024/
   - https://eng.belta.by/society/view/csto-states-stand-for-consolidation-of-efforts-against-terrorism-157048-2024/
   confidence: high

@@ -48,8 +48,20 @@ events:
   moscow_1993_crisis:
     title: {en: "Supporters of the dissolved parliament rise in Moscow"}
     at: 1993-10-03
-    crisis: {kind: unrest, target: RUS, aim: power, intensity: 0.55, external: 0.0, clarity: 0.6, men: 15000, troops: crowd, united: true, minority: true}
-    source: "background: cordon broken, city hall stormed, dozens dead at the television centre; parliament had been dissolved on 21 September"
+    crisis:
+      kind: unrest
+      target: RUS
+      aim: power
+      intensity: 0.55
+      external: 0.0
+      clarity: 0.6
+      men: 15000
+      troops: crowd
+      united: true
+      minority: true
+    source: >-
+      background: cordon broken, city hall stormed, dozens dead at the television centre; parliament had been dissolved on 21
+      September
 
   terter_1994:
     title: {en: "Armenian offensive towards Terter in Azerbaijan"}
@@ -66,7 +78,9 @@ events:
         agdam-villages: {kind: villages, at: [47.0, 40.15], status: contested}
         terter: {kind: town, at: [46.93, 40.34], status: held}
         barda: {kind: town, at: [47.13, 40.38], status: held}
-    source: "lib.aliyevheritage.org/en/8437237.html: attacks since 10 April towards Terter, Goranboy and Agdam; each side blamed the other (background)"
+    source: >-
+      lib.aliyevheritage.org/en/8437237.html: attacks since 10 April towards Terter, Goranboy and Agdam; each side blamed the
+      other (background)
 
   chechnya_1994_crisis:
     title: {en: "War with the separatists of Chechnya"}
@@ -119,7 +133,9 @@ events:
         kurgan-tyube: {kind: city, at: [68.78, 37.84], status: lost}
         tursunzade: {kind: town, at: [68.23, 38.51], status: lost}
         dushanbe: {kind: capital, at: [68.78, 38.56], status: held}
-    source: "background: Khudoiberdiyev and Boimatov demand the dismissal of ministers and profess loyalty to the president; an Uzbek hand suspected"
+    source: >-
+      background: Khudoiberdiyev and Boimatov demand the dismissal of ministers and profess loyalty to the president; an Uzbek
+      hand suspected
 
   tajik_mutiny_1997:
     title: {en: "Commanders of the government fight the presidential guard in Tajikistan"}
@@ -137,7 +153,9 @@ events:
         fakhrabad: {kind: pass, at: [68.68, 38.30], status: contested}
         tursunzade: {kind: town, at: [68.23, 38.51], status: contested}
         dushanbe: {kind: capital, at: [68.78, 38.56], status: held}
-    source: "background: fighting in the north of Dushanbe, and the brigade of Khudoiberdiyev on the road from the south, six weeks after the peace accord"
+    source: >-
+      background: fighting in the north of Dushanbe, and the brigade of Khudoiberdiyev on the road from the south, six weeks after
+      the peace accord
 
   khujand_1998_crisis:
     title: {en: "Rebels of Khudoiberdiyev seize Khujand"}
@@ -155,7 +173,9 @@ events:
         chkalovsk: {kind: airport, at: [69.69, 40.22], status: contested}
         ayni: {kind: pass, at: [68.54, 39.39], status: contested}
         dushanbe: {kind: capital, at: [68.78, 38.56], status: held}
-    source: "Jamestown Monitor 4/205: rebels from Uzbekistan hold the second city and demand a share of the government; Tashkent denied any part"
+    source: >-
+      Jamestown Monitor 4/205: rebels from Uzbekistan hold the second city and demand a share of the government; Tashkent denied
+      any part
 
   dagestan_1999:
     title: {en: "Islamist fighters from Chechnya invade Dagestan"}
@@ -172,7 +192,9 @@ events:
         ansalta: {kind: villages, at: [46.12, 42.69], status: lost}
         botlikh: {kind: town, at: [46.22, 42.67], status: held}
         agvali: {kind: villages, at: [46.12, 42.54], status: contested}
-    source: "background: villages of the Botlikh district taken and an Islamic state proclaimed; Moscow spoke of foreign money and fighters"
+    source: >-
+      background: villages of the Botlikh district taken and an Islamic state proclaimed; Moscow spoke of foreign money and
+      fighters
 
   yerevan_1999_crisis:
     title: {en: "Gunmen kill the prime minister and the speaker in the Armenian parliament"}
@@ -215,13 +237,17 @@ events:
       places:
         nalchik: {kind: city, at: [43.61, 43.49], status: contested}
         nalchik-airport: {kind: airport, at: [43.64, 43.51], status: held}
-    source: "rferl.org/a/1062095.html, 13 October 2005: some 60 dead on the first day; 100 to 300 attackers by the first reports (background)"
+    source: >-
+      rferl.org/a/1062095.html, 13 October 2005: some 60 dead on the first day; 100 to 300 attackers by the first reports
+      (background)
 
   yerevan_2008:
     title: {en: "Protests after the election in Armenia turn into street fighting"}
     at: 2008-03-01
     crisis: {kind: unrest, target: ARM, intensity: 0.35, external: 0.05, clarity: 0.5, men: 15000, troops: crowd, united: true}
-    source: "Wikinews and Reuters, 2 March 2008: 5,000 to 15,000 in the street, eight dead, state of emergency; peaceful rallies since 20 February"
+    source: >-
+      Wikinews and Reuters, 2 March 2008: 5,000 to 15,000 in the street, eight dead, state of emergency; peaceful rallies since 20
+      February
 
   zhanaozen_2011:
     title: {en: "Police fire on striking oil workers at Zhanaozen"}
@@ -286,7 +312,8 @@ events:
       places:
         tavush-posts: {kind: villages, at: [45.5, 40.9], status: contested}
         martakert-line: {kind: villages, at: [46.9, 40.25], status: held}
-    source: "azatutyun.am/a/26831861.html; a dozen dead in the month and the first day of the worst week by background, confidence low"
+    source: >-
+      azatutyun.am/a/26831861.html; a dozen dead in the month and the first day of the worst week by background, confidence low
 
   sinai_airliner_2015:
     title: {en: "A Russian airliner is brought down over Sinai"}
@@ -317,7 +344,9 @@ events:
       places:
         martakert-line: {kind: villages, at: [46.9, 40.25], status: contested}
         hadrut-line: {kind: villages, at: [47.25, 39.5], status: held}
-    source: "azatutyun.am/amp/27453365.html: at least a dozen dead, tanks used for the first time since 1994; the day by background, confidence low"
+    source: >-
+      azatutyun.am/amp/27453365.html: at least a dozen dead, tanks used for the first time since 1994; the day by background,
+      confidence low
 
   aktobe_2016:
     title: {en: "Islamist gunmen storm gun shops and a barracks in Aktobe"}
@@ -366,7 +395,9 @@ events:
       men: 20
       places:
         ishkobod: {kind: barracks, at: [68.2, 38.35], status: contested}
-    source: "akipress.com, 2019-11-06: twenty attackers, 17 dead; the government said that they came from Afghanistan, which was doubted (background)"
+    source: >-
+      akipress.com, 2019-11-06: twenty attackers, 17 dead; the government said that they came from Afghanistan, which was doubted
+      (background)
 
   tavush_2020:
     title: {en: "Artillery battle on the Armenian border in Tavush"}
@@ -403,7 +434,9 @@ events:
         white-house: {kind: government_quarter, at: [74.6, 42.88], status: lost}
         state-residence: {kind: government_quarter, at: [74.58, 42.8], status: held}
         television: {kind: television, at: [74.6, 42.88], status: held}
-    source: "24.kg, 2020-10-06: the White House and the security committee seized in the first night; a dozen parties and the crowd by background"
+    source: >-
+      24.kg, 2020-10-06: the White House and the security committee seized in the first night; a dozen parties and the crowd by
+      background
 
   armenia_generals_2021:
     title: {en: "The General Staff of Armenia demands that the government resign"}
@@ -419,7 +452,9 @@ events:
       troops: crowd
       fire: 0.0
       united: true
-    source: "en.armradio.am, 2021-02-25: some forty commanders signed; no troops moved and nothing was seized, hence unrest and not coup; crowd by background"
+    source: >-
+      en.armradio.am, 2021-02-25: some forty commanders signed; no troops moved and nothing was seized, hence unrest and not coup;
+      crowd by background
 
   kyrgyz_tajik_january_2022:
     title: {en: "Shooting over a blocked road on the border of Kyrgyzstan and Tajikistan"}
@@ -436,8 +471,9 @@ events:
       places:
         tort-kocho: {kind: road, at: [70.6, 40.03], status: contested}
         chir-dobo: {kind: villages, at: [70.62, 40.05], status: held}
-    source: "tass.com/world/1394709: mortars, some hours of fire. The two dead were Tajik; the target is the side whose road was blocked and whose villages were
-      emptied"
+    source: >-
+      tass.com/world/1394709: mortars, some hours of fire. The two dead were Tajik; the target is the side whose road was blocked
+      and whose villages were emptied
 
   belgorod_raid_2023:
     title: {en: "Raid from Ukraine into the Belgorod region of Russia"}
@@ -474,7 +510,9 @@ events:
         tyotkino: {kind: villages, at: [34.28, 51.27], status: contested}
         kozinka: {kind: crossing, at: [35.6, 50.46], status: contested}
         graivoron: {kind: town, at: [35.67, 50.48], status: held}
-    source: "background, confidence medium: on the eve of the presidential election; Moscow claimed over 200 raiders dead on the first day"
+    source: >-
+      background, confidence medium: on the eve of the presidential election; Moscow claimed over 200 raiders dead on the first
+      day
 
   dagestan_2024:
     title: {en: "Gunmen attack churches, synagogues and police in Dagestan"}
@@ -486,4 +524,5 @@ events:
       external: 0.25
       clarity: 0.75
       men: 6
-    source: "background, confidence high: Derbent and Makhachkala; about twenty dead, most of them policemen, and five or six gunmen"
+    source: >-
+      background, confidence high: Derbent and Makhachkala; about twenty dead, most of them policemen, and five or six gunmen

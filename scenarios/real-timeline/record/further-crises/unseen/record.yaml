@@ -1,4 +1,5 @@
-# What was asked and done in the crises of events.yaml; coded as ../../decisions.yaml. `criterion`: the part of the rule in ../lists.md that admits one.
+# What was asked and done in the crises of events.yaml; coded as ../../decisions.yaml. `criterion`: the part of the rule in
+# ../lists.md that admits one.
 records:
 - id: moscow_1993_crisis
   date: '1993-10-03'
@@ -7,7 +8,10 @@ records:
   title: "Supporters of the dissolved parliament rise in Moscow"
   target: RUS
   requested_by: null
-  decision: {outcome: none, date: null, text: "CIS leaders backed Yeltsin, also at the summit of 24 September before the rising; no joint act on the rising found."}
+  decision:
+    outcome: none
+    date: null
+    text: "CIS leaders backed Yeltsin, also at the summit of 24 September before the rising; no joint act on the rising found."
   ended: held
   sources:
   - "http://cryer.org.uk/Russian_Constitutional_Crisis (147 dead; lists the CIS among the political supporters of Yeltsin)"
@@ -33,7 +37,10 @@ records:
   title: "War with the separatists of Chechnya"
   target: RUS
   requested_by: null
-  decision: {outcome: none, date: null, text: "Yeltsin reported to the CIS summit of 1995-02-10; its memorandum was silent on Chechnya."}
+  decision:
+    outcome: none
+    date: null
+    text: "Yeltsin reported to the CIS summit of 1995-02-10; its memorandum was silent on Chechnya."
   ended: territory_lost
   sources:
   - "Chicago Tribune, 1995-02-11, Chechen Conflict Clouds Pact Among Ex-soviet Republics"
@@ -85,12 +92,17 @@ records:
   title: "Rebels of Khudoiberdiyev seize Khujand"
   target: TJK
   requested_by: null
-  decision: {outcome: none, date: null, text: "Russia and Uzbekistan spoke each for itself. Dushanbe asked the leaders of CIS states, not the body, to hand over the
-    rebels."}
+  decision:
+    outcome: none
+    date: null
+    text: >-
+      Russia and Uzbekistan spoke each for itself. Dushanbe asked the leaders of CIS states, not the body, to hand over the
+      rebels.
   ended: held
   sources:
   - "https://jamestown.org/program/tajikistan-update/"
-  - "https://jamestown.org/program/abortive-rebellion-in-tajikistan-backfires/ (appeal of 9 November; requested_by TJK is arguable)"
+  - >-
+    https://jamestown.org/program/abortive-rebellion-in-tajikistan-backfires/ (appeal of 9 November; requested_by TJK is arguable)
   confidence: medium
 - id: dagestan_1999
   date: '1999-08-07'
@@ -99,13 +111,17 @@ records:
   title: "Islamist fighters from Chechnya invade Dagestan"
   target: RUS
   requested_by: RUS
-  decision: {outcome: statement, date: "1999-10-01", text: "Russia pressed CIS ministers for a joint answer to terrorism in the North Caucasus; communiques condemned
-    it; no aid."}
+  decision:
+    outcome: statement
+    date: "1999-10-01"
+    text: "Russia pressed CIS ministers for a joint answer to terrorism in the North Caucasus; communiques condemned it; no aid."
   ended: held
   sources:
   - "https://jamestown.org/program/cis-ministers-discuss-cooperation-against-terrorism/"
   - "https://jamestown.org/program/cis-affairs-3/"
-  - "background, confidence medium: days; the communiques were general, so none is arguable; the war in Chechnya that followed is not counted"
+  - >-
+    background, confidence medium: days; the communiques were general, so none is arguable; the war in Chechnya that followed is
+    not counted
   confidence: low
 - id: yerevan_1999_crisis
   date: '1999-10-27'
@@ -127,7 +143,10 @@ records:
   title: "Chechen gunmen seize a theatre in Moscow"
   target: RUS
   requested_by: null
-  decision: {outcome: none, date: null, text: "No act of the organisation found; words of its secretary general may have been missed."}
+  decision:
+    outcome: none
+    date: null
+    text: "No act of the organisation found; words of its secretary general may have been missed."
   ended: held
   sources:
   - "https://en-academic.com/dic.nsf/enwiki/98511 (stormed; some 130 hostages dead)"
@@ -139,8 +158,10 @@ records:
   title: "Gunmen seize a school at Beslan"
   target: RUS
   requested_by: null
-  decision: {outcome: statement, date: "2004-09", text: "Condemned; Russia itself went to the UN Security Council. The text found is that of the CIS summit of 16
-    September."}
+  decision:
+    outcome: statement
+    date: "2004-09"
+    text: "Condemned; Russia itself went to the UN Security Council. The text found is that of the CIS summit of 16 September."
   ended: held
   sources:
   - "https://www.rferl.org/a/1054881.html (CIS summit; some 330 dead)"
@@ -265,7 +286,8 @@ records:
   decision:
     outcome: none
     date: null
-    text: "Armenia reproached its allies at the summit of 21 December; the Secretary General voiced alarm on television on the 27th."
+    text: >-
+      Armenia reproached its allies at the summit of 21 December; the Secretary General voiced alarm on television on the 27th.
   sources:
   - https://azatutyun.am/amp/27453365.html
   - https://www.azatutyun.am/a/27548754.html
@@ -342,8 +364,9 @@ records:
   - https://infoteka24.ru/2020/07/13/66608
   - background
   confidence: medium
-  notes: "The request is borderline: the meeting was called by the Secretary General after a talk with the foreign minister; Armenia asked for political support, not
-    for help (background)."
+  notes: >-
+    The request is borderline: the meeting was called by the Secretary General after a talk with the foreign minister; Armenia
+    asked for political support, not for help (background).
 - id: kyrgyz_october_2020
   date: '2020-10-05'
   end_date: '2020-10-15'

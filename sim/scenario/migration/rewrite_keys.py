@@ -1,0 +1,92 @@
+"""Write the changes of `upgrade_keys` into a file's text, together with the values that format 4 spells differently."""
+
+import json
+import re
+from collections.abc import Iterator
+from typing import Any
+
+import yaml
+
+from sim.scenario.migration.rewriting import Edit
+from sim.scenario.migration.upgrade_keys import Inherited, KeyChange, find_changes, find_old_paths
+from sim.scenario.migration.upgrade_law import end_of
+from sim.scenario.models.objectives import DIFFICULTIES
+from sim.scenario.models.rungs import WRITTEN
+from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.renamed_keys import KINDS, walk
+from sim.utils.fast_yaml import LOADER
+
+COMPARED_RUNG = re.compile(rf"""granted\([^()]*\)\s*[<>=!]+\s*\\?['"]+({"|".join(WRITTEN)})""")
+
+
+def rewrite_keys(text: str, data: Any, kind: str, is_old: bool, inherited: Inherited) -> Iterator[Edit]:
+    """Yield the edits that bring a file's `text` to the current format. The other arguments are those of `find_changes`."""
+    root = yaml.compose(text, Loader=LOADER)
+    for change in (*find_changes(data, kind, is_old, inherited), *_find_old_values(data, kind)):
+        yield from _edit_mapping(text, _node_at(root, change.path), change)
+    for path, old, new in find_old_paths(data, is_old) if isinstance(data, dict) else ():
+        yield from _replace_in(text, _node_at(root, path), old, new)
+    for found in COMPARED_RUNG.finditer(text):
+        yield Edit(found.start(1), found[1], WRITTEN[found[1]])
+
+
+def _find_old_values(data: Any, kind: str) -> Iterator[KeyChange]:
+    """Yield a change for each long name of a rung and each numbered difficulty. The schema still reads both."""
+    for path, name, entry in walk(data, kind):
+        for key, value in entry.items():
+            current = KINDS[name].renamed.get(key, key)
+            if current == KINDS[name].rung and str(value) in WRITTEN and entry.get("kind") != "choose":
+                yield KeyChange(path, entry, key, key, WRITTEN[value])
+            elif (name, current) == ("BookmarkEntry", "difficulty") and type(value) is int and 1 <= value <= len(DIFFICULTIES):
+                yield KeyChange(path, entry, key, key, DIFFICULTIES[value - 1])
+
+
+def _node_at(node: yaml.Node, path: KeyPath) -> yaml.Node:
+    for part in path:
+        node = node.value[part] if isinstance(node, yaml.SequenceNode) else node.value[_index_of(node, part)][1]
+    return node
+
+
+def _index_of(mapping: yaml.Node, key: str | int) -> int:
+    return next(index for index, (name, _) in enumerate(mapping.value) if name.value == str(key))
+
+
+def _replace_in(text: str, node: yaml.Node, old: str, new: str) -> Iterator[Edit]:
+    """Replace a word in a scalar, keeping its quotes and its anchor."""
+    if (begin := text.rfind(old, node.start_mark.index, node.end_mark.index)) >= 0:
+        yield Edit(begin, old, new)
+
+
+def _edit_mapping(text: str, mapping: Any, change: KeyChange) -> Iterator[Edit]:
+    if change.old is None:  # among the first keys, which say when a card is dealt
+        mark = mapping.value[min(2, len(mapping.value) - 1)][0].start_mark
+        separator = ", " if mapping.flow_style else "\n" + " " * mark.column
+        yield Edit(mark.index, "", f"{change.new}: {json.dumps(change.value)}{separator}")
+        return
+    key, value = mapping.value[_index_of(mapping, change.old)]
+    begin, end = key.start_mark.index, _end_of_pair(text, key, value)
+    if change.new is None:
+        yield _delete(text, begin, end, bool(mapping.flow_style))
+    elif change.value is None:
+        yield from _replace_in(text, key, change.old, change.new)
+    elif isinstance(change.value, str):
+        yield from _replace_in(text, value, value.value, change.value)
+    else:
+        yield Edit(begin, text[begin:end], f"{change.new}: {json.dumps(change.value)}")
+
+
+def _end_of_pair(text: str, key: yaml.Node, value: yaml.Node) -> int:
+    """Return where a key's value ends. The node of an alias is that of its anchor, which stands elsewhere."""
+    alias = re.compile(r"\s*:\s*\*[\w-]+").match(text, key.end_mark.index)
+    return alias.end() if alias else end_of(value)
+
+
+def _delete(text: str, begin: int, end: int, is_flow: bool) -> Edit:
+    """Delete a key and its value with their comma or their line. A comment after them stays."""
+    before = re.search(r",\s*\Z" if is_flow else r"\n *\Z", text[max(0, begin - 200) : begin])
+    after = re.compile(r"\s*, *").match(text, end)
+    if before:
+        begin -= len(before[0])
+    elif after:
+        end = after.end()
+    return Edit(begin, text[begin:end], "")
