@@ -8,7 +8,10 @@ parameters:
   # On what was left out the log score is 0.495 (as believed: 0.496), on the others 1.65 (as believed: 1.58).
   # No fit forecast what it had not seen better than the believed values: they stay, and the record adds how far each may
   # lie from its value. Only where reason gives no size is the value the record's.
-  weight_material_aid: {value: 0.35, range: [0.231, 0.469], source: "judgement, kept 2026-12-25: the record alone says 0.247 to 0.7"}
+  weight_material_aid:
+    value: 0.35
+    range: [0.231, 0.469]
+    source: "judgement, kept 2026-12-25: the record alone says 0.247 to 0.7"
   weight_peacekeepers: {value: 0.55, range: [0.413, 0.687], source: "judgement, kept 2026-12-25: the record alone cannot tell"}
   weight_collective_defence: {value: 1, range: [0.785, 1.21], source: "judgement, kept 2026-12-25: the record alone cannot tell"}
   vote_habit: {value: 0.5, range: [-0.291, 1.29], source: "judgement, kept 2026-12-25: the record alone says -1 to 1.88"}
@@ -18,12 +21,18 @@ parameters:
   vote_ties_to_aggressor: {value: 3.629, range: [1.68, 5.57], source: "calibrated 2026-12-25: the record alone cannot tell"}
   vote_cost: {value: 0.9, range: [0.244, 1.56], source: "judgement, kept 2026-12-25: the record alone cannot tell"}
   vote_overstretch: {value: 3.277, range: [1.85, 4.7], source: "calibrated 2026-12-25: the record alone cannot tell"}
-  vote_legality_unweighed: {value: 0.3, range: [0.0825, 0.517], source: "judgement, kept 2026-12-25: the record alone cannot tell"}
+  vote_legality_unweighed:
+    value: 0.3
+    range: [0.0825, 0.517]
+    source: "judgement, kept 2026-12-25: the record alone cannot tell"
   vote_legality: {value: 2.5, range: [1.45, 3.55], source: "judgement, kept 2026-12-25: the record alone cannot tell"}
   legality_undelimited: {value: 0.9948, range: [0.531, 1.46], source: "calibrated 2026-12-25: the record alone cannot tell"}
   vote_abstain_band: {value: 2.4, range: [1.83, 2.97], source: "judgement, kept 2026-12-25: the record alone says 1.05 to 5"}
   vote_plainly: {value: 1.7, range: [0.842, 2.56], source: "judgement, kept 2026-12-25: the record alone says 0 to 3.12"}
-  distance_scale: {value: 2500, range: [1.1e+03, 3.9e+03], source: "judgement, kept 2026-12-25: the record alone says 500 to 4.21e+03"}
+  distance_scale:
+    value: 2500
+    range: [1.1e+03, 3.9e+03]
+    source: "judgement, kept 2026-12-25: the record alone says 500 to 4.21e+03"
   appeal_habit: {value: -2.2, range: [-3.34, -1.06], source: "judgement, kept 2026-12-25: the record alone says -2.34 to 2"}
   appeal_need: {value: 7, range: [5.23, 8.77], source: "judgement, kept 2026-12-25: the record alone says 0.36 to 7.86"}
   appeal_modesty: {value: 2, range: [0.974, 3.03], source: "judgement, kept 2026-12-25: the record alone says 0 to 3.78"}
@@ -35,8 +44,14 @@ parameters:
   appeal_outside: {value: 0, range: [0, 0.57], source: "judgement, kept 2026-12-25: the record alone says 0 to 2.07"}
   appeal_client: {value: 0, range: [0, 0.63], source: "judgement, kept 2026-12-25: the record alone says 0 to 1.29"}
   appeal_nonstate: {value: 0.6, range: [0.0225, 1.18], source: "judgement, kept 2026-12-25: the record alone says 0 to 1.34"}
-  sought_defence_intensity: {value: 0.55, range: [0.45, 0.65], source: "judgement, kept 2026-12-25: the record alone says 0.32 to 0.845"}
-  sought_force_intensity: {value: 0.55, range: [0.485, 0.615], source: "judgement, kept 2026-12-25: the record alone says 0.403 to 0.642"}
+  sought_defence_intensity:
+    value: 0.55
+    range: [0.45, 0.65]
+    source: "judgement, kept 2026-12-25: the record alone says 0.32 to 0.845"
+  sought_force_intensity:
+    value: 0.55
+    range: [0.485, 0.615]
+    source: "judgement, kept 2026-12-25: the record alone says 0.403 to 0.642"
   voice_habit: {value: -0.6, range: [-1.08, -0.117], source: "judgement, kept 2026-12-25: the record alone says -2 to 0.095"}
   voice_intensity: {value: 1, range: [0.191, 1.81], source: "judgement, kept 2026-12-25: the record alone says 0 to 3.54"}
   voice_quarrel: {value: 1, range: [0.341, 1.66], source: "judgement, kept 2026-12-25: the record alone says 0 to 2.36"}

@@ -55,6 +55,7 @@ def event_from_row(
     """
     serial, day, kind, who, whom, organisation, subject, detail, value = row.item()
     is_nameless = kind == kinds.E_HAPPENED and not names.title(subject, is_plain=bool(detail))  # an internal event
+    is_repeat = kind == kinds.E_HAPPENED and narrator is not None and narrator.repeats_headline(row, names)
     # The line about the exit already says that there is a successor.
     is_successor = kind == kinds.E_LEADER and detail in (kinds.DIED, kinds.RESIGNED, kinds.TERM_ENDED, kinds.VOTED_OUT)
     return ChronicleEvent(
@@ -69,5 +70,5 @@ def event_from_row(
         detail,
         value,
         (narrator and narrator.follow(row, names)) or sentence_case(sentence(row, names, asked, of_hundred=True, motion=motion)),
-        EVENTS[kind].is_quiet or is_nameless or is_successor,
+        EVENTS[kind].is_quiet or is_nameless or is_repeat or is_successor,
     )

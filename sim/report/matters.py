@@ -255,7 +255,8 @@ class MatterGrouper:
         effects = self.effects[place] if place < len(self.effects) else frozenset()
         title = sentence or self.names.title(place, self.language, bool(row.detail))
         self.event, self.brought, self.place = None, frozenset(), place
-        if title and not effects & set(NAMES_ITSELF):
+        is_repeat = self.narrator.repeats_headline(row, self.names) and not sentence and "choice" not in effects
+        if title and not is_repeat and not effects & set(NAMES_ITSELF):
             self.event = self.add(row, title)
             self.brought = frozenset(kind for effect in effects for kind in BRINGS.get(effect, ()))
             self.event.is_open = "choice" in effects

@@ -43,6 +43,12 @@ class Narrator:
         """The scripted events that were weighed as wars."""
         self.scripted_on = 0
         """The last day on which a scripted event could open a crisis."""
+        self._headlines: dict[tuple[int, str], int] = {}
+
+    def repeats_headline(self, row: np.record, names: Names) -> bool:
+        """Return whether an earlier event of the same day has this event's title, as the copies made by `for` may."""
+        headline = int(row["day"]), names.title(int(row["subject"]), is_plain=bool(row["detail"]))
+        return bool(headline[1]) and self._headlines.setdefault(headline, int(row["subject"])) != row["subject"]
 
     def follow(self, row: np.record, names: Names, language: str | None = None) -> str:
         """Note the next row, and return its sentence, or "" if that of `sim.report.sentences` says all.

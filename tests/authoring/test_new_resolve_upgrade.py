@@ -157,14 +157,14 @@ def test_a_draft_is_upgraded_and_its_comments_stay(tmp_path, capsys):
     assert path.read_text(encoding="utf-8") == DRAFT
     assert "+map: {longitude: 40.0, latitude: 50.0}  # seen from the river" in shown
     assert main(["upgrade", str(path)]) == 0
-    assert "6 changes" in capsys.readouterr().out
+    assert "17 changes" in capsys.readouterr().out
     text = path.read_text(encoding="utf-8")
     assert text.count("# seen from the river") == 1
     assert load(path).scenario.map.longitude == 40.0
     assert main(["upgrade", str(path)]) == 0
     assert "nothing to do" in capsys.readouterr().out
     assert path.read_text(encoding="utf-8") == text
-    assert text.count("# what the force is for") == 1 and "format: 2\n" in text
+    assert text.count("# what the force is for") == 1 and "format: 4\n" in text
 
 
 def test_a_folder_is_upgraded_with_what_it_includes(tmp_path):
@@ -172,9 +172,9 @@ def test_a_folder_is_upgraded_with_what_it_includes(tmp_path):
     (tmp_path / "scenario.yaml").write_text(main_text, encoding="utf-8")
     (tmp_path / "rest.yaml").write_text(DRAFT[DRAFT.index("states:") :], encoding="utf-8")
     found = upgraded(str(tmp_path))
-    assert [len(one.changes) for one in found] == [2, 4]
+    assert [len(one.changes) for one in found] == [3, 14]
     assert main(["upgrade", str(tmp_path)]) == 0
-    assert "format: 2 # a draft" in (tmp_path / "scenario.yaml").read_text(encoding="utf-8")
+    assert "format: 4 # a draft" in (tmp_path / "scenario.yaml").read_text(encoding="utf-8")
     assert load(tmp_path).scenario.organisations["PACT"].charter.votes["use_of_force"].quorum == 0.66
 
 

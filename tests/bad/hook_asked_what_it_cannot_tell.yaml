@@ -1,4 +1,4 @@
-# expect: hook_asked_what_it_cannot_tell.yaml:38:34: error: events.next.on: `instrument` is not a valid filter for member_left (a member leaves) [bad-value]
+# expect: hook_asked_what_it_cannot_tell.yaml:38:34: error: events.next.on: `measure` is not a valid filter for member_left (a member leaves) [bad-value]
 format: 2
 id: broken
 title: {en: "Broken"}
@@ -35,4 +35,4 @@ events:
   raid:
     at: 2000-05-04
     crisis: {kind: unrest, target: BET}
-  next: {on: {what: member_left, instrument: mission}, do: [{leader: {state: BET}}]}
+  next: {on: {what: member_left, measure: mission}, do: [{leader: {state: BET}}]}

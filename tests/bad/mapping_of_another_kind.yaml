@@ -1,4 +1,4 @@
-# expect: mapping_of_another_kind.yaml:10:5: error: states.ALF.capital lacks the keys "name", "latitude" and "longitude": it must be a mapping with the fields of a capital [wrong-type]
+# expect: mapping_of_another_kind.yaml:10:5: error: states.ALF.capital lacks the keys "at" and "name": it must be a mapping with the fields of a capital [wrong-type]
 format: 2
 id: broken
 title: {en: "Broken"}

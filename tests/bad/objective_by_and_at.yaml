@@ -1,4 +1,4 @@
-# expect: objective_by_and_at.yaml:24:73: error: states.BET.objectives.safe: a goal takes only one of `by` (a date), `at` (a date or the end) and `always` [bad-value]
+# expect: objective_by_and_at.yaml:24:73: error: states.BET.objectives.safe: a goal that is met `by` a date takes neither `at` nor `always` [bad-value]
 format: 2
 id: broken
 title: {en: "Broken"}

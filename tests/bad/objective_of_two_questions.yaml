@@ -1,4 +1,4 @@
-# expect: objective_of_two_questions.yaml:24:57: error: states.BET.objectives.safe: a goal needs exactly one of `condition`, `score` and `level` [bad-value]
+# expect: objective_of_two_questions.yaml:24:57: error: states.BET.objectives.safe: a goal needs exactly one of `condition`, `score` and `meter` [bad-value]
 format: 2
 id: broken
 title: {en: "Broken"}

@@ -33,11 +33,12 @@ MISTAKES = [
     ("cards: {legnica: {place: Szczecin}}", "unknown-town", '"Szczecin"', "bookmarks.hot-summer.places"),
     ("cards: {legnica: {answers: {alow: {days: 3}}}}", "nothing-to-change", 'the answer "alow"', 'did you mean "allow"?'),
     ("endings: {a: {title: A}, b: {title: B, condition: ended(DDR)}, c: {title: C}}",
-     "ending-never-holds", "endings.a: this ending has no condition and always matches, so b, c", "give it a `condition`"),
+     "ending-never-holds", "endings.a: this ending has no condition and always matches, so b, c", "give it an `if`"),
     (CHOICE + "expect: {e: {share: ended(DDR), at_most: 1, set: [choices.fork=eest]}}",
      "unknown-name", 'no option "eest"', "east"),
     (CHOICE + "expect: {e: {share: ended(DDR), at_most: 1, set: [choices.frok=east]}}", "unknown-event", '"frok"', "fork"),
-    ("measures: {m: {title: M, unit: '1', expression: 1 + flag(round-table)}}", "wrong-sort", "is a boolean", "`(1 if flag(round-table) else 0)`"),
+    ("measures: {m: {title: M, unit: '1', expression: 1 + flag(round-table)}}", "wrong-sort", "is a boolean",
+     "`(1 if flag(round-table) else 0)`"),
 ]  # fmt: skip
 
 

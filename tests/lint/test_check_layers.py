@@ -228,7 +228,7 @@ def test_a_finding_shows_severity_confidence_place_caret_suggestion_and_guide(tm
         changed("pairs:", "flags: {open: false}\npairs:").replace('"member(BET, PACT)"', '"flag(open)"'), tmp_path
     )
     first, source, caret, *others = found.render().split("\n")
-    assert first.startswith(f"{tmp_path}/world.yaml:40:9: warning (likely): flags.open: read by events.riots.requires")
+    assert first.startswith(f"{tmp_path}/world.yaml:40:9: warning (likely): flags.open: read by events.riots.if")
     assert first.endswith("[flag-never-set]")
     assert source == "  flags: {open: false}"
     assert source[caret.index("^") :].startswith("open")

@@ -22,12 +22,12 @@ EXCLUDED = (
     ('when: "member(MID, PACT) and not member(MID, PACT)"', "not member", "exclude each other"),
     ("when: \"year > 2003 and today < '2002-01-01'\"", "today <", "exclude each other"),
     ('when: "at_war(RIV, MID) and not at_war(MID, RIV)"', "not at_war", "exclude each other"),
-    ('when: "member(MID, PACT)", requires: "status(MID, PACT) == \'left\'"', "status(MID", "exclude each other"),
-    ('hazard: {per_year: 1, if: "stability(MID) < 0.3"}, requires: "stability(MID) > 0.5"', "stability(MID) > 0.5",
+    ('when: "member(MID, PACT)", if: "status(MID, PACT) == \'left\'"', "status(MID", "exclude each other"),
+    ('hazard: {per_year: 1, if: "stability(MID) < 0.3"}, if: "stability(MID) > 0.5"', "stability(MID) > 0.5",
      "exclude each other"),
-    ('at: 2002-01-01, requires: "year > 2003"', "year >", "`year > 2003` is false on 2002-01-01"),
-    ('after: shots, requires: "not fired(shots)"', "not fired", "is false once shots has happened, on 2001-04-12"),
-    ('after: shots, requires: "year < 2001"', "year <", "is false once shots has happened, on 2001-04-12"),
+    ('at: 2002-01-01, if: "year > 2003"', "year >", "`year > 2003` is false on 2002-01-01"),
+    ('after: shots, if: "not fired(shots)"', "not fired", "is false once shots has happened, on 2001-04-12"),
+    ('after: shots, if: "year < 2001"', "year <", "is false once shots has happened, on 2001-04-12"),
     ('when: "fired(told)"', "fired(told)", "`fired(told)` is false until it has happened"),
 )  # fmt: skip
 
@@ -70,7 +70,7 @@ RULED_OUT = (
 
 @pytest.mark.parametrize(("asked", "effect", "needed"), RULED_OUT, ids=[f"{asked}: {effect}" for asked, effect, _ in RULED_OUT])
 def test_an_effect_that_the_condition_of_its_event_rules_out_is_told(asked, effect, needed, tmp_path):
-    (fault,) = faults_with(f'at: 2004-01-01, requires: "{asked}"', tmp_path, f"[{{{effect}}}]")
+    (fault,) = faults_with(f'at: 2004-01-01, if: "{asked}"', tmp_path, f"[{{{effect}}}]")
     assert fault.key == "effect-ruled-out"
     assert f"`{asked}`" in fault.message
     assert f"it needs `{needed}" in fault.message
@@ -90,7 +90,7 @@ def test_an_effect_that_the_condition_of_its_event_rules_out_is_told(asked, effe
     ],
 )
 def test_an_effect_that_may_change_something_is_not_told(asked, effects, tmp_path):
-    assert faults_with(f'at: 2004-01-01, requires: "{asked}"', tmp_path, effects) == []
+    assert faults_with(f'at: 2004-01-01, if: "{asked}"', tmp_path, effects) == []
 
 
 def test_what_each_effect_needs_can_be_asked():
@@ -143,8 +143,8 @@ def test_a_figure_in_another_unit_is_told_with_the_plain_number(old, new, meant,
 
 
 def test_a_capital_whose_coordinates_are_swapped_is_told(tmp_path):
-    (fault,) = faults_after("latitude: 45, longitude: 42", "latitude: 42, longitude: 45", tmp_path)
-    assert (fault.key, fault.suggestion) == ("swapped-coordinates", "write latitude: 45, longitude: 42")
+    (fault,) = faults_after("at: [42, 45]", "at: [45, 42]", tmp_path)
+    assert (fault.key, fault.suggestion) == ("swapped-coordinates", "write [42, 45], longitude first")
 
 
 def test_every_capital_of_a_real_country_lies_on_its_land_and_nowhere_else():

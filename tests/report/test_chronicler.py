@@ -81,7 +81,7 @@ def test_leaders_are_named_with_how_they_came():
 
 def test_who_would_not_have_come_to_office_is_not_named():
     """Without the rising of April 2010 Bakiyev stays: neither Otunbayeva comes nor those who were elected after her."""
-    start = build(load("real-timeline", ['events.kyrgyz_april_2010.requires="stability(KGZ) > 2"']))
+    start = build(load("real-timeline", ['events.kyrgyz_april_2010.if="stability(KGZ) > 2"']))
     run, chronicler = Run(start, 1), Chronicler(start.scenario, start.names)
     events, rulings = run.finish()
     text = " ".join(one.text for one in (*chronicler.tell(events, rulings), *chronicler.rest()))

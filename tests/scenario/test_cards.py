@@ -35,14 +35,14 @@ def card(**changed) -> dict:
     """A sound card, changed."""
     mine = {
         "title": "Mine it",
-        "act": "arms",
+        "icon": "arms",
         "costs": {"treasury": 1},
         "days": 3,
         "works": {"says": "It is mined.", "threat": -8},
     }
-    wait = {"title": "Wait", "act": "law", "costs": {}, "days": 3, "works": {"says": "You waited.", "home": 1}}
+    wait = {"title": "Wait", "icon": "law", "costs": {}, "days": 3, "works": {"says": "You waited.", "home": 1}}
     plain = {
-        "bookmark": "b", "seats": ["A"], "calls": "threat", "place": "P", "speaker": {"office": "envoy"}, "title": "A bridge",
+        "bookmark": "b", "seats": ["A"], "meter": "threat", "place": "P", "speaker": {"office": "envoy"}, "title": "A bridge",
         "text": "It shakes.", "stake": "A bridge", "answers": {"mine": mine, "wait": wait},
         "leave": {"says": "It fell.", "threat": 3},
     }  # fmt: skip

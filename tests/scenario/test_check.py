@@ -11,6 +11,7 @@ import pytest
 
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import examine, load, load_text
+from sim.scenario.migration.upgrade_keys import upgrade_source
 from sim.scenario.models.introspection import SCENARIO, Shape
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.checks import CHECKS, NUMBERED
@@ -109,6 +110,7 @@ def validated_text(text: str):
         written = read_scenario_text(text, "a.yaml")
     except ScenarioError:
         return None, None
+    upgrade_source(written, [])
     return validated(written)[0], written
 
 
@@ -228,15 +230,15 @@ def test_every_key_that_holds_an_id_is_a_reference():
     """A new field that names a state or an organisation must be entered in `REFERENCES`."""
     known = {pattern for pattern, _ in REFERENCES}
     found = set(identifiers(SCENARIO, ()))
-    defines = {("id",), ("states", "*", "objectives", KEY), ("map", "pieces", KEY), ("states", "*", "towns", KEY)}
+    defines = {("id",), ("states", "*", "goals", KEY), ("map", "pieces", KEY), ("states", "*", "towns", KEY)}
     crisis = ("events", "*", "crisis")
     defines |= {(*crisis, "by"), (*crisis, "places", KEY), (*crisis, "places", "*", "behind"), (*crisis, "places", "*", "piece")}
     charter = ("organisations", "*", "charter")
     defines |= {(*charter, "organs", KEY), (*charter, "votes", "*", "by"), (*charter, "in_case_of", "*", "by")}
     defines |= {("groups", "*", "*"), ("events", "*", "like"), ("events", "*", "with", KEY), ("events", "*", "then", KEY)}
-    defines |= {("bookmarks", "*", "seats", "*", "aims", KEY), ("cards", "*", "answers", KEY), ("cards", "*", "leave", "answer")}
+    defines |= {("bookmarks", "*", "seats", "*", "goals", KEY), ("cards", "*", "answers", KEY), ("cards", "*", "leave", "answer")}
     defines |= {
-        path for path in found if {"answered", "follows"} & {*path}
+        path for path in found if path[0] == "cards" and {"answered", "after"} & {*path}
     }  # `sim.scenario.bytecode.compile_cards` looks these up
     defines |= {path for path in found if {"fallen", "stands"} & {*path}}  # these name places of crises: `place_errors`
     defines |= {("map", "borders", "*", "owner"), ("record",)}  # a country of the map, and a shipped scenario
@@ -249,7 +251,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
     # Cards may use `me`, `whom` and other roles, so `compile_cards` looks these up.
     defines |= {path for path in found if path[0] == "cards" and {"order", "promise", "whom", "speaker"} & {*path}}
     defines |= {path for path in found if path[0] == "retired"}  # ids that no longer exist
-    defines |= {("choices", "*"), ("bookmarks", "*", "scene")}  # `check_choices`, and a picture or a shipped scene
+    defines |= {("choices", "*"), ("bookmarks", "*", "picture")}  # `check_choices`, and a picture or a shipped scene
     # A calendar's ids are looked up when it is compiled: tests/summits/test_calendar_mistakes.py
     defines |= {path for path in found if path[0] == "calendar"}
     # `check_clauses` and `check_office_risks` look these up, and a route checks its own branches.

@@ -19,7 +19,7 @@ FOLLOWER = """
   sequel:
     bookmark: hot-summer
     seats: [POL]
-    follows: {card: legnica, after: [allow], days: 9}
+    after: {card: legnica, answers: [allow], delay: 9}
     place: capital
     speaker: {office: minister}
     title: A sequel

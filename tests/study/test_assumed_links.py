@@ -14,7 +14,7 @@ from sim.world import uncertainty
 from sim.world.parameters import PARAMETERS
 from sim.world.params.history import HISTORY_ASSUMPTIONS
 
-PEACE = ('events.ukraine_2022.requires="false"', 'events.moscow_baku_2022.requires="false"')
+PEACE = ('events.ukraine_2022.if="false"', 'events.moscow_baku_2022.if="false"')
 MAJORITY = """
 format: 3
 id: majority

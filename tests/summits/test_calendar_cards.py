@@ -49,5 +49,5 @@ def test_a_text_seat_is_told_how_far_a_graded_goal_was_met():
 
 
 def test_a_start_that_differs_only_in_a_card_is_not_taken_from_the_cache():
-    conditions = [at_card(*edit).game.scenario.cards["square"].when for edit in ((), ("cards.square.when=office(me) < 9",), ())]
+    conditions = [at_card(*edit).game.scenario.cards["square"].when for edit in ((), ("cards.square.if=office(me) < 9",), ())]
     assert conditions == ["pledge_kept(base)", "office(me) < 9", "pledge_kept(base)"]

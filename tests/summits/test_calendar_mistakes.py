@@ -11,7 +11,7 @@ from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 
 ACT = "calendar.acts=[{{visits: [{}], summit: {{day: {}, title: S}}}}]"
-CALL = "calendar.asks.base.calls=[{{day: {}, text: Now.}}]"
+CALL = "calendar.asks.base.occasions=[{{day: {}, text: Now.}}]"
 MISTAKES = {
     ACT.format("2000-02-01", "2001-01-01"): "the summit on 2001-01-01 is outside the calendar",
     ACT.format("2000-01-15", "2000-04-03"): "the visit on 2000-01-15 is outside the calendar",
@@ -27,7 +27,7 @@ MISTAKES = {
     "calendar.abroad.to=BOR": "BOR has a seat in PACT",
     "calendar.asks.base.holder=GAR": "GAR has no seat in PACT",
     "calendar.asks.base.offends=ARD": "ARD would be offended by what it asked for",
-    "calendar.asks.base.when=pledge_kept(lease)": 'there is no ask "lease"',
+    "calendar.asks.base.if=pledge_kept(lease)": 'there is no ask "lease"',
     "calendar.crisis.event=leak": "leak is not a dated crisis of CEL",
     "calendar.crisis.event=peace": 'there is no event "peace"',
     "calendar.crisis.until=2000-11-01": "the calendar must close after its crisis begins",
@@ -55,9 +55,9 @@ def warnings_after(*overrides: str) -> list[str]:
 
 @pytest.mark.parametrize("when", ["fired(war)", "year > 2000", "flag(is_known) and not flag(is_known)"])
 def test_a_condition_that_cannot_hold_in_time_gets_one_message(when):
-    (call,) = warnings_after(f"calendar.asks.base.calls=[{{day: 2000-05-01, when: '{when}', text: Now.}}]")
-    assert call == "calendar.asks.base.calls.0.when: this occasion cannot arise: its condition cannot be true on 2000-04-30"
-    (ask,) = warnings_after(f"calendar.asks.base.when={when}")
+    (call,) = warnings_after(f"calendar.asks.base.occasions=[{{day: 2000-05-01, if: '{when}', text: Now.}}]")
+    assert call == "calendar.asks.base.occasions.0.if: this occasion cannot arise: its condition cannot be true on 2000-04-30"
+    (ask,) = warnings_after(f"calendar.asks.base.if={when}")
     assert ask.startswith("calendar.asks.base.when: this ask is never shown")
 
 

@@ -69,13 +69,13 @@ def test_the_rival_telephones_the_member_that_it_courts_unless_the_player_does()
 
 @pytest.mark.parametrize(("day", "relation"), [("2000-05-08", "friend"), ("2000-05-20", "neutral")])
 def test_crossing_a_red_line_cancels_only_an_earlier_favour(day, relation):
-    play = Play(f"calendar.asks.side.calls=[{{day: {day}, text: Now.}}]")
+    play = Play(f"calendar.asks.side.occasions=[{{day: {day}, text: Now.}}]")
     play.answer("visit:pledge:BOR", "visit:pledge:DUN", "call:keep", "call:keep")
     assert play.view.allies()["DUN"].relation == relation
 
 
 def test_a_night_that_is_left_to_ministers_does_not_delay_the_crisis():
-    play = Play(*WITH_NIGHT, "calendar.asks.base.calls=[{day: 2000-12-03, text: Now.}]").answer("visit:pledge:ARD")
+    play = Play(*WITH_NIGHT, "calendar.asks.base.occasions=[{day: 2000-12-03, text: Now.}]").answer("visit:pledge:ARD")
     play.game.pass_time(date(2000, 12, 5).toordinal(), answers=False)
     assert play.view.stage == "crisis" and play.view.decision() is None and play.view.crisis() > 0
 

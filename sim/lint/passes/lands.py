@@ -11,6 +11,7 @@ from sim.lint.map_regions import Lands, borders, lands
 from sim.scenario.errors import did_you_mean, nearest, quote
 from sim.scenario.models.effects import EffectBody, bodies
 from sim.scenario.models.effects.states import Dissolve, Merge, Split
+from sim.scenario.models.suggestions import remedy_for_swap
 from sim.scenario.reader.document import KeyPath
 
 SHOWN = 6
@@ -101,7 +102,7 @@ def swapped_capitals(view: LintContext) -> None:
             message = (
                 f"{latitude:g} north, {longitude:g} east is not in the territory of {name}, but would be with the two swapped"
             )
-            hint = f"longitude comes first: write the location as `at: [{latitude:g}, {longitude:g}]`"
+            hint = remedy_for_swap(view.written, ("states", name, "capital", "at"), longitude, latitude)
             view.tell("swapped-coordinates", ("states", name, "capital", "at"), message, hint)
 
 

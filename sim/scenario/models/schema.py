@@ -5,7 +5,7 @@ Dates are `YYYY-MM-DD` strings. A *coded* quantity is a number, or a number with
 series of these by date.
 """
 
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, ClassVar, Literal
 
 from pydantic import AfterValidator, BeforeValidator, Field, model_validator
 
@@ -49,6 +49,7 @@ from sim.scenario.models.triggers import Hazard, Hooked, RateEntry
 class Capital(Located):
     """A state's capital, from which distances are measured."""
 
+    example: ClassVar[str] = "{name: Bishkek, at: [74.6, 42.87]}"
     name: Text
 
 

@@ -253,9 +253,14 @@ def remedy_for_range(written: MergedSource, path: KeyPath) -> str | None:
         return None
     if abs(longitude) > 90 or abs(latitude) > 180:
         return None
-    if isinstance(place, list):
-        return f"longitude comes first: write the location as `at: [{latitude:g}, {longitude:g}]`"
-    return f"the two are swapped: write latitude: {longitude:g}, longitude: {latitude:g}"
+    return f"the two are swapped: {remedy_for_swap(written, path, longitude, latitude)}"
+
+
+def remedy_for_swap(written: MergedSource, path: KeyPath, longitude: float, latitude: float) -> str:
+    """Suggest the swapped coordinates, in the form in which the file has the location at `path`."""
+    if written.inside(path)[1][-1:] == ("latitude",):
+        return f"write latitude: {longitude:g}, longitude: {latitude:g}"
+    return f"write [{latitude:g}, {longitude:g}], longitude first"
 
 
 def remedy_for_rule(words: str, value: Any) -> str | None:

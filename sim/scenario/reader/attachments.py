@@ -48,7 +48,7 @@ def embed_files(data: dict[str, Any], origins: Origins, folder: Path | None) -> 
     for path, holder in list(_named_files(data)):
         name = holder[path[-1]]
         try:
-            endings = BORDER_ENDINGS if path == BORDERS else (*pictures.ENDINGS, *([".svg"] if path[-1] == "picture" else []))
+            endings = BORDER_ENDINGS if path == BORDERS else (*pictures.ENDINGS, *([".svg"] if path[-2] == "flag" else []))
             file = _located(name, folder, endings)
             if path == BORDERS:
                 features, published, faults = read_borders(file)
@@ -77,7 +77,7 @@ def attached_files(data: dict[str, Any], folder: Path) -> list[Path]:
 
 def _leave_out(path: KeyPath, holder: dict[Any, Any]) -> None:
     """Drop the key of an unusable file. A flag needs content, so it becomes blank."""
-    if path[-1] == "picture":
+    if path[-2] == "flag":
         holder["picture"] = "<svg/>"
     else:
         del holder[path[-1]]

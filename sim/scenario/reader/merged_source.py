@@ -14,7 +14,7 @@ from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.reader.attachments import Problem, embed_files
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.document import Document, KeyPath
-from sim.scenario.reader.renamed_keys import list_former_keys
+from sim.scenario.reader.renamed_keys import follow_path, list_former_keys
 from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.reader.text_files import bytes_of
 
@@ -111,6 +111,7 @@ class MergedSource:
     ) -> Diagnostic:
         """Return a diagnostic located at a path's value or key, or at its nearest existing ancestor."""
         document, inside = self.inside(path)
+        message = _as_written(message, path, (*self.origin(path)[1], *inside))
         return replace(document.fault(key, inside, message, suggestion, at_key=at_key, severity=severity), path=path)
 
     def where(self, path: KeyPath) -> str:
@@ -132,6 +133,15 @@ class MergedSource:
         return document, _inside(document, path[len(root) :])
 
 
+def _as_written(message: str, path: KeyPath, written: KeyPath) -> str:
+    """Make a message name a path by the keys that its file has, which may be those of an older format."""
+    for depth in range(len(written), 0, -1):
+        if written[depth - 1] in list_former_keys(path[depth - 1]):
+            current = follow_path(written[:depth])[0]
+            message = message.replace(".".join(map(str, current)), ".".join(map(str, written[:depth])))
+    return message
+
+
 def _inside(document: Document, path: KeyPath) -> KeyPath:
     """Return the longest prefix of a path that exists in a document, with the keys as the document has them.
 
@@ -143,7 +153,8 @@ def _inside(document: Document, path: KeyPath) -> KeyPath:
         if isinstance(node, dict) and part not in node and isinstance(part, str) and part.isdecimal():
             part = int(part)
         if isinstance(node, dict) and part not in node:
-            part = next((old for old in list_former_keys(part) if old in node), part)
+            former = ["longitude"] if path[len(inside) :] == ("at", 0) else list_former_keys(part)
+            part = next((old for old in former if old in node), part)
         if (*inside, part) not in document.places:
             break
         inside = (*inside, part)

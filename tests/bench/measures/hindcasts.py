@@ -51,7 +51,7 @@ def run_hindcast(runs: int, page: Path, *options: object) -> tuple[Values, Calla
 def uncorrected_hindcast(runs: int, has_fight_inputs: bool) -> Values:
     """Score the real timeline without the events of `hindsight.yaml`, with or without the hindsight inputs of its fights."""
     corrections = yaml.safe_load((RECORD.parents[1] / "hindsight.yaml").read_text(encoding="utf-8"))["events"]
-    start = build(world_with("real-timeline", None, tuple(f'events.{name}.requires="false"' for name in corrections)))
+    start = build(world_with("real-timeline", None, tuple(f'events.{name}.if="false"' for name in corrections)))
     start, occasions = start if has_fight_inputs else without_hindsight(start), read_occasions(RECORD)
     return as_values(hindcast(start, occasions, questions_of(start, occasions, RECORD), range(1, runs + 1), 1))
 

@@ -20,8 +20,8 @@ from sim.scenario.reader.discovery import shipped
 
 ARMENIA = {
     "no change": (),
-    "{}: the grievance fades from November 2025": ("events.armenia_unreconciled.requires=year < 0",),
-    "{}: no fall in affinity": ("events.armenia_us_charter_2025.requires=year < 0",),
+    "{}: the grievance fades from November 2025": ("events.armenia_unreconciled.if=year < 0",),
+    "{}: no fall in affinity": ("events.armenia_us_charter_2025.if=year < 0",),
     "{}: three times the assumed rate of exits": ("parameters.exit_rate=0.12",),
 }
 """The variants of the forecast for Armenia. `{}` is the option that gives one."""

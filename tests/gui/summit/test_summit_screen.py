@@ -137,7 +137,7 @@ def test_the_screenshot_of_a_summit_is_whole_in_russian(begin):
 
 def test_cards_are_answered_on_the_calendar_and_no_key_loses_one(monkeypatch):
     monkeypatch.setattr("sim.game.forecasting.crisis_rehearsals.forecast_crisis.__defaults__", (2,))
-    game = Game.start(FIVE_WITH_CARDS, 1, {"CEL": "person"}, bookmark="eve", overrides=("cards.square.when=office(me) < 70",))
+    game = Game.start(FIVE_WITH_CARDS, 1, {"CEL": "person"}, bookmark="eve", overrides=("cards.square.if=office(me) < 70",))
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), reduced_motion=True)
     view, calendar = stage.app.top.view, stage.app.top.view.seen.calendar
     view.schedule.ask = frozenset({HAND, CARD})
