@@ -261,7 +261,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
     assert not {pattern for pattern in known if pattern not in found}
 
 
-NAMING = {("choices",), ("words",)}
+NAMING = {("choices",), ("labels",)}
 """Sections whose keys are ids of another section."""
 
 

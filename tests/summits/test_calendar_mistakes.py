@@ -58,7 +58,7 @@ def test_a_condition_that_cannot_hold_in_time_gets_one_message(when):
     (call,) = warnings_after(f"calendar.asks.base.occasions=[{{day: 2000-05-01, if: '{when}', text: Now.}}]")
     assert call == "calendar.asks.base.occasions.0.if: this occasion cannot arise: its condition cannot be true on 2000-04-30"
     (ask,) = warnings_after(f"calendar.asks.base.if={when}")
-    assert ask.startswith("calendar.asks.base.when: this ask is never shown")
+    assert ask.startswith("calendar.asks.base.if: this ask is never shown")
 
 
 def test_conditions_that_can_hold_get_no_message():
