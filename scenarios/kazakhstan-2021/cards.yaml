@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The dated occasions are real. The answers, their sizes and all other scenes are invented, and no line is a quotation.
 # A logit costs about 3 points, or 5 with Russia. Few answers gain points on balance, so that selling goodwill is no recipe.
-# The cards with `comes` announce the great events. The rates of the others deal about three of them in a game.
+# The cards with `at` announce the great events. The rates of the others deal about three of them in a game.
 # The answers that ministers give roughly cancel out over a game.
 cards:
   batken:

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Playable states and objectives, the measures of each run, and expected outcomes. The lines under `expect` were written before
+# Playable states and goals, the measures of each run, and expected outcomes. The lines under `expect` were written before
 # the
 # first batch was run and stay as they were written: README.md says which hold.
 

@@ -5,7 +5,7 @@
 # against it.
 # Never here: what the target asked for, what the council decided, who went. Intensity, external hand and clarity are judgements
 # made
-# from the record's text before any tuning; each intensity has its range. `requires` says what must hold for the event to make
+# from the record's text before any tuning; each intensity has its range. `if` says what must hold for the event to make
 # sense.
 #
 # Scales. Intensity: 0.2 shooting across a line, 0.4 a rising in a valley or a city, 0.6 a war of two brigades or a state losing a

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Objectives, the measures of each run, and expected outcomes.
+# Goals, the measures of each run, and expected outcomes.
 
 states:
 

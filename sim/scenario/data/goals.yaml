@@ -1,5 +1,5 @@
 # Generic goals, for states without written goals and for the later years of long games. A state gets one goal of each theme:
-# the first whose `when` holds, among those that it has had least often. `me` is the state, `rival` its opponent in its worst
+# the first whose `if` holds, among those that it has had least often. `me` is the state, `rival` its opponent in its worst
 # dispute, and `alliance` the organisation in focus. Texts may name `{rival}`.
 # A save holds its own copy of these goals, so changes here affect only new games.
 
