@@ -189,6 +189,13 @@ def diagnostics() -> Iterator[str]:
     yield diagnostics_reference()
 
 
+def deprecations() -> Iterator[str]:
+    """Yield the deprecated keys and values of scenarios."""
+    from sim.authoring.reference import deprecated_keys_reference
+
+    yield deprecated_keys_reference()
+
+
 def result_files() -> Iterator[str]:
     """Yield the columns of each result table."""
     from sim.batch.data_dictionary import OF_A_STATE, TABLES
@@ -205,6 +212,7 @@ SECTIONS: dict[str, Callable[[], Iterator[str]]] = {
     "python-api": python_api,
     "scenario-format": scenario_format,
     "diagnostics": diagnostics,
+    "deprecations": deprecations,
     "result-files": result_files,
 }
 

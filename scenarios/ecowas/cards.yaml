@@ -338,7 +338,7 @@ cards:
           narrative: "{leader} accused Liberia of trading in the rebels' diamonds"
           home: 4
           do:
-            - propose: {organisation: ECOWAS, by: SLE, matter: statement, about: SLE, names: LBR}
+            - propose: {organisation: ECOWAS, by: SLE, about: SLE, names: LBR}
             - shift: {grievance: [LBR, SLE], by: 0.2}
             - shift: {grievance: [BFA, SLE], by: 0.2}
       sell:

@@ -75,7 +75,7 @@ cards:
           narrative: "Estonia asked its allies to blame Russia for the cyberattacks"
           home: 4
           do:
-            - propose: {organisation: NATO, by: EST, matter: statement, about: EST, names: RUS}
+            - propose: {organisation: NATO, by: EST, about: EST, names: RUS}
             - shift: {grievance: [DEU, EST], by: 0.08}
             - shift: {grievance: [RUS, EST], by: 0.15}
       mission:

@@ -134,7 +134,7 @@ cards:
           narrative: "Russia asked its allies to condemn Georgia by name"
           home: 3
           do:
-            - propose: {organisation: CSTO, by: RUS, matter: statement, about: RUS, names: GEO}
+            - propose: {organisation: CSTO, by: RUS, about: RUS, names: GEO}
             - shift: {grievance: [ARM, RUS], by: 0.08}
       mild:
         title: "Ask only for deep concern"
@@ -146,7 +146,7 @@ cards:
           narrative: "Russia asked its allies only to express concern over the war in Georgia"
           home: -2
           do:
-            - propose: {organisation: CSTO, by: RUS, matter: statement, about: RUS, falls_short: 0.6}
+            - propose: {organisation: CSTO, by: RUS, about: RUS, falls_short: 0.6}
       spare:
         title: "Ask for nothing"
         icon: talk

@@ -943,7 +943,7 @@ cards:
           says: "Your text is before the council. Armenia is reassured; Baku is warier, and offended."
           narrative: "Russia published Soviet maps showing that Azerbaijani troops stood inside Armenia"
           do:
-            - propose: {organisation: CSTO, by: RUS, matter: statement, about: ARM, names: AZE, falls_short: 0.1}
+            - propose: {organisation: CSTO, by: RUS, about: ARM, names: AZE, falls_short: 0.1}
             - shift: {grievance_with: [ARM, CSTO], by: -0.15}
             - shift: {boldness: AZE, by: -0.15}
             - shift: {affinity: [RUS, AZE], by: -0.2, lasting: true}
@@ -1345,7 +1345,7 @@ cards:
           narrative: "Belarus drove migrants against the Polish border, and asked its allies for support"
           home: 2
           do:
-            - propose: {organisation: CSTO, by: BLR, matter: statement, about: BLR, names: USA, falls_short: 0.2}
+            - propose: {organisation: CSTO, by: BLR, about: BLR, names: USA, falls_short: 0.2}
             - shift: {affinity: [BLR, USA], by: -0.2, lasting: true}
             - shift: {dependence: [BLR, RUS], by: 0.04}
             - shift: {grievance: [KAZ, BLR], by: 0.1}
@@ -1451,7 +1451,7 @@ cards:
           narrative: "Belarus moved a statement blaming the West for the unrest in Kazakhstan"
           home: 2
           do:
-            - propose: {organisation: CSTO, by: BLR, matter: statement, about: KAZ, names: USA, falls_short: 0.2}
+            - propose: {organisation: CSTO, by: BLR, about: KAZ, names: USA, falls_short: 0.2}
             - shift: {affinity: [BLR, USA], by: -0.1, lasting: true}
             - shift: {debt: [RUS, BLR], by: 0.15}
     leave: {says: "You leave the talking to Moscow."}

@@ -632,7 +632,7 @@ cards:
           narrative: "{state} moved a statement that named Azerbaijan as the attacker"
           home: -3
           do:
-            - propose: {organisation: CSTO, by: me, matter: statement, about: ARM, names: AZE, falls_short: 0.1}
+            - propose: {organisation: CSTO, by: me, about: ARM, names: AZE, falls_short: 0.1}
             - shift: {debt: [ARM, me], by: 0.3}
             - shift: {affinity: [me, AZE], by: -0.25, lasting: true}
             - shift: {affinity: [me, TUR], by: -0.1}
@@ -1665,7 +1665,7 @@ cards:
           narrative: "Russia asked its allies to recognise the Donbas republics"
           home: 5
           do:
-            - propose: {organisation: CSTO, by: RUS, matter: statement, about: RUS, names: UKR}
+            - propose: {organisation: CSTO, by: RUS, about: RUS, names: UKR}
             - shift: {grievance: [KAZ, RUS], by: 0.15}
     leave: {says: "The line stays, and so does the shelling.", threat: 3}
 
@@ -2399,7 +2399,7 @@ cards:
           narrative: "Armenia moved a declaration that named Azerbaijan as the attacker"
           home: 2
           do:
-            - propose: {organisation: CSTO, by: ARM, matter: statement, about: ARM, names: AZE, falls_short: 0.0}
+            - propose: {organisation: CSTO, by: ARM, about: ARM, names: AZE, falls_short: 0.0}
             - shift: {grievance: [KAZ, ARM], by: 0.08}
             - shift: {grievance: [BLR, ARM], by: 0.08}
       swallow:

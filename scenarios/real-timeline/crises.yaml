@@ -992,7 +992,6 @@ events:
       - propose:
           organisation: CSTO
           by: RUS
-          matter: statement
           about: ARM
           falls_short: 0.9
           text: "Declaration on joint measures to help the Republic of Armenia"

@@ -399,7 +399,7 @@ cards:
           narrative: "Kazakhstan moved a statement that named Azerbaijan as the attacker"
           home: -3
           do:
-            - propose: {organisation: CSTO, by: KAZ, matter: statement, about: ARM, names: AZE, falls_short: 0.1}
+            - propose: {organisation: CSTO, by: KAZ, about: ARM, names: AZE, falls_short: 0.1}
             - shift: {debt: [ARM, KAZ], by: 0.3}
             - shift: {affinity: [KAZ, AZE], by: -0.25, lasting: true}
             - shift: {grievance_with: [ARM, CSTO], by: -0.1}

@@ -4,6 +4,7 @@ A key that fills a field of the world state is already described there, with its
 described here. A test checks that every key has a description.
 """
 
+import re
 from collections.abc import Iterator
 from typing import Any, get_args
 
@@ -87,6 +88,7 @@ OWN: dict[str, str] = {
     "OrganisationEntry.appears": "first day of an organisation that does not exist from the start",
     "OrganisationEntry.members": "members on the first day, by state; `{}` is an ordinary member",
     "OrganisationEntry.charter": "its charter",
+    "UnitEntry.force": "the rung that it serves; `force` is the rapid reaction force",
     "UnitEntry.name": "display name",
     "BaseEntry.name": "display name",
     "StateEntry.government": "its regime, leader and alignment on the first day, for living history",
@@ -127,13 +129,12 @@ OWN: dict[str, str] = {
     "Pressure.on": "the state that receives the pressure or reward",
     "Pressure.strength": "1 is a complete cut-off of what the target depends on",
     "WarEffort.engaged": "the share of its forces committed to its own wars",
-    "HookEntry.what": "the engine hook",
+    "HookEntry.what": "what must happen",
     "RateEntry.per_year": "yearly rate",
     "War.intensity": "intensity of the fighting",
     "War.treaty_territory": "whether it happens on the target's recognised territory",
     "Ceasefire.between": "the two states",
     "AskMandate.measure": "the force that would act",
-    "Propose.matter": "the type of motion",
     "Found.signatories": "the states that are asked to sign",
     "Office.office": "which office",
     "Office.to": "the state that takes it",
@@ -203,7 +204,7 @@ def meaning_of(model: type[BaseModel], key: str) -> str:
         for table in LAID_OUT.get(owner.__name__, ()):
             for laid_out in table.fields:
                 if laid_out.name == key:
-                    return laid_out.meaning
+                    return re.sub(r"\s*\(?`kinds\.[A-Z_]+`\)?", "", laid_out.meaning)  # authors see no constants
     return OWN.get(f"*.{key}", "")
 
 

@@ -5,62 +5,33 @@ The schema has a strict and a relaxed variant, and selects between them by the f
 """
 
 import json
-from collections.abc import Iterable
 from typing import Any
 
-from sim.authoring.field_descriptions import meaning_of, models
-from sim.authoring.shared_definitions import with_shared
-from sim.scenario.migration.retired import RETIRED_PARAMETERS
-from sim.scenario.models.crises import CrisisEffect
-from sim.scenario.models.effects import EFFECTS, EffectEntry
-from sim.scenario.models.schema import Scenario
-from sim.scenario.validation.check_lands import PAIR_RANGES, STATE_RANGES
-from sim.world.parameters import PARAMETERS
-from sim.world.params.retired import NO_EFFECT
+from sim.authoring.schema_definitions import EFFECT_LISTS, build_definitions
+from sim.authoring.schema_deprecations import add_deprecated
+from sim.authoring.shared_definitions import Schema, map_children, name_in, refer, with_shared
+from sim.scenario.models.effects import EFFECTS
 
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
 PART = "Part"
 """Name suffix of the relaxed definitions, which have no required keys."""
+KEY_DEPTH = 4
+"""How deeply a scenario key is nested: `$defs`, a definition, `properties`, the key."""
 ELSEWHERE = ("include", "extends")
 """Keys of a main file that mark it as partial."""
-PINNED_NAMES = {
-    (CrisisEffect.__module__, "CrisisEffect"): "sim__scenario__crisis_parts__CrisisEffect",
-    (EffectEntry.__module__, "CrisisEffect"): "sim__scenario__effects__entry__CrisisEffect",
-}
-"""The `$defs` keys of models that share a class name. Pydantic derives them from the module path; they must not follow a move."""
 
 
 def scenario_schema() -> dict[str, Any]:
     """Return the complete JSON Schema."""
-    whole = _closed(_with_pinned_names(Scenario.model_json_schema(by_alias=True)))
-    definitions = whole.pop("$defs")
-    definitions["Parameters"] = _parameters()
-    definitions["PlainOrCoded"] = {"anyOf": [{"type": "number"}, {"$ref": "#/$defs/Coded"}]}
-    whole["properties"]["parameters"] = {"$ref": "#/$defs/Parameters"}
-    _bound(definitions["StateEntry"]["properties"], STATE_RANGES)
-    _bound(definitions["PairEntry"]["properties"], PAIR_RANGES)
-    for model in models():
-        properties = (
-            whole if model is Scenario else definitions[PINNED_NAMES.get((model.__module__, model.__name__), model.__name__)]
-        )["properties"]
-        for key in properties:
-            told = {name: value for name, value in properties[key].items() if name != "title"}  # the title only repeats the key
-            if told.get("default", ...) is None:  # an editor would complete the key with `null`, which says nothing
-                del told["default"]
-            properties[key] = {**told, "description": meaning_of(model, key)}
-    for definition in definitions.values():
-        definition.pop("title", None)  # it only repeats the definition's name
-    for body in EFFECTS:
-        definitions[body.__name__].setdefault("examples", [body.example])
-    kept = _whole_anywhere(definitions, {name for name in definitions if _is_of_effects(name)} | {"Parameters", "PlainOrCoded"})
-    parts = {f"{name}{PART}": _relaxed(one, kept) for name, one in definitions.items() if name not in kept}
-    definitions |= parts
-    definitions["Scenario"] = {key: value for key, value in whole.items() if key != "title"}
-    definitions[f"Scenario{PART}"] = _relaxed(definitions["Scenario"], kept)
+    definitions = build_definitions()
+    add_deprecated(definitions)
+    # Lists of effects are never merged, so each effect must be complete.
+    kept = _whole_anywhere(definitions, {*EFFECT_LISTS, *(body.__name__ for body in EFFECTS), "Parameters"})
+    definitions |= {f"{name}{PART}": _part(name, one, kept) for name, one in definitions.items() if name not in kept}
     return {
         "$schema": DIALECT,
         "title": "An Article 4 scenario",
-        "description": whole.get("description", ""),
+        "description": definitions["Scenario"]["description"],
         "type": "object",
         "if": {"required": ["format"], "not": {"anyOf": [{"required": [key]} for key in ELSEWHERE]}},
         "then": {"$ref": "#/$defs/Scenario"},
@@ -75,55 +46,19 @@ def scenario_schema() -> dict[str, Any]:
 
 def schema_text() -> str:
     """Return the schema formatted as in the shipped file."""
-    return json.dumps(scenario_schema(), indent=1, ensure_ascii=False) + "\n"
+    return _format(scenario_schema(), 0) + "\n"
 
 
-def _parameters() -> dict[str, Any]:
-    """Return the schema of the model parameters, with the range and description of each for editor completion."""
-    properties = {
-        one.name: {
-            "description": f"{one.meaning} ({one.unit or 'no unit'}; {one.default:g} when not given)",
-            "minimum": one.low,
-            "maximum": one.high,
-        }
-        for one in PARAMETERS
-    }
-    return {
-        "type": "object",
-        "description": "model parameters",
-        "additionalProperties": False,
-        "properties": properties | {name: {"deprecated": True, "description": NO_EFFECT} for name in RETIRED_PARAMETERS},
-        "allOf": [{"additionalProperties": {"$ref": "#/$defs/PlainOrCoded"}}],  # stated once for all parameters
-    }
-
-
-def _bound(properties: dict[str, Any], ranges: Iterable[tuple[str, float, float]]) -> None:
-    """Add the ranges used by the consistency checks to the plain-number form of some series."""
-    for name, low, high in ranges:
-        plain = next(way for way in properties[name]["anyOf"] if way.get("type") == "number")
-        plain |= {"minimum": low, "maximum": high}
-
-
-def _closed(node: Any) -> Any:
-    """Return a copy in which mappings with key patterns allow no other keys, and `oneOf` becomes `anyOf`.
-
-    Otherwise an editor would match a number with a range as a series too, and reject it for matching both.
-    """
-    if isinstance(node, list):
-        return [_closed(item) for item in node]
-    if not isinstance(node, dict):
-        return node
-    found = {"anyOf" if key == "oneOf" else key: _closed(value) for key, value in node.items()}
-    if "patternProperties" in found:
-        found["additionalProperties"] = False
-    return found
-
-
-def _is_of_effects(name: str) -> bool:
-    """Return whether a definition is an effect. Lists of effects are never merged, so each must be complete."""
-    bodies = {body.__name__ for body in EFFECTS}
-    short = name.rpartition("__")[2]
-    return "parts__" not in name and (short in bodies or short.removesuffix("Effect") in bodies)
+def _format(node: Any, depth: int) -> str:
+    """Return JSON with one line for each scenario key, so that changes to different keys merge."""
+    if depth == KEY_DEPTH or not node or not isinstance(node, dict | list):
+        return json.dumps(node, ensure_ascii=False)
+    if isinstance(node, dict):
+        brackets, items = "{}", [f"{json.dumps(key)}: {_format(value, depth + 1)}" for key, value in node.items()]
+    else:
+        brackets, items = "[]", [_format(item, depth + 1) for item in node]
+    line = "\n" + " " * depth
+    return brackets[0] + ",".join(f"{line} {item}" for item in items) + line + brackets[1]
 
 
 def _whole_anywhere(definitions: dict[str, Any], kept: set[str]) -> set[str]:
@@ -135,28 +70,20 @@ def _whole_anywhere(definitions: dict[str, Any], kept: set[str]) -> set[str]:
         kept = kept | same
 
 
-def _relaxed(node: Any, kept: set[str]) -> Any:
+def _part(name: str, definition: Schema, kept: set[str]) -> Schema:
+    """Return a relaxed definition that refers to the strict one for each key that is the same in both."""
+    part = _relaxed(definition, kept)
+    for key, node in definition.get("properties", {}).items():
+        if part["properties"][key] == node:
+            part["properties"][key] = refer(f"{name}/properties/{key}")
+    return part
+
+
+def _relaxed(node: Schema, kept: set[str]) -> Schema:
     """Return a copy with no required keys, whose references point to the other relaxed definitions."""
-    if isinstance(node, list):
-        return [_relaxed(item, kept) for item in node]
-    if not isinstance(node, dict):
-        return node
-    found = {}
-    for key, value in node.items():
-        if key == "$ref":
-            name = str(value).rpartition("/")[2]
-            found[key] = value if name in kept else f"{value}{PART}"
-        elif key == "properties":
-            found[key] = {name: _relaxed(child, kept) for name, child in value.items()}
-        elif key not in ("required", "minProperties"):
-            found[key] = _relaxed(value, kept)
-    return found
-
-
-def _with_pinned_names(schema: dict[str, Any]) -> dict[str, Any]:
-    """Return a copy of a schema in which definitions and references use `PINNED_NAMES`."""
-    text = json.dumps(schema)
-    for (module, name), pinned in PINNED_NAMES.items():
-        text = text.replace(f"{module}.{name}".replace(".", "__"), pinned)
-    renamed: dict[str, Any] = json.loads(text)
-    return renamed
+    dropped = ["required", "minProperties"]
+    if any("else" in part for part in node.get("allOf", ())):  # a key is required unless its former name is given
+        dropped.append("allOf")
+    relaxed = map_children({key: value for key, value in node.items() if key not in dropped}, lambda child: _relaxed(child, kept))
+    name = name_in(node)
+    return relaxed | refer(f"{name}{PART}") if name and name not in kept else relaxed

@@ -3,56 +3,53 @@
 `docs/generate.py` writes it into the manual. Running this module prints it.
 """
 
+import json
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from pydantic import BaseModel
-from pydantic.fields import FieldInfo
 
-from sim.authoring.field_descriptions import meaning_of, models
+from sim.authoring.field_descriptions import models
+from sim.authoring.reference_examples import cut_examples
+from sim.authoring.reference_types import NAMED_TYPES, describe_type, heading_of, link_to, quote_all
+from sim.authoring.schema_definitions import build_definitions
+from sim.authoring.schema_deprecations import COORDINATES
+from sim.authoring.schema_values import VOTING_RULES, in_scenario_words, list_functions
+from sim.authoring.shared_definitions import Schema
 from sim.lint.diagnostic_codes import ENTRIES
 from sim.lint.finding import LAYERS
 from sim.lint.map_regions import lands
-from sim.scenario.bytecode.expression_functions import (
-    FUNCTIONS,
-    NAMED_VALUES,
-    OF_TWO,
-    QUANTIFIER_SIGNATURES,
-    QUANTIFIERS,
-    WORDS,
-    signature,
-)
+from sim.scenario.bytecode.expression_functions import FUNCTIONS, NAMED_VALUES
 from sim.scenario.bytecode.expression_quantifiers import OVER
-from sim.scenario.bytecode.expressions import type_name
-from sim.scenario.models.common import Strict
 from sim.scenario.models.effects import EFFECTS, EffectBody
 from sim.scenario.models.introspection import Shape, fields_of
-from sim.scenario.models.rungs import HELP
+from sim.scenario.models.objectives import DIFFICULTIES
+from sim.scenario.models.rungs import WRITTEN
 from sim.scenario.models.short_text import MaxLength
 from sim.scenario.models.triggers import narrowed_by
-from sim.scenario.reader.languages import LANGUAGE_CODES
-from sim.script.opcodes import A_NUMBER, OPCODES
-from sim.vocab import kinds
+from sim.scenario.reader.renamed_keys import KINDS, ROOT
 from sim.vocab.hooks import HOOKS
 
-SERIES = "a number, a number with its range and source or numbers by year or date"
-QUANTITY = "a number or a number with its range and source"
-SMALL = 5
-"""A mapping with at most this many keys gets no table of its own."""
 SELF_EVIDENT = ("the state", "the organisation", "the event", "the unit", "the base")
 """Descriptions that only repeat the key's name."""
-VOCABULARY: tuple[tuple[str, Iterable[str]], ...] = (
-    ("Kinds of crisis", kinds.CRISIS_KINDS[1:]),
-    ("Measures of help, lowest first", HELP[1:]),
-    ("Tasks of a rapid reaction force", kinds.TASKS[1:]),
-    ("Scope of collective defence", ("external", "internal")),
-    ("Matters of a council", kinds.MATTERS),
-    ("Voting rules", (*kinds.DECISION_RULES, "ballot")),
-    ("Membership statuses", kinds.SEAT_STATUSES),
-    ("Kinds of organisation", kinds.ORGANISATION_KINDS),
-    ("Other alliances", kinds.OTHER_ALLIANCES),
-    ("Pressures and rewards", kinds.PRESSURES[1:]),
-)
+TYPES = """\
+## Types
+
+| Type | Example | Meaning |
+| --- | --- | --- |
+| id | `osh-2010` | Up to 64 letters, digits, `_` and `-`, beginning with a letter |
+| text | `The Pact`, `{en: The Pact, de: Der Pakt}` | English, or [by language](../how-to/translate-a-scenario.md) |
+| string | `states.yaml` | Characters that are not translated |
+| boolean | `true` | `true` or `false` |
+| date | `2010-06-11` | A day of the Gregorian calendar |
+| location | `[74.6, 42.9]` | Longitude and latitude in degrees, east and north positive |
+| series | `0.4`, `{1992: 0.4, 2005-03-24: 0.3}` | A number or [coded number](#coded-number), or several by year or date, \
+interpolated linearly |
+| group | `allies` | An id under `groups`. It can also be [an item or a key](../how-to/scenario-recipes.md#templates-and-groups) \
+wherever states are listed |
+| pair of X | `[KGZ, RUS]` | A list of two |
+| X by id | `{KGZ: 20, RUS: 80}` | A mapping whose values are of the type X; likewise by name or by date |
+"""
 
 
 def reference() -> str:
@@ -66,7 +63,19 @@ def format_reference() -> str:
     Raises:
         FileNotFoundError: The map is not installed.
     """
-    return "\n".join([*_sections(), *_language(), *_effects(), *_hooks(), *_vocabulary(), *_lands()]).strip() + "\n"
+    definitions = build_definitions()
+    sections = list_sections(definitions)
+    parts = [
+        TYPES,
+        *_sections(definitions, sections),
+        *_voting_rules(),
+        *_language(),
+        *_effects(definitions),
+        *_hooks(),
+        *_lands(),
+    ]
+    text = "\n".join(parts)
+    return "\n".join([*_contents(text, sections), text]).strip() + "\n"
 
 
 def diagnostics_reference() -> str:
@@ -74,85 +83,89 @@ def diagnostics_reference() -> str:
     return "\n".join(_diagnostics()).strip() + "\n"
 
 
-def heading_of(model: type[BaseModel]) -> str:
-    """Return a mapping's heading: `StateEntry` is `State`."""
-    return re.sub(r"(?<=[a-z])(?=[A-Z])", " ", re.sub("(Entry|Effect)$", "", model.__name__)).capitalize()
+def deprecated_keys_reference() -> str:
+    """Return the keys and values of formats 2 and 3 with their successors, as Markdown tables."""
+    definitions = build_definitions()
+    places = {name: heading_of(name) for names in list_sections(definitions).values() for name in names}
+    places = {name: link_to(heading).replace("(#", "(scenario-format.md#") for name, heading in places.items()}
+    places |= {body.__name__: f"The effect `{body.key}`" for body in EFFECTS}
+    renamed: dict[tuple[str, str], list[str]] = {}
+    for name, place in places.items():
+        former = KINDS[name].renamed if name in KINDS else {}
+        for new in dict.fromkeys(former.values()):
+            old = sorted(key for key in former if former[key] == new)
+            written = f"{new}: [{', '.join(COORDINATES)}]" if old[0] in COORDINATES else new
+            renamed.setdefault((quote_all(old), written), []).append(place)
+    lines = ["| Old key | New key | Where |\n| --- | --- | --- |"]
+    lines += [f"| {old} | `{new}` | {', '.join(where)} |" for (old, new), where in sorted(renamed.items())]
+    lines += ["\n| Old value | New value |\n| --- | --- |", *(f"| `{old}` | `{new}` |" for old, new in WRITTEN.items())]
+    lines += [f"| `heat: {flames}` | `difficulty: {word}` |" for flames, word in enumerate(DIFFICULTIES, 1)]
+    lines.append("\n| Other deprecated key | Where | Note |\n| --- | --- | --- |")
+    for name, place in places.items():
+        keys = definitions[name]["properties"].items()
+        lines += [f"| `{key}` | {place} | {_cell(node['description'])} |" for key, node in keys if node.get("deprecated")]
+    return "\n".join(lines) + "\n"
 
 
-def _sections() -> Iterator[str]:
-    """Yield the keys of every mapping except effects."""
-    yield "## Keys\n"
-    yield (
-        "An *id* begins with a letter and has up to 64 letters, digits, `_` and `-`. A *text* is plain (English), or "
-        "`{en: ..., de: ...}`; see [Translate a scenario](../how-to/translate-a-scenario.md). "
-        "A *date* is `2010-06-11`. A *coded number* is `0.4`, or "
-        "`{value: 0.4, range: [0.3, 0.5], source: ...}`. A *series* is one of these, or several by year or date, with "
-        "linear interpolation: `{1992: 0.4, 2005-03-24: 0.3}`.\n"
-    )
-    mappings = [model for model in models() if model not in EFFECTS and issubclass(model, Strict)]
-    for model in mappings:
-        if len(fields_of(model)) > SMALL:
-            yield f"### {heading_of(model)}\n\n{_first_sentence(model)}\n"
-            yield from _table(model)
-    yield "### Small mappings\n\nKeys in **bold** are required.\n\n| Mapping | Purpose | Keys |\n| --- | --- | --- |"
-    for model in mappings:
-        if len(fields_of(model)) <= SMALL:
-            keys = "; ".join(_key(model, key, field) for key, field in fields_of(model).items())
-            yield f"| {heading_of(model)} | {_cell(_first_sentence(model))} | {_cell(keys)} |"
+def list_sections(definitions: dict[str, Schema]) -> dict[str, list[str]]:
+    """Return the mappings that get a section, by the top-level key under which each first occurs. The root's key is ""."""
+    sections = {"": [ROOT, "Coded"]}
+    seen = {*sections[""], *NAMED_TYPES}
+
+    def below(node: Schema) -> Iterator[str]:
+        for name in re.findall(r"#/\$defs/(\w+)", json.dumps(node)):
+            if name not in seen:
+                seen.add(name)
+                yield name
+                yield from below(_current_keys(definitions[name]))
+
+    sections |= {key: list(below(node)) for key, node in _current_keys(definitions[ROOT]).items()}
+    sections["events"] += [name for body in EFFECTS for name in below(_current_keys(definitions[body.__name__]))]
+    return {key: names for key, names in sections.items() if names}
+
+
+def _current_keys(definition: Schema) -> dict[str, Schema]:
+    return {key: node for key, node in definition["properties"].items() if not node.get("deprecated")}
+
+
+def _contents(text: str, sections: dict[str, list[str]]) -> Iterator[str]:
+    """Yield links to the chapters of a text, and to the sections under each top-level key."""
+    yield "## Contents\n"
+    yield from (f"- {link_to(heading)}" for heading in re.findall("^## (.*)", text, re.MULTILINE))
+    yield "\n| Top-level key | Sections |\n| --- | --- |"
+    for key, names in sections.items():
+        yield f"| {f'`{key}`' if key else 'All'} | {', '.join(link_to(heading_of(name)) for name in names)} |"
     yield ""
 
 
-def _table(model: type[BaseModel]) -> Iterator[str]:
-    """The keys of one mapping: value, default and meaning."""
-    yield "| Key | Value | Default | Meaning |\n| --- | --- | --- | --- |"
-    for key, field in fields_of(model).items():
-        yield f"| `{key}` | {_cell(_value(field))} | {_default(field)} | {_cell(_plain(meaning_of(model, key)))} |"
-    yield ""
+def _sections(definitions: dict[str, Schema], sections: dict[str, list[str]]) -> Iterator[str]:
+    """Yield the purpose, example and keys of every mapping except effects."""
+    yield "## Keys\n\nThe examples are excerpts of [one complete scenario](../../sim/authoring/reference_example.yaml).\n"
+    by_name, examples = {model.__name__: model for model in models()}, cut_examples()
+    for name in (name for names in sections.values() for name in names):
+        model = by_name[name]
+        yield f"### {heading_of(name)}\n\n{_purpose(model)}\n"
+        if name in examples:  # a test names the sections that lack one
+            yield f"```yaml\n{examples[name]}\n```\n"
+        yield "| Key | Value | Default | Meaning |\n| --- | --- | --- | --- |"
+        for key, node in _current_keys(definitions[name]).items():
+            default = "**required**" if fields_of(model)[key].is_required() else _default(node)
+            yield f"| `{key}` | {_value(model, key, node)} | {default} | {_cell(node['description'])} |"
+        yield ""
 
 
-def _value(field: FieldInfo) -> str:
-    """Describe the allowed values. Ids, texts and series are only named, since the page defines them once."""
-    words = Shape(field.annotation, tuple(field.metadata), field.is_required()).needed()
-    known = f"{field.annotation} {field.metadata}"
-    if words == "a text" and "[A-Za-z]" in known:
-        return "an id"
-    if "weighted_majority" in words:
-        words += ", ballot"
-    if words.startswith("a text, or texts by language"):
-        return f"a text{_room_of(field)}"
-    words = words.replace(SERIES, "a series").replace(QUANTITY, "a coded number")
-    return f"{words}{_choices_within(field)}" if words in ("a list", "a mapping") else words
-
-
-def _room_of(field: FieldInfo) -> str:
-    """Describe the length limit of a text that must fit on a card."""
+def _value(model: type[BaseModel], key: str, node: Schema) -> str:
+    """Describe the allowed values of a key, with the length limit of a text that must fit on a card."""
+    field = fields_of(model)[key]
     ways = Shape(field.annotation, tuple(field.metadata)).alternatives()
-    rooms = {part.letters for way in ways for part in way.metadata if isinstance(part, MaxLength)}
-    return f" of up to {rooms.pop()} characters" if rooms else ""
+    limits = [part.letters for way in ways for part in way.metadata if isinstance(part, MaxLength)]
+    return describe_type(node) + (f" of up to {limits[0]} characters" if limits else "")
 
 
-def _choices_within(field: FieldInfo) -> str:
-    """Describe the allowed items of a list or keys of a mapping, if they are fixed."""
-    shape = Shape(field.annotation, tuple(field.metadata), field.is_required())
-    item = shape.child(0)
-    of_list = item.choices() if item is not None else ()
-    keys = () if of_list or any(isinstance(way.annotation, type) for way in shape.alternatives()) else shape.key_names()
-    if keys == LANGUAGE_CODES:
-        return " by language"
-    return f" of {', '.join(of_list)}" if of_list else f" by {', '.join(keys)}" if keys else ""
-
-
-def _plain(meaning: str) -> str:
-    """Remove references to internal constants from a description."""
-    return re.sub(r"\s*\(?`kinds\.[A-Z_]+`\)?", "", meaning) or "its kind; see Enumerated values"
-
-
-def _default(field: FieldInfo) -> str:
-    """Format a key's default."""
-    if field.is_required():
-        return "**required**"
-    value = field.get_default(call_default_factory=True)
-    if value is None or value == {} or value == [] or isinstance(value, BaseModel):
+def _default(node: Schema) -> str:
+    """Format a key's default, if that is a plain value."""
+    value = node.get("default")
+    if value in (None, "", []) or isinstance(value, dict):
         return ""
     if isinstance(value, bool):
         return f"`{str(value).lower()}`"
@@ -164,73 +177,62 @@ def _cell(text: str) -> str:
     return " ".join(text.split()).replace("|", "\\|")
 
 
-def _first_sentence(model: type[BaseModel]) -> str:
+def _purpose(model: type[BaseModel]) -> str:
     """Return a model's docstring on one line."""
     return " ".join((model.__doc__ or "").split())
 
 
+def _voting_rules() -> Iterator[str]:
+    yield "## Voting rules\n\nA [vote](#vote) can add a quorum, weights and vetoes.\n"
+    yield "| Rule | A motion is adopted if |\n| --- | --- |"
+    yield from (f"| `{rule}` | {meaning} |" for rule, meaning in VOTING_RULES.items())
+    yield ""
+
+
 def _language() -> Iterator[str]:
-    """Functions of conditions."""
+    """Yield the operators, functions and quoted values of expressions."""
     yield "## Conditions and expressions\n"
     yield "Numbers, `+ - * /`, comparisons (`< <= > >= == !=`, also in chains), `and`, `or`, `not`, brackets, `true`, `false`."
-    yield "`4 if flag(provoked) else 1` chooses between two numbers.\n"
+    yield "`4 if flag(provoked) else 1` chooses between two numbers. Inside `{...}`, quote an expression that has a comma.\n"
     yield "| Syntax | Result | Meaning |\n| --- | --- | --- |"
-    for name in FUNCTIONS:
-        operations = [operation for _, operation in FUNCTIONS[name]]
-        meaning = "; ".join(dict.fromkeys(operation.meaning for operation in operations))
-        yield f"| `{signature(name)}` | {type_name(operations[0].gives)} | {_cell(meaning)} |"
-    for word, number in WORDS.items():
-        yield f"| `{word}` | {type_name(OPCODES[number].gives)} | {_cell(OPCODES[number].meaning)} |"
-    yield "\nQuantifiers range over states or organisations. In the second argument, `it` is the current item; in a nested"
-    yield "quantifier, `outer` is the item of the enclosing one.\n\n| Syntax | Result |\n| --- | --- |"
-    for name, sort in QUANTIFIERS.items():
-        yield f"| `{QUANTIFIER_SIGNATURES[name]}` | {type_name(sort)} |"
-    for name in OF_TWO:
-        yield f"| `{name}(number, number)` | {A_NUMBER} |"
-    ways = ", ".join(f"`{word}({sort})`" for word, sort in OVER.items())
-    yield f"\nThe first argument is one of `states`, `organisations`, {ways}; `count(members(CSTO))` needs no second argument.\n"
-    yield "`fact(ID)` stands for the condition of one of the scenario's `facts`.\n"
-    named = ", ".join(f"an {sort}" if sort[0] in "aeiou" else f"a {sort}" for sort, values in NAMED_VALUES.items() if values)
-    yield f"Quote these values: {named}, a date (`'2010-06-11'`) and an option of `chosen(event)`.\n"
+    yield from (f"| `{one.syntax}` | {one.result} | {_cell(one.meaning)} |" for one in list_functions())
+    domains = quote_all(f"{word}({sort})" for word, sort in OVER.items())
+    yield f"\nThe `items` of a quantifier are `states`, `organisations`, {domains} or a group."
+    yield "In its second argument, `it` is the current item: `any(members(CSTO), stability(it) < 0.3)`."
+    yield "In a nested quantifier, `outer` is the item of the enclosing one.\n"
+    yield "Quote a date (`'2010-06-11'`), an option of `chosen(event)`, and these values:\n\n| Type | Values |\n| --- | --- |"
+    yield from (f"| {in_scenario_words(sort)} | {quote_all(values)} |" for sort, values in NAMED_VALUES.items() if values)
+    yield ""
 
 
-def _effects() -> Iterator[str]:
+def _effects(definitions: dict[str, Schema]) -> Iterator[str]:
     """Every effect in a row: an example, what it does, and its keys."""
     yield "## Effects\n"
-    yield "An effect is a one-key mapping in an event's `do:` list. Keys in **bold** are required.\n"
+    yield "An effect is a one-key mapping in a `do:` list. Keys in **bold** are required.\n"
+    if guard := definitions["Effect"]["properties"].get("if"):
+        yield f"Any but a `choice` can have an `if` beside its key: {guard['description']}.\n"
     yield "| Example | Purpose | Keys |\n| --- | --- | --- |"
     for body in EFFECTS:
-        yield f"| `{_cell(body.example)}` | {_cell(_first_sentence(body))} | {_cell(_keys_of(body))} |"
+        yield f"| `{_cell(body.example)}` | {_cell(_purpose(body))} | {_cell(_keys_of(body, definitions))} |"
     yield ""
 
 
-def _keys_of(body: type[EffectBody]) -> str:
-    """List an effect's keys on one line."""
+def _keys_of(body: type[EffectBody], definitions: dict[str, Schema]) -> str:
+    """List an effect's keys in one table cell."""
     if body.key == "crisis":
         return "those of a [crisis](#crisis)"
-    if body.key == "set":
-        return "the quantities of `shift`, `flag`, **`to`**"
-    quantities = [key for key in fields_of(body) if key in FUNCTIONS] if body.key == "shift" else []
-    told = [f"one quantity, named as in conditions: {', '.join(f'`{key}`' for key in quantities)}"] if quantities else []
-    told += [_key(body, key, field) for key, field in fields_of(body).items() if key not in quantities]
-    return "; ".join(told)
+    keys = _current_keys(definitions[body.__name__])
+    quantities = [key for key in keys if key in FUNCTIONS] if body.key in ("shift", "set") else []
+    lines = [f"one quantity, named as in conditions: {quote_all(quantities)}"] if quantities else []
+    return "<br>".join([*lines, *(_key(body, key, node) for key, node in keys.items() if key not in quantities)])
 
 
-def _key(model: type[BaseModel], key: str, field: FieldInfo) -> str:
+def _key(model: type[BaseModel], key: str, node: Schema) -> str:
     """Describe a key briefly: its type (unless an id or a text), default and meaning."""
-    meaning = _plain(meaning_of(model, key))
-    name = f"**`{key}`**" if field.is_required() else f"`{key}`"
-    value, default = _value(field), "" if field.is_required() else _default(field)
-    kind = ", ".join(part for part in ("" if value in ("an id", "a text") else value, default and f"default {default}") if part)
+    name = f"**`{key}`**" if fields_of(model)[key].is_required() else f"`{key}`"
+    value, default, meaning = _value(model, key, node), _default(node), node["description"]
+    kind = "; ".join(part for part in ("" if value in ("id", "text") else value, default and f"default {default}") if part)
     return f"{name}{f' ({kind})' if kind else ''}{'' if meaning in SELF_EVIDENT else f': {meaning}'}"
-
-
-def _vocabulary() -> Iterator[str]:
-    """Yield the enumerated values."""
-    yield "## Enumerated values\n\n| Type | Values |\n| --- | --- |"
-    for title, words in VOCABULARY:
-        yield f"| {title} | {', '.join(f'`{word}`' for word in words)} |"
-    yield ""
 
 
 def _hooks() -> Iterator[str]:

@@ -9,15 +9,21 @@ from jsonschema import Draft202012Validator
 from pydantic import ValidationError
 
 from sim.authoring.json_schema import scenario_schema, schema_text
+from sim.authoring.reference_examples import EXAMPLE
+from sim.authoring.schema_definitions import build_definitions
+from sim.authoring.schema_deprecations import add_deprecated
 from sim.authoring.shared_definitions import with_shared
 from sim.cli import main
 from sim.lint.diagnostic_codes import KEYS
+from sim.scenario.bytecode.expression_functions import FUNCTIONS, OF_TWO, QUANTIFIERS, WORDS
 from sim.scenario.load import examine
 from sim.scenario.models.charters import Charter
 from sim.scenario.models.effects import EFFECTS
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import SCHEMA_FILE
+from sim.scenario.reader.renamed_keys import KINDS, REUSED
 from sim.scenario.reader.strict_yaml import read_text
+from sim.vocab.hooks import HOOKS
 
 ROOT = Path(__file__).resolve().parents[2]
 SCENARIOS = ROOT / "scenarios"
@@ -28,6 +34,17 @@ HEADER = "# yaml-language-server: $schema="
 def validator() -> Draft202012Validator:
     """What an editor checks files with."""
     return Draft202012Validator(scenario_schema())
+
+
+@cache
+def current_validator() -> Draft202012Validator:
+    """A validator that also refuses what an editor would mark as deprecated."""
+    return Draft202012Validator(json.loads(schema_text().replace('"deprecated": true', '"not": {}')))
+
+
+def is_valid(text: str, judge: Draft202012Validator | None = None) -> bool:
+    """Whether a part of a scenario keeps to the schema."""
+    return (judge or validator()).is_valid(as_json(read_text(text, "a.yaml").data))
 
 
 BAD = sorted([*(ROOT / "tests/bad").glob("*.yaml"), *(ROOT / "tests/bad").glob("*/scenario.yaml")])
@@ -53,9 +70,12 @@ def as_json(node):
     return [as_json(item) for item in node] if isinstance(node, list) else node
 
 
-def complaints(path: Path) -> list[str]:
+def complaints(path: Path, judge: Draft202012Validator | None = None) -> list[str]:
     """What the validator says of a file."""
-    return [f"{'.'.join(map(str, one.path))}: {one.message[:200]}" for one in validator().iter_errors(as_json(read(path).data))]
+    return [
+        f"{'.'.join(map(str, one.path))}: {one.message[:200]}"
+        for one in (judge or validator()).iter_errors(as_json(read(path).data))
+    ]
 
 
 def test_it_is_a_schema_of_its_dialect_and_small_enough_for_an_editor():
@@ -74,7 +94,11 @@ def test_every_shipped_file_names_the_schema_and_keeps_to_it(path):
     first = path.read_text(encoding="utf-8").splitlines()[0]
     assert first.startswith(HEADER), f"{path} begins with {first!r}"
     assert (path.parent / first.removeprefix(HEADER)).resolve() == SCENARIOS / SCHEMA_FILE
-    assert complaints(path) == []
+    assert complaints(path, current_validator()) == []
+
+
+def test_the_example_of_the_reference_keeps_to_it():
+    assert complaints(EXAMPLE, current_validator()) == []
 
 
 @pytest.mark.parametrize("path", sorted((ROOT / "tests/worlds").glob("*.yaml")), ids=lambda path: path.name)
@@ -129,10 +153,87 @@ def test_an_included_file_may_be_a_part_and_a_lone_file_may_not():
     assert list(validator().iter_errors({"format": 1, **part}))
 
 
-def test_every_effect_can_be_completed_with_an_example():
-    definitions = scenario_schema()["$defs"]
+def test_every_effect_is_offered_once_with_a_valid_example():
+    definitions = validator().schema["$defs"]
+    assert [key for key in definitions["Effect"]["properties"] if key != "if"] == [body.key for body in EFFECTS]
+    assert [name for name in definitions if "__" in name] == []
     for body in EFFECTS:
-        assert definitions[body.__name__]["examples"] == [body.example]
+        assert definitions[body.__name__]["description"].endswith(body.example)
+        assert is_valid(f"events: {{a: {{do: [{{{body.example}}}]}}}}", current_validator()), body.example
+
+
+@pytest.mark.parametrize("effect", ["{}", "{if: x}", "{cancel: {}}", "{cancel: {event: a}, appear: {state: A}}", "{feast: {}}"])
+def test_an_effect_has_one_complete_body(effect):
+    assert not is_valid(f"events: {{a: {{do: [{effect}]}}}}")
+
+
+def test_released_files_of_formats_2_and_3_keep_to_it():
+    worlds = [*ROOT.glob("tests/released/*/worlds/*.yaml"), *ROOT.glob("tests/released/*/worlds/*/scenario.yaml")]
+    worlds = [path for path in worlds if read(path).data["format"] in (2, 3)]
+    assert len(worlds) >= 8
+    for world in worlds:
+        for path in (world, *(world.parent / name for name in read(world).data.get("include", []))):
+            assert complaints(path) == [], path
+
+
+def test_each_former_key_is_deprecated_and_names_its_successor():
+    definitions = build_definitions()
+    add_deprecated(definitions)
+    for name in KINDS.keys() & definitions.keys():
+        for old, new in KINDS[name].renamed.items():
+            node = definitions[name]["properties"][old]
+            assert (name, old) == REUSED or (node["deprecated"] and f"`{new}" in node["deprecationMessage"])
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "units: {a: {force: rapid_reaction_force}}",
+        "events: {a: {on: {what: appeal_made, instrument: material_aid}}}",
+        "bookmarks: {a: {heat: 3}}",
+        "bookmarks: {a: {seats: {A: {treasury: 3}}}}",
+        "cards: {a: {follows: {after: [x], days: 3}}}",
+        "states: {A: {capital: {latitude: 3}}}",
+    ],
+)
+def test_an_old_form_is_valid_but_deprecated(text):
+    assert is_valid(text) and not is_valid(text, current_validator())
+
+
+@pytest.mark.parametrize(
+    ("keys", "is_enough"),
+    [({"at": [1, 2]}, True), ({"longitude": 1, "latitude": 2}, True), ({"latitude": 2}, False), ({}, False)],
+)
+def test_a_required_key_can_have_either_name(keys, is_enough):
+    capital = Draft202012Validator({"$ref": "#/$defs/Capital", "$defs": validator().schema["$defs"]})
+    assert capital.is_valid({"name": "Nor", **keys}) == is_enough
+
+
+@pytest.mark.parametrize("states", ["the-six", "[the-six]", "[A, the-six]"])
+def test_a_group_stands_for_states(states):
+    for text in (
+        "states: {A: {neighbours: %s}}",
+        "disputes: {a: {between: %s}}",
+        "cards: {a: {seats: %s}}",
+        "organisations: {A: {members: {the-six: {}}, charter: {open_to: %s}}}",
+        "organisations: {A: {charter: {votes: {aid: {veto: %s}}}}}",
+        "events: {a: {do: [force: {organisation: A, kind: force, signed_by: %s}]}}",
+    ):
+        assert is_valid(text % states), text
+
+
+def test_conditions_voting_rules_parents_and_hooks_are_completed():
+    definitions = build_definitions()
+    snippets = {one["label"]: one["body"] for one in definitions["Expression"]["defaultSnippets"]}
+    assert snippets.keys() >= {*FUNCTIONS, *QUANTIFIERS, *OF_TWO, *WORDS}
+    assert snippets["member"] == "member(${1:state}, ${2:organisation})"
+    for name, definition in definitions.items():
+        assert "if" not in definition.get("properties", ()) or "/Expression" in str(definition["properties"]["if"]), name
+    for rule in definitions["VotingRule"]["anyOf"][0]["enum"]:
+        Charter.model_validate({"votes": {"aid": rule}})
+    assert not is_valid(LAW % ("aid", "simple_majority"))
+    assert "siberia" in definitions["ScenarioName"]["anyOf"][0]["enum"] and is_valid("extends: [siberia, mine.yaml]")
+    assert len(set(definitions["HookName"]["enumDescriptions"])) == len(HOOKS)
 
 
 def test_the_command_writes_what_is_shipped(tmp_path, capsys):

@@ -55,14 +55,22 @@ class SeatStart(Strict):
     """A country that can be played from a bookmark."""
 
     line: Line = Field(alias="summary", description="description of the country on the selection screen")
-    office: Office = Field("minister", description="accepted for older files; a country is shown by its leader's portrait")
-    begins: Levels = Field(MIDDLE, description="accepted for older files; the meters are readings of the world")
-    drawn_to: Levels = Field(MIDDLE, description="accepted for older files; the meters are readings of the world")
+    office: Office = Field(
+        "minister",
+        description="has no effect: a country is shown by its leader's portrait",
+        json_schema_extra={"deprecated": True},
+    )
+    begins: Levels = Field(
+        MIDDLE, description="has no effect: the meters are readings of the world", json_schema_extra={"deprecated": True}
+    )
+    drawn_to: Levels = Field(
+        MIDDLE, description="has no effect: the meters are readings of the world", json_schema_extra={"deprecated": True}
+    )
     treasury: Annotated[float, Field(ge=0, le=20)] = Field(
-        2.0, description="accepted for older files; money is the state's treasury"
+        2.0, description="has no effect: money is the state's treasury", json_schema_extra={"deprecated": True}
     )
     income: Annotated[float, Field(ge=0, le=5)] = Field(
-        1.0, description="accepted for older files; money is the state's treasury"
+        1.0, description="has no effect: money is the state's treasury", json_schema_extra={"deprecated": True}
     )
     aims: Annotated[dict[Identifier, AimEntry], Field(min_length=1, max_length=7)] = Field(alias="goals")
 

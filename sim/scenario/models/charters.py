@@ -9,7 +9,6 @@ from functools import reduce
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import BeforeValidator, Field, model_validator
-from pydantic.config import JsonDict
 
 from sim.scenario.errors import did_you_mean
 from sim.scenario.models.common import Cited, Identifier, Share, Strict, unknown_word
@@ -71,7 +70,11 @@ def _listed(written: Any) -> Any:
     return [] if written == "nothing" else [written] if isinstance(written, str) else written
 
 
-Needs = Annotated[list[Need], BeforeValidator(_listed, json_schema_input_type=str | list[Need])]
+Needs = Annotated[list[Need], BeforeValidator(_listed, json_schema_input_type=Need | Literal["nothing"] | list[Need])]
+NonVoter = Literal["absent", "abstaining"]
+NonVoters = Annotated[
+    list[NonVoter], BeforeValidator(_listed, json_schema_input_type=NonVoter | Literal["nothing"] | list[NonVoter])
+]
 
 
 def _rule(written: Any) -> Any:
@@ -101,13 +104,6 @@ def _measures(written: Any) -> Any:
 
 
 WrittenMeasures = Measure | list[Measure] | Literal["nothing"]
-
-
-def _or_a_group(schema: JsonDict) -> None:
-    """Add a group name as an alternative in the JSON Schema. Groups are expanded before a charter is validated."""
-    ways = schema["anyOf"]
-    assert isinstance(ways, list)
-    ways.append({"type": "string", "description": "a group"})
 
 
 class Power(Strict):
@@ -141,7 +137,7 @@ class Vote(Strict):
         description="`willing`: if nobody votes no, two or more ayes may act alone, and only they are bound. "
         "A ballot that reaches its majority still binds all",
     )
-    against: Annotated[list[Literal["absent", "abstaining"]], BeforeValidator(_listed)] = Field(
+    against: NonVoters = Field(
         default_factory=list, description="which members count as a no, or towards the total, without casting a vote"
     )
 
@@ -222,7 +218,6 @@ class Charter(Strict):
     open_to: Literal["everyone", "nobody"] | list[Identifier] = Field(
         "nobody",
         description="`everyone`, `nobody`, a group or a list of states",
-        json_schema_extra=_or_a_group,
     )
     friends: dict[Literal["observer", "partner"], Measure | Literal["nothing"]] = Field(
         default_factory=dict,

@@ -3,7 +3,7 @@
 from datetime import date
 from typing import Annotated, Any, Literal, NamedTuple
 
-from pydantic import BeforeValidator, Field, WithJsonSchema, model_validator
+from pydantic import BeforeValidator, Field, model_validator
 
 from sim.scenario.models.common import Called, Day, Identifier, Moment, Strict, Text, first_day_of
 from sim.scenario.models.crises import Located
@@ -18,12 +18,10 @@ def _dated(written: Any) -> Any:
     return {"0001": written} if isinstance(written, str) else written
 
 
-_BY_DATE = {"type": "object", "additionalProperties": {"type": ["string", "null"]}, "minProperties": 1}
 Owner = Annotated[
     dict[Moment, Identifier | None],
     Field(min_length=1),
-    BeforeValidator(_dated),
-    WithJsonSchema({"anyOf": [{"type": "string"}, _BY_DATE]}),
+    BeforeValidator(_dated, json_schema_input_type=Identifier | Annotated[dict[Moment, Identifier | None], Field(min_length=1)]),
 ]
 """A state, or states keyed by the year or date from which each is the owner. Null means unowned."""
 

@@ -127,20 +127,17 @@ class Propose(EffectBody):
     """A member puts a motion to the council, such as a statement that the others judge by what it says and omits."""
 
     key = "propose"
-    example = (
-        "propose: {organisation: CSTO, by: RUS, matter: statement, about: ARM, names: RUS, falls_short: 0.9, text: A declaration}"
-    )
+    example = "propose: {organisation: CSTO, by: RUS, about: ARM, names: RUS, falls_short: 0.9, text: A declaration}"
     op = opcodes.PROPOSE
     organisation: Identifier
     by: Identifier = Field(description="the member that proposes it")
-    matter: Literal["statement", "aid", "use_of_force"] = "statement"
-    instrument: Rung | None = Field(None, description="rung of the ladder; `statement` for a statement")
+    matter: Literal["statement", "aid", "use_of_force"] = Field(
+        "statement", description="write `measure`, from which the matter follows", json_schema_extra={"deprecated": True}
+    )
+    instrument: Rung | None = Field(None, description="write `measure`, without `matter`", json_schema_extra={"deprecated": True})
     measure: Measure | None = Field(
         None,
-        description=(
-            "instead of `matter` and `instrument`: any charter measure; help responds to a `crisis`, other measures "
-            "target `about`"
-        ),
+        description="what is proposed, by default a statement; help responds to a `crisis`, other measures target `about`",
     )
     about: Identifier | None = Field(None, description="the state concerned, which treats the motion as its own case")
     names: Identifier | None = Field(None, description="the state that the text blames")
