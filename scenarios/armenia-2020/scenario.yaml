@@ -82,7 +82,6 @@ bookmarks:
     seats:
       ARM:
         summary: "Six visits, three summits, one vote that counts."
-        office: minister
         goals:
           security:
             title: "Security"

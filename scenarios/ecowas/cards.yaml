@@ -23,7 +23,6 @@ bookmarks:
     seats:
       SLE:
         summary: "You were elected. It says so on the letter paper."
-        office: president
         goals:
           state-house:
             title: "You sleep in State House"

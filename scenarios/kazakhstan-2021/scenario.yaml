@@ -82,7 +82,6 @@ bookmarks:
     seats:
       KAZ:
         summary: "One year to become the president they would save."
-        office: president
         goals:
           security:
             title: "Security"

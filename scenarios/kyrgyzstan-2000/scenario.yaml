@@ -68,7 +68,6 @@ bookmarks:
     seats:
       KGZ:
         summary: "Two visits, one summit, one vote that counts."
-        office: president
         goals:
           security:
             title: "Security"

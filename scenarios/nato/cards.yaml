@@ -22,7 +22,6 @@ bookmarks:
     seats:
       EST:
         summary: "The smallest army at the table, and the fastest form."
-        office: president
         goals:
           network:
             title: "The allies send their experts"

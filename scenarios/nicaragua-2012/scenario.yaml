@@ -93,7 +93,6 @@ bookmarks:
     seats:
       NIC:
         summary: "Little to give, and three allies who want it."
-        office: president
         goals:
           security:
             title: "Security"

@@ -18,7 +18,6 @@ bookmarks:
     seats:
       ARM:
         summary: "Half out of the door, with a peace not yet signed."
-        office: minister
         goals:
           peace:
             title: "The peace is signed"
@@ -46,7 +45,6 @@ bookmarks:
             lost: "The map or the portrait beside it had to be changed."
       TJK:
         summary: "A long river, and shots from the other bank."
-        office: commander
         goals:
           river:
             title: "Allies may guard the river"
@@ -74,7 +72,6 @@ bookmarks:
             lost: "It is not calm, whatever the television says."
       KAZ:
         summary: "On good terms with everybody, which is a full-time job."
-        office: foreign minister
         goals:
           allies:
             title: "Six chairs stay at the table"

@@ -26,7 +26,6 @@ bookmarks:
     seats:
       UNI:
         summary: "An army, a palace and no taxpayers."
-        office: president
         goals:
           six:
             title: "Six republics stay"
@@ -53,7 +52,6 @@ bookmarks:
             lost: "The briefcase has changed hands."
       RUS:
         summary: "You pay for a Union that gives you orders."
-        office: president
         goals:
           oil:
             title: "The oil is Russia's"
@@ -81,7 +79,6 @@ bookmarks:
             lost: "Your own republics learned from you."
       KAZ:
         summary: "You wanted the Union most. You also have oil."
-        office: president
         goals:
           table:
             title: "A Union of eight, not of one"
@@ -108,7 +105,6 @@ bookmarks:
             lost: "Your turn never came."
       UZB:
         summary: "You want Moscow's money without its soldiers."
-        office: president
         goals:
           regime:
             title: "The government stands"
@@ -135,7 +131,6 @@ bookmarks:
             lost: "The army in your capital is somebody else's."
       UKR:
         summary: "Outside the Union, with its fleet and its gas."
-        office: president
         goals:
           free:
             title: "Independent"
@@ -162,7 +157,6 @@ bookmarks:
             lost: "One January the gas stopped."
       ARM:
         summary: "Your ally shares a Union with your enemy."
-        office: president
         goals:
           karabakh:
             title: "Karabakh holds"

@@ -32,7 +32,6 @@ bookmarks:
     seats:
       ARM:
         summary: "One road, four hours of light, and a neighbour at war."
-        office: president
         goals:
           door:
             title: "In the treaty, and Baku outside it"
@@ -59,7 +58,6 @@ bookmarks:
             lost: "You had a road and a government to keep, and did not keep both."
       RUS:
         summary: "Everybody calls you. You are owed three months' pay."
-        office: minister
         goals:
           signatures:
             title: "Nine signatures instead of six"
@@ -87,7 +85,6 @@ bookmarks:
             lost: "You wanted Dushanbe, and you wanted it cheaply. That was too much."
       TJK:
         summary: "Your capital has two armies. Neither is yours."
-        office: commander
         goals:
           guests:
             title: "Allies who fight, not only watch"
@@ -136,7 +133,6 @@ bookmarks:
     seats:
       KGZ:
         summary: "Eleven paths lead into your valley. You watch two."
-        office: minister
         goals:
           batken:
             title: "Real help for Batken"
@@ -163,7 +159,6 @@ bookmarks:
             lost: "You share no treaty with any of the three."
       UZB:
         summary: "Sign again or leave, and see who still calls."
-        office: minister
         goals:
           friends:
             title: "Leave, and not alone"
@@ -191,7 +186,6 @@ bookmarks:
             lost: "You meant to outlast that division, and did not."
       GEO:
         summary: "Sign, or leave the room. The bases stay."
-        office: foreign minister
         goals:
           bases:
             title: "The Russian bases close"
@@ -244,7 +238,6 @@ bookmarks:
     seats:
       RUS:
         summary: "You won in five days. Now explain it for two years."
-        office: foreign minister
         goals:
           word:
             title: "An ally backs you out loud"
@@ -273,7 +266,6 @@ bookmarks:
             lost: "Manas is open. The rent has gone up."
       BLR:
         summary: "Your ambassador has found no words. He is paid by the month."
-        office: ambassador
         goals:
           milk:
             title: "Recognise nobody, offend nobody"
@@ -300,7 +292,6 @@ bookmarks:
             missed: "Alone with the square"
       KAZ:
         summary: "Everybody wants your signature. You collect pens."
-        office: foreign minister
         goals:
           north:
             title: "No ally blesses new borders"
@@ -354,7 +345,6 @@ bookmarks:
     seats:
       KGZ:
         summary: "Two months in office, and your second city is on fire."
-        office: president
         goals:
           osh:
             title: "Allied troops come to the south"
@@ -381,7 +371,6 @@ bookmarks:
             lost: "You had to choose, and the budget has noticed."
       UZB:
         summary: "A hundred thousand people stand at your fence."
-        office: minister
         goals:
           fence:
             title: "No allied army at your fence"
@@ -409,7 +398,6 @@ bookmarks:
             missed: "The charter looks inward"
       RUS:
         summary: "They ask for troops. Your lawyers ask for a week."
-        office: chief of staff
         goals:
           force:
             title: "A force that flies when asked"
@@ -466,7 +454,6 @@ bookmarks:
     seats:
       ARM:
         summary: "Is the valley inside the treaty? Ask quickly."
-        office: minister
         goals:
           ceasefire:
             title: "More than words for Karabakh"
@@ -493,7 +480,6 @@ bookmarks:
             lost: "You had an office and a road to keep, and did not keep both."
       RUS:
         summary: "Two allies, one war. You sell to both."
-        office: envoy
         goals:
           corridor:
             title: "Stay out of Karabakh, keep Armenia"
@@ -521,7 +507,6 @@ bookmarks:
             lost: "One of the three numbers was answered by a stranger."
       BLR:
         summary: "Your own square is full. Who comes to help you?"
-        office: president
         goals:
           sundays:
             title: "An ordinary Sunday"
@@ -586,7 +571,6 @@ bookmarks:
     seats:
       KAZ:
         summary: "You call. Then you must get them home again."
-        office: president
         goals:
           order:
             title: "They come, and they go home"
@@ -614,7 +598,6 @@ bookmarks:
             lost: "Your no has stopped being the end of the matter."
       RUS:
         summary: "You can be there by morning. Should you?"
-        office: chief of staff
         goals:
           home:
             title: "Every flag in Almaty"
@@ -642,7 +625,6 @@ bookmarks:
             lost: "Yerevan has stopped expecting anything of you."
       KGZ:
         summary: "Your parliament remembers June 2010."
-        office: president
         goals:
           vote:
             title: "Stay at home, and stay friends"
@@ -670,7 +652,6 @@ bookmarks:
             missed: "Allies may shoot"
       ARM:
         summary: "You chair the council that once looked away."
-        office: secretary general
         goals:
           chair:
             title: "They come for you too"

@@ -125,7 +125,6 @@ bookmarks:
     seats:
       RUS:
         summary: "Everybody wants something. For once, so do you."
-        office: president
         goals:
           security:
             title: "Security"

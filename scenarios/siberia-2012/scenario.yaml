@@ -93,7 +93,6 @@ bookmarks:
     seats:
       SIB:
         summary: "Three allies, six convoys and one river to hold."
-        office: president
         goals:
           security:
             title: "Security"

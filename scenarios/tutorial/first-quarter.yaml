@@ -17,7 +17,6 @@ bookmarks:
     seats:
       VAL:
         summary: "You will need your allies, and they will need you."
-        office: president
         goals:
           help:
             title: "The Compact sends its best troops"

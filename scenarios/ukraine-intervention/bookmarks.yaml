@@ -19,7 +19,6 @@ bookmarks:
     seats:
       KAZ:
         summary: "They came when you called. Now the phone rings."
-        office: president
         goals:
           soldiers:
             title: "No soldier of yours in their war"

@@ -100,7 +100,6 @@ bookmarks:
     seats:
       KAZ:
         summary: "Oil, a long border and somebody else's army."
-        office: president
         goals:
           security:
             title: "Security"

@@ -105,7 +105,6 @@ bookmarks:
     seats:
       UNI:
         summary: "Pay the army, or pay those who would stop it."
-        office: president
         goals:
           security:
             title: "Security"
