@@ -105,13 +105,13 @@ def save_format():
 def scenario_format():
     from sim.scenario.bytecode import expression_functions as words
     from sim.scenario.models.schema import Scenario
-    from sim.scenario.reader.formats import NEWEST_FORMAT
+    from sim.scenario.reader.formats import FORMAT
     from sim.world.parameters import PARAMETERS
 
     lines = schema_lines(Scenario.model_json_schema(by_alias=True), "scenario")
     lines |= {f"parameter: {one.name}" for one in PARAMETERS}
     lines |= {f"function {name}: {list(row.takes)}" for name, forms in words.FUNCTIONS.items() for _, row in forms}
-    return NEWEST_FORMAT, lines | {f"word: {name}" for name in (*words.WORDS, *words.OF_TWO, *words.QUANTIFIERS)}
+    return FORMAT, lines | {f"word: {name}" for name in (*words.WORDS, *words.OF_TWO, *words.QUANTIFIERS)}
 
 
 def packed_scenario_format():
@@ -119,7 +119,7 @@ def packed_scenario_format():
     from sim.scenario.reader import formats, zip_archive
 
     must("pack-world", WORLD, "--out", "packed")
-    return formats.NEWEST_FORMAT, file_lines(Path("packed"), zip_archive.ENDING) | {
+    return formats.FORMAT, file_lines(Path("packed"), zip_archive.ENDING) | {
         f"may hold: {one}" for one in zip_archive.TEXTS
     }
 

@@ -10,7 +10,7 @@ import sim
 from sim.scenario.load import load_text
 from sim.scenario.merging.resolve import resolve
 from sim.scenario.models.schema import Scenario
-from sim.scenario.reader.formats import NEWEST_FORMAT
+from sim.scenario.reader.formats import FORMAT
 
 RELEASED = json.loads(formats.RECORD.read_bytes())
 SEEDED = {
@@ -59,7 +59,7 @@ def test_every_scenario_key_loads_under_format_3():
     """One schema serves all numbers from 3 on, so an author who adds a new key need not change `format`."""
     assert load_text(json.dumps(resolve("tutorial").data | {"format": 3})).warnings == ()
     schema = Scenario.model_json_schema()
-    assert set(range(3, NEWEST_FORMAT + 1)) <= set(schema["properties"]["format"]["enum"])
+    assert set(range(3, FORMAT + 1)) <= set(schema["properties"]["format"]["enum"])
 
 
 @pytest.mark.release
