@@ -57,7 +57,9 @@ def _appeal_lines(summary: dict[str, Any]) -> Iterator[Line | Block]:
     }
     cells = [[head, *column] for head, column in columns.items() if any(column)]
     room = WIDTH - sum(max(map(len, column)) + GAP for column in cells)
-    head, *rows = zip(["Gravest appeals", *(_title(summary, entry, room) for entry in entries)], *cells, strict=True)
+    # The screen has one line to spare, which goes to the gravest appeal.
+    titles = [_title(summary, entry, room if rank else room + room // 2) for rank, entry in enumerate(entries)]
+    head, *rows = zip(["Gravest appeals", *titles], *cells, strict=True)
     yield Block("", "", head, rows)
     yield from (Line(INDENT + note) for note in findings.appeal_notes(entries))
 
