@@ -45,7 +45,7 @@ def options_of(name):
 @pytest.mark.parametrize("page", PAGES, ids=page_id)
 def test_commands_options_and_scenarios_exist(page):
     for name, rest in CALL.findall(page.read_text(encoding="utf-8")):
-        assert name in list(Commands()), name
+        assert name in [one.name for one in LISTED], name
         unknown = set(re.findall(r"(?<!\S)--[a-z-]+", rest)) - options_of(name)
         assert not unknown, f"article4 {name} has no {unknown}"
         scenarios = set(re.findall(r"(?<!\S)[a-z]+(?:-[a-z0-9]+)+(?!\S)", rest))

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 # A small working scenario. Edit its names, numbers, charter and events. The guide is docs/tutorials/first-scenario.md.
-#   article4 check NAME        report every error with its location
-#   article4 run NAME          simulate one run and print its events
-#   article4 test NAME         check the expected outcomes (the `expect` block below)
+#   article4 check NAME           report every error with its location
+#   article4 run NAME             simulate one run and print its events
+#   article4 check --expect NAME  check the expected outcomes (the `expect` block below)
 format: 4
 id: NAME
 title: A treaty between neighbours

@@ -14,6 +14,7 @@ from sim.presentation.tables import Block
 GAP = 2
 NARROWEST_TEXT = 22
 """A column of text is not wrapped to less than this."""
+NARROWEST_HEAD = 8
 BELOW = 4
 """The indent of a cell that is printed below its row."""
 
@@ -43,7 +44,7 @@ def _column(block: Block, index: int, width: int) -> _Column:
     if not block.is_number(index):
         words = (columns(word) + hanging * (word != cell) for cell in cells for word in cell.split(" "))
         least = min(widest, max([NARROWEST_TEXT, *words]))
-    least = max([1, least, *map(columns, head.split())])
+    least = max([1, least, min(columns(head), NARROWEST_HEAD), *map(columns, head.split())])
     return _Column(head, cells, block.is_number(index), hanging, min(least, width), max(1, widest, columns(head)))
 
 
