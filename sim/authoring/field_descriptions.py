@@ -47,7 +47,8 @@ OWN: dict[str, str] = {
     "Scenario.bases": "bases on foreign territory, by id",
     "Scenario.hazards": "kinds of crisis that can be randomly generated, by id",
     "Scenario.events": "scheduled, random and conditional events, by id",
-    "Scenario.reference": "yearly chances in the unchanged scenario, for living history; `article4 reference` writes it",
+    "Scenario.reference": "yearly chances in the unchanged scenario, which the program measures for living history. "
+    "`none` lets history run free; `own` measures a variant itself, and not the scenario that it extends",
     "Scenario.calendar": "the visits, asks and summits by which one state prepares for an announced crisis",
     "CalendarEntry.rival": "who courts the members after each visit",
     "CalendarEntry.crisis": "the announced crisis",

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from sim.batch.layout import SCENARIO_COPY
+from sim.scenario.build import with_reference
 from sim.scenario.load import LoadedScenario
 from sim.scenario.merging.resolve import Resolved
 from sim.utils.atomic_files import write_atomically
@@ -14,8 +15,8 @@ GAME_ONLY = ("cards", "record")
 
 
 def flat_scenario(loaded: LoadedScenario) -> bytes:
-    """Return a scenario as one YAML file: parents merged, overrides applied, without `GAME_ONLY`."""
-    return _WithoutGame(loaded.written, (), ()).text().encode()
+    """Return a scenario as one YAML file: parents merged, overrides applied, with its reference, without `GAME_ONLY`."""
+    return _WithoutGame(with_reference(loaded).written, (), ()).text().encode()
 
 
 class _WithoutGame(Resolved):

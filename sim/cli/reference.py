@@ -24,14 +24,19 @@ def command(
 ) -> int:
     """Measure the yearly chances of attacks, falls and risings while a scenario follows its record.
 
-    Add the file to the scenario's `include`. Do not measure a variant: it inherits the reference of the history that it changes.
+    A scenario of format 4 needs no such file. One under `include` saves others the measuring, or ends the record early.
+    Do not measure a variant: it inherits the reference of the history that it changes.
     """
-    from sim.hindcast.reference import measure_reference, reference_yaml
+    from sim.scenario.build import build
+    from sim.scenario.load import load_for_runs
+    from sim.scenario.reader.discovery import find, shipped_id
+    from sim.scenario.reference.measurement import measure_reference, reference_yaml
+    from sim.scenario.reference.upkeep import fingerprint_of, last_recorded_day
 
-    start = beginning(scenario, None, Crises.scripted, None, quiet)
-    latest = max((event.at for event in start.scenario.events.values() if event.at), default=date.min)
-    if latest > start.scenario.span.last:  # the record goes on beyond the span
-        start = beginning(scenario, [f"span.to={latest}"], Crises.scripted, None, quiet=True)
+    loaded = load_for_runs(scenario)
+    latest = last_recorded_day(loaded.scenario)
+    longer = [f"span.to={latest}"] if latest > loaded.scenario.span.last else []
+    start = beginning(scenario, ["reference=none", *longer], Crises.scripted, None, quiet)
     compile_first(quiet)
     last = date.fromordinal(day_within(until, "--until", start)) if until else None
     try:
@@ -39,6 +44,8 @@ def command(
     except ValueError as error:
         print_notice(f"error: {error}")
         return FAULT
+    if not shipped_id(find(scenario)):  # tests keep those current, so that no start pays for the check
+        reference = reference.model_copy(update={"fingerprint": fingerprint_of(loaded, build)})
     text = reference_yaml(reference, f"article4 reference {start.scenario.id} --until {reference.until} --runs {runs}")
     if out is None:
         write_text(text)

@@ -14,7 +14,7 @@ from typing import Any, Literal, NamedTuple
 
 from sim.lint.finding import LIKELY, Finding
 from sim.scenario.bytecode.expressions import compile_condition
-from sim.scenario.load import ExaminedScenario
+from sim.scenario.load import ExaminedScenario, LoadedScenario
 from sim.scenario.merging.extends import folders_of
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.models.name_index import Names
@@ -102,6 +102,8 @@ class LintContext:
     """What the scenario itself writes."""
     folders: tuple[Path, ...] = field(default=(), kw_only=True)
     """The folders of the scenario and its parents."""
+    loaded: LoadedScenario | None = field(default=None, kw_only=True)
+    """Set if the scenario has no errors."""
     _rows: dict[str, tuple[Instruction, ...]] = field(default_factory=dict)
 
     @classmethod
@@ -111,7 +113,12 @@ class LintContext:
             return None
         top = examined.layers[-1]
         return cls(
-            examined.scenario, examined.written, catalogues=top.catalogues, own=top.written, folders=folders_of(examined.layers)
+            examined.scenario,
+            examined.written,
+            catalogues=top.catalogues,
+            own=top.written,
+            folders=folders_of(examined.layers),
+            loaded=examined.loaded,
         )
 
     @property

@@ -294,7 +294,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "no-arbiter", "meaning", "a mandate is needed, but no organisation can grant one", "add an organisation of kind `arbiter`"
     ),
     CodeInfo("bad-conditioned", "meaning", "a conditioned event without a date or a risk", "give it `at` and `risk`"),
-    CodeInfo("no-reference", "meaning", "living history lacks the chances of the unchanged scenario", "run `article4 reference`"),
+    CodeInfo("no-reference", "meaning", "living history lacks the chances of the unchanged scenario", "write `reference: own`"),
+    CodeInfo("stale-reference", "meaning", "the scenario has changed since its reference was written", "write `reference: own`"),
     CodeInfo("no-decider", "meaning", "`occurs: decided` without a decider", "name the state under `decider`"),
     CodeInfo("no-disputes", "meaning", "a hazard by dispute, and there are no disputes", "declare disputes"),
     CodeInfo("no-ladder", "meaning", "an alliance that can do nothing", "list its measures under `ladder`"),

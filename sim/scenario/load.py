@@ -6,10 +6,10 @@ other consistency checks wait until the structure is valid, because a structural
 
 import os
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
-from dataclasses import dataclass
-from functools import partial
+from dataclasses import dataclass, field, replace
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -31,6 +31,7 @@ from sim.scenario.merging.extends import (
 )
 from sim.scenario.merging.hidden_events import has_hidden_events
 from sim.scenario.merging.override import overridden
+from sim.scenario.merging.reference_owner import mark_free_history, settle_reference
 from sim.scenario.merging.removals import blamed_on_removals
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import Reader, read_without_vanished
@@ -41,10 +42,12 @@ from sim.scenario.models.schema import Scenario, Span
 from sim.scenario.reader.attachments import BORDERS, PUBLISHED_MAP
 from sim.scenario.reader.cache import made_once, read
 from sim.scenario.reader.discovery import find
+from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.formats import FORMATS_WITH_OLD_KEYS
 from sim.scenario.reader.installed import installed
 from sim.scenario.reader.merged_source import MergedSource, merge_documents, with_files
 from sim.scenario.validation.error_grouping import group_diagnostics
+from sim.scenario.validation.risks import is_kept_current
 from sim.utils.alphabet import ALPHABET
 from sim.utils.gc_control import gc_paused
 
@@ -60,6 +63,8 @@ class LoadedScenario:
     written: MergedSource
     file: Path | None
     overrides: tuple[str, ...]
+    load_unchanged: "Callable[[tuple[str, ...]], LoadedScenario] | None" = field(default=None, compare=False, repr=False)
+    """Loads, with given overrides, the scenario whose history is the record. None if nothing is to be measured or checked."""
 
 
 @dataclass(frozen=True)
@@ -124,7 +129,7 @@ def without_cards(name_or_path: str | os.PathLike[str]) -> Scenario:
     with suppress(ScenarioError):
         file = find(name_or_path)
         written, layers = read_with_parents(file, ReadContext(lambda section: section not in ("cards", "bookmarks")))
-        return _sound(_examined(written, layers, file, ())).scenario
+        return _sound(_examined(written, layers, file, (), partial(read_with_parents, file))).scenario
     return load(name_or_path).scenario
 
 
@@ -214,25 +219,53 @@ def _examine_mod(
     written: MergedSource, layers: tuple[Layer, ...], file: Path | None, overrides: tuple[str, ...], read_again: Reader
 ) -> ExaminedScenario:
     """Like `_examined`, but errors that arise because a shipped parent has lost an id become warnings."""
-    examined = _examined(written, layers, file, overrides)
+    examined = _examined(written, layers, file, overrides, read_again)
     repaired = read_without_vanished(read_again, layers) if examined.loaded is None else None
-    return examined if repaired is None else _examined(*repaired, file, overrides)
+    return examined if repaired is None else _examined(*repaired, file, overrides, read_again)
 
 
 def _examined(
-    written: MergedSource, layers: tuple[Layer, ...], file: Path | None, overrides: tuple[str, ...]
+    written: MergedSource, layers: tuple[Layer, ...], file: Path | None, overrides: tuple[str, ...], read_again: Reader
 ) -> ExaminedScenario:
     """Apply the overrides, then validate and check the scenario."""
+    owner, first_day = settle_reference(written, layers), written.value(("span", "from"))
     faults = translate_texts(written, layers) + expand_shorthand(written)
     faults += _published_land(written, layers)
-    faults += overridden(written, overrides) + drop_retired_parameters(written)
+    applied: list[tuple[str, KeyPath]] = []
+    faults += overridden(written, overrides, applied) + drop_retired_parameters(written)
+    mark_free_history(written)
     faults += [warning for layer in layers for warning in layer.written.warnings]
     found = diagnose(written, layers[-1].written if len(layers) > 1 else None)
     told = _told(faults + found.faults, layers)
     if found.scenario is None or found.names is None or found.script is None or any(one.severity == "error" for one in told):
         return ExaminedScenario(told, written, found.scenario, layers=layers)
     loaded = LoadedScenario(found.scenario, found.names, found.script, told, written, file, overrides)
+    if found.scenario.history == "living" and is_kept_current(written):
+        is_own = any(path == ("reference",) for _, path in applied) or written.value(("span", "from")) != first_day
+        # Overrides are a what-if, unless they ask for a record of their own or begin history on another day.
+        parents, kept = ((), overrides) if is_own else (layers[owner:-1], ())
+        loaded = replace(loaded, load_unchanged=cache(partial(_load_unchanged, loaded, parents, read_again, kept)))
     return ExaminedScenario(told, written, found.scenario, loaded, layers)
+
+
+def _load_unchanged(
+    loaded: LoadedScenario, parents: tuple[Layer, ...], read_again: Reader, kept: tuple[str, ...], more: tuple[str, ...]
+) -> LoadedScenario:
+    """Load the scenario whose history is the record of `loaded`, with the overrides `more`. Raises ScenarioError.
+
+    It is the first of `parents` that is a whole living scenario and no mere fragment, or else `loaded` with the overrides `kept`.
+    """
+    for file in (layer.file for layer in parents if layer.file is not None):
+        parent = examine(file, more, is_played=False).loaded
+        if (
+            parent is not None
+            and parent.scenario.history == "living"
+            and parent.scenario.span.first == loaded.scenario.span.first
+        ):
+            return parent
+    if (*kept, *more) == loaded.overrides:
+        return loaded
+    return _sound(_examine_mod(*read_again(ReadContext()), loaded.file, (*kept, *more, "history=living"), read_again))
 
 
 def _published_land(written: MergedSource, layers: tuple[Layer, ...]) -> list[Diagnostic]:

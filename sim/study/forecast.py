@@ -15,7 +15,7 @@ from sim.batch.parameter_uncertainty import uncertainty_range
 from sim.engine.run import Run
 from sim.hindcast.questions import history_with
 from sim.history.replay_record import as_recorded
-from sim.scenario.build import Start, build
+from sim.scenario.build import Start, build, with_reference
 from sim.scenario.load import LoadedScenario, load
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
@@ -82,7 +82,7 @@ class Forecast:
 
 def first_free_day(loaded: LoadedScenario) -> date:
     """Return the day after a scenario's record ends, or its first day if it has no reference."""
-    scenario = loaded.scenario
+    scenario = with_reference(loaded).scenario
     if scenario.reference is None:
         return scenario.span.first
     return max(scenario.span.first, min(scenario.reference.until, date.max - timedelta(days=1)) + timedelta(days=1))

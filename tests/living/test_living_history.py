@@ -7,11 +7,11 @@ import pytest
 from living.what_ifs import NO_MAIDAN, WHAT_IFS, on, share_of_runs, variant
 
 from sim.engine.run import Run
-from sim.hindcast.reference import measure_reference
 from sim.report.risks import describe_risk, weighed_risks
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load, load_text
+from sim.scenario.reference.measurement import measure_reference
 from sim.vocab import history, kinds, theatre
 
 RUNS = 40

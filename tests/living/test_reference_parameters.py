@@ -8,12 +8,12 @@ from living.what_ifs import NO_MAIDAN, variant
 
 from sim.compiler import call
 from sim.engine.run import Run
-from sim.hindcast.reference import PARAMETERS
 from sim.living.reference import forgiven
 from sim.report.risks import weighed_risks
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load_text
+from sim.scenario.reference.measurement import PARAMETERS
 from sim.vocab import history
 from sim.world.layout import Setting
 from sim.world.params.history import HISTORY_PARAMETERS

@@ -14,7 +14,7 @@ from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.passages import Passage, card_passages, event_passages
-from sim.scenario.validation.risks import has_usable_reference
+from sim.scenario.validation.risks import has_usable_reference, is_kept_current
 from sim.utils.grammar import Person
 from sim.utils.translation import get_language
 
@@ -171,16 +171,18 @@ def titles_without_effect(view: LintContext) -> None:
 def leaders_without_successor(view: LintContext) -> None:
     """Report a democracy's named leader whom the record keeps in office beyond the term limit, because it has no successor."""
     scenario = view.scenario
-    if scenario.history != "living" or scenario.reference is None or not has_usable_reference(scenario):
+    if scenario.history != "living" or not (is_kept_current(view.written) or has_usable_reference(scenario)):
         return
+    reference = scenario.reference
     scripted = {
         body.state for event in scenario.events.values() for body in bodies(event.do) if isinstance(body, Leader | LeaderExit)
     }
-    last_year = min(scenario.reference.until, scenario.span.last).year
+    last_year = min(reference.until, scenario.span.last).year if reference else scenario.span.last.year
     for state, entry in scenario.states.items():
         government, elections = entry.government, entry.government.elections
         is_kept = government.leader is not None and government.successors == "recorded" and state not in scripted
-        if not is_kept or scenario.reference.regimes.get(state) != "democracy" or elections.term_limit == 0:
+        regime = reference.regimes.get(state) if reference else government.regime
+        if not is_kept or regime != "democracy" or elections.term_limit == 0:
             continue
         next_year = elections.next.year if elections.next else scenario.span.first.year + elections.years // 2
         due = next_year + elections.years * max(0, elections.term_limit - elections.term)

@@ -39,6 +39,7 @@ from sim.lint.passes.names import (
 from sim.lint.passes.outcomes import presumed_outcomes
 from sim.lint.passes.place_names import unknown_dated_places
 from sim.lint.passes.presumptions import cards_with_empty_claims, undeclared_presumptions
+from sim.lint.passes.reference import reference_that_does_not_fit
 from sim.lint.passes.rulings import rulings_without_effect
 from sim.lint.passes.seizures import seizures_without_crisis
 from sim.lint.passes.texts import answers_that_read_the_same, texts_without_words, threads_of_nothing, unknown_placeholders
@@ -60,6 +61,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     undeclared_presumptions,
     titles_without_effect,
     leaders_without_successor,
+    reference_that_does_not_fit,
     portraits_of_nobody,
     clauses_without_use,
     rulings_without_effect,

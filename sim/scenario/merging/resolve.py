@@ -13,6 +13,7 @@ from yaml import events
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.merging.extends import Layer, path_of, read_with_parents, translate_texts
+from sim.scenario.merging.reference_owner import mark_free_history, settle_reference
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import read_without_vanished
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
@@ -51,7 +52,10 @@ class Resolved(NamedTuple):
     @property
     def data(self) -> dict[str, Any]:
         """The flattened scenario as plain data."""
-        return accepting_later_effects({key: value for key, value in self.written.data.items() if key not in MERGED_AWAY})
+        data = {key: value for key, value in self.written.data.items() if key not in MERGED_AWAY}
+        if isinstance(reference := data.get("reference"), dict):  # a flattened what-if must not take its parent's for stale
+            data["reference"] = {key: value for key, value in reference.items() if key != "fingerprint"}
+        return accepting_later_effects(data)
 
     @gc_paused()
     def text(self) -> str:
@@ -210,6 +214,7 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
     written, layers = read_with_parents(file)
     written, layers = read_without_vanished(partial(read_with_parents, file), layers) or (written, layers)
     given = tuple(overrides)
+    settle_reference(written, layers)
     translate_texts(written, layers)
     faults = expand_shorthand(written)
     faults += [fault for layer in layers for fault in layer.written.warnings if fault.severity == "error"]
@@ -222,6 +227,7 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
         faults += overridden(written, given, applied)
     if faults:
         raise ScenarioError(faults)
+    mark_free_history(written)
     if any(layer.cuts for layer in layers) and len(layers) > 1 and written.data.get("bookmarks"):
         from sim.scenario.merging.diagnosis import diagnose  # deferred, as above
 

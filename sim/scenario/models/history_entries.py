@@ -2,7 +2,7 @@
 
 from typing import Annotated, Literal
 
-from pydantic import Field
+from pydantic import BeforeValidator, Field
 
 from sim.scenario.models.common import Day, Identifier, Share, Signed, Strict, Text
 from sim.vocab import history
@@ -76,13 +76,16 @@ class RecordedChangeEntry(Strict):
 
 
 class ReferenceEntry(Strict):
-    """The model's yearly chances in the unchanged scenario. `article4 reference` writes it; variants inherit it."""
+    """The model's yearly chances in the unchanged scenario. The program measures it, and variants inherit it."""
 
     version: Annotated[int, Field(ge=1, le=history.REFERENCE_VERSION)] = Field(
         1, description="the version of the risks that were measured; with an older one, their newer terms are left out"
     )
     since: Day = Field(description="the first day of the scenario that was measured; lists begin with its year")
     until: Day = Field(description="the last day of the record; after it history runs free")
+    fingerprint: str | None = Field(
+        None, exclude=True, description="a digest of the scenario that was measured; after a change it is measured again"
+    )
     regimes: dict[Identifier, Regime] = Field(default_factory=dict, description="each state's regime on the first day")
     changes: dict[Identifier, RecordedChangeEntry] = Field(
         default_factory=dict, description="the events that change a leader, or shift an affinity or a dependence for good"
@@ -99,3 +102,15 @@ class ReferenceEntry(Strict):
     )
     pair_inputs: dict[str, dict[Input, list[Amount]]] = Field(default_factory=dict, description="the same for `A-B`, by year")
     state_inputs: dict[Identifier, dict[Input, list[Amount]]] = Field(default_factory=dict, description="and for a state")
+
+
+def _unless_a_word(written: object) -> object:
+    """Read `own` and `none` as no written reference. Loading has acted on the word already."""
+    if isinstance(written, str) and written not in ("own", "none"):
+        raise ValueError("write `own` to measure this scenario, or `none` to let history run free; a file goes under `include`")
+    return None if isinstance(written, str) else written
+
+
+Reference = Annotated[
+    ReferenceEntry | None, BeforeValidator(_unless_a_word, json_schema_input_type=ReferenceEntry | Literal["own", "none"] | None)
+]

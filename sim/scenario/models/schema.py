@@ -36,7 +36,7 @@ from sim.scenario.models.effects import Effect
 from sim.scenario.models.endings import EndingEntry, IndicatorEntry
 from sim.scenario.models.facts import FactEntry
 from sim.scenario.models.flags import FlagEntry
-from sim.scenario.models.history_entries import ExplainsEntry, GovernmentEntry, Pair, ReferenceEntry, RiskEntry
+from sim.scenario.models.history_entries import ExplainsEntry, GovernmentEntry, Pair, Reference, RiskEntry
 from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.objectives import Difficulty, ExpectEntry, MeasureEntry, ObjectiveEntry
 from sim.scenario.models.portraits import PortraitEntry
@@ -364,7 +364,7 @@ class Scenario(Strict):
         description="living: states decide on attacks, governments fall, and conditioned events depend on their causes",
     )
     patrons: Pair | None = Field(None, description="the two states between which new governments realign; used by living history")
-    reference: ReferenceEntry | None = None
+    reference: Reference = None
     groups: dict[Identifier, list[Identifier]] = Field(
         default_factory=dict, description="states, or other groups, under one name: valid wherever states are listed"
     )

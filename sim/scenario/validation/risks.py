@@ -7,6 +7,7 @@ from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.history_entries import ExplainsEntry, ReferenceEntry
 from sim.scenario.models.schema import EventEntry, Scenario
+from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.context import ValidationContext
 from sim.vocab import history
 from sim.world.params.history import HISTORY_PARAMETERS
@@ -19,6 +20,7 @@ RISK_OF_CRISIS = {
 STATE_SERIES = ("active_military", "stability", "democracy", "opinion")
 PAIR_SERIES = ("affinity", "dependence")
 """The keys of `explains`. The pair series are in the order of `setting.pair_courses`."""
+UNMEASURED_REMEDY = "set `occurs: fixed`, or make this scenario a record of its own with `reference: own`"
 
 
 class Risk(NamedTuple):
@@ -74,13 +76,25 @@ def is_outdated(scenario: Scenario) -> bool:
     return scenario.reference is not None and scenario.reference.version < history.REFERENCE_VERSION
 
 
+def is_kept_current(written: MergedSource) -> bool:
+    """Return whether the program measures a scenario's reference, or can tell that the written one is stale."""
+    return written.data.get("reference") == "own" or written.value(("reference", "fingerprint")) is not None
+
+
+def weighed_events(scenario: Scenario) -> Iterator[str]:
+    """Yield the conditioned events within the span that need a chance in the reference."""
+    for name, event in scenario.events.items():
+        if event.occurs == "conditioned" and event.at is not None and scenario.span.first <= event.at <= scenario.span.last:
+            if (risk := risk_of(scenario, event)) is not None and risk.kind != history.SUCCESSION:
+                yield name
+
+
 def check_history(review: ValidationContext) -> None:
     """Check conditioned events and the reference.
 
     Most are warnings: a variant written before its base had living history may have changed what they refer to, and must load.
     """
-    scenario, unmeasured = review.scenario, []
-    reference = scenario.reference
+    scenario, reference = review.scenario, review.scenario.reference
     if scenario.history != "living":
         return
     if reference is not None:
@@ -96,26 +110,32 @@ def check_history(review: ValidationContext) -> None:
         elif event.at is None:
             message = "a conditioned event needs a date; without one it happens whenever its conditions hold"
             review.warn("bad-conditioned", (*path, "occurs"), message, "give it `at`, or set `occurs: fixed`")
-        elif (risk := risk_of(scenario, event)) is None:
+        elif risk_of(scenario, event) is None:
             message = "the event names no risk, attacker or target that the scenario has, so it happens regardless of its chance"
             review.warn("bad-conditioned", (*path, "occurs"), message, "add `risk: {kind: war, by: A, target: B}`")
-        elif risk.kind != history.SUCCESSION and scenario.span.first <= event.at <= scenario.span.last:
-            unmeasured += [name] if reference is None or name not in reference.events else []
         if event.explains is not None and event.at is None:
             review.warn("bad-conditioned", (*path, "explains"), "only a dated event can explain a series", "give it `at`")
         for key, subject in explained(event.explains) if event.explains is not None else ():
             if not is_known(scenario, key, subject):
                 message = f"the scenario does not have {subject if isinstance(subject, str) else ' or '.join(subject)}"
                 review.warn("bad-conditioned", (*path, "explains", key), message, "correct the id, or remove it")
+    if not is_kept_current(review.written) and review.written.data.get("reference") != "none":
+        _check_fixed_reference(review)
+
+
+def _check_fixed_reference(review: ValidationContext) -> None:
+    """Check a reference that the program does not keep current, or the lack of one in an older format."""
+    scenario, reference = review.scenario, review.scenario.reference
+    unmeasured = [name for name in weighed_events(scenario) if reference is None or name not in reference.events]
     if reference is not None and not has_usable_reference(scenario):
         message = f"the reference was measured from {reference.since}, so recorded events happen regardless of their chance"
-        review.warn("no-reference", ("span", "from"), message, "measure it with `article4 reference`, or set `history: scripted`")
+        review.warn("no-reference", ("span", "from"), message, "set `reference: own` to have it measured from this day")
     elif is_outdated(scenario):
         message = "the reference was measured by an earlier release, so estrangement and the other newer causes are left out"
-        review.warn("no-reference", ("reference",), message, "measure it again with `article4 reference`")
+        review.warn("no-reference", ("reference",), message, "replace the whole section with `reference: own`")
     elif unmeasured:
         message = f"the reference has no chance for {', '.join(unmeasured[:3])}, so it happens regardless of its chance"
-        review.warn("no-reference", ("events", unmeasured[0], "occurs"), message, "run `article4 reference` on this scenario")
+        review.warn("no-reference", ("events", unmeasured[0], "occurs"), message, UNMEASURED_REMEDY)
 
 
 def _check_reference_ranges(review: ValidationContext, reference: ReferenceEntry) -> None:

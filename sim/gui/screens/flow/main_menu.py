@@ -39,6 +39,7 @@ from sim.gui.screens.flow.settings_dialog import draw_settings
 from sim.gui.settings import won_on
 from sim.history.recorded_decisions import RecordError
 from sim.scenario.errors import ScenarioError
+from sim.scenario.load import load
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
@@ -132,11 +133,11 @@ class OpeningScreen:
 
         If that would need compiling, it is left to the loading screen, which shows progress.
         """
-        start = start_of(world, (), "scripted", False)
-        self.summaries[world] = world_of(world, start.scenario)
-        self.read[world] = start.scenario
+        scenario = load(world).scenario  # building may measure a reference, for which the menu should not wait
+        self.summaries[world] = world_of(world, scenario)
+        self.read[world] = scenario
         if world == self.world and not self.closed and is_compiled():
-            begun_at(start, world, self._start_in(start.scenario), self.length)
+            begun_at(start_of(world, (), "scripted", False), world, self._start_in(scenario), self.length)
 
     def _start_in(self, scenario: Scenario) -> str:
         """Return the selected bookmark if the scenario has it, otherwise its default."""

@@ -1,15 +1,15 @@
 """Replay a scenario's record once, and read the chances of living history and what the parameters act on in them."""
 
-from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
 import numpy as np
 
+from sim.engine.day import TO_BE_DRAINED, simulate_until
 from sim.engine.risks import raise_to_present_chances, read_event_inputs
 from sim.engine.run import Run
-from sim.scenario.build import Start
 from sim.vocab import history, kinds
+from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
 STEP = 14
@@ -17,6 +17,19 @@ STEP = 14
 
 Subject = int | tuple[int, ...]
 """The index of a conditioned event, or the indices of a state or of an attacker and its target."""
+
+
+class RecordStart(NamedTuple):
+    """The initial state of a scenario without a reference."""
+
+    space: StateBuffer
+    setting: Setting
+
+    def world(self, seed: int) -> StateBuffer:
+        """Return a new world state with this seed."""
+        fresh = self.space.fork()
+        fresh.world.now["seed"] = seed
+        return fresh
 
 
 class Replay(NamedTuple):
@@ -32,7 +45,7 @@ class Replay(NamedTuple):
     """Whether each scripted event happened."""
 
 
-def replay_record(start: Start, seed: int, until: date, habituation: float = 1.0) -> Replay:
+def replay_record(start: RecordStart, seed: int, until: date, habituation: float = 1.0) -> Replay:
     """Run a scenario with all of its recorded events and no others.
 
     Args:
@@ -47,25 +60,36 @@ def replay_record(start: Start, seed: int, until: date, habituation: float = 1.0
     setting = Setting(*(table.copy() for table in start.setting))
     setting.history["mode"] = history.REPLAYED
     setting.parameters["habituation_rate"] *= habituation
-    first_year, end = start.scenario.span.first.year, until.toordinal() + 1
+    first_year, end = int(setting.history["first_year"][0]), until.toordinal() + 1
     readings, chances = _empty_readings(setting, until.year - first_year + 1), {}
     is_weighed = (setting.recorded["risk"] != history.NO_RISK) & (setting.recorded["risk"] < history.SUCCESSION)
-    dates = np.where(is_weighed, setting.script["at"], 0)
-    run = Run(replace(start, setting=setting), seed)
+    due = sorted(((int(setting.script["at"][event]), event) for event in np.flatnonzero(is_weighed).tolist()), reverse=True)
+    run = Run(start._replace(setting=setting), seed)
+    world = run.space.world
     while run.day < end:
-        for event in np.flatnonzero(dates == run.day):
-            read_event_inputs(run.space.world, setting, readings, int(event))
-        for part in run.live(int(dates[dates > run.day].min(initial=min(end, run.day + STEP)))):
-            chances |= dict(part.events[part.events["kind"] == kinds.E_RISK_WEIGHED][["subject", "value"]].tolist())
+        while due and due[-1][0] <= run.day:
+            day, event = due.pop()
+            if day == run.day:
+                read_event_inputs(world, setting, readings, event)
+        stop = min(end, run.day + STEP, due[-1][0] if due else end)
+        while simulate_until(world, setting, stop, 0) == TO_BE_DRAINED:  # draining at every step costs more than the run
+            chances |= _drain_chances(run)
         if run.fault is not None:
             raise ValueError(f"the run with seed {seed} failed: {run.fault}")
-        raise_to_present_chances(run.space.world, setting, readings, date.fromordinal(run.day - 1).year - first_year)
+        raise_to_present_chances(world, setting, readings, date.fromordinal(run.day - 1).year - first_year)
+    chances |= _drain_chances(run)
     pairs, states = readings.pair_reference, readings.state_reference
     rows: dict[Subject, np.ndarray] = {event: readings.recorded["inputs"][event : event + 1] for event in chances}
     rows |= {(state,): states["inputs"][state] for state in range(len(states))}
     rows |= {(a, b): pairs["inputs"][a, b] for a, b in np.argwhere(pairs["force"].any(axis=2)).tolist()}
     inputs = {subject: readings.reference_inputs[indices] for subject, indices in rows.items()}
     return Replay(chances, pairs, states, inputs, run.space.world.events["fired"] > 0)
+
+
+def _drain_chances(run: Run) -> dict[int, float]:
+    """Drain a run's events, and return the chances of the conditioned events that were weighed."""
+    events = run.drain()[0]
+    return dict(events[events["kind"] == kinds.E_RISK_WEIGHED][["subject", "value"]].tolist())
 
 
 def _empty_readings(setting: Setting, years: int) -> Setting:

@@ -6,17 +6,16 @@ is, and only a change beyond it alters history.
 """
 
 import json
-from dataclasses import replace
 from datetime import date
 
 import numpy as np
 
-from sim.hindcast.record_replay import Replay, Subject, replay_record
 from sim.living.reference import FASTER, SLOWER
-from sim.scenario.build import Start
 from sim.scenario.build_history import fill_governments, fill_history
 from sim.scenario.models.history_entries import ReferenceEntry
 from sim.scenario.recorded_changes import changes_of
+from sim.scenario.reference.protocols import BuiltScenario
+from sim.scenario.reference.record_replay import RecordStart, Replay, Subject, replay_record
 from sim.utils.yaml_wrapping import wrap_yaml
 from sim.vocab import history
 from sim.world.layout import Setting
@@ -36,7 +35,7 @@ LEAST_WAR = 0.0005
 """The yearly chance of war below which a pair's deterrence is not stored, because no weight would make it matter."""
 
 
-def measure_reference(start: Start, runs: int = RUNS, until: date | None = None) -> ReferenceEntry:
+def measure_reference(start: BuiltScenario, runs: int = RUNS, until: date | None = None) -> ReferenceEntry:
     """Return the reference of a scenario.
 
     Args:
@@ -53,9 +52,12 @@ def measure_reference(start: Start, runs: int = RUNS, until: date | None = None)
         raise ValueError(f"{start.scenario.id} has no living history: add `history: living` to it")
     if not span.first <= until <= span.last:
         raise ValueError(f"the record cannot end on {until}: choose a day from {span.first} to {span.last}")
-    start = _without_reference(start, until)
-    replays = [replay_record(start, seed, until) for seed in range(1, runs + 1)]
-    others = {"turn_if_slower": replay_record(start, 1, until, SLOWER), "turn_if_faster": replay_record(start, 1, until, FASTER)}
+    record = _without_reference(start, until)
+    replays = [replay_record(record, seed, until) for seed in range(1, runs + 1)]
+    others = {
+        "turn_if_slower": replay_record(record, 1, until, SLOWER),
+        "turn_if_faster": replay_record(record, 1, until, FASTER),
+    }
     attacks, at_home = np.stack([one.pairs for one in replays]), np.stack([one.states for one in replays])
     fired = np.any([one.fired for one in replays], axis=0)
     weighed = sorted({event for one in replays for event in one.events})
@@ -66,7 +68,7 @@ def measure_reference(start: Start, runs: int = RUNS, until: date | None = None)
     wars, falls, high = attacks["war"], at_home["fall"], 1.0 - QUANTILE
     pair_inputs = {key: _inputs(replays, others, (a, b), wars[:, a, b], high) for key, (a, b) in pairs.items()}
     state_inputs = {state: _inputs(replays, others, (row,), falls[:, row], high) for row, state in enumerate(names.states)}
-    regimes = start.world(1).world.governments["regime"]
+    regimes = record.space.world.governments["regime"]
     return ReferenceEntry.model_validate({
         "version": history.REFERENCE_VERSION,
         "since": span.first,
@@ -86,14 +88,14 @@ def measure_reference(start: Start, runs: int = RUNS, until: date | None = None)
     })  # fmt: skip
 
 
-def _without_reference(start: Start, until: date) -> Start:
+def _without_reference(start: BuiltScenario, until: date) -> RecordStart:
     """Return a scenario as if it had no reference yet, and all of its events up to a day were its record."""
     scenario, space = start.scenario.model_copy(update={"reference": None}), start.space.fork()
     setting = Setting(*(table.copy() for table in start.setting))
     fill_governments(space.world, scenario, start.names)
     fill_history(setting, scenario, start.names)
     setting.history["record_until"] = until.toordinal()
-    return replace(start, space=space, setting=setting, scenario=scenario)
+    return RecordStart(space, setting)
 
 
 def _inputs(
@@ -147,6 +149,7 @@ def reference_yaml(reference: ReferenceEntry, command: str) -> str:
 
     lines = [f"# Written by `{command}`. Do not edit: run it again after a change of this scenario.", "", "reference:"]
     lines += [f"  version: {reference.version}", f"  since: {reference.since}", f"  until: {reference.until}"]
+    lines += [f'  fingerprint: "{reference.fingerprint}"'] if reference.fingerprint else []
     lines += ["  regimes: " + json.dumps(reference.regimes), "  changes:" if reference.changes else "  changes: {}"]
     for name, change in reference.changes.items():
         parts = [f"regime: {change.regime}"] * bool(change.regime) + [f"shifts: {number(change.shifts)}"] * bool(change.shifts)

@@ -1,0 +1,23 @@
+"""Check the reference of living history against the scenario that it describes, without measuring it."""
+
+from sim.lint.context import LintContext
+from sim.lint.finding import CERTAIN, Finding
+from sim.scenario.validation.risks import UNMEASURED_REMEDY, weighed_events
+
+
+def reference_that_does_not_fit(view: LintContext) -> None:
+    """Report a stale written reference, and conditioned events that a what-if adds to a measured history."""
+    loaded = view.loaded
+    if loaded is None or loaded.load_unchanged is None:
+        return
+    if loaded.scenario.reference is not None:
+        from sim.scenario.build import build  # deferred: most checks need no arrays
+        from sim.scenario.reference.upkeep import staleness_of
+
+        if (warning := staleness_of(loaded, build)) is not None:
+            view.findings.append(Finding(warning))
+    unchanged = loaded.load_unchanged(()).scenario
+    for name in weighed_events(view.scenario):
+        if name not in unchanged.events or unchanged.events[name].occurs != "conditioned":
+            message = f"the record of {unchanged.id} has no chance for this event, so it happens regardless of its chance"
+            view.tell("no-reference", ("events", name, "occurs"), message, UNMEASURED_REMEDY, confidence=CERTAIN)
