@@ -109,7 +109,7 @@ OWN: dict[str, str] = {
     "ExpectEntry.title": "the claim that is tested",
     "ExpectEntry.at_least": "the lowest result that passes",
     "ExpectEntry.at_most": "the highest result that passes",
-    "MapEntry.projection": "the map projection",
+    "MapEntry.projection": "the map projection; by default albers for a northern region, and otherwise natural_earth",
     "MapEntry.pieces": "map pieces with their own name, owner or holder, by id",
     "Extent.west": "degrees, east positive",
     "Extent.south": "degrees, north positive",

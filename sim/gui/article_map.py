@@ -11,7 +11,8 @@ from sim.game.article.words import long_date, say
 from sim.game.core.snapshot import Snapshot
 from sim.gui.map.atlas import SEA, Atlas
 from sim.gui.map.blocs import united_in
-from sim.gui.map.projections import Albers, NaturalEarth, Projection, unwrapped
+from sim.gui.map.framing import gathered, homeland, suits_a_cone
+from sim.gui.map.projections import Albers, Domain, NaturalEarth, Projection, nearest_turn
 from sim.gui.map.territory import Territory
 from sim.vocab import kinds
 
@@ -19,10 +20,6 @@ WIDTH, HEIGHT = 800, 520
 MARGIN = 1.14
 NARROWEST = 0.3
 """The least width of the view, in Earth radii."""
-CONIC = (20.0, 180.0)
-"""A conic projection is used north of this latitude, for at most this many degrees of longitude."""
-REMOTE = 45.0
-"""Degrees from its state's capital beyond which a small territory does not widen the view."""
 SPECK = 12.0
 """A coloured state that is narrower than this, in pixels, gets a ring."""
 WATER, LAND, BORDER = "#dce9f2", "#cfcfc8", "#ffffff"
@@ -49,7 +46,7 @@ def article_map(timeline: Timeline) -> Figure | None:
     shown = [*keys] or [ids[state] for state in roster.circle if ids[state] in rings]
     if not shown:
         return None
-    view = View(np.concatenate([ring for state in shown for ring in _homeland(timeline, state, rings[state])]))
+    view = View(np.concatenate([ring for state in shown for ring in homeland(timeline.scenario, state, rings[state])]))
     legend = [(fill, say(timeline.language, key)) for key, fill in fills.items() if key in keys.values()]
     shapes = [_shape(view.path(ring for state in rings if state not in keys for ring in rings[state]), LAND)]
     for fill, label, lands in (
@@ -77,13 +74,6 @@ def article_map(timeline: Timeline) -> Figure | None:
     return Figure(svg, caption, tuple(legend))
 
 
-def _homeland(timeline: Timeline, state: str, rings: list[np.ndarray]) -> list[np.ndarray]:
-    """Return a state's rings without its small overseas territories."""
-    capital, largest = timeline.scenario.states[state].capital, max(float(np.ptp(ring, axis=0).prod()) for ring in rings)
-    home = np.array([unwrapped(np.array(capital.longitude)), capital.latitude])
-    return [ring for ring in rings if np.abs(ring[0] - home).max() < REMOTE or np.ptp(ring, axis=0).prod() >= largest / 10]
-
-
 def _borders(atlas: Atlas, owners: tuple[str, ...]) -> list[np.ndarray]:
     sides = enumerate(atlas.sides.tolist())
     return [atlas.lines.line(line) for line, (left, right) in sides if SEA not in (left, right) and owners[left] != owners[right]]
@@ -100,17 +90,19 @@ class View:
 
     def __init__(self, points: np.ndarray) -> None:
         """Fit the view to longitudes and latitudes."""
+        points = gathered(points)
         (west, south), (east, north) = points.min(axis=0), points.max(axis=0)
         middle, third = float(west + east) / 2, float(north - south) / 3
-        is_conic = south > CONIC[0] and east - west < CONIC[1]
+        self.middle, is_conic = middle, suits_a_cone(Domain(west, south, east, north))
         self.projection: Projection = Albers(middle, south + third, north - third) if is_conic else NaturalEarth(middle)
         plane = np.column_stack(self.projection.forward(points[:, 0], points[:, 1]))
         self.centre, (wide, tall) = (plane.min(axis=0) + plane.max(axis=0)) / 2, np.ptp(plane, axis=0) * MARGIN
         self.scale = WIDTH / max(wide, tall * WIDTH / HEIGHT, NARROWEST)
 
     def pixels(self, points: np.ndarray) -> np.ndarray:
-        """Convert longitudes and latitudes to pixels."""
-        plane = np.column_stack(self.projection.forward(points[:, 0], points[:, 1]))
+        """Convert longitudes and latitudes to pixels. A line stays whole, on the side of the date line that is in view."""
+        first = float(points[0, 0])
+        plane = np.column_stack(self.projection.forward(points[:, 0] + (nearest_turn(first, self.middle) - first), points[:, 1]))
         return (plane - self.centre) * (self.scale, -self.scale) + (WIDTH / 2, HEIGHT / 2)
 
     def path(self, lines: Iterable[np.ndarray], end: str = "z") -> str:

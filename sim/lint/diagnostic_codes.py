@@ -305,7 +305,6 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("no-weights", "meaning", "a weighted vote in which all weights are 0", "give weights"),
     CodeInfo("number-collision", "meaning", "two ids would share random numbers", "rename one"),
     CodeInfo("office-of-outsider", "meaning", "an office held by a state that is not a member", "name a member"),
-    CodeInfo("one-sided-border", "meaning", "only one of two neighbours names the other", "add the other side"),
     CodeInfo("outside-span", "meaning", "a date is outside the scenario's span", "move the date or widen the span"),
     CodeInfo("repeated-neighbour", "meaning", "a neighbour is listed twice", "keep one"),
     CodeInfo("rule-and-majority", "meaning", "a majority that does not fit the rule of the vote", "the message says why"),
@@ -313,7 +312,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("self-aggression", "meaning", "a state attacks itself", "name another side"),
     CodeInfo("self-dispute", "meaning", "a state in dispute with itself", "name another side"),
     CodeInfo("self-neighbour", "meaning", "a state borders on itself", "remove it"),
-    CodeInfo("stray-key", "meaning", "a key that requires another key", "add the other or remove it"),
+    CodeInfo("stray-key", "meaning", "a key that has no effect where it stands", "remove it, or add what it depends on"),
     CodeInfo(
         "two-alliances",
         "meaning",

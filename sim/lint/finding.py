@@ -11,6 +11,7 @@ from typing import Any
 from sim.lint.diagnostic_codes import layer_of, link_to
 from sim.scenario.errors import Diagnostic
 from sim.scenario.reader.document import KeyPath
+from sim.scenario.validation.error_grouping import file_order
 
 LAYERS = ("syntax", "schema", "meaning", "dynamic")
 """The layers in the order they are checked. Each requires the previous one to pass."""
@@ -73,7 +74,7 @@ class Finding:
 
 
 def folded(findings: Iterable[Finding]) -> list[Finding]:
-    """Return the root causes with their consequences folded in: errors first, then by layer, then in the order given."""
+    """Return the root causes with their consequences folded in: errors first, then by file, then by layer."""
     given = list(findings)
     roots = {finding.about: place for place, finding in reversed(list(enumerate(given))) if finding.about}
     followers: dict[int, list[str]] = {}
@@ -85,7 +86,9 @@ def folded(findings: Iterable[Finding]) -> list[Finding]:
         else:
             followers.setdefault(root, []).append(finding.fault.message)
     found = [replace(given[place], follows=(*given[place].follows, *followers.get(place, ()))) for place in kept]
-    return sorted(found, key=lambda one: (one.fault.severity != "error", LAYERS.index(one.layer)))
+    found.sort(key=lambda one: (one.fault.severity != "error", LAYERS.index(one.layer)))
+    by_file = file_order(one.fault for one in found)
+    return sorted(found, key=lambda one: (one.fault.severity != "error", by_file(one.fault)))
 
 
 def _root_of(place: int, given: list[Finding], roots: dict[KeyPath, int]) -> int:

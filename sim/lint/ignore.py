@@ -13,6 +13,7 @@ from sim.lint.finding import LIKELY, Finding
 from sim.scenario.errors import Diagnostic, SourceLocation, did_you_mean, quote
 from sim.scenario.reader.merged_source import MergedSource
 
+RETIRED_CODES = ("one-sided-border",)
 _BEGINNING = "article4:"
 _COMMENT = re.compile(r"(?:^|\s)#\s*article4:\s*ignore\b\s*(?:\[(?P<keys>[^\]]*)\])?(?P<reason>.*)$")
 
@@ -79,7 +80,9 @@ def _faults_of(ignore: Ignore, findings: list[Finding], layers: tuple[str, ...])
         )
         return
     for key in ignore.keys:
-        if key not in KEYS:
+        if key in RETIRED_CODES:
+            yield _told(ignore, "unused-ignore", f"{key} is no longer reported: remove the comment")
+        elif key not in KEYS:
             hint = did_you_mean(key, KEYS)
             yield _told(ignore, "bad-ignore", f"there is no diagnostic code {quote(key)}", hint)
         elif KEYS[key].layer in layers and not any(ignore.covers(one) and one.fault.key == key for one in findings):

@@ -66,6 +66,13 @@ def objectors(one: Ruling, names: Names, language: str = "en") -> list[str]:
     return [state_in_sentence(names, state, language) for state in np.flatnonzero(one.votes["choice"] == kinds.NO).tolist()]
 
 
+def abstainers(one: Ruling, names: Names, language: str = "en") -> list[str]:
+    """Return the names of the states that abstained, if a motion failed for lack of yes votes and they are few."""
+    states = np.flatnonzero(one.votes["choice"] == kinds.ABSTAIN).tolist()
+    is_cause = one.ruling.verdict == kinds.NOT_ENOUGH_YES and len(states) <= MANY
+    return [state_in_sentence(names, state, language) for state in states] if is_cause else []
+
+
 def vote_words(one: Ruling, names: Names, language: str = "en", what: str = "") -> str:
     """Describe a vote that is unrelated to a crisis, with its objectors. Return "" if another line reports it.
 
@@ -82,10 +89,19 @@ def vote_words(one: Ruling, names: Names, language: str = "en", what: str = "") 
     text = translate((table or OTHER_MOTIONS)[not is_adopted], language, whose=whose, who=who, what=what or motion, motion=motion)
     against = objectors(one, names, language)
     if is_adopted or not against:
-        return text
+        return _with_abstainers(text, one, names, language)
     if len(against) > MANY:
         return translate("{vote}: {n} members vote against it", language, vote=text, n=len(against))
     return translate("{vote}: {states} {states:sg=objects|pl=object}", language, vote=text, states=list_names(against, language))
+
+
+def _with_abstainers(text: str, one: Ruling, names: Names, language: str) -> str:
+    """Add to the report of a failed vote who abstained."""
+    if not (states := abstainers(one, names, language)):
+        return text
+    return translate(
+        "{vote}, as {states} {states:sg=abstains|pl=abstain}", language, vote=text, states=list_names(states, language)
+    )
 
 
 class AppealSummary:
@@ -290,6 +306,9 @@ class AppealSummary:
             return self.not_put(one)
         if one.ruling.verdict == kinds.NOBODY_PAYS:
             return self.translate("nobody pays for it" if is_asked else "nobody pays for {measure}", measure=measure)
+        if not against and one.ruling.verdict == kinds.NOT_ENOUGH_YES:
+            text = self.translate("too few members vote for {measure}", measure=measure)
+            return _with_abstainers(text, one, self.names, self.language)
         if not against or one.ruling.verdict == kinds.NO_QUORUM:
             return self.translate("too few members take part to decide on {measure}", measure=measure)
         if len(against) > MANY:

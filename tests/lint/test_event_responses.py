@@ -122,10 +122,10 @@ def test_the_command(tmp_path, capsys):
 
 def test_quiet_keeps_back_warnings(tmp_path, capsys):
     path = tmp_path / "world.yaml"
-    path.write_text(WORLD.replace("neighbours: [ALF, GAM]", "neighbours: [GAM]", 1), encoding="utf-8")
+    path.write_text(WORLD.replace("neighbours: [ALF, GAM]", "neighbours: [ALF, GAM, GAM]", 1), encoding="utf-8")
     for command in (["run", str(path)], ["why-not", str(path), "storm"], ["explain", str(path), "storm"]):
         assert main(command) == 0
-        assert "one-sided-border" in capsys.readouterr().err
+        assert "repeated-neighbour" in capsys.readouterr().err
         assert main([*command, "--quiet"]) == 0
         assert capsys.readouterr().err == ""
 

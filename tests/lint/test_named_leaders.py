@@ -28,7 +28,7 @@ cards:
 
 
 def world(event="", government="leader: {en: Ivan Petrov, ru: Иван Петров}", more=""):
-    text = MINIMAL.replace("format: 2", "format: 3\nhistory: living")
+    text = MINIMAL.replace("format: 2", "format: 3\nhistory: living" + ("" if "reference" in more else "\nreference: none"))
     text = text.replace("    democracy: 0.6\n", f"    democracy: 0.6\n    government: {{{government}}}\n")
     return text.replace("events:\n", f"events:\n  told: {{{event}}}\n" if event else "events:\n") + more
 

@@ -117,7 +117,6 @@ def validated_text(text: str):
 CLASHES = "hazards:\n  h: {kind: border_clash, by_dispute: true, rate: 0.1}\n"
 LIVING = changed("format: 2", "format: 3") + "history: living\n"
 WARNED = (
-    ("one-sided-border", changed("neighbours: [ALF, GAM]", "neighbours: [GAM]")),
     ("repeated-neighbour", changed("neighbours: [ALF, GAM]", "neighbours: [ALF, GAM, ALF]")),
     ("neutral-member", changed("stability: 0.5\n", "stability: 0.5\n    neutral: true\n")),
     ("no-units", changed(MINIMAL[MINIMAL.index("units:") : MINIMAL.index("bases:")], "")),

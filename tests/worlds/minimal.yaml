@@ -54,7 +54,7 @@ organisations:
     secretary: BET
     credibility: 0.6
     members:
-      ALF: {dues_share: 0.7, weight: 3, signed_force: true}
+      ALF: {dues_share: 0.7, signed_force: true}
       BET: {dues_share: 0.3, opinion: 0.65, signed_force: true, case_by_case: true}
     charter:
       peace: true

@@ -97,7 +97,6 @@ def files_of(
         "span": {"from": str(days[0]), "to": str(days[1])},
         "focus": focus,
     }
-    map_of_it = {"map": _map(found.entries)}
     parts = {
         "states.yaml": {"states": found.entries},
         "pairs.yaml": {"pairs": between, "disputes": disputes},
@@ -106,7 +105,7 @@ def files_of(
     }
     sources = ", ".join(path.name for path in tables if path)
     comments = [f"Generated from tables: {sources}. {NOTES_FILE} lists the assumptions and omissions."]
-    texts = {"scenario.yaml": _text(comments, {**head, "include": [*parts], **map_of_it})}
+    texts = {"scenario.yaml": _text(comments, {**head, "include": [*parts]})}
     return texts | {file: _text([], data) for file, data in parts.items()} | {NOTES_FILE: notes.full_text()}, notes
 
 
@@ -164,20 +163,3 @@ def _shots(target: str, aggressor: str) -> dict[str, Any]:
     """Return a recurring border clash event."""
     crisis = {"kind": "border_clash", "target": target, "aggressor": aggressor, "intensity": 0.4, "external": 0.9}
     return {"title": "Shots on the border", "hazard": 0.15, "once": False, "cooldown": 180, "crisis": crisis}
-
-
-def _map(entries: dict[str, Any]) -> dict[str, Any]:
-    """Return map settings centred on the capitals, or a world map if they are far apart."""
-    places = [entry["capital"] for entry in entries.values()]
-    longitudes, latitudes = zip(*(place["at"] for place in places), strict=True)
-    west, east, south, north = min(longitudes), max(longitudes), min(latitudes), max(latitudes)
-    if east - west > 120:
-        return {"projection": "natural_earth", "longitude": 0, "latitude": 0}
-    extent = {
-        "west": max(-180, west - 12),
-        "south": max(-85, south - 8),
-        "east": min(180, east + 12),
-        "north": min(85, north + 8),
-    }
-    centre = {"longitude": round((west + east) / 2, 1), "latitude": round((south + north) / 2, 1)}
-    return {**centre, "extent": {side: round(value, 1) for side, value in extent.items()}}

@@ -2,7 +2,7 @@
 
 from sim.engine.run import Ruling
 from sim.game.article.words import say
-from sim.report.appeals import ADOPTED, FORTNIGHT, MANY, TWO_MONTHS, AppealSummary, objectors
+from sim.report.appeals import ADOPTED, FORTNIGHT, MANY, TWO_MONTHS, AppealSummary, abstainers, objectors
 from sim.report.names import instrument_words
 from sim.utils.translation import list_names
 from sim.vocab import kinds, law
@@ -74,6 +74,9 @@ def _defeat(appeal: AppealSummary, one: Ruling) -> str:
         return say(language, "ruled out", reason=say(language, REASONS.get(int(row.reason), "reason other")))
     keys = {kinds.WITHDRAWN: "dropped", kinds.NOBODY_PAYS: "unpaid", kinds.NO_QUORUM: "no quorum", kinds.NO_VERDICT: "too late"}
     against = objectors(one, appeal.names, language)
+    if not against and row.verdict == kinds.NOT_ENOUGH_YES:
+        states = abstainers(one, appeal.names, language)
+        return say(language, "abstained" if states else "too few ayes", states=list_names(states, language))
     if int(row.verdict) in keys or not against:
         return say(language, keys.get(int(row.verdict), "no quorum"))
     return say(language, "outvoted" if len(against) > MANY else "blocked", n=len(against), states=list_names(against, language))

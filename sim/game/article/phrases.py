@@ -104,6 +104,8 @@ PHRASES = {
     "dropped": "the request found too little support to be put to a vote",
     "unpaid": "no member would pay",
     "no quorum": "too few members took part to decide",
+    "abstained": "the request failed because {states} abstained",
+    "too few ayes": "too few members voted for the request",
     "too late": "the vote came too late",
     "refused": "the request was not granted",
     "lesser help": "{obstacle}, and {who} had to settle for {help}",

@@ -16,7 +16,7 @@ from sim.scenario.reader.discovery import shipped
 
 HOUR, EVENING, CAMPAIGN = "hour", "evening", "campaign"
 LENGTHS = (HOUR, EVENING, CAMPAIGN)
-"""Game lengths: until the bookmark's end date, until the end of the fourth following year, or until the scenario ends."""
+"""Game lengths: until the bookmark's `until`, until its `evening`, or until the scenario ends."""
 YEARS = 4
 FIRST_DAY = "first-day"
 """The id of the bookmark that every scenario has on its first day."""
@@ -70,10 +70,17 @@ def last_day(scenario: Scenario, bookmark: BookmarkEntry, length: str) -> date:
     """Return the last day of a game. Raises ValueError for an unknown length."""
     if length not in LENGTHS:
         raise ValueError(f"a game lasts {', '.join(LENGTHS)}, not {length!r}")
-    evening = bookmark.evening or date(min(bookmark.day.year + YEARS, date.max.year), 12, 31)
-    if not bookmark.seats:  # the first day of a scenario, which may be shorter than any length
-        evening = min(evening, scenario.span.last)
+    evening = bookmark.evening or _usual_evening(scenario, bookmark)
     return {HOUR: bookmark.until, EVENING: evening, CAMPAIGN: max(scenario.span.last, evening)}[length]
+
+
+def _usual_evening(scenario: Scenario, bookmark: BookmarkEntry) -> date:
+    """Return the end of the fourth following year or, if the hour lasts that long, of twice as many years as the hour's."""
+    first, hour, last = bookmark.day.year, bookmark.until, scenario.span.last
+    evening = date(min(first + YEARS, date.max.year), 12, 31)
+    if evening <= hour:
+        evening = date(min(2 * hour.year - first + 1, date.max.year), 12, 31)
+    return max(hour, min(evening, last))
 
 
 _made: dict[tuple[str, ...], tuple[Scenario, Start]] = {}

@@ -61,6 +61,16 @@ def unwrapped(longitude: np.ndarray) -> np.ndarray:
     return np.mod(np.asarray(longitude, float) - CUT, 360.0) + CUT
 
 
+def nearest_turn(longitude: float, other: float) -> float:
+    """Return a longitude, moved by whole turns to within 180 degrees of another."""
+    return longitude + 360.0 * round((other - longitude) / 360.0)
+
+
+def degrees_apart(one: tuple[float, float], other: tuple[float, float]) -> float:
+    """Return the distance of two places on a grid of degrees, across the date line if that is shorter."""
+    return math.dist((nearest_turn(one[0], other[0]), one[1]), other)
+
+
 class Albers:
     """Albers' equal-area conic projection (Snyder 1987, p. 98).
 

@@ -1,19 +1,12 @@
-"""The legal owner and actual controller of each map piece on any day of a scenario, and the scenario's projection."""
+"""The legal owner and actual controller of each map piece on any day of a scenario."""
 
 import numpy as np
 
 from sim.game.core.snapshot import Snapshot
 from sim.gui.map.atlas import Atlas, atlas
-from sim.gui.map.projections import EARTH, Projection, projection
 from sim.scenario.build_world import AS_DATED
 from sim.scenario.land_claims import LandClaims
 from sim.scenario.models.maps import MapEntry
-
-WIDTH = 9600.0
-"""Initial map width in km if the scenario gives no extent."""
-WORLDS = ("natural_earth", "equirectangular")
-PACIFIC = 120.0
-"""A world map that is centred this far east or west is cut opposite its centre, and not through the Bering Strait."""
 
 
 class Territory(LandClaims):
@@ -78,25 +71,3 @@ def _handed_over(snapshot: Snapshot, claim: str) -> dict[str, str]:
     """Return the pieces whose `owner` or `control` changed in the run, mapped to the state (empty for no state)."""
     rows = zip(snapshot.names.pieces, snapshot.world.pieces[claim].tolist(), strict=False)
     return {piece: snapshot.names.states[state] if state >= 0 else "" for piece, state in rows if state != AS_DATED}
-
-
-def projection_of(entry: MapEntry) -> Projection:
-    """Return a scenario's projection. The default parallels are those of Soviet wall maps, 38 and 66 degrees."""
-    if entry.projection in WORLDS and abs(entry.longitude) >= PACIFIC:
-        return projection(entry.projection, middle=entry.longitude % 360.0, west=entry.longitude % 360.0 - 180.0)
-    if entry.projection in WORLDS:
-        return projection(entry.projection, middle=11.0)
-    low, high = entry.parallels or (38.0, 66.0)
-    return projection("albers", middle=entry.longitude, low=low, high=high)
-
-
-def first_view(entry: MapEntry) -> tuple[tuple[float, float], float]:
-    """Return the initial centre of the view and its width in km (0 for everything)."""
-    if entry.extent is None:
-        return (entry.longitude, entry.latitude), 0.0 if entry.projection in WORLDS else WIDTH
-    west, south, east, north = entry.extent.west, entry.extent.south, entry.extent.east, entry.extent.north
-    east += 360.0 if east < west else 0.0
-    kind = projection_of(entry)
-    x, y = kind.forward(np.array([west, east, west, east]), np.array([south, south, north, north]))
-    across = max(float(x.max() - x.min()), float(y.max() - y.min()) * 16 / 9) * EARTH
-    return ((west + east) / 2, (south + north) / 2), across

@@ -11,14 +11,16 @@ from sim.scenario.bytecode.satisfiability import is_possible, negated
 from sim.scenario.models.card_events import PREFIX
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.encoder import Instruction
+from sim.scenario.models.facts import FactEntry
 from sim.scenario.passages import Passage, card_passages, event_passages
 from sim.scenario.presumptions import FactWordings, Presumption, unsupported_claims
+from sim.scenario.reader.discovery import shipped
 from sim.scenario.reader.document import KeyPath
 
 
 def undeclared_presumptions(view: LintContext) -> None:
     """Report, once for each event or card and fact, a phrase of the fact in a text whose conditions do not imply it."""
-    scenario, wordings = view.scenario, FactWordings(view.scenario.facts)
+    scenario, wordings = view.scenario, FactWordings(_checked_facts(view))
     if not wordings:
         return
     for name, event in scenario.events.items():
@@ -30,6 +32,15 @@ def undeclared_presumptions(view: LintContext) -> None:
         other = next((state for state in scenario.states if state not in card.seats), "")
         found = wordings.presumptions(list(card_passages(card)), is_asked=True)
         _report(view, ("cards", name), found, card.seats, card.about if card.about in scenario.states else other)
+
+
+def _checked_facts(view: LintContext) -> dict[str, FactEntry]:
+    """Return the facts whose wording is checked. A mod need not ensure an inherited one just to name an organisation."""
+    facts = view.scenario.facts
+    if view.own is None or view.named in shipped():
+        return facts
+    names = {form for name in view.scenario.organisations for form in (name, f"the {name}")}
+    return {name: fact for name, fact in facts.items() if view.own.value(("facts", name)) or names.isdisjoint(fact.wording)}
 
 
 def _report(view: LintContext, entry: KeyPath, found: Iterable[Presumption], seats: list[str], whom: str) -> None:

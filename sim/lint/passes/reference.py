@@ -5,6 +5,18 @@ from sim.lint.finding import CERTAIN, Finding
 from sim.scenario.validation.risks import UNMEASURED_REMEDY, weighed_events
 
 
+def history_free_by_default(view: LintContext) -> None:
+    """Report living history that runs free without saying so, as in older formats. Loading reports it for conditioned events."""
+    if (
+        view.scenario.history == "living"
+        and view.written.data.get("reference") is None
+        and not any(weighed_events(view.scenario))
+    ):
+        message = "without a reference, every risk adds crises to the scenario's own at its full chance"
+        hint = "add `reference: own` to make its events the record, or `reference: none` if that is meant"
+        view.tell("no-reference", ("history",), message, hint)
+
+
 def reference_that_does_not_fit(view: LintContext) -> None:
     """Report a stale written reference, and conditioned events that a what-if adds to a measured history."""
     loaded = view.loaded

@@ -39,9 +39,10 @@ from sim.lint.passes.names import (
 from sim.lint.passes.outcomes import presumed_outcomes
 from sim.lint.passes.place_names import unknown_dated_places
 from sim.lint.passes.presumptions import cards_with_empty_claims, undeclared_presumptions
-from sim.lint.passes.reference import reference_that_does_not_fit
+from sim.lint.passes.reference import history_free_by_default, reference_that_does_not_fit
 from sim.lint.passes.rulings import rulings_without_effect
 from sim.lint.passes.seizures import seizures_without_crisis
+from sim.lint.passes.stray_keys import keys_without_effect
 from sim.lint.passes.texts import answers_that_read_the_same, texts_without_words, threads_of_nothing, unknown_placeholders
 from sim.lint.passes.translations import missing_translations, unused_entries
 from sim.lint.passes.units import figures_in_another_unit
@@ -61,8 +62,10 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     undeclared_presumptions,
     titles_without_effect,
     leaders_without_successor,
+    history_free_by_default,
     reference_that_does_not_fit,
     portraits_of_nobody,
+    keys_without_effect,
     clauses_without_use,
     rulings_without_effect,
     seats_by_date,

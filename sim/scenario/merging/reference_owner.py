@@ -13,7 +13,7 @@ def settle_reference(written: MergedSource, layers: tuple[Layer, ...]) -> int:
     """Make the default of `reference` explicit, so that a flattened copy means the same. Call it before any override.
 
     Args:
-        written: The merged scenario, whose `reference` may be set to `OWN` or `NONE`.
+        written: The merged scenario, whose `reference` may be set to `OWN`.
         layers: Its files, base first.
 
     Returns:
@@ -25,8 +25,8 @@ def settle_reference(written: MergedSource, layers: tuple[Layer, ...]) -> int:
         if "reference" in own or any(cut.path == ("reference",) for cut in layer.cuts):
             owner, reference = index, own.get("reference") or NONE
         elif reference is None and own.get("history") == "living":
-            owner, reference = index, OWN if _measures(layer.written) else NONE
-        elif reference not in (None, NONE) and begins not in (None, first_day) and _measures(layer.written):
+            owner, reference = index, OWN if is_measured_by_default(layer.written) else NONE
+        elif reference not in (None, NONE) and begins not in (None, first_day) and is_measured_by_default(layer.written):
             owner, reference = index, OWN  # feuds and heat depend on where a run begins
         first_day = begins or first_day
     if reference == OWN:
@@ -35,12 +35,12 @@ def settle_reference(written: MergedSource, layers: tuple[Layer, ...]) -> int:
 
 
 def mark_free_history(written: MergedSource) -> None:
-    """Write `reference: none` where living history runs free, but a flattened copy would be measured. Call it last."""
-    if written.data.get("history") == "living" and _measures(written):
-        written.data.setdefault("reference", NONE)
+    """Set `reference` to null where living history runs free, lest a flattened copy be measured. Call it after the overrides."""
+    if written.data.get("history") == "living":
+        written.data.setdefault("reference", None)
 
 
-def _measures(written: MergedSource) -> bool:
-    """Return whether a file's format measures the reference by default."""
-    number = written.data.get("format")
+def is_measured_by_default(written: MergedSource) -> bool:
+    """Return whether the format of a main file, as it is written, has the reference measured without being asked."""
+    number = written.origins[()][0].data.get("format")
     return isinstance(number, int) and number >= MEASURED_FROM_FORMAT

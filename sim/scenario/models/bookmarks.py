@@ -86,7 +86,9 @@ class BookmarkEntry(Strict):
     day: Day
     until: Day = Field(description="the last day of the shortest (one-hour) game")
     evening: Day | None = Field(
-        None, description="the last day of an evening's game; by default the end of the fourth year after the bookmark's"
+        None,
+        description="the last day of an evening's game; by default the end of the fourth year after the bookmark's, "
+        "or twice the years of an hour that lasts as long, but within the span",
     )
     title: Title
     line: Line = Field(alias="summary", description="summary shown below the picture")

@@ -28,7 +28,7 @@ class ElectionsEntry(Strict):
 
 
 class GovernmentEntry(Strict):
-    """A state's government on the first day. Only scenarios with `history: living` use it."""
+    """A state's government on the first day. It changes by itself only with `history: living`."""
 
     regime: Regime | None = Field(None, description="defaults to democracy from a democracy index of 0.5, else personal")
     leader: Text | None = Field(

@@ -106,16 +106,18 @@ def _with_file_name(schema: dict[str, Any]) -> None:
 class MapEntry(Strict):
     """The map of a scenario."""
 
-    projection: Projection = "albers"
-    longitude: Annotated[float, Field(ge=-180, le=180)] = Field(
-        68.0, description="longitude of the centre; the central meridian of a conic map, and of a world map beyond ±120"
+    projection: Projection | None = None
+    longitude: Annotated[float, Field(ge=-180, le=180)] | None = Field(
+        None, description="longitude of the centre; the central meridian of a conic map, and of a world map beyond ±120"
     )
-    latitude: Annotated[float, Field(ge=-90, le=90)] = Field(50.0, description="latitude of the centre, degrees")
+    latitude: Annotated[float, Field(ge=-90, le=90)] | None = Field(None, description="latitude of the centre, degrees")
     parallels: Annotated[tuple[float, float], Field(strict=False)] | None = Field(
         None, description="standard parallels of a conic projection, degrees"
     )
     extent: Extent | None = Field(
-        None, description="the initial view; defaults to the whole of a world map, or 9,600 km across the centre of a conic one"
+        None,
+        description="the initial view; by default it fits the members and the playable states. With a centre, "
+        "it is the whole of a named world projection, or else 9,600 km across",
     )
     shown_as: dict[Identifier, Annotated[list[str], Field(min_length=1)]] = Field(
         default_factory=dict,
@@ -169,6 +171,6 @@ class MapEntry(Strict):
 
     @model_validator(mode="after")
     def _parallels(self) -> "MapEntry":
-        if self.parallels is not None and self.projection not in CONIC:
+        if self.parallels is not None and self.projection not in (None, *CONIC):
             raise ValueError(f"standard parallels apply to {' and '.join(CONIC)}, not to {self.projection}")
         return self

@@ -58,7 +58,7 @@ class StateEntry(Strict):
 
     name: Text
     capital: Capital
-    neighbours: list[Identifier] = Field(default_factory=list, description="states of this scenario with a common land border")
+    neighbours: list[Identifier] = Field(default_factory=list, description="states with a land border; either side may list it")
     population: Series = Field(description="persons")
     gdp: Series = Field(description="USD at current prices")
     active_military: Series = Field(description="persons")

@@ -11,6 +11,7 @@ from sim.scenario.errors import nearest, quote
 from sim.scenario.models.introspection import Shape
 from sim.scenario.reader.amount_suggestions import cut_number, days_meant, number_meant, period_meant, rule_meant, share_meant
 from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.synonyms import meant_word
 
@@ -118,6 +119,8 @@ def _as_mapping(shape: Shape, value: Any) -> str | None:
         inside = "{}" if entry.is_mapping() else "false" if _may_be(entry, bool) else "0"
         return f"write {{{', '.join(f'{one}: {inside}' for one in value[:SHOWN_ITEMS])}}}"
     keys = shape.key_names()
+    if tuple(keys[: len(LANGUAGE_CODES)]) == LANGUAGE_CODES:
+        return "write the text after the colon" if value is None else "put the text in quotes"
     if isinstance(value, str):
         for key in keys:
             child = shape.child(key)

@@ -61,7 +61,7 @@ def _check_one_series(review: ValidationContext, path: KeyPath, series: Series, 
 
 
 def check_neighbours(review: ValidationContext) -> None:
-    """Check that each land border joins two different states and is declared once by each."""
+    """Check that each land border joins two different states and is not repeated. Either of them may declare it."""
     states = review.scenario.states
     for name, state in states.items():
         for index, neighbour in enumerate(state.neighbours):
@@ -70,9 +70,6 @@ def check_neighbours(review: ValidationContext) -> None:
                 review.error("self-neighbour", path, f"{name} cannot be its own neighbour")
             elif neighbour in state.neighbours[:index]:
                 review.warn("repeated-neighbour", path, f"{neighbour} is listed twice")
-            elif neighbour in states and name not in states[neighbour].neighbours:
-                message = f"{neighbour} does not list {name} as a neighbour; the border still counts"
-                review.warn("one-sided-border", path, message)
 
 
 def check_disputes(review: ValidationContext) -> None:

@@ -1,7 +1,7 @@
 """Merge the diagnostics about one unknown name into a single one that lists all its locations."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 
 from sim.scenario.errors import Diagnostic, SourceLocation
@@ -12,12 +12,19 @@ MAX_PLACES = 4
 
 
 def group_diagnostics(faults: Iterable[Diagnostic]) -> list[Diagnostic]:
-    """Return the diagnostics in order, with those about the same unknown name merged at the first location."""
+    """Return the diagnostics file by file, with those about the same unknown name merged at the first location."""
     groups: dict[object, list[Diagnostic]] = {}
     for fault in faults:
         phrase = _NO_SUCH.search(fault.message)
         groups.setdefault((fault.severity, phrase.group(1)) if phrase and fault.place else fault, []).append(fault)
-    return [_as_one(group) for group in groups.values()]
+    merged = [_as_one(group) for group in groups.values()]
+    return sorted(merged, key=file_order(merged))
+
+
+def file_order(faults: Iterable[Diagnostic]) -> Callable[[Diagnostic], int]:
+    """Return a sort key that puts the diagnostics of a file together, with the files in the order of their first one."""
+    files = list(dict.fromkeys(fault.place and fault.place.file for fault in faults))
+    return lambda fault: files.index(fault.place and fault.place.file)
 
 
 def _as_one(group: list[Diagnostic]) -> Diagnostic:

@@ -102,11 +102,11 @@ def _faults(written: MergedSource, error: ValidationError) -> list[Diagnostic]:
     return faults
 
 
-def _order(written: MergedSource, fault: Diagnostic) -> tuple[bool, int, int]:
-    """Return the sort key of a diagnostic: the main file first, then by line and column."""
+def _order(written: MergedSource, fault: Diagnostic) -> tuple[bool, str, int, int]:
+    """Return the sort key of a diagnostic: the main file first, then by file, line and column."""
     if fault.place is None:
-        return False, 0, 0
-    return fault.place.file != written.where(()).rpartition(" line ")[0], fault.place.line, fault.place.column
+        return False, "", 0, 0
+    return fault.place.file != written.where(()).rpartition(" line ")[0], fault.place.file, fault.place.line, fault.place.column
 
 
 def _roots(complaints: Iterable[ValidationIssue]) -> list[ValidationIssue]:

@@ -13,12 +13,12 @@ from sim.game.turns.table import IllegalMove, Table
 from sim.game.view.convoys import Convoys
 from sim.gui.map.arcs import course_on
 from sim.gui.map.atlas import atlas
+from sim.gui.map.framing import framing_of
 from sim.gui.map.marker_anchors import owned
 from sim.gui.map.marker_data import Deployment, Marks
 from sim.gui.map.projected_atlas import rings_of
 from sim.gui.map.projections import place_on, projection, unwrapped
 from sim.gui.map.sea_lanes import by_sea, course_of, with_sea_lanes
-from sim.gui.map.territory import projection_of
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.scenario.load import load as load_scenario
 
@@ -84,7 +84,7 @@ def test_the_map_shows_the_detour_and_troops_on_their_route():
 
 
 def test_a_pacific_map_has_all_land_once_and_the_americas_in_the_east():
-    kind, held = projection_of(load_scenario("siberia").scenario.map), atlas()
+    kind, held = framing_of(load_scenario("siberia").scenario).kind, atlas()
     assert place_on(kind, (140.0, 49.0))[0] < 0.0 < place_on(kind, (-80.0, 9.0))[0]
 
     def area(rings):

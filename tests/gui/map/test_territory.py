@@ -8,7 +8,8 @@ from gate.cases import variants_for_release
 from sim.engine.run import Run
 from sim.game.core.snapshot import Snapshot
 from sim.gui.map.atlas import atlas
-from sim.gui.map.territory import Territory, first_view, projection_of
+from sim.gui.map.framing import framing_of
+from sim.gui.map.territory import Territory
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.maps import MapEntry
@@ -34,8 +35,7 @@ def test_every_state_of_a_shipped_scenario_has_land(scenario):
     splits = [one for event in scenario.events.values() for one in _splits(event.model_dump(by_alias=True))]
     later = {state for split in splits for state, pieces in split["pieces"].items() if {*pieces} & {*territory.atlas.pieces}}
     assert [state for state in territory.landless() if scenario.states[state].territory and state not in later] == []
-    projection_of(loaded.scenario.map)
-    (longitude, latitude), width = first_view(loaded.scenario.map)
+    _, (longitude, latitude), width = framing_of(scenario)
     assert -180 <= longitude <= 190 and -90 <= latitude <= 90 and width >= 0
 
 

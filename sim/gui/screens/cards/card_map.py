@@ -12,7 +12,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import with_alpha
 from sim.gui.map.marker_data import CoveredArea
 from sim.gui.map.marker_layout import place_marker_labels, separate_markers, shared
-from sim.gui.map.projections import place_on
+from sim.gui.map.projections import degrees_apart, place_on
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import matter_of
 from sim.gui.screens.hud.map_layer import MapLayer
@@ -86,7 +86,7 @@ class CardMap:
             shown = places[0] if self.reaches(places[0]) else home
             self.ground.map.show(ui, [shown], area, seen, self.span(shown, 1700.0))
             return
-        near = [one for one in places if math.dist(one, home) < BESIDE] or places
+        near = [one for one in places if degrees_apart(one, home) < BESIDE] or places
         self.ground.map.show(ui, [*near, home], area, seen, self.span(near[0], 1900.0))
 
     def member_capitals(self) -> list[Point]:
@@ -113,7 +113,7 @@ class CardMap:
             return
         self.shown_for = wanted
         home = self.ground.capitals[self.cabinet.state][1]
-        near = [place for _, place in self.ground.capitals.values() if math.dist(place, home) < NEAR]
+        near = [place for _, place in self.ground.capitals.values() if degrees_apart(place, home) < NEAR]
         if len(near) == 1:
             seats = self.view.game.scenario.bookmarks[self.cabinet.bookmark].seats
             others = [

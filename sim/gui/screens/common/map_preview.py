@@ -15,8 +15,9 @@ from sim.gui.map import render
 from sim.gui.map.base_layer import BaseLayer
 from sim.gui.map.blocs import in_union, members
 from sim.gui.map.camera import Camera
+from sim.gui.map.framing import framing_of
 from sim.gui.map.projections import EARTH, Projection, place_on
-from sim.gui.map.territory import Territory, first_view, projection_of
+from sim.gui.map.territory import Territory
 from sim.gui.map.territory_styles import UNION, WASTELAND, Look, membership
 from sim.gui.map.worker import Worker
 from sim.gui.screens.common.legend import swatch
@@ -66,9 +67,8 @@ def land_of(scenario: Scenario, states: tuple[str, ...]) -> PreviewData:
             keys |= {code: "rival" for code in inside | members(scenario.map, name, day)}
     keys |= {code: STATUS_LOOKS.get(str(seat.status), "member") for code, seat in focus.members.items()}
     allied = frozenset(code for code, key in keys.items() if key in ("member", "suspended"))
-    centre, width = first_view(scenario.map)
     return PreviewData(
-        projection_of(scenario.map), centre, width, owners, holders, tuple(sorted(keys.items())), allied, scenario.map.regions,
+        *framing_of(scenario), owners, holders, tuple(sorted(keys.items())), allied, scenario.map.regions,
         _first_united(scenario), scenario.map.wastelands,
     )  # fmt: skip
 

@@ -9,7 +9,9 @@ from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.map.blocs import united_in
-from sim.gui.map.territory import Territory, projection_of
+from sim.gui.map.framing import framing_of, gathered
+from sim.gui.map.projections import nearest_turn
+from sim.gui.map.territory import Territory
 from sim.gui.map.worker import Worker
 from sim.gui.screens.common.map_preview import PreviewData, render_preview
 from sim.vocab import kinds
@@ -80,7 +82,7 @@ class AllianceMaps:
         allied = frozenset(code for code, key in keys.items() if key in ("member", "suspended"))
         centre, across = self.view()
         return PreviewData(
-            projection_of(scenario.map),
+            framing_of(scenario).kind,
             centre,
             across,
             owners,
@@ -101,10 +103,12 @@ class AllianceMaps:
         codes = {*members, home}
         places = np.array([(scenario.states[code].capital.longitude, scenario.states[code].capital.latitude) for code in codes])
         own = scenario.states[home].capital
+        places[:, 0] = [nearest_turn(longitude, own.longitude) for longitude in places[:, 0]]
         near = np.abs(places[:, 0] - own.longitude) < OVERSEAS
-        if 2 * near.sum() < len(near) and np.ptp(places[~near, 0]) < OVERSEAS:
+        if 2 * near.sum() < len(near) and np.ptp(gathered(places[~near])[:, 0]) < OVERSEAS:
             near = ~near
-        low, high = places[near].min(axis=0), places[near].max(axis=0)
+        shown = gathered(places[near])
+        low, high = shown.min(axis=0), shown.max(axis=0)
         longitude, latitude = map(float, (low + high) / 2)
         wide, tall = (high - low) * KM_A_DEGREE
         across = max(float(wide) * np.cos(np.radians(latitude)), float(tall)) * MARGIN

@@ -18,8 +18,8 @@ from sim.gui.kit.boxes import Box, centred
 from sim.gui.kit.core import Ui
 from sim.gui.kit.scenes import NIGHT, draw_night, draw_scene
 from sim.gui.kit.widgets import button
+from sim.gui.map.framing import framing_of
 from sim.gui.map.render import scene_of
-from sim.gui.map.territory import projection_of
 from sim.gui.memory_tuning import freeze_gc, release_memory
 from sim.gui.screens.common.card_text import scenario_text, story_text
 from sim.gui.screens.common.emblem import emblem
@@ -92,7 +92,7 @@ class Loading:
             self.told = translate("Loading …")
             game = self.make()
             scene_of(
-                projection_of(game.scenario.map), game.scenario.map.regions
+                framing_of(game.scenario).kind, game.scenario.map.regions
             )  # preload, or the first map would appear seconds late
             _ = rules_digest(), game.beginning.scenario_text, game.place_names, game.events  # each takes longer than a frame
             self.game = game

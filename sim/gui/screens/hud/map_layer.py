@@ -14,12 +14,13 @@ from sim.gui.map import adapter
 from sim.gui.map.base_layer import THE_UNION
 from sim.gui.map.base_layer import BaseLayer as Land
 from sim.gui.map.blocs import united_in, with_background, with_union, with_wastelands
+from sim.gui.map.framing import framing_of
 from sim.gui.map.garrison_markers import garrison_markers
 from sim.gui.map.marker_data import CoveredArea, Deployment, Marks, Place
 from sim.gui.map.minimap import Minimap
 from sim.gui.map.modes import MODES, ModeResult
 from sim.gui.map.sea_lanes import by_sea, with_sea_lanes
-from sim.gui.map.territory import Territory, first_view, projection_of
+from sim.gui.map.territory import Territory
 from sim.gui.map.territory_styles import membership
 from sim.gui.map.view import MapView, PointerTarget
 from sim.gui.number_format import format_number
@@ -52,8 +53,7 @@ class MapLayer:
         self.view = view
         scenario, names = view.game.scenario, view.game.names
         self.territory = Territory(scenario.map, names.states)
-        centre, width = first_view(scenario.map)
-        self.map = MapView(projection_of(scenario.map), centre, width)
+        self.map = MapView(*framing_of(scenario))
         self.map.invented = frozenset((*scenario.map.borders, *scenario.map.lands)) - {*scenario.map.wastelands}
         self.minimap = Minimap(self.map.kind)
         self.timeline = Timeline()

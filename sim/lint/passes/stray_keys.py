@@ -1,0 +1,121 @@
+"""Detect keys that have no effect where they stand.
+
+Only what the scenario itself writes is reported: a variant may switch off what its parent's keys are for. Loading reports the
+keys that contradict another key of their own entry.
+"""
+
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from pydantic import BaseModel
+
+from sim.lint.context import LintContext
+from sim.lint.finding import CERTAIN
+from sim.scenario.merging.reference_owner import is_measured_by_default
+from sim.scenario.models.schema import Scenario
+from sim.scenario.reader.document import KeyPath
+
+REMOVE = "remove it"
+RETIRED_OF_A_SEAT = {
+    "office": "a country is shown by its leader's portrait",
+    "begins": "the meters are readings of the world, such as disputes, stability and affinities",
+    "drawn_to": "the meters are readings of the world, such as disputes, stability and affinities",
+    "treasury": "a government's money follows from the state's `gdp`",
+    "income": "a government's money follows from the state's `gdp`",
+}
+ORDER_FIELDS = {"value": ("pay", "press", "budget", "contribute"), "whom": ("pay", "press", "mediate")}
+"""The kinds of order that read each field."""
+
+
+class Stray(NamedTuple):
+    """A key without effect, with the reason and the remedy."""
+
+    path: KeyPath
+    reason: str
+    remedy: str = REMOVE
+
+
+def keys_without_effect(view: LintContext) -> None:
+    """Report the keys without effect. Those with the same reason are listed under the first."""
+    scenario, own = view.scenario, view.own or view.written
+    own_files = {document.place(()).file for document, _ in own.origins.values()} | {"--set"}
+    history = _of_living_history(scenario) if scenario.history == "living" else _of_scripted_history(view)
+    first: dict[str, KeyPath] = {}
+    for path, reason, remedy in (*history, *_of_organisations(view), *_of_the_game(scenario)):
+        if view.written.value(path) is not None and view.written.origin(path)[0].place(()).file in own_files:
+            message, root = f"it has no effect, because {reason}", first.get(reason)
+            view.tell("stray-key", path, message, remedy, confidence=CERTAIN, at_key=True, about=path, because=root)
+            first.setdefault(reason, path)
+
+
+def _given(entry: BaseModel, path: KeyPath, fields: Iterable[str], reason: str, remedy: str = REMOVE) -> Iterator[Stray]:
+    """Yield those of an entry's fields that differ from their defaults."""
+    for name in fields:
+        field = type(entry).model_fields[name]
+        if name in entry.model_fields_set and getattr(entry, name) != field.get_default(call_default_factory=True):
+            yield Stray((*path, field.alias or name), reason, remedy)
+
+
+def _of_scripted_history(view: LintContext) -> Iterator[Stray]:
+    """A regime, a leader, the patrons and rivalries count here too: for the meters, the texts or the votes."""
+    scenario, reason = view.scenario, "the scenario's history is scripted"
+    remedy = f"{REMOVE}, or set `history: living`" + ("" if is_measured_by_default(view.written) else " and `reference: own`")
+    yield Stray(("reference",), reason, f"{REMOVE}, or set `history: living`")
+    for name, state in scenario.states.items():
+        path, government = ("states", name, "government"), state.government
+        unused = ["successors"] if government.leader else ["successors", "born"]  # a named leader's portrait ages
+        yield from _given(government, path, unused, reason, remedy)
+        yield from _given(government, path, ["orientation"], reason, remedy if scenario.patrons else REMOVE)
+    for name, event in scenario.events.items():
+        unused = ["occurs", "risk", "explains"] if event.occurs == "conditioned" else ["explains"]
+        yield from _given(event, ("events", name), unused, reason, remedy)
+        if event.occurs != "conditioned":
+            yield from _given(event, ("events", name), ["risk"], "the event is not conditioned")
+
+
+def _of_living_history(scenario: Scenario) -> Iterator[Stray]:
+    for name, state in scenario.states.items() if scenario.patrons is None else ():
+        reason, remedy = "the scenario has no patrons to align with", f"{REMOVE}, or name two states under `patrons`"
+        yield from _given(state.government, ("states", name, "government"), ["orientation"], reason, remedy)
+
+
+def _of_organisations(view: LintContext) -> Iterator[Stray]:
+    """A clause that an event or a card may bring in later counts as present."""
+    for name, organisation in view.scenario.organisations.items():
+        path, charter = ("organisations", name), organisation.charter
+        weighted = [state for state, seat in organisation.members.items() if seat.weight != 1.0]
+        if weighted and not any(vote.weighted for vote in charter.votes.values()) and not _is_amended(view, name, "weighted"):
+            remedy = f"{REMOVE}, or give the charter `votes: {{default: {{rule: majority, weighted: true}}}}`"
+            yield from (
+                Stray((*path, "members", state, "weight"), f"no vote of {name} is weighted", remedy) for state in weighted
+            )
+        is_consensus = charter.vote_on("use_of_force").rule in ("consensus", "silence")
+        if charter.dissent and not is_consensus and not _is_amended(view, name, "votes"):
+            yield Stray((*path, "charter", "dissent"), f"{name} does not decide on force by consensus")
+        for organ, entry in charter.organs.items():
+            if entry.seats is None:
+                yield from _given(entry, (*path, "charter", "organs", organ), ["always"], "an organ without `seats` is an office")
+
+
+def _is_amended(view: LintContext, organisation: str, key: str) -> bool:
+    """Return whether an amendment of an organisation's charter sets a key."""
+    amendments = [path for path, mapping in view.mappings if "set" in mapping and mapping.get("organisation") == organisation]
+    return any(path[: len(one)] == one for path, mapping in view.mappings if key in mapping for one in amendments)
+
+
+def _of_the_game(scenario: Scenario) -> Iterator[Stray]:
+    for name, bookmark in scenario.bookmarks.items():
+        if not bookmark.more:
+            yield from _given(bookmark, ("bookmarks", name), ["more_share"], "the bookmark has no generic cards")
+        for state in bookmark.seats:
+            yield from (Stray(("bookmarks", name, "seats", state, key), reason) for key, reason in RETIRED_OF_A_SEAT.items())
+    for name, card in scenario.cards.items():
+        path = ("cards", name)
+        if card.is_by_itself:
+            yield from _given(card, path, ["rate", "opens"], "the card appears by itself and is not dealt")
+        elif card.once:
+            yield from _given(card, path, ["again"], "the card is dealt only once", f"{REMOVE}, or set `once: false`")
+        for key, answer in card.answers.items():
+            if (order := answer.order) is not None:
+                unused = [field for field, kinds in ORDER_FIELDS.items() if order.kind not in kinds]
+                yield from _given(order, (*path, "answers", key, "order"), unused, f"an order to {order.kind} does not read it")
