@@ -70,6 +70,7 @@ bookmarks:
   two-presidents:
     day: 2021-01-18
     until: 2022-02-22
+    evening: 2025-12-31
     title: "Two Presidents"
     summary: "You have the title. Who has the allies?"
     briefing: >-

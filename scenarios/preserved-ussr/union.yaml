@@ -70,6 +70,7 @@ organisations:
     interoperability: 0.65
     members:   # opinion: the yes vote of March 1991 (model-labelled from memory), less 20 points
       UNI: {opinion: 0.95}
+      # article4: ignore[stray-key] the weight is for variants with weighted votes
       RUS: {opinion: 0.51, weight: 5.0}
       BLR: {opinion: 0.63}
       KAZ: {opinion: 0.74}

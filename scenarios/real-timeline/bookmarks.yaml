@@ -535,6 +535,7 @@ bookmarks:
   bloody-january:
     day: 2022-01-05
     until: 2023-12-31
+    evening: 2026-12-31
     title: "Bloody January"
     summary: "You are the one who calls. Mind who answers."
     briefing: >-

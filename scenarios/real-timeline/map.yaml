@@ -7,6 +7,8 @@
 
 map:
   projection: albers
+  longitude: 68
+  latitude: 50
   # Names and dates are model-labelled from memory.
   former_capitals:
     Astana: {name: Almaty, at: [76.95, 43.24], until: 1997-12-10}

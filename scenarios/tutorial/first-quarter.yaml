@@ -5,6 +5,7 @@ bookmarks:
   first-quarter:
     day: 2000-11-01
     until: 2000-12-31
+    evening: 2004-12-31
     title: "A Favour for a Favour"
     summary: "Two months, three goals and a treaty."
     briefing: >-

@@ -21,6 +21,7 @@ organisations:
     air_defence: 0.30
     arms_discount: 0.3
     members:
+      # article4: ignore[stray-key] the weight is for variants with weighted votes
       RUS: {dues_share: 0.50, weight: 5.0, signed_force: true}
       ARM: {dues_share: 0.10, signed_force: true, grievance: 0.20}   # judgement: after 2020 and May 2021
       BLR: {dues_share: 0.10, signed_force: true, case_by_case: true}

@@ -5,6 +5,7 @@ bookmarks:
   behind-the-war:
     day: 2022-02-24
     until: 2024-01-31
+    evening: 2026-12-31
     title: "Behind the War"
     summary: "The front is elsewhere. The coffins are not."
     briefing: >-

@@ -25,9 +25,9 @@ span: {from: 2000-01-01, to: 2001-12-31}
 focus: PACT
 history: living
 states:
-  BIG: {name: Big, capital: {name: B, latitude: 55, longitude: 37}, neighbours: [MID], population: 90000000,
+  BIG: {name: Big, capital: {name: B, at: [37, 55]}, neighbours: [MID], population: 90000000,
         gdp: 900000000000, active_military: 600000}
-  MID: {name: Mid, capital: {name: M, latitude: 50, longitude: 40}, population: 8000000,
+  MID: {name: Mid, capital: {name: M, at: [40, 50]}, population: 8000000,
         gdp: 20000000000, active_military: 40000, democracy: 0.4}
 organisations:
   PACT: {name: The Pact, leading: BIG, members: {BIG: {}, MID: {}}}

@@ -114,9 +114,6 @@ expect:
 
 # Each state's territory, as pieces of the present-day map. The reference lists them.
 map:
-  longitude: 44
-  latitude: 49
-  extent: {west: 30, south: 41, east: 62, north: 58}
   shown_as:
     BIG: [RU-MOW, RU-MOS, RU-TUL, RU-RYA, RU-LIP, RU-TAM, RU-VOR, RU-SAR, RU-VGG, RU-ROS]
     MID: [RU-STA, RU-KL, RU-AST]

@@ -133,7 +133,8 @@ class OpeningScreen:
 
         If that would need compiling, it is left to the loading screen, which shows progress.
         """
-        scenario = load(world).scenario  # building may measure a reference, for which the menu should not wait
+        # Building a user's scenario may measure its reference, for which the menu should not wait.
+        scenario = (start_of(world, (), "scripted", False) if world in shipped() else load(world)).scenario
         self.summaries[world] = world_of(world, scenario)
         self.read[world] = scenario
         if world == self.world and not self.closed and is_compiled():
