@@ -29,7 +29,7 @@ def is_excerpt(part, whole) -> bool:
 
 
 def test_the_example_passes_check():
-    assert [one.render() for one in report(EXAMPLE).findings if one.fault.key != "no-reference"] == []
+    assert [one.render() for one in report(EXAMPLE).findings] == []
 
 
 def test_every_mapping_has_a_section_with_an_excerpt_of_the_example():
