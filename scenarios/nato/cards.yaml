@@ -486,7 +486,7 @@ cards:
         costs: {influence: 3, treasury: 1}
         days: 14
         chance: judged
-        past: {answered: {four-borrowed-aeroplanes: build}}
+        if: answered(four-borrowed-aeroplanes, build)
         works:
           says: "A British battalion is based at Tapa. Moscow is furious, and Berlin resents it."
           narrative: "Estonia, alarmed by the war in Georgia, obtained a British battalion"

@@ -224,7 +224,7 @@ cards:
     meter: trust
     since: 1993-02-01
     until: 1994-08-31
-    past: {member: true}
+    if: in_alliance(me)
     place: Tashkent
     speaker: {office: secretary general, of: UZB, line: "Six flags. One of them is on loan."}
     title: "Who pays for the joint staff?"
@@ -275,8 +275,7 @@ cards:
     meter: trust
     since: 1993-01-01
     until: 1994-06-30
-    if: 'crisis_open(tajik_civil_war)'
-    past: {member: true}
+    if: crisis_open(tajik_civil_war) and in_alliance(me)
     place: Dushanbe
     speaker: {office: foreign minister, of: TJK, line: "You will want our vote one day."}
     title: "Dushanbe asks for a company"
@@ -565,8 +564,7 @@ cards:
     meter: trust
     since: 1993-10-01
     until: 1994-08-31
-    if: '(member(AZE, CSTO) or status(AZE, CSTO) == "signatory") and disputed(ARM, AZE)'
-    past: {member: true}
+    if: (member(AZE, CSTO) or status(AZE, CSTO) == "signatory") and disputed(ARM, AZE) and in_alliance(me)
     presumes: "fact(alliance) and fact(allies)"
     place: Moscow
     speaker: {office: secretary general}
@@ -721,7 +719,7 @@ cards:
         costs: {influence: 3}
         days: 14
         chance: judged
-        past: {answered: {kelbajar: forbid}}
+        if: answered(kelbajar, forbid)
         works:
           says: "The dispute with Azerbaijan is settled. The veterans are in the streets against you."
           narrative: "{leader} defied the veterans and made peace with Azerbaijan, trading land for Karabakh's self-rule"
@@ -1308,7 +1306,7 @@ cards:
         icon: pledge
         costs: {influence: 3}
         days: 0
-        past: {answered: {over-the-panj: word}}
+        if: answered(over-the-panj, word)
         works:
           says: "The civil war is over. Your commanders feel robbed, and Tashkent is angry."
           narrative: "{leader} agreed to share power with the Tajik opposition"
@@ -1436,8 +1434,7 @@ cards:
     meter: trust
     since: 1992-10-01
     until: 1993-08-31
-    if: 'crisis_open(karabakh_1992_94)'
-    past: {member: true}
+    if: crisis_open(karabakh_1992_94) and in_alliance(me)
     place: Yerevan
     speaker: {office: foreign minister, of: ARM, line: "It is four lines long. We have read them to the soldiers."}
     title: "Does Article 4 cover Karabakh?"
@@ -1952,7 +1949,7 @@ cards:
     meter: trust
     since: 1993-06-01
     until: 1994-03-31
-    past: {member: true}
+    if: in_alliance(me)
     place: Moscow
     speaker: {office: commander, title: "Marshal of the Commonwealth", line: "I command everybody. Please tell somebody."}
     title: "A marshal without an army"

@@ -455,8 +455,7 @@ cards:
     meter: trust
     since: 1999-11-01
     until: 2000-10-31
-    if: 'fired(batken_1999) and member(me, CSTO)'
-    past: {member: true}
+    if: fired(batken_1999) and member(me, CSTO) and in_alliance(me)
     presumes: "fact(alliance)"
     place: Osh
     speaker: {office: chief of staff, of: RUS, line: "The enemy is imaginary. The mud will be real."}
@@ -499,8 +498,7 @@ cards:
     until: 2001-03-31
     if: >-
       member(me, CSTO) and in_force(CSTO) and fired(batken_1999) and not by_ballot(CSTO, use_of_force) and not
-      troops_allowed(CSTO, revolt)
-    past: {member: true}
+      troops_allowed(CSTO, revolt) and in_alliance(me)
     presumes: "fact(alliance)"
     place: Moscow
     speaker: {office: foreign minister}
@@ -551,8 +549,7 @@ cards:
     meter: trust
     since: 2000-03-01
     until: 2001-03-31
-    if: 'member(KGZ, CSTO) and fired(batken_1999) and not base_open(kant)'
-    past: {member: true}
+    if: member(KGZ, CSTO) and fired(batken_1999) and not base_open(kant) and in_alliance(me)
     place: Bishkek
     speaker: {office: ambassador, of: RUS}
     title: "A Russian airfield at Kant"
@@ -862,8 +859,9 @@ cards:
     meter: trust
     since: 1999-10-01
     until: 2001-03-31
-    if: 'in_force(CSTO) and not member(me, CSTO) and status(me, CSTO) != "applicant" and status(me, CSTO) != "signatory"'
-    past: {left: true}
+    if: >-
+      in_force(CSTO) and not member(me, CSTO) and status(me, CSTO) != "applicant" and status(me, CSTO) != "signatory" and
+      left_alliance(me)
     presumes: "fact(alliance)"
     place: Moscow
     speaker: {office: commander, of: RUS, title: "Duty officer of the alliance", line: "Testing the line. How do you hear me?"}
@@ -1107,7 +1105,7 @@ cards:
         icon: pledge
         costs: {influence: 2, treasury: 1}
         days: 0
-        past: {answered: {a-border-drawn-with-a-plough: patrols}}
+        if: answered(a-border-drawn-with-a-plough, patrols)
         works:
           says: "The border dispute with Kyrgyzstan is settled. Your farmers resent the lost land."
           narrative: "Uzbekistan settled its border with Kyrgyzstan by trading land for a road to Sokh"
@@ -1872,7 +1870,7 @@ cards:
         costs: {influence: 3}
         days: 14
         chance: judged
-        past: {answered: {a-legion-that-is-not-there: disband}}
+        if: answered(a-legion-that-is-not-there, disband)
         works:
           says: "The dispute with Russia is settled. Nationalists say that you have given Abkhazia away."
           narrative: "{leader} settled with Russia by offering Abkhazia a federation"

@@ -112,8 +112,7 @@ cards:
     meter: trust
     since: 2008-09-01
     until: 2008-10-31
-    if: 'fired(georgia_war_2008) and not crisis_open(georgia_war_2008)'
-    past: {member: true}
+    if: fired(georgia_war_2008) and not crisis_open(georgia_war_2008) and in_alliance(me)
     opens: true
     presumes: "fact(alliance) and fact(allies)"
     place: Moscow
@@ -410,8 +409,7 @@ cards:
     meter: trust
     since: 2009-02-01
     until: 2009-05-31
-    if: 'member(UZB, CSTO) and not fired(ksor_signed_2009)'
-    past: {member: true}
+    if: member(UZB, CSTO) and not fired(ksor_signed_2009) and in_alliance(me)
     opens: true
     presumes: "fact(alliance)"
     place: Astana
@@ -589,8 +587,7 @@ cards:
     meter: trust
     since: 2009-06-01
     until: 2010-03-31
-    if: 'member(KGZ, CSTO) and member(ARM, CSTO) and not fired(kyrgyz_april_2010)'
-    past: {member: true}
+    if: member(KGZ, CSTO) and member(ARM, CSTO) and not fired(kyrgyz_april_2010) and in_alliance(me)
     presumes: "fact(alliance) and fact(allies)"
     place: Moscow
     speaker: {office: minister, title: "Minister of Finance", line: "They want a loan. One has asked what the word means."}
@@ -687,8 +684,9 @@ cards:
     meter: trust
     since: 2010-04-01
     until: 2010-07-31
-    if: 'fired(kyrgyz_april_2010) and not fired(amendments_2010) and member(me, CSTO) and not troops_allowed(CSTO, revolt)'
-    past: {member: true}
+    if: >-
+      fired(kyrgyz_april_2010) and not fired(amendments_2010) and member(me, CSTO) and not troops_allowed(CSTO, revolt) and
+      in_alliance(me)
     opens: true
     presumes: "fact(alliance)"
     place: Bishkek
@@ -946,7 +944,7 @@ cards:
     meter: threat
     since: 2009-02-01
     until: 2010-03-31
-    past: {member: true}
+    if: in_alliance(me)
     place: Minsk
     speaker: {office: chief of staff, of: RUS, line: "It is one sky. We have had it measured."}
     title: "One air defence for two"
@@ -1030,8 +1028,7 @@ cards:
     seats: [BLR]
     meter: trust
     at: 2009-06-08
-    if: 'fired(milk_war_2009) and status(BLR, CSTO) == "member"'
-    past: {member: true}
+    if: fired(milk_war_2009) and status(BLR, CSTO) == "member" and in_alliance(me)
     presumes: "fact(alliance)"
     place: Minsk
     speaker: {office: president, title: "Director of a dairy", line: "It was healthy on Friday. What has it done?"}
@@ -1085,8 +1082,7 @@ cards:
     meter: trust
     since: 2009-07-01
     until: 2009-09-30
-    if: 'fired(ksor_signed_2009) and not fired(blr_signs_ksor_2009)'
-    past: {member: true}
+    if: fired(ksor_signed_2009) and not fired(blr_signs_ksor_2009) and in_alliance(me)
     opens: true
     presumes: "fact(alliance)"
     place: Moscow
@@ -1143,7 +1139,7 @@ cards:
     seats: [BLR]
     meter: threat
     at: 2009-09-18
-    past: {member: true}
+    if: in_alliance(me)
     place: Brest
     speaker: {office: commander, of: RUS, title: "Umpire of the exercise", line: "The town has a code name. It is its name."}
     title: "Exercise West 2009"
@@ -1283,8 +1279,7 @@ cards:
     meter: trust
     since: 2010-06-01
     until: 2010-07-31
-    if: 'fired(gas_cut_2010) and status(BLR, CSTO) == "member"'
-    past: {member: true}
+    if: fired(gas_cut_2010) and status(BLR, CSTO) == "member" and in_alliance(me)
     opens: true
     presumes: "fact(alliance)"
     place: Minsk
@@ -1496,8 +1491,7 @@ cards:
     meter: trust
     since: 2009-07-01
     until: 2010-03-31
-    if: 'fired(ksor_signed_2009)'
-    past: {member: true}
+    if: fired(ksor_signed_2009) and in_alliance(me)
     presumes: "fact(alliance)"
     place: Almaty
     speaker: {office: chief of staff}
@@ -1755,8 +1749,7 @@ cards:
     seats: [KAZ]
     meter: trust
     at: 2010-06-13
-    if: 'crisis_open(kyrgyz_june_2010)'
-    past: {member: true}
+    if: crisis_open(kyrgyz_june_2010) and in_alliance(me)
     presumes: "fact(alliance)"
     place: Astana
     speaker: {office: envoy, flag: at, title: "Envoy from Vienna"}

@@ -252,8 +252,8 @@ cards:
     meter: trust
     since: 2010-09-01
     until: 2011-03-31
-    if: 'fired(kyrgyz_june_2010) and granted(kyrgyz_june_2010) < "peacekeepers" and status(KGZ, CSTO) == "member"'
-    past: {member: true}
+    if: >-
+      fired(kyrgyz_june_2010) and granted(kyrgyz_june_2010) < "peacekeepers" and status(KGZ, CSTO) == "member" and in_alliance(me)
     presumes: "fact(alliance)"
     place: Bishkek
     speaker: {office: ambassador, of: RUS, line: "Better late. In Russian that is a whole sentence."}
@@ -308,8 +308,7 @@ cards:
     until: 2010-11-30
     if: >-
       fired(kyrgyz_june_2010) and not fired(amendments_2010) and member(me, CSTO) and not by_ballot(CSTO, use_of_force) and not
-      troops_allowed(CSTO, revolt)
-    past: {member: true}
+      troops_allowed(CSTO, revolt) and in_alliance(me)
     opens: true
     presumes: "fact(alliance)"
     place: Yerevan
@@ -364,8 +363,7 @@ cards:
     meter: trust
     since: 2010-08-01
     until: 2011-10-31
-    if: 'member(BLR, CSTO) and outcome(kyrgyz_april_2010) == "government_fallen"'
-    past: {member: true}
+    if: member(BLR, CSTO) and outcome(kyrgyz_april_2010) == "government_fallen" and in_alliance(me)
     peacetime: true
     presumes: "fact(allies)"
     place: Minsk
@@ -848,8 +846,7 @@ cards:
     seats: [UZB]
     meter: trust
     at: 2010-06-22
-    if: 'not at_war(UZB, KGZ)'
-    past: {answered: {a-hundred-thousand-at-the-wire: open}}
+    if: not at_war(UZB, KGZ) and answered(a-hundred-thousand-at-the-wire, open)
     place: Andijan
     speaker: {office: ambassador, of: KGZ, line: "Until Sunday they are voters. After that, refugees."}
     title: "Buses at the border"
@@ -947,7 +944,7 @@ cards:
         icon: pledge
         costs: {influence: 2, treasury: 1}
         days: 0
-        past: {answered: {a-dam-that-would-drown-you: study}}
+        if: answered(a-dam-that-would-drown-you, study)
         works:
           says: "The dispute with Tajikistan is settled. Your hawks call it weakness."
           narrative: "Uzbekistan settled its quarrels with Tajikistan in a treaty on gas and water"
@@ -986,8 +983,7 @@ cards:
     meter: trust
     since: 2010-10-01
     until: 2010-11-30
-    if: 'member(UZB, CSTO) and not fired(amendments_2010)'
-    past: {member: true}
+    if: member(UZB, CSTO) and not fired(amendments_2010) and in_alliance(me)
     opens: true
     presumes: "fact(alliance)"
     place: Moscow
@@ -1148,7 +1144,7 @@ cards:
         icon: pledge
         costs: {influence: 3}
         days: 0
-        past: {answered: {a-bride-in-a-washtub: open}}
+        if: answered(a-bride-in-a-washtub, open)
         works:
           says: "The border dispute with Kyrgyzstan is settled. Your herders resent the lost land."
           narrative: "Uzbekistan traded pastures for a border treaty with Kyrgyzstan"
@@ -1281,8 +1277,7 @@ cards:
     meter: trust
     since: 2011-10-01
     until: 2011-11-30
-    if: 'member(me, CSTO) and not fired(bases_rule_2011)'
-    past: {member: true}
+    if: member(me, CSTO) and not fired(bases_rule_2011) and in_alliance(me)
     opens: true
     place: Moscow
     speaker: {office: ambassador, of: RUS}
@@ -1376,8 +1371,7 @@ cards:
     seats: [UZB]
     meter: trust
     at: 2011-12-21
-    if: 'status(UZB, CSTO) == "member"'
-    past: {member: true}
+    if: status(UZB, CSTO) == "member" and in_alliance(me)
     presumes: "fact(alliance)"
     place: Moscow
     speaker: {office: secretary general, line: "There is a coat on your chair. Whose is it?"}
@@ -1432,8 +1426,7 @@ cards:
     meter: threat
     since: 2011-07-01
     until: 2012-05-31
-    if: 'member(me, CSTO) and member(TJK, CSTO)'
-    past: {member: true}
+    if: member(me, CSTO) and member(TJK, CSTO) and in_alliance(me)
     presumes: "fact(alliance)"
     place: Termez
     speaker: {office: ambassador, of: AFG, line: "They have watches. The others have time."}
@@ -1625,8 +1618,7 @@ cards:
     meter: trust
     since: 2010-07-01
     until: 2010-12-31
-    if: 'member(BLR, CSTO)'
-    past: {member: true}
+    if: member(BLR, CSTO) and in_alliance(me)
     place: Minsk
     speaker:
       office: minister
@@ -1772,7 +1764,7 @@ cards:
         icon: pledge
         costs: {influence: 3, treasury: 2}
         days: 0
-        past: {answered: {gyumri-until-2044: pledge}}
+        if: answered(gyumri-until-2044, pledge)
         chance: 0.35
         works:
           says: "The dispute is settled. Armenia is shaken and depends less on you."
@@ -1817,8 +1809,7 @@ cards:
     meter: threat
     since: 2011-02-01
     until: 2011-10-31
-    if: 'member(TJK, CSTO) and base_open(base-201)'
-    past: {member: true}
+    if: member(TJK, CSTO) and base_open(base-201) and in_alliance(me)
     peacetime: true
     place: Panj
     speaker:
@@ -1876,8 +1867,7 @@ cards:
     meter: trust
     since: 2011-04-01
     until: 2011-11-30
-    if: 'member(KAZ, CSTO) and member(BLR, CSTO)'
-    past: {member: true}
+    if: member(KAZ, CSTO) and member(BLR, CSTO) and in_alliance(me)
     presumes: "fact(alliance) and fact(allies)"
     place: Astana
     speaker: {office: foreign minister, of: KAZ, line: "He had a tent. We have palaces. Is that safer?"}
@@ -1977,8 +1967,7 @@ cards:
     meter: trust
     since: 2011-09-01
     until: 2012-05-31
-    if: 'status(UZB, CSTO) == "member"'
-    past: {member: true}
+    if: status(UZB, CSTO) == "member" and in_alliance(me)
     presumes: "fact(alliance)"
     place: Tashkent
     speaker: {office: foreign minister}
@@ -2032,8 +2021,7 @@ cards:
     meter: threat
     since: 2011-06-01
     until: 2011-10-31
-    if: 'member(me, CSTO) and member(KGZ, CSTO) and fired(kyrgyz_june_2010)'
-    past: {member: true}
+    if: member(me, CSTO) and member(KGZ, CSTO) and fired(kyrgyz_june_2010) and in_alliance(me)
     place: Balykchy
     speaker: {office: secretary general, line: "In the plan it is over by breakfast."}
     title: "Rehearsing for another Osh"

@@ -199,8 +199,7 @@ cards:
     seats: [ARM]
     meter: threat
     at: 2020-10-19
-    past: {stands: [shusha]}
-    if: "crisis_open(karabakh_2020)"
+    if: crisis_open(karabakh_2020) and not place_lost(shusha)
     place: Stepanakert
     speaker: {office: envoy, of: RUS, title: "Envoy from Moscow", line: "He would stop tonight. Tomorrow he will not."}
     title: "Moscow's plan for a ceasefire"
@@ -211,7 +210,7 @@ cards:
     answers:
       accept:
         title: "Accept: the country knows the truth"
-        past: {answered: {sixteen-year-olds-at-the-station: truth}}
+        if: answered(sixteen-year-olds-at-the-station, truth)
         icon: law
         costs: {influence: 1}
         works:
@@ -225,7 +224,7 @@ cards:
             - shift: {dependence: [ARM, RUS], by: 0.08}
       shock:
         title: "Accept, after promising victory"
-        past: {answered: {sixteen-year-olds-at-the-station: cheer}}
+        if: answered(sixteen-year-olds-at-the-station, cheer)
         icon: law
         costs: {influence: 2}
         works:

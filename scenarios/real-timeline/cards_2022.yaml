@@ -167,8 +167,10 @@ cards:
     since: 2022-02-01
     until: 2022-09-30
     opens: true
-    past: {member: true, called: true, stayed_away: [RUS, BLR]}
-    if: 'fired(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers" and not by_ballot(CSTO, use_of_force)'
+    if: >-
+      fired(kazakhstan_2022) and granted(kazakhstan_2022) < "peacekeepers" and not by_ballot(CSTO, use_of_force) and
+      in_alliance(me) and (asked_for_troops(me) and not troops_came(RUS, me)) and (asked_for_troops(me) and not troops_came(BLR,
+      me))
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: foreign minister}
@@ -218,8 +220,9 @@ cards:
     meter: trust
     since: 2022-02-01
     until: 2022-12-31
-    past: {member: true, came: [RUS]}
-    if: "fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022) and not by_ballot(CSTO, use_of_force)"
+    if: >-
+      fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022) and not by_ballot(CSTO, use_of_force) and in_alliance(me) and
+      troops_came(RUS, me)
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: secretary general}
@@ -269,8 +272,7 @@ cards:
     meter: home
     since: 2022-02-01
     until: 2022-10-31
-    past: {dead: 30}
-    if: "fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022)"
+    if: fired(kazakhstan_2022) and not crisis_open(kazakhstan_2022) and deaths(me) >= 30
     presumes: "fact(alliance)"
     place: Almaty
     speaker: {office: minister}
@@ -320,8 +322,7 @@ cards:
     meter: home
     since: 2022-02-01
     until: 2022-08-31
-    past: {answered: {the-order: hold}}
-    if: "not crisis_open(kazakhstan_2022)"
+    if: not crisis_open(kazakhstan_2022) and answered(the-order, hold)
     place: Taraz
     speaker: {office: envoy, title: "Teacher in Taraz", line: "He had gone for bread. It was his turn."}
     title: "An empty desk"
@@ -359,8 +360,7 @@ cards:
     since: 2022-03-01
     until: 2022-08-31
     opens: true
-    past: {member: true}
-    if: "crisis_open(ukraine_2022)"
+    if: crisis_open(ukraine_2022) and in_alliance(me)
     presumes: "fact(allies) and fact(russian-ally)"
     place: Moscow
     speaker: {office: ambassador, of: RUS, line: "You were alone in January. We admired it. Now we call."}
@@ -405,7 +405,7 @@ cards:
             - shift: {affinity: [KAZ, USA], by: 0.12, lasting: true}
       january:
         title: "Remind Moscow that it did not come"
-        past: {called: true, stayed_away: [RUS]}
+        if: asked_for_troops(me) and not troops_came(RUS, me)
         icon: talk
         costs: {influence: 1}
         works:
@@ -417,8 +417,8 @@ cards:
             - shift: {affinity: [KAZ, USA], by: 0.12, lasting: true}
     leave: {says: "Ministers will send medicine to both sides instead.", answer: rations}
     variants:
-      - {past: {came: [RUS]}, stake: "What January cost you", line: "In January you called us. Now we call you."}
-      - {past: {stayed_away: [RUS]}, line: "In January we were in a meeting. That was January."}
+      - {if: "troops_came(RUS, me)", stake: "What January cost you", line: "In January you called us. Now we call you."}
+      - {if: "asked_for_troops(me) and not troops_came(RUS, me)", line: "In January we were in a meeting. That was January."}
 
   the-pipeline-is-shut:
     bookmark: bloody-january
@@ -975,7 +975,7 @@ cards:
             - shift: {affinity: [RUS, UKR], by: 0.1}
       letter:
         title: "Declare victory in Geneva, and stand down"
-        past: {answered: {a-treaty-signed-by-one: second}}
+        if: answered(a-treaty-signed-by-one, second)
         icon: talk
         costs: {influence: 1}
         works:
@@ -994,8 +994,7 @@ cards:
     seats: [RUS]
     meter: threat
     at: 2022-03-30
-    past: {stands: [kyiv]}
-    if: "crisis_open(ukraine_2022)"
+    if: crisis_open(ukraine_2022) and not place_lost(kyiv)
     place: Istanbul
     speaker: {office: envoy, of: TUR, line: "I have ordered lunch for both. Neither has left yet."}
     title: "A draft from Istanbul"
@@ -1041,8 +1040,7 @@ cards:
     seats: [RUS]
     meter: trust
     at: 2022-04-04
-    past: {stands: [kyiv]}
-    if: "crisis_open(ukraine_2022) and member(KAZ, CSTO)"
+    if: crisis_open(ukraine_2022) and member(KAZ, CSTO) and not place_lost(kyiv)
     presumes: "fact(allies)"
     place: Kyiv
     speaker: {office: foreign minister, of: KAZ, line: "We have seen it too. What shall I tell them at home?"}
@@ -1083,8 +1081,7 @@ cards:
     seats: [RUS]
     meter: threat
     since: 2022-03-01
-    past: {fallen: [kyiv]}
-    if: "crisis_open(ukraine_2022)"
+    if: crisis_open(ukraine_2022) and place_lost(kyiv)
     presumes: "fact(alliance) and fact(allies)"
     place: Kyiv
     speaker: {office: commander, title: "Colonel in the town hall", line: "I was trained for bridges. They ask me about lifts."}
@@ -1123,8 +1120,7 @@ cards:
     meter: threat
     since: 2022-03-01
     opens: true
-    past: {fallen: [kyiv]}
-    if: "crisis_open(ukraine_2022)"
+    if: crisis_open(ukraine_2022) and place_lost(kyiv)
     presumes: "fact(alliance) and fact(allies)"
     place: Lviv
     speaker: {office: foreign minister}

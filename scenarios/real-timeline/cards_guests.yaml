@@ -182,8 +182,7 @@ cards:
     seats: [RUS, KGZ, ARM, BLR]
     meter: trust
     after_fight: true
-    past: {sent: [KAZ]}
-    if: "member(me, CSTO) and present(KAZ)"
+    if: member(me, CSTO) and present(KAZ) and troops_came(me, KAZ)
     presumes: "fact(alliance)"
     place: capital
     speaker: {office: commander, line: "Everybody is here. I have counted twice."}

@@ -286,7 +286,7 @@ cards:
     bookmark: truce
     seats: [SUD]
     after: {card: bridge, answers: [mine], delay: 30}
-    past: {member: true}
+    if: in_alliance(me)
     once: false
     place: capital
     speaker: {office: ambassador, of: NRD}

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from sim.authoring.shared_definitions import Schema
 from sim.scenario.bytecode.expression_functions import FUNCTIONS, QUANTIFIERS, WORDS, signature
 from sim.scenario.bytecode.expressions import type_name
+from sim.scenario.models.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.models.charters import NAMED_RULES
 from sim.scenario.reader.discovery import shipped
 from sim.script.opcodes import A_NUMBER, A_TRUTH, OPCODES
@@ -70,6 +71,8 @@ def list_functions() -> Iterator[Function]:
     for name, result in QUANTIFIERS.items():
         argument, meaning = QUANTIFIER_MEANINGS[name]
         yield Function(name, ("items", argument), type_name(result), meaning)
+    for name, one in HISTORY_FUNCTIONS.items():
+        yield Function(name, one.takes, number if one.is_number else truth, f"only in a card's guards: {one.meaning}")
 
 
 def completed_types() -> dict[str, Schema]:

@@ -23,7 +23,12 @@ def command(
     ] = None,
     runs: Annotated[
         int,
-        typer.Option("--runs", min=0, max=100_000, help="Also simulate this many runs and report what never or always happens."),
+        typer.Option(
+            "--runs",
+            min=0,
+            max=100_000,
+            help="Also simulate this many runs, play the seats, and report what never or always happens.",
+        ),
     ] = 0,
     seed: Annotated[int, typer.Option("--seed", min=0, max=2**63, help="Seed of the first of these runs.")] = 1,
     expect: Annotated[
@@ -61,15 +66,16 @@ def command(
 def trial_of(runs: int, seed: int, quiet: bool) -> "DynamicCheckOptions":
     """Return the runs for the dynamic checks, compiling the model first if necessary."""
     from sim.cli.options import compile_first
+    from sim.game.review.playtest import play_seats
     from sim.lint.trial_options import DynamicCheckOptions
 
     compile_first(quiet)
 
-    def progress(done: int, of: int) -> None:
+    def progress(done: int, of: int, unit: str = "runs") -> None:
         if not quiet:
-            show_progress(done, of, "runs")
+            show_progress(done, of, unit)
 
-    return DynamicCheckOptions(runs, seed, progress)
+    return DynamicCheckOptions(runs, seed, progress, play_seats, lambda done, of: progress(done, of, "seats"))
 
 
 class CheckResult(NamedTuple):

@@ -261,14 +261,18 @@ class Game(GameReadings):
 
         With `answers`, stop at the start of a day on which a player has an answer due; today counts only if `today_too`. After
         a day with events, also stop if a player has lost office, the game has ended, or `interrupts` returns True.
+        Always stop at the start of a day on which a card is triggered.
         """
         world, first = self.space.world, self.day
         written, day = world.now["chronicle_written"], first
+        triggers = [cabinet.triggers for cabinet in self.cabinets.values() if cabinet.triggers]
         while True:
             events = written.item(0)
             why = int(simulate_until(world, self.setting, min(target, day + 1), int(answers if day > first else today_too)))
             if (day := self.day) != first:
                 self.given_today = 0
+                if triggers and any(one.list_due(world) for one in triggers):
+                    return why
             if why == TO_BE_DRAINED:
                 self._drain_events()
             elif why in (AT_AN_ERROR, TO_BE_ANSWERED) or day >= target:

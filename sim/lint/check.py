@@ -11,6 +11,7 @@ from sim.lint.passes.registry import broken, run_passes
 from sim.lint.trial_options import DynamicCheckOptions
 from sim.scenario.load import ExaminedScenario, LoadedScenario, examine, examine_text
 from sim.scenario.merging.extends import Layer, is_inherited
+from sim.scenario.models.card_events import is_in_trigger_event
 from sim.utils.gc_control import gc_paused
 
 OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused")
@@ -28,7 +29,7 @@ class Report(NamedTuple):
     layers: tuple[str, ...]
     files: tuple[str, ...]
     notes: tuple[str, ...] = ()
-    """What became of inherited bookmarks and cards that do not simply fit. These are not problems."""
+    """What became of inherited bookmarks and cards that do not fit, and which games were played. These are not problems."""
 
     @property
     def errors(self) -> int:
@@ -66,16 +67,21 @@ def _reported(examined: ExaminedScenario, trial: DynamicCheckOptions | None) -> 
     if view is not None:
         with gc_paused():
             found = run_passes(view)
-        found = [one for one in found if not _is_of_a_parent(one, examined.layers)]
+        found = [one for one in found if not _is_of_a_parent(one, examined.layers) and not is_in_trigger_event(one.fault.path)]
         findings += _without_cascade(found, findings)
     layers = looked_at(examined, trial)
+    notes = examined.written.notes if examined.written else ()
     if examined.loaded is not None and trial is not None:
         findings += _lived(examined.loaded, trial)
+        played, sample = _play_seats(examined.loaded, examined.layers[-1], trial)
+        dead = {one.fault.path[:2] for one in findings if one.fault.key == "card-never-dealt"}
+        findings += [one for one in played if one.fault.path[:2] not in dead]
+        notes += tuple(sample)
     if examined.written is not None:
         told = apply_ignores(findings, ignores_in(examined.written), layers)
         # A child may remove what a parent's ignore comment refers to, so do not report that comment as unused.
         findings = [one for one in told if one.fault.key != "unused-ignore" or not is_inherited(one.fault, examined.layers)]
-    return Report(tuple(folded(findings)), layers, _files(examined), examined.written.notes if examined.written else ())
+    return Report(tuple(folded(findings)), layers, _files(examined), notes)
 
 
 def _is_of_a_parent(finding: Finding, layers: tuple[Layer, ...]) -> bool:
@@ -94,6 +100,20 @@ def _lived(loaded: LoadedScenario, trial: DynamicCheckOptions) -> list[Finding]:
         return dynamic_findings(loaded, trial)
     except Exception as error:
         return [broken("dynamic layer", error)]
+
+
+def _play_seats(loaded: LoadedScenario, top: Layer, trial: DynamicCheckOptions) -> tuple[list[Finding], list[str]]:
+    """Return the findings and notes from games with the cards and goals that the layer `top` writes."""
+    from sim.scenario.build import build  # deferred, as above
+
+    if trial.play_seats is None or not loaded.scenario.bookmarks:
+        return [], []
+    view = LintContext(loaded.scenario, loaded.written, overrides=loaded.overrides, own=top.written)
+    try:
+        notes = trial.play_seats(view, build(loaded), trial)
+    except Exception as error:
+        return [broken("play of the seats", error)], []
+    return view.findings, notes
 
 
 def looked_at(examined: ExaminedScenario, trial: DynamicCheckOptions | None) -> tuple[str, ...]:

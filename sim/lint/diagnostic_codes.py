@@ -432,7 +432,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "card-never-dealt",
         "meaning",
         "a card has no dealing day (the bookmark's date, or the first of a later month), or waits for an impossible answer",
-        "extend `until` to the first of the next month, or correct `past` or `after`",
+        "extend `until` to the first of the next month, give it a trigger, or correct `if` or `after`",
     ),
     CodeInfo(
         "card-claim",
@@ -446,7 +446,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "an answer to a calendar's card moves neither an outcome nor an ally's stance, or costs influence, which is not charged",
         "shift `office`, `independence` or an ally's `stance`",
     ),
-    CodeInfo("card-part-unused", "meaning", "an answer or wording of a card waits for an impossible answer", "correct `past`"),
+    CodeInfo("card-part-unused", "meaning", "an answer or wording of a card waits for an impossible answer", "correct its `if`"),
     CodeInfo("no-crisis", "meaning", "a crisis is referenced by an event that opens none", "name the event that does"),
     CodeInfo("no-choice", "meaning", "a choice is referenced by an event that offers none", "name the event that does"),
     CodeInfo("not-included", "meaning", "a file of the folder that `include` does not list", "list it, or move it elsewhere"),
@@ -494,6 +494,9 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "a quantity reaches its bound and stays there",
         "weaken what drives it, or add an opposing effect",
     ),
+    CodeInfo("card-never-seen", "dynamic", "the card came in none of the games played", "review its trigger and its `if`"),
+    CodeInfo("goal-always-won", "dynamic", "every player won the goal, even an idle one", "make it harder, or threaten it"),
+    CodeInfo("goal-never-won", "dynamic", "no player won the goal", "make it easier, or add an answer that leads to it"),
     CodeInfo("run-failed", "dynamic", "a run failed with an error", "increase the pool size under `capacity`, or report it"),
 )
 """All diagnostic codes, by layer."""

@@ -2,6 +2,11 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from sim.lint.context import LintContext
+    from sim.scenario.build import Start
 
 
 @dataclass(frozen=True)
@@ -11,3 +16,6 @@ class DynamicCheckOptions:
     runs: int
     seed: int = 1
     progress: Callable[[int, int], None] = lambda _done, _of: None
+    play_seats: "Callable[[LintContext, Start, DynamicCheckOptions], list[str]] | None" = None
+    """Plays games, adds their findings and returns notes: `sim.game.review.playtest.play_seats`, which is in a higher layer."""
+    seat_progress: Callable[[int, int], None] = lambda _done, _of: None

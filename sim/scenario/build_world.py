@@ -1,6 +1,7 @@
 """Fill the initial world state of a scenario, with one function per mutable table. The pools start empty."""
 
 from sim.scenario.build_law import LONG_AGO, NOBODY, fill_law, fill_organisations, fill_seats
+from sim.scenario.models.card_events import TRIGGER_PREFIX
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import PairEntry, Scenario
 from sim.scenario.models.series import knots, ordinal, value_on
@@ -30,6 +31,7 @@ def fill_world(world: World, setting: Setting, scenario: Scenario, names: Names)
     _fill_units(world, scenario, names)
     _fill_bases(world, setting, scenario, names)
     world.events["last_day"] = LONG_AGO
+    world.events["cancelled"][: len(names.events)] = [name.startswith(TRIGGER_PREFIX) for name in names.events]  # until a game
     world.due_days["day"] = NEVER
     dated = setting.asked["day"][setting.asked["way"] == AT_DAY]
     world.now["reading_due"] = dated.min(initial=NEVER)

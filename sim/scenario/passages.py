@@ -52,18 +52,18 @@ def event_passages(event: EventEntry) -> Iterator[Passage]:
 
 def card_passages(card: CardEntry) -> Iterator[Passage]:
     """Yield the texts of a card in all its wordings, and those of its answers and results."""
-    dealt = card.when, card.presumes, "present(me)"
+    dealt = card.guard, card.trigger_condition, card.presumes, "present(me)"
     yield from _passages((), card, "title text stake", dealt, "dealt", "")
     yield from _passages(("speaker",), card.speaker, "line", dealt, "dealt", "")
     wordings: dict[str, list[WordsEntry]] = {"variants": [*card.variants], "again": card.again}
     for key, entries in wordings.items():
         for index, words in enumerate(entries):
-            guards = *dealt, getattr(words, "when", None)
+            guards = *dealt, getattr(words, "guard", None)
             yield from _passages((key, index), words, "title text stake line left", guards, "dealt", f"{key} {index}")
     for name, answer in card.answers.items():
-        yield from _passages(("answers", name), answer, "title button later", (*dealt, answer.when), "taken", name)
+        yield from _passages(("answers", name), answer, "title button later", (*dealt, answer.guard), "taken", name)
         # By the day of a delayed result, only what is checked again is still certain.
-        certain = (card.presumes, "present(me)") if answer.days else (*dealt, answer.when)
+        certain = (card.presumes, "present(me)") if answer.days else (*dealt, answer.guard)
         for way, outcome in (("works", answer.works), ("fails", answer.fails)):
             if outcome is not None:
                 yield from _passages(("answers", name, way), outcome, "says", (*certain, outcome.when), way, name)

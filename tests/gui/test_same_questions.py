@@ -1,10 +1,13 @@
 """The window and the Table put the same questions, and play the same game, for the same seed and moves."""
 
 from datetime import date
+from operator import itemgetter
 
 import pytest
+from game.cards.card_world import card, write_world
 from gui.stage import Stage
 
+from sim.game.turns.copies import restarted
 from sim.game.turns.questions import FIGHT, HAND, VOTE, Turn
 from sim.game.turns.table import Table
 from sim.gui.screens.battle.screen import PANEL
@@ -63,7 +66,30 @@ def test_window_and_table_ask_the_same(seats, tmp_path, monkeypatch):
     table = Table.start("real-timeline", seats, "bloody-january", 3)
     asked, answers = on_the_table(table)
     assert {HAND, VOTE, FIGHT} <= {turn.kind for _, turn in asked}
-    game = Table.start("real-timeline", seats, "bloody-january", 3).game
+    in_window, at_table = replay_in_the_window(table, asked, answers)
+    assert in_window == at_table
+
+
+def test_the_window_stops_for_triggered_cards(tmp_path, monkeypatch):
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+    seats = ["ALF", "BET"]
+    cards = {
+        "after": card(after="early", delay=15, seats=seats),
+        "when": card(when="flag(talked)"),
+        "weekly": card(hazard=365, once=False, until="2000-02-16"),
+        "hook": card(on="crisis_opened"),
+    }
+    table = Table.start(write_world(tmp_path, cards), seats, "start")
+    asked, answers = on_the_table(table)
+    assert [turn.subject for _, turn in asked[:6]] == ["after", "after", "when", "weekly", "weekly", "hook"]
+    in_window, at_table = replay_in_the_window(table, asked[:6], answers[:6])
+    by_seat = itemgetter("day", "state")  # the window closes two empty hands in another order
+    assert sorted(in_window, key=by_seat) == sorted(at_table, key=by_seat)
+
+
+def replay_in_the_window(table: Table, asked: list, answers: list) -> tuple[list, list]:
+    """Expect a table's questions in the window, and return the orders of both games."""
+    game = restarted(table.game, table.game.setup.seed)
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), reduced_motion=True)
     screen = stage.app.top
     view = screen.view
@@ -92,6 +118,6 @@ def test_window_and_table_ask_the_same(seats, tmp_path, monkeypatch):
             answer(stage, turn, move)
             stage.step()
         before = game.course.orders_before(asked[-1][0].toordinal())
-        assert game.course.entries[:before] == table.game.course.entries[:before]
+        return game.course.entries[:before], table.game.course.entries[:before]
     finally:
         stage.app.close()

@@ -34,7 +34,7 @@ def test_what_is_claimed_of_the_world_is_done_in_it():
     idle, kept = [], 0
     for name, card in cards().items():
         ways = [way for one in card.answers.values() for way in (one.works, one.fails) if way is not None]
-        asks = (card.when or "") + " guests" * bool(card.past is not None and card.past.guests)
+        asks = card.guard + " guests" * ("hosts_allies(me)" in card.guard.split(" and "))
         for about, (claim, effects) in CLAIMS.items():
             for way in ways if re.search(about, asks) else ():
                 does = bool({effect.key() for effect in way.do} & effects)

@@ -32,8 +32,8 @@ def in_april(kyiv: int) -> Game:
 def test_the_story_of_a_war_follows_the_front(kyiv, comes, stays_away):
     cabinet = in_april(kyiv).cabinet
     assert [name for name in (*comes, *stays_away) if fits(cabinet, name)] == [*comes]
-    suburb = cabinet.cards["a-street-in-a-suburb"].past
-    assert cabinet.past.has(suburb, {}) == (kyiv == words.HELD), "nobody has left a suburb of a city that he holds"
+    suburb = cabinet.script.holds("a-street-in-a-suburb", cabinet.whom_of("a-street-in-a-suburb"))
+    assert suburb == (kyiv == words.HELD), "nobody has left a suburb of a city that he holds"
 
 
 def test_the_month_says_who_holds_what():
@@ -56,6 +56,4 @@ def test_cards_of_the_attacker_that_name_the_capital_ask_who_holds_it():
         if re.search(r"\bKyiv\b", card.text["en"]) and "crisis_open(ukraine_2022)" in (card.when or "") and "RUS" in card.seats
     }
     assert set(telling) >= {*OF_THE_RECORD, *OTHERWISE}
-    assert not [
-        name for name, card in telling.items() if card.past is None or "kyiv" not in (*card.past.fallen, *card.past.stands)
-    ]
+    assert not [name for name, card in telling.items() if "place_lost(kyiv)" not in card.guard]

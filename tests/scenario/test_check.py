@@ -237,7 +237,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
     defines |= {("groups", "*", "*"), ("events", "*", "like"), ("events", "*", "with", KEY), ("events", "*", "then", KEY)}
     defines |= {("bookmarks", "*", "seats", "*", "goals", KEY), ("cards", "*", "answers", KEY), ("cards", "*", "leave", "answer")}
     defines |= {
-        path for path in found if path[0] == "cards" and {"answered", "after"} & {*path}
+        path for path in found if path[0] == "cards" and {"answered", "after", "on"} & {*path}
     }  # `sim.scenario.bytecode.compile_cards` looks these up
     defines |= {path for path in found if {"fallen", "stands"} & {*path}}  # these name places of crises: `place_errors`
     defines |= {("map", "borders", "*", "owner"), ("record",)}  # a country of the map, and a shipped scenario

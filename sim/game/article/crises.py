@@ -12,6 +12,7 @@ from sim.game.article.timeline import CardAnswer, Timeline
 from sim.report.appeals import ADOPTED
 from sim.report.facts import FOUGHT
 from sim.report.matters import Matter
+from sim.scenario.models.card_conditions import FIGHTS, split_condition
 from sim.vocab import deals, kinds
 
 OF_A_CRISIS = frozenset({
@@ -96,8 +97,9 @@ class Crises:
     def story_of_card(self, card: CardAnswer) -> Story | None:
         """Return the open crisis that a card names, or the fight at home for which it was dealt."""
         effects = strings(card.entry.model_dump(mode="json", include={"works", "fails"}, exclude_unset=True))
-        named = {*effects, *OPEN_CRISIS.findall(card.situation.when or "")}
-        is_for_fight = card.situation.past is not None and card.situation.past.fight is not None
+        entry = card.situation
+        named = {*effects, entry.trigger_event, *OPEN_CRISIS.findall(f"{entry.guard} {entry.trigger_condition}")}
+        is_for_fight = any(part in FIGHTS.values() for part in split_condition(entry.guard))
         for story in (one for one in reversed(self.by_serial.values()) if one.is_open(card.day)):
             is_named = story.event >= 0 and self.timeline.names.events[story.event] in named
             if is_named or (is_for_fight and story.opened["who"] == card.state and story.opened["detail"] in FOUGHT):

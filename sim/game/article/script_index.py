@@ -80,7 +80,8 @@ class ScriptIndex:
 
     def _read_links(self, item: Item) -> Links:
         if (card := item.card) is not None:
-            name, causes = card.card, card.situation.model_dump(mode="json", include={"when", "follows"}, exclude_unset=True)
+            name = card.card
+            causes = card.situation.model_dump(mode="json", include={"when", "trigger", "after", "on"}, exclude_unset=True)
             effects = [card.entry.model_dump(mode="json", include={"works" if card.has_worked else "fails"}, exclude_unset=True)]
         elif (entry := self.entry(item.event)) is not None:
             name = self.timeline.names.events[item.event]

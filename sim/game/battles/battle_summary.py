@@ -13,7 +13,6 @@ from sim.game.session import Game
 from sim.orders.troop_orders import side_of
 from sim.report.ruling_view import RulingView
 from sim.report.theatres import TheatreView, seen_theatre
-from sim.scenario.models.cards import CardEntry
 from sim.theatre.consequences import count_fled, final_status
 from sim.theatre.outcome import SPENT
 from sim.theatre.prospects import STALEMATE
@@ -237,11 +236,6 @@ def guests_of(game: Game, state: str) -> int:
     rows, host = game.space.world.deployments, game.names.state(state)
     here = (rows["serial"] > 0) & (rows["host"] == host) & np.isin(rows["stage"], (kinds.MOVING, kinds.IN_PLACE))
     return round(float(rows["troops"][here].sum()))
-
-
-def sent_to(card: CardEntry) -> list[str]:
-    """Return the host countries from which the state's troops must have returned for this card to appear."""
-    return card.past.sent if card.past is not None else []
 
 
 def closed_row(space: StateBuffer, event: np.record) -> int:

@@ -89,9 +89,10 @@ class Cabinet(Advisers):
 
         Returns False if it is already in hand, no state has its role, or the government has fallen.
         """
-        if name in self.card_log.hand:
+        is_due = name in dealing.list_triggered(self)  # it may come twice in a month, and be about another state
+        if name in self.card_log.hand and not is_due:
             return False
-        whom = self.whom_of(name)
+        whom = (self.find_subject(name) if is_due else None) or self.whom_of(name)
         if not self.script.suits(name, whom):
             return False
         return self.game.note_act(Act(self.state, name, dealing.wording(self, name, whom), "dealt", whom)) is None

@@ -7,6 +7,7 @@ from itertools import islice, takewhile
 import numpy as np
 
 from sim.compiler import call
+from sim.game.cards.country_history import SeatHistory
 from sim.game.core.position import GamePosition
 from sim.orders.card_actions import Act
 from sim.scenario.bytecode.compile_cards import PRESUMES, Deck, Key
@@ -46,9 +47,10 @@ def deck_for(game: GamePosition, state: str) -> Deck:
 class CardScript:
     """The compiled cards of one government. Their instructions follow the scenario's, in a copy of the static data."""
 
-    def __init__(self, game: GamePosition, state: str, cards: Mapping[str, CardEntry]) -> None:
+    def __init__(self, game: GamePosition, state: str, cards: Mapping[str, CardEntry], history: SeatHistory) -> None:
         """Prepare to compile `cards` on demand, with `me` standing for `state`."""
         self.game, self.cards, self.deck = game, cards, deck_for(game, state)
+        self.history = history
         self.setting: Setting = game.setting
         self._copied = 0
         self._events: dict[tuple[str, str, str, str], int] = {}
@@ -74,14 +76,14 @@ class CardScript:
         """Return the id of an organisation that a card names, by default the alliance in focus."""
         return name if name is not None and name in self.game.scenario.organisations else self.game.scenario.focus
 
-    def row(self, name: str, whom: str, key: Key) -> int:
-        """Return the first instruction of a part of a card, or 0 if it has none.
+    def row(self, name: str, whom: str, key: Key, card: CardEntry | None = None) -> int:
+        """Return the first instruction of a part of a card, or 0 if it has none. `card` replaces the card `name`.
 
         Raises:
             ScenarioError: The card names something that the scenario lacks.
         """
         with _LOCK:
-            compiled = self.deck.compiled(name, self.cards[name], whom)
+            compiled = self.deck.compiled(name, card or self.cards[name], whom)
             if compiled.missteps:
                 raise ScenarioError(to_diagnostic(misstep, None) for misstep in compiled.missteps)
             first = compiled.parts.get(key, 0)
@@ -117,9 +119,12 @@ class CardScript:
         motions = [row for row in rows if row.op == opcodes.PROPOSE_AMENDMENT]
         return not motions or not all(is_idle_amendment(world, row) for row in motions)
 
-    def holds(self, name: str, whom: str, key: Key = ()) -> bool:
-        """Return whether a condition of a card holds today. A missing condition holds."""
-        first = self.row(name, whom, key)
+    def holds(self, name: str, whom: str, key: Key = (), card: CardEntry | None = None) -> bool:
+        """Return whether a condition of a card holds today. A missing condition holds. The arguments are those of `row`."""
+        first = self.row(name, whom, key, card)
+        for line, row in self.deck.placeholders.get(first, ()):
+            value = self.history.evaluate(*self.deck.history_calls[row.a])
+            self.setting.instructions[line] = Instruction(opcodes.NUMBER, c=row.c, x=float(value))
         return not first or bool(call(truth, self.game.space.world, self.setting, first))
 
     def effects_of(self, act: Act) -> tuple[Setting, int]:

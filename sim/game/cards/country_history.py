@@ -1,13 +1,12 @@
 """A state's history in this game as card conditions see it: appeals, allies' help and deaths."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 import numpy as np
 
 from sim.game.cards.catalog import IN_TROUBLE, hottest
 from sim.game.core.position import GamePosition
-from sim.scenario.models.cards import PastEntry
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.world.layout import World
@@ -51,27 +50,6 @@ class Past(NamedTuple):
     refused: bool = False
     """Whether its latest appeal for troops was refused, and none have come since it was made."""
 
-    def has(self, entry: PastEntry | None, answers: Mapping[str, str]) -> bool:
-        """Return whether a card's history condition holds. `answers` has the last answer to each card."""
-        if entry is None:
-            return True
-        return (
-            entry.member in (None, self.member)
-            and entry.left in (None, self.left)
-            and entry.called in (None, self.called)
-            and entry.refused in (None, self.refused)
-            and self.came.issuperset(entry.came)
-            and self.sent.issuperset(entry.sent)
-            and (not entry.stayed_away or (self.called and self.came.isdisjoint(entry.stayed_away)))
-            and self.dead >= entry.dead
-            and entry.fight in (None, self.fight)
-            and entry.lost in (None, self.lost)
-            and entry.guests in (None, self.guests)
-            and self.fallen.issuperset(map(hash_id, entry.fallen))
-            and self.fallen.isdisjoint(map(hash_id, entry.stands))
-            and all(answers.get(card) == answer for card, answer in entry.answered.items())
-        )
-
 
 class History:
     """Keeps the events of a branch that concern one state, so that each is read once."""
@@ -98,6 +76,45 @@ class History:
         self.rows += [row for row in fresh if row["kind"] in RELEVANT and self.state_index in (row["who"], row["whom"])]
         self.read = game.seen_events
         return self.rows
+
+
+OF_A_STATE: dict[str, Callable[[Past], float]] = {
+    "in_alliance": lambda past: past.member,
+    "left_alliance": lambda past: past.left,
+    "asked_for_troops": lambda past: past.called,
+    "denied_troops": lambda past: past.refused,
+    "hosts_allies": lambda past: past.guests,
+    "deaths": lambda past: past.dead,
+    "fighting_at_home": lambda past: past.fight == "on",
+    "just_held": lambda past: past.fight == "held",
+    "just_lost": lambda past: past.fight == "lost",
+    "defeated": lambda past: past.lost,
+}
+
+
+class SeatHistory:
+    """Evaluates the history functions (`sim.scenario.models.card_conditions`) on one government's cards."""
+
+    def __init__(self, game: GamePosition, state: str, read_answers: Callable[[], Mapping[str, str]]) -> None:
+        """Bind a game and a player's state. `read_answers` returns the player's latest answer to each card."""
+        self.game, self.state, self.read_answers = game, state, read_answers
+        self.histories = {state: History(game, game.names.state(state))}
+
+    def read_past(self, state: str) -> Past:
+        """Return any state's history up to today."""
+        if state not in self.histories:
+            self.histories[state] = History(self.game, self.game.names.state(state))
+        return self.game.cached(("past", state), self.histories[state].read_past)
+
+    def evaluate(self, function: str, first: str, second: str = "") -> float:
+        """Return today's value of a function of one or two ids."""
+        if function == "answered":
+            return self.read_answers().get(first) == second
+        if function == "troops_came":
+            return first in self.read_past(second).came
+        if function == "place_lost":
+            return hash_id(first) in self.read_past(self.state).fallen
+        return OF_A_STATE[function](self.read_past(first))
 
 
 def has_guests(world: World, state_index: int) -> bool:

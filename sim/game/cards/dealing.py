@@ -16,9 +16,10 @@ from sim.game.cards.meters import draw_for_cards
 from sim.game.cards.roles import Roles
 from sim.game.core.position import next_month
 from sim.orders.card_actions import KIND, Act
+from sim.scenario.models.card_conditions import SENT, split_condition
 from sim.scenario.models.cards import CardEntry
 from sim.vocab.calendar import NEVER
-from sim.vocab.cards import LEFT
+from sim.vocab.cards import LEFT, WHOM
 
 HAND = 3
 """The most cards that are dealt in a month."""
@@ -130,9 +131,24 @@ def calls(cabinet: Advisers) -> Iterator[tuple[int, str]]:
 
 def called(cabinet: Advisers) -> str:
     """Return a card that appears by itself today and has not done so yet, or ""."""
+    return next((name for name in list_due(cabinet) if cabinet.find_subject(name) is not None), "")
+
+
+def list_due(cabinet: Advisers) -> list[str]:
+    """Return the cards that appear by themselves today if their facts hold."""
     today = cabinet.game.day
-    due = [*(name for day, name in calls(cabinet) if day == today), *after_fight(cabinet)]
-    return next((name for name in due if cabinet.find_subject(name) is not None), "")
+    return [*(name for day, name in calls(cabinet) if day == today), *list_triggered(cabinet), *after_fight(cabinet)]
+
+
+def list_triggered(cabinet: Advisers) -> list[str]:
+    """Return the cards whose trigger has come today, within their period, unless they have come too recently."""
+    names = (name for name, _ in cabinet.triggered if in_time(cabinet.cards[name], cabinet.game.today))
+    return [name for name in names if name not in cabinet.card_log.dealt or not is_too_recent(cabinet, name)]
+
+
+def sent_to(card: CardEntry) -> list[str]:
+    """Return the host countries from which the state's troops must have returned for a card to appear after a fight."""
+    return [sent[1] for part in split_condition(card.guard) if (sent := SENT.fullmatch(part))]
 
 
 def after_fight(cabinet: Advisers) -> list[str]:
@@ -141,7 +157,11 @@ def after_fight(cabinet: Advisers) -> list[str]:
         return []
     past, log, world = cabinet.past, cabinet.card_log, cabinet.game.space.world
     cards = {name: cabinet.cards[name] for name in cabinet.aftermaths}
-    returns = {name: card.past.sent for name, card in cards.items() if card.past is not None and card.past.sent}
+    returns = {
+        name: [cabinet.script.state(host, cabinet.whom_of(name) if host == WHOM else "") for host in hosts]
+        for name, card in cards.items()
+        if (hosts := sent_to(card))
+    }
     guests = [name for name in cards if name not in returns]
     is_serving = (world.deployments["serial"] > 0) & (world.contingents["troops"][:, cabinet.state_index] > 0.0)
     abroad = {cabinet.game.names.states[host] for host in world.deployments["host"][is_serving]}
@@ -158,7 +178,11 @@ def next_call(cabinet: Advisers) -> int:
 
 def is_too_recent(cabinet: Advisers, name: str) -> bool:
     """Return whether a card that has been dealt may not return yet."""
-    log = cabinet.card_log
+    log, card = cabinet.card_log, cabinet.cards[name]
+    if not card.once and (card.cooldown or card.is_triggered):
+        entries = (one for one in reversed(cabinet.game.branch.entries[: log.orders_read]) if one["kind"] == KIND)
+        last = next(one["day"] for one in entries if (one["state"], one["card"], one["part"]) == (cabinet.state, name, "dealt"))
+        return (cabinet.game.today - date.fromisoformat(last)).days < max(1, card.cooldown)
     if log.times[name] <= len(cabinet.cards[name].again):
         months = GAP_REWORDED
     else:
@@ -174,10 +198,11 @@ def _is_routine(cabinet: Advisers, name: str) -> bool:
 def is_repetition(cabinet: Advisers, name: str, whom: str) -> bool:
     """Return whether a card would say what it has said before in this game: the same wording, about the same state.
 
-    An urgent generic card is never a repetition, because it comes with a new war or a new pressure.
+    An urgent generic card is never a repetition, because it comes with a new war or a new pressure. Nor is one whose author
+    has set a `cooldown`.
     """
     log, is_routine = cabinet.card_log, _is_routine(cabinet, name)
-    if name not in log.dealt or (is_routine and (cabinet.cards[name].rate or 0.0) >= URGENT):
+    if name not in log.dealt or cabinet.cards[name].cooldown or (is_routine and (cabinet.cards[name].rate or 0.0) >= URGENT):
         return False
     since = date.fromordinal(cabinet.game.day - FORGOTTEN).isoformat() if is_routine else ""
     entries = (entry for entry in cabinet.game.branch.entries[: log.orders_read] if entry["kind"] == KIND)
@@ -189,8 +214,8 @@ def is_repetition(cabinet: Advisers, name: str, whom: str) -> bool:
 def wording(cabinet: Advisers, name: str, whom: str) -> str:
     """Return the wording to deal: the first variant that fits this game, otherwise the next in rotation."""
     card, log = cabinet.cards[name], cabinet.card_log
-    for number, variant in enumerate(card.variants):
-        if cabinet.script.holds(name, whom, ("variants", str(number))) and cabinet.past.has(variant.past, log.answers):
+    for number in range(len(card.variants)):
+        if cabinet.script.holds(name, whom, ("variants", str(number))):
             return f"variants {number}"
     time = log.times.get(name, 0) % (1 + len(card.again))
     return f"again {time - 1}" if time else ""

@@ -17,7 +17,7 @@ from sim.game.cards.subjects import possible_subjects
 from sim.game.core.finance_effects import cash_taken
 from sim.orders.card_actions import POINT, Act
 from sim.orders.dispatch import OpenDecision
-from sim.scenario.bytecode.compile_cards import PRESUMES
+from sim.scenario.bytecode.compile_cards import PRESUMES, TRIGGER
 from sim.scenario.models.cards import AnswerEntry, CardEntry, Price
 from sim.utils.messages import Message
 from sim.vocab import calendars
@@ -46,8 +46,6 @@ class Advisers(Government):
 
     def _facts_hold(self, name: str, answer: str, whom: str) -> bool:
         entry = self.cards[name].answers[answer]
-        if entry.past is not None and not self.past.has(entry.past, self.card_log.answers):
-            return False
         if entry.chance == "judged" and not entry.calls_for_help and whom in self.game.seats.people and whom != self.state:
             return False  # another player's reply is not drawn
         if name == APPEAL and name not in self.own and entry.order is not None:
@@ -79,23 +77,29 @@ class Advisers(Government):
         A state for which `unless` is true is passed over.
         """
         card, script = self.cards[name], self.script
-        if self.has_calendar and not name.startswith(ASKED) and self.game.space.world.calendar["stage"][0] > calendars.OPEN:
+        if self.find_hindrance(name):
             return None
-        if card.past is not None and not self.past.has(card.past, self.card_log.answers):
-            return None
-        if (card.calm or card.minor) and not name.startswith(ASKED) and self.past.fight in ("on", "lost"):
-            return None
-        decided = [one.order for one in card.answers.values() if one.order is not None and one.order.kind not in INITIATIVES]
-        needed = [order for order in decided if not order.declines]
-        if needed and not card.is_by_itself and not any(decision_for(self, order) for order in needed):
-            return None
+        triggered_by = {whom for other, whom in self.triggered if other == name and whom} if card.is_triggered else ()
         for whom in possible_subjects(self, name, roles):
+            if card.is_triggered and ((triggered_by and whom not in triggered_by) or not script.holds(name, whom, TRIGGER)):
+                continue
             if isinstance(card, FoundCard) and not script.suits(name, whom):
                 continue
             if script.holds(name, whom, ("facts",)) and script.holds(name, whom) and self.is_answerable(name, whom):
                 if unless is None or not unless(whom):
                     return whom
         return None
+
+    def find_hindrance(self, name: str) -> str:
+        """Return what keeps a card back today whichever state it is about: "calendar", "war", "decision", or "" for nothing."""
+        card = self.cards[name]
+        if self.has_calendar and not name.startswith(ASKED) and self.game.space.world.calendar["stage"][0] > calendars.OPEN:
+            return "calendar"
+        if (card.calm or card.minor) and not name.startswith(ASKED) and self.past.fight in ("on", "lost"):
+            return "war"
+        decided = [one.order for one in card.answers.values() if one.order is not None and one.order.kind not in INITIATIVES]
+        needed = [order for order in decided if not order.declines]
+        return "decision" if needed and not card.is_by_itself and not any(decision_for(self, one) for one in needed) else ""
 
     def compile_ahead(self) -> Iterator[bool]:
         """Compile one dealable card for one of its likely subjects per step, so that dealing seldom has to."""

@@ -1,6 +1,6 @@
 """What a government knows when it considers its cards: the deck, its ledger, its history and its open decisions."""
 
-from sim.game.cards.country_history import History, Past
+from sim.game.cards.country_history import Past
 from sim.game.cards.deck import plays_calendar
 from sim.game.cards.ledger import CardLog, Funds, Ledger
 from sim.game.cards.record import GameRecord
@@ -37,7 +37,8 @@ class Government:
         self.aftermaths = [name for name in own_first if self.cards[name].after_fight]
         self.sequels = [(name, card.follows) for name, card in self.cards.items() if card.follows is not None]
         self.edges: dict[str, Spot] = {}
-        self.history = History(game, self.state_index)
+        self.history = self.script.history.histories[state]
+        self.triggers = game.beginning.card_triggers[state]
 
     @property
     def language(self) -> str:
@@ -56,7 +57,7 @@ class Government:
     @property
     def card_log(self) -> CardLog:
         """The part of `ledger` that follows from the orders, for which nothing has to be measured."""
-        return self.game.cached(("card log", self.state), self.ledger_builder.update)
+        return self.ledger_builder.read_log()
 
     @property
     def funds(self) -> Funds:
@@ -76,7 +77,12 @@ class Government:
     @property
     def past(self) -> Past:
         """The state's history so far, as card conditions see it."""
-        return self.game.cached(("past", self.state), self.history.read_past)
+        return self.script.history.read_past(self.state)
+
+    @property
+    def triggered(self) -> list[tuple[str, str]]:
+        """The cards whose trigger has come today (`CardTriggers.list_due`)."""
+        return self.triggers.list_due(self.game.space.world)
 
     @property
     def is_open(self) -> bool:

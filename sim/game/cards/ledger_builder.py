@@ -47,6 +47,14 @@ class LedgerBuilder:
         """Return the ledger at the present position."""
         return self.game.cached(("ledger", self.state), self._read_ledger)
 
+    def read_log(self) -> Ledger:
+        """Return `update()`, computed once for each position."""
+        return self.game.cached(("card log", self.state), self.update)
+
+    def read_answers(self) -> dict[str, str]:
+        """Return the latest answer to each card."""
+        return self.read_log().answers
+
     def _read_ledger(self) -> Ledger:
         game, ledger = self.game, self.update()
         self._complete(ledger, game.space, self._stored_today()[1])

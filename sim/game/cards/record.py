@@ -10,6 +10,7 @@ from time import monotonic
 from typing import Any, final
 
 from sim.game.cards.card_script import CardScript, SeatScripts
+from sim.game.cards.country_history import SeatHistory
 from sim.game.cards.deck import select_cards
 from sim.game.cards.ledger import Ledger
 from sim.game.cards.ledger_builder import LedgerBuilder
@@ -41,8 +42,11 @@ class GameRecord(GamePosition):
         super().__init__(beginning)
         begun = beginning.begun
         self.decks = {state: select_cards(self.scenario, begun, state) for state in self.seats.people} if begun else {}
-        self.scripts = {state: CardScript(self, state, deck.cards) for state, deck in self.decks.items()}
         self.ledger_builders = {state: LedgerBuilder(self, state, deck.cards) for state, deck in self.decks.items()}
+        self.scripts = {
+            state: CardScript(self, state, deck.cards, SeatHistory(self, state, self.ledger_builders[state].read_answers))
+            for state, deck in self.decks.items()
+        }
         effects = SeatScripts(self.scripts) if self.scripts else None
         self.order_log = Desk(self.space, self.setting, self.names, Orders(beginning.digest), effects)
         self._replayable: dict[tuple[GameBranch, Position], bool] = {}

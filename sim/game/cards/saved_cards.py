@@ -6,7 +6,7 @@ the cards that it refers to.
 
 from collections.abc import Iterable, Mapping
 
-from sim.scenario.bytecode.compile_cards import answers_unknown
+from sim.scenario.bytecode.compile_cards import answers_unknown, list_named_answers
 from sim.scenario.models.cards import CardEntry
 
 
@@ -18,9 +18,7 @@ def with_references(names: Iterable[str], cards: Mapping[str, CardEntry]) -> dic
         name = pending.pop()
         if name in cards and name not in result:
             card = result[name] = cards[name]
-            pasts = [card.past, *(one.past for one in card.variants), *(one.past for one in card.answers.values())]
-            pending += [other for past in pasts if past is not None for other in past.answered]
-            pending += [card.follows.card] if card.follows is not None else []
+            pending += [other for _, other, _ in list_named_answers(card)]
     return result
 
 

@@ -8,6 +8,7 @@ from functools import cached_property, lru_cache
 import numpy as np
 
 from sim.game.core.bookmarks import HOUR, Begun, begun_at, with_seats
+from sim.game.core.card_triggers import CardTriggers
 from sim.game.core.goals import GoalBook
 from sim.game.core.players import Seats
 from sim.scenario.build import Start, build
@@ -122,6 +123,12 @@ class GameStart:
         """The goals that the scenario defines."""
         return GoalBook(self.start.scenario, self.start.names, self.setting)
 
+    @cached_property
+    def card_triggers(self) -> dict[str, CardTriggers]:
+        """The triggers of each player's cards."""
+        scenario, names, bookmark = self.start.scenario, self.start.names, self.setup.bookmark
+        return {state: CardTriggers(scenario, names, bookmark, state) for state in self.seats.people}
+
     def world(self, seed: int) -> StateBuffer:
         """Return a fresh world state with this seed, with goals, in which human-controlled states wait for orders."""
         fresh = self.start.world(seed)
@@ -129,6 +136,8 @@ class GameStart:
         fresh.world.states["played"][np.array(people, np.int64)] = 1
         fresh.world.now["game_began"] = fresh.world.now["day"] if people else 0
         self.goal_book.begin(fresh.world, self.setup.bookmark)
+        for triggers in self.card_triggers.values():
+            triggers.enable(fresh.world)
         if self.setup.bookmark:  # the first morning already shows the asks
             take_due_steps(fresh.world, self.setting, int(fresh.world.now["day"][0]))
         return fresh

@@ -74,11 +74,9 @@ def _exists(cabinet: Cabinet, state: str) -> bool:
 def _of_card(cabinet: Cabinet, act: Act) -> Iterator[str]:
     card, world = cabinet.cards[act.card], cabinet.game.space.world
     if not cabinet.script.holds(act.card, act.whom):
-        yield f"it assumes `{card.when}`, which does not hold"
+        yield f"it assumes `{card.guard}`, which does not hold"
     if not cabinet.script.holds(act.card, act.whom, PRESUMES):
         yield f"it presumes `{card.presumes}`, which does not hold"
-    if not cabinet.past.has(card.past, cabinet.ledger.answers):
-        yield "it assumes a past that this game does not have"
     speaker = cabinet.script.state(card.speaker.of or cabinet.state, act.whom)
     for state in sorted({act.whom, speaker} - {"", WHOM}):
         if not _exists(cabinet, state):

@@ -185,7 +185,12 @@ class Schedule:
             renew_offer(game, fight)
         if seats and not self.ask.isdisjoint((FIGHT, *WAR_KINDS)):
             until = min(until, max(game.day + 1, self.fights.next_day(seats)))
-        return game.pass_time(until, stop_for, answers=not self.ask.isdisjoint((VOTE, DECISION)), watch=read_military_state)
+
+        def watch(world: World) -> object:
+            is_triggered = CARD in self.ask and any(cabinet.triggered for cabinet in cabinets)
+            return read_military_state(world), is_triggered and game.day
+
+        return game.pass_time(until, stop_for, answers=not self.ask.isdisjoint((VOTE, DECISION)), watch=watch)
 
 
 def read_military_state(world: World) -> tuple[bytes, ...]:

@@ -4,7 +4,8 @@ from collections.abc import Iterator, Mapping
 
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN
-from sim.scenario.models.cards import CardEntry, PastEntry, first_deal
+from sim.scenario.models.card_conditions import ANSWERED, split_condition
+from sim.scenario.models.cards import CardEntry, first_deal
 from sim.scenario.reader.document import KeyPath
 from sim.vocab.cards import ASKED, LEFT
 
@@ -70,19 +71,18 @@ def _unmet(name: str, card: CardEntry, possible: Answers) -> Iterator[tuple[KeyP
     """Yield the path within a card of each requirement that the possible answers cannot meet, and the card that it names."""
     if card.follows is not None and not any((card.follows.card, answer) in possible for answer in card.follows.after):
         yield ("after", "card"), card.follows.card
-    pasts: list[tuple[KeyPath, PastEntry | None]] = [((), card.past)]
-    pasts += [(("answers", key), answer.past) for key, answer in card.answers.items()]
-    pasts += [(("variants", index), variant.past) for index, variant in enumerate(card.variants)]
-    comes_once = card.is_called or (card.once and not card.after_fight and not name.startswith(ASKED))
-    for path, past in pasts:
-        for other, answer in past.answered.items() if past is not None else ():
-            if (other, answer) not in possible or (other == name and comes_once):
-                yield (*path, "past", "answered", other), other
+    is_single = card.is_called and not card.is_triggered
+    comes_once = is_single or (card.once and not card.after_fight and not name.startswith(ASKED))
+    for path, part in card.list_guarded():
+        for key, text in part.list_conditions():
+            for needed in filter(None, map(ANSWERED.fullmatch, split_condition(text) if "answered" in text else ())):
+                if needed.groups() not in possible or (needed[1] == name and comes_once):
+                    yield (*path, *key), needed[1]
 
 
 def _blocks_card(path: KeyPath) -> bool:
     """Return whether a requirement applies to the whole card, not to one answer or wording."""
-    return path[0] in ("after", "past")
+    return path[0] in ("after", "if", "past")
 
 
 def _report_unmet(view: LintContext, name: str, path: KeyPath, other: str) -> None:

@@ -1,6 +1,5 @@
 """Detect texts whose wording takes for granted what no condition ensures, or claims what no effect does."""
 
-import re
 from collections.abc import Iterable
 
 from sim.lint.context import LintContext
@@ -8,6 +7,7 @@ from sim.lint.finding import LIKELY
 from sim.scenario.bytecode.compile_cards import Deck
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.bytecode.satisfiability import is_possible, negated
+from sim.scenario.models.card_conditions import split_condition
 from sim.scenario.models.card_events import PREFIX
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.encoder import Instruction
@@ -65,27 +65,13 @@ def _remedy(entry: KeyPath, passage: Passage, condition: str) -> str:
 
 def _can_be_false(view: LintContext, passage: Passage, fact: str, seat: str, whom: str) -> bool:
     """Return whether a passage's conditions can hold without the fact. Invalid conditions are reported elsewhere."""
-    if any(f"fact({fact})" in _conjuncts(guard) for guard in passage.guards):
+    if any(f"fact({fact})" in split_condition(guard) for guard in passage.guards):
         return False
     deck = Deck(view.scenario, view.names, seat)
     deck.bind(whom)
-    conditions: list[list[Instruction]] = [compile_condition(text, deck.lookup, ()) for text in passage.guards]
+    conditions: list[list[Instruction]] = [deck.compile_guard(text, ()) for text in passage.guards]
     conditions.append(negated(compile_condition(view.scenario.facts[fact].condition, deck.lookup, ())))
     return not deck.lookup.missteps and is_possible(conditions)
-
-
-def _conjuncts(condition: str) -> list[str]:
-    """Return the parts that `and` joins outside brackets, or none if `or` offers an alternative to them."""
-    parts, depth = [""], 0
-    for token in re.findall(r"[()]|[^()\s]+", condition):
-        depth += (token == "(") - (token == ")")
-        if depth == 0 and token == "or":
-            return []
-        if depth == 0 and token == "and":
-            parts.append("")
-        else:
-            parts[-1] += token
-    return parts
 
 
 def cards_with_empty_claims(view: LintContext) -> None:

@@ -10,6 +10,7 @@ from sim.lint.finding import CERTAIN, Finding
 from sim.lint.passes.attacks import crises_that_cannot_begin
 from sim.lint.passes.budgets import payments_in_dollars, payments_to_oneself
 from sim.lint.passes.calendars import cards_without_stakes, occasions_that_never_arise
+from sim.lint.passes.card_timing import cards_between_deals
 from sim.lint.passes.cards import cards_never_dealt, cards_waiting_in_vain
 from sim.lint.passes.coordinates import swapped_outlines, swapped_points
 from sim.lint.passes.effects import clauses_without_use, effects_of_nothing
@@ -75,6 +76,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     occasions_that_never_arise,
     measures_never_taken,
     cards_never_dealt,
+    cards_between_deals,
     cards_waiting_in_vain,
     cards_with_empty_claims,
     cards_without_stakes,

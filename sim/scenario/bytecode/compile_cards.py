@@ -4,14 +4,17 @@ The instructions are separate from the script's because cards are used only in g
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import reduce
 from types import MappingProxyType
 from typing import NamedTuple
 
 from sim.scenario.bytecode.compile_script import to_diagnostic
-from sim.scenario.bytecode.expressions import compile_condition
+from sim.scenario.bytecode.expression_history import HISTORY
+from sim.scenario.bytecode.expressions import compile_condition, conjunction
 from sim.scenario.errors import ScenarioError, did_you_mean, quote
+from sim.scenario.models import card_conditions
 from sim.scenario.models.card_events import needs_event
-from sim.scenario.models.cards import CardEntry
+from sim.scenario.models.cards import CardEntry, OutcomeEntry
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects.base import Encoder
 from sim.scenario.models.effects.deals import Promise
@@ -19,15 +22,17 @@ from sim.scenario.models.effects.entry import EffectEntry
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.scenario.models.triggers import RateEntry
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.script import opcodes
-from sim.script.opcodes import A_TRUTH
+from sim.script.opcodes import A_NUMBER, A_TRUTH
 from sim.vocab.cards import ALLIANCE, ANSWERED, ASKED, BASE, CAPITAL, EDGE, LEADER, LEFT, ME, ROLES, WHOM, asked_kind
 
 Key = tuple[str, ...]
 """A part of a card: `()` for its own condition, or the path to a condition or to a list of effects."""
 PRESUMES: Key = ("presumes",)
+TRIGGER: Key = ("when",)
 
 
 class Spot(NamedTuple):
@@ -69,6 +74,9 @@ class Deck:
         self.lookup, self.state, self.first_row = CardLookup(scenario, names), state, first_row
         self.scenario = scenario
         self.rows: list[Instruction] = []
+        self.history_calls: list[tuple[str, ...]] = []
+        self.placeholders: dict[int, list[tuple[int, Instruction]]] = {}
+        """By the first row of a guard, the number and content of its rows that stand for one of `history_calls`."""
         self._compiled: dict[tuple[str, str, int], CompiledCard] = {}
 
     def compiled(self, name: str, card: CardEntry, whom: str) -> CompiledCard:
@@ -100,21 +108,31 @@ class Deck:
     def _condition(self, text: str, path: KeyPath, sorts: tuple[str, ...] = (A_TRUTH,)) -> list[Instruction]:
         return compile_condition(text, self.lookup, path, sorts)
 
+    def compile_guard(self, text: str, path: KeyPath) -> list[Instruction]:
+        """Compile a condition that may read the game's history. Effects may not, because they are replayed without it."""
+        self.lookup.history_calls = self.history_calls
+        rows = self._condition(text, path)
+        self.lookup.history_calls = None
+        return rows
+
+    def _put_guard(self, path: KeyPath, conditions: Sequence[tuple[KeyPath, str]]) -> int:
+        rows = reduce(conjunction, (self.compile_guard(text, (*path, *where)) for where, text in conditions))
+        first = self._put(rows)
+        self.placeholders[first] = [(line, row) for line, row in enumerate(rows, first) if row.op == HISTORY]
+        return first
+
     def _compile(self, path: KeyPath, card: CardEntry) -> Iterator[tuple[Key, int]]:
-        conditions: list[tuple[KeyPath, str | None]] = [((), card.when)]
-        conditions += [(("variants", index), variant.when) for index, variant in enumerate(card.variants)]
+        for where, conditions in list_guards(card):
+            yield tuple(map(str, where)), self._put_guard((*path, *where), conditions)
+        if card.trigger is not None:
+            yield TRIGGER, self._put(self._condition(card.trigger, (*path, "when")))
+        if isinstance(card.hazard, RateEntry):
+            if card.hazard.condition is not None:
+                yield TRIGGER, self._put(self._condition(card.hazard.condition, (*path, "hazard", "if")))
+            if card.hazard.times is not None:  # only for its errors: the hidden event evaluates it
+                self._condition(card.hazard.times, (*path, "hazard", "times"), (A_NUMBER,))
         effects: list[tuple[KeyPath, Sequence[EffectEntry]]] = [(("leave",), card.leave.do)]
-        for answer, entry in card.answers.items():
-            conditions.append((("answers", answer), entry.when))
-            for way, outcome in (("works", entry.works), ("fails", entry.fails)):
-                if outcome is not None:
-                    conditions.append((("answers", answer, way), outcome.when))
-                    effects.append((("answers", answer, way), outcome.do))
-        for where, text in conditions:
-            if text is not None:
-                yield tuple(map(str, where)), self._put(self._condition(text, (*path, *where, "if")))
-        if card.presumes is not None:
-            yield PRESUMES, self._put(self._condition(card.presumes, (*path, "presumes")))
+        effects += [(where, outcome.do) for where, outcome in _list_outcomes(card)]
         for where, written in effects:
             if written:
                 known, self.lookup.states = len(self.lookup.missteps), {}
@@ -145,6 +163,32 @@ class Deck:
         if encoder.later:
             encoder.misstep("later-in-option", "this effect expires, so `card_events.WITH_KEYS` has to list it")
         return self._put([*encoder.rows, Instruction(opcodes.END)])
+
+
+def _list_outcomes(card: CardEntry) -> Iterator[tuple[KeyPath, OutcomeEntry]]:
+    for name, answer in card.answers.items():
+        for way, outcome in (("works", answer.works), ("fails", answer.fails)):
+            if outcome is not None:
+                yield ("answers", name, way), outcome
+
+
+def list_guards(card: CardEntry) -> Iterator[tuple[KeyPath, list[tuple[KeyPath, str]]]]:
+    """Yield the path of each part of a card that has conditions, and these with their paths within the part."""
+    yield from ((where, conditions) for where, part in card.list_guarded() if (conditions := part.list_conditions()))
+    for where, outcome in _list_outcomes(card):
+        if outcome.when is not None:
+            yield where, [(("if",), outcome.when)]
+    if card.presumes is not None:
+        yield PRESUMES, [((), card.presumes)]
+
+
+def list_named_answers(card: CardEntry) -> Iterator[tuple[KeyPath, str, str]]:
+    """Yield the path within a card, the other card and the answer for each answer that it follows or asks about."""
+    for where, conditions in list_guards(card):
+        for key, text in conditions:
+            yield from (((*where, *key), other, answer) for other, answer in card_conditions.ANSWERED.findall(text))
+    if (follows := card.follows) is not None:
+        yield from ((("after", "card"), follows.card, answer) for answer in follows.after)
 
 
 def implied_facts(effects: Sequence[EffectEntry]) -> Iterator[str]:
@@ -191,7 +235,8 @@ def compile_cards(
             pairs = [(base.host, base.holder) for base in scenario.bases.values() if state in (base.host, base.holder)]
             other = next((one for pair in pairs for one in pair if one != state and one in scenario.states), other)
         whom = card.about if card.about in scenario.states else other if card.about or card.follows or asked_kind(name) else ""
-        deck.lookup.missteps += deck.compiled(name, card, whom).missteps
+        # The ids in the lists of `past` are checked with the other references.
+        deck.lookup.missteps += [one for one in deck.compiled(name, card, whom).missteps if not _is_listed_in_past(one.path)]
         check_names(card, path, deck.lookup)
         missteps += [*map(explain_whom, deck.lookup.missteps), *answers_unknown(card, path, every)]
         if name in scenario.cards:
@@ -205,6 +250,10 @@ def compile_cards(
                 missteps.append(ScriptError("unknown-town", (*path, "place"), message, hint))
     if missteps:
         raise ScenarioError(to_diagnostic(misstep, written) for misstep in missteps)
+
+
+def _is_listed_in_past(path: KeyPath) -> bool:
+    return path[-3:-2] == ("past",) and path[-2] in ("came", "sent", "stayed_away", "fallen", "stands")
 
 
 def explain_whom(misstep: ScriptError) -> ScriptError:
@@ -222,6 +271,13 @@ def check_names(card: CardEntry, path: KeyPath, lookup: Lookup) -> None:
             ScriptError("unknown-state", (*path, "whom"), f"there is no state or role {quote(card.whom)}", hint)
         )
     lookup.place("state", card.speaker.of, (*path, "speaker", "of"))
+    for key, sort in (("state", "state"), ("other", "state"), ("organisation", "organisation"), ("crisis", "event")):
+        lookup.place(sort, getattr(card.on, key, None), (*path, "on", key))
+    if isinstance(card.after, str) and lookup.place("event", card.after, (*path, "after")) < 0:
+        if isinstance(other := lookup.scenario.cards.get(card.after), CardEntry):
+            answers = ", ".join(other.answers)
+            hint = f"it is a card: write `after: {{card: {card.after}, answers: [{answers}], delay: 1}}`"
+            lookup.missteps[-1] = lookup.missteps[-1]._replace(suggestion=hint)
     for name, answer in card.answers.items():
         where, order = (*path, "answers", name), answer.order
         if answer.promise is not None:
@@ -247,24 +303,12 @@ def spot_of(scenario: Scenario, card: CardEntry) -> Spot | None:
 
 def answers_unknown(card: CardEntry, path: KeyPath, cards: Mapping[str, CardEntry]) -> Iterator[ScriptError]:
     """Yield an error for each reference to a card or an answer that does not exist."""
-    pasts = [(path, card.past)]
-    pasts += [((*path, "variants", place), variant.past) for place, variant in enumerate(card.variants)]
-    pasts += [((*path, "answers", name), answer.past) for name, answer in card.answers.items()]
-    found = [
-        ((*where, "past", "answered", other), other, answer)
-        for where, past in pasts
-        if past is not None
-        for other, answer in past.answered.items()
-    ]
-    follows = card.follows
-    if follows is not None:
-        found += [((*path, "after", "card"), follows.card, answer) for answer in follows.after]
-    for where, other, answer in found:
+    for where, other, answer in list_named_answers(card):
         known = (*cards[other].answers, LEFT) if other in cards else ()
         if answer not in known:
             message = f"the card {other} has no answer {quote(answer)}" if known else f"there is no card {quote(other)}"
             hint = did_you_mean(answer, known) if known else did_you_mean(other, cards)
-            yield ScriptError("unknown-name", where, message, hint)
+            yield ScriptError("unknown-name", (*path, *where), message, hint)
 
 
 def nothing_asked(name: str, card: CardEntry, path: KeyPath) -> Iterator[ScriptError]:

@@ -20,10 +20,12 @@ from sim.scenario.bytecode.expression_functions import (
     conversion,
     signature,
 )
+from sim.scenario.bytecode.expression_history import compile_history_call
 from sim.scenario.bytecode.expression_parser import DAY, NAME, NUMBER, TEXT, TOO_DEEP, ExpressionSyntaxError, parsed
 from sim.scenario.bytecode.expression_quantifiers import Quantifiers
 from sim.scenario.bytecode.expression_steps import CompilationAborted, ExpressionType
 from sim.scenario.errors import did_you_mean, nearest, quote
+from sim.scenario.models.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.models.encoder import ENDING, FACT, Instruction, Lookup
 from sim.scenario.models.rungs import shorten
 from sim.scenario.models.suggestions import remedy_for_day
@@ -191,13 +193,16 @@ class _Compiler(Quantifiers):
             return self.ending(node, register)
         if name == FACT:
             return self.fact(node, register)
+        if name in HISTORY_FUNCTIONS:
+            return compile_history_call(self, name, node, register)
         if name in OF_TWO:
             return self.of_two(name, node, register, depth)
         if name not in FUNCTIONS:
             if name in WORDS:
                 return self.tell("condition-syntax", node, f"{name} is written without brackets")
             said = SAID_OTHERWISE.get(name.casefold())
-            hint = said or did_you_mean(name, (*FUNCTIONS, *QUANTIFIERS, *OF_TWO, ENDING, FACT))
+            of_cards = () if self.lookup.history_calls is None else HISTORY_FUNCTIONS
+            hint = said or did_you_mean(name, (*FUNCTIONS, *QUANTIFIERS, *OF_TWO, *of_cards, ENDING, FACT))
             return self.tell("unknown-function", node, f"there is no function {quote(name)}", hint)
         ways = tuple(way for way in FUNCTIONS[name] if len(way[1].takes) == len(node.args))
         if node.keywords or not ways:

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 
 from sim.scenario.bytecode.bounds import ARITHMETIC, COMPARISONS, NO, YES, Bounds, Known, nothing_known, range_of
+from sim.scenario.bytecode.expression_history import HISTORY
 from sim.scenario.models.encoder import Instruction
 from sim.script import opcodes
 from sim.vocab import kinds
@@ -31,7 +32,7 @@ OF_ONE = tuple(opcodes.named(row.name) for row in REGISTER if row.names_first)
 """Predicates that hold for at most one state, such as holding an office or a piece of land."""
 WHOLE = (
     opcodes.YEAR, opcodes.MONTH, opcodes.DAYS_SINCE, opcodes.MEMBERS, opcodes.CHOSEN, opcodes.CRISES, opcodes.LEADER_DAYS,
-    opcodes.OUTCOME, *(opcodes.named(row.name) for row in REGISTER if row.column.kind == "i8"),
+    opcodes.OUTCOME, HISTORY, *(opcodes.named(row.name) for row in REGISTER if row.column.kind == "i8"),
 )  # fmt: skip
 """Lookups with integer values."""
 AFTER_IT_FIRED = (opcodes.CRISIS_OPEN, opcodes.GRANTED, opcodes.CHOSEN, opcodes.OUTCOME)

@@ -9,7 +9,7 @@ from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.merging.hidden_events import add_hidden_events
 from sim.scenario.merging.inherited_game import leave_out, misfits_in
 from sim.scenario.merging.removals import NEVER
-from sim.scenario.models.card_events import PREFIX
+from sim.scenario.models.card_events import PREFIX, is_in_trigger_event
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.start_dates import with_beginnings
@@ -46,6 +46,9 @@ def diagnose(written: MergedSource, own: MergedSource | None) -> Diagnosis:
     while True:
         add_hidden_events(written)
         found = _diagnose(written)
+        faults = [fault for fault in found.faults if not is_in_trigger_event(fault.path)]
+        if any(fault.severity == "error" for fault in faults):  # an error in a trigger is repeated in its hidden events
+            found = found._replace(faults=faults)
         misfits = misfits_in(found.faults, own) if own is not None else {}
         if own is None or not any(written.value(path) is not None for path in misfits):
             return found

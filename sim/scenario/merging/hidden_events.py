@@ -1,4 +1,4 @@
-"""Add a hidden event for each outcome of a card whose effects need one (`sim.scenario.models.card_events`).
+"""Add a hidden event for each trigger of a card and each outcome whose effects need one (`sim.scenario.models.card_events`).
 
 An event cannot know who was asked, so there is one for each seat and, if the effects name `whom`, for each state it may be.
 """
@@ -8,7 +8,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from sim.scenario.merging.assembly import Assembled, LayerMerger, TemplateLayer
-from sim.scenario.models.card_events import hidden_event_id, needs_event
+from sim.scenario.models.card_conditions import join_conditions
+from sim.scenario.models.card_events import TRIGGER_NOTE, hidden_event_id, needs_event, trigger_event_id
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.vocab.cards import ALLIANCE, LEADER, ME, WHOM
@@ -18,6 +19,7 @@ NAMING = ("state", "from", "on", "target", "aggressor", "by", "by_request_of", "
 OPPOSED = (("from", "on"), ("aggressor", "target"))
 """Pairs of keys that must name different states."""
 _WORD = re.compile(r"[A-Za-z][A-Za-z0-9_-]*")
+_FACT = re.compile(r"\bfact\s*\(\s*([\w-]+)\s*\)")
 
 
 def add_hidden_events(written: MergedSource) -> None:
@@ -26,6 +28,9 @@ def add_hidden_events(written: MergedSource) -> None:
     if not isinstance(data.get("states"), dict) or not isinstance(data.get("events", {}), dict):
         return
     for name, card in _mapping(data.get("cards")).items():
+        if trigger := _read_trigger(data, _mapping(card)):
+            for state, whom in _bindings(data, card, [{"trigger": {"state": trigger}}]):
+                _add_trigger(written, name, trigger_event_id(name, state, whom), _bound(trigger, _aliases(data, state, whom)))
         for answer, way, path in _outcomes(name, _mapping(card)):
             effects = written.value((*path, "do"))
             chosen = [index for index, effect in enumerate(effects if isinstance(effects, list) else ()) if _needs_event(effect)]
@@ -34,8 +39,10 @@ def add_hidden_events(written: MergedSource) -> None:
 
 
 def has_hidden_events(written: MergedSource) -> bool:
-    """Return whether a card has an effect that needs an event. Such cards add rows to the script of every run."""
+    """Return whether a card has a trigger or an effect that needs an event. Such cards add rows to the script of every run."""
     cards = _mapping(written.data.get("cards")).items()
+    if any(_read_trigger(written.data, _mapping(card)) for _, card in cards):
+        return True
     lists = (written.value((*path, "do")) for name, card in cards for _, _, path in _outcomes(name, _mapping(card)))
     return any(_needs_event(effect) for effects in lists if isinstance(effects, list) for effect in effects)
 
@@ -98,8 +105,44 @@ def _add(written: MergedSource, name: str, outcome: KeyPath, chosen: list[int], 
     title = (*outcome, "says") if is_ending else (*outcome[:2], "title")  # an ending is described by its event's title
     if written.value(title) is not None:
         event["title"] = merger.joined((*path, "title"), [TemplateLayer(written.value(title), title)], True)
-    merger.note((), (*outcome, "do"))
-    merger.note(("events",), (*outcome, "do"))
+    _store(written, name, event, merger, (*outcome, "do"))
+
+
+def _read_trigger(data: dict[str, Any], card: dict[str, Any]) -> dict[str, Any]:
+    """Return a card's trigger as the keys of an event, or nothing if it needs no event."""
+    trigger = {key: card[key] for key in ("on", "when", "hazard") if card.get(key) is not None}
+    trigger |= {"after": card["after"]} if isinstance(card.get("after"), str) else {}
+    if len(trigger) > 1 and (trigger.keys() != {"when", "hazard"} or _mapping(card["hazard"]).get("if") is not None):
+        return {}  # `check_card_triggers` reports it
+    if trigger.keys() == {"when"} and isinstance(card["when"], str):
+        # A condition that turns true before the card's period or during its cooldown is not lost.
+        trigger["when"] = join_conditions(card["when"], f"today >= '{card['since']}'" if card.get("since") else None)
+        trigger["cooldown"] = card.get("cooldown", 0)
+    return _with_facts(trigger | {"delay": card.get("delay", 0)}, _mapping(data.get("facts"))) if trigger else {}
+
+
+def _with_facts(value: Any, facts: dict[str, Any]) -> Any:
+    """Write out the facts in a trigger, since one may be about `me`."""
+    if isinstance(value, dict):
+        return {key: _with_facts(one, facts) for key, one in value.items()}
+    if isinstance(value, str):
+        return _FACT.sub(lambda fact: f"({_mapping(facts.get(fact[1])).get('condition', fact[0])})", value)
+    return value
+
+
+def _add_trigger(written: MergedSource, card: str, name: str, trigger: dict[str, Any]) -> None:
+    """Add the event for a card's trigger. It repeats, because only the game knows whether the card's guard let it come."""
+    merger = LayerMerger(written, {})
+    merger.note(("events", name), ("cards", card))
+    for key in trigger:
+        merger.note(("events", name, key), ("cards", card, key))
+    _store(written, name, trigger | {"once": False, "in_article": False, "note": TRIGGER_NOTE}, merger, ("cards", card))
+
+
+def _store(written: MergedSource, name: str, event: dict[str, Any], merger: LayerMerger, source: KeyPath) -> None:
+    path: KeyPath = ("events", name)
+    merger.note((), source)
+    merger.note(("events",), source)
     written.data.setdefault("events", {})[name] = event
     written.origins[path] = (
         Assembled({"events": {name: event}}, merger.places, (), merger.key_places, sources=merger.sources),
@@ -115,3 +158,12 @@ def _bind(body: dict[str, Any], aliases: dict[str, str]) -> bool:
         if isinstance(body.get(key), str):
             body[key] = _WORD.sub(lambda word: aliases.get(word[0], word[0]), body[key])
     return all(body.get(first) != body.get(second) for first, second in was_opposed)
+
+
+def _bound(value: Any, aliases: dict[str, str]) -> Any:
+    """Return an id, an expression, or a list or mapping of them, with a card's words replaced by ids."""
+    if isinstance(value, list):
+        return [_bound(one, aliases) for one in value]
+    if isinstance(value, dict):
+        return {_bound(key, aliases): _bound(one, aliases) for key, one in value.items()}
+    return _WORD.sub(lambda word: aliases.get(word[0], word[0]), value) if isinstance(value, str) else value

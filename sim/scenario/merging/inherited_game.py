@@ -9,6 +9,7 @@ from typing import Any
 
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.merging.removals import names_in
+from sim.scenario.models.card_conditions import ANSWERED
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 
@@ -201,7 +202,8 @@ def _awaited(card: dict[str, Any]) -> set[str]:
     """Return the cards that a card follows or needs an answer to."""
     follows, past = card.get("after"), card.get("past")
     answered = past.get("answered") if isinstance(past, dict) else None
-    return {*([str(follows.get("card"))] if isinstance(follows, dict) else []), *(answered if isinstance(answered, dict) else ())}
+    awaited = {other for other, _ in ANSWERED.findall(str(card.get("if")))} | {*(answered if isinstance(answered, dict) else ())}
+    return awaited | ({str(follows.get("card"))} if isinstance(follows, dict) else set())
 
 
 def _entries(section: Any) -> list[tuple[str, dict[str, Any]]]:

@@ -8,7 +8,7 @@ from typing import Any
 import yaml
 
 from sim.scenario.migration.rewriting import Edit
-from sim.scenario.migration.upgrade_keys import Inherited, KeyChange, find_changes, find_old_paths
+from sim.scenario.migration.upgrade_keys import Inherited, KeyChange, find_changes, find_guard_changes, find_old_paths
 from sim.scenario.migration.upgrade_law import end_of
 from sim.scenario.models.objectives import DIFFICULTIES
 from sim.scenario.models.rungs import WRITTEN
@@ -22,12 +22,34 @@ COMPARED_RUNG = re.compile(rf"""granted\([^()]*\)\s*[<>=!]+\s*\\?['"]+({"|".join
 def rewrite_keys(text: str, data: Any, kind: str, is_old: bool, inherited: Inherited) -> Iterator[Edit]:
     """Yield the edits that bring a file's `text` to the current format. The other arguments are those of `find_changes`."""
     root = yaml.compose(text, Loader=LOADER)
+    guards = list(find_guard_changes(data, kind, is_old, inherited))
+    # A value with an anchor is needed elsewhere as it is, and `past` still loads.
+    values = ((change.path, _node_at(root, (*change.path, str(change.old)))) for change in guards)
+    anchored = {path for path, node in values if "&" in text[node.start_mark.index : node.end_mark.index]}
+    guards = [change for change in guards if change.path not in anchored]
+    rewritten = [_edit_guard(text, _node_at(root, change.path), change) for change in guards]
+    yield from rewritten
+    done = {(change.path, change.old) for change in guards}
     for change in (*find_changes(data, kind, is_old, inherited), *_find_old_values(data, kind)):
-        yield from _edit_mapping(text, _node_at(root, change.path), change)
+        if (change.path, change.old) not in done:
+            yield from _edit_mapping(text, _node_at(root, change.path), change)
     for path, old, new in find_old_paths(data, is_old) if isinstance(data, dict) else ():
         yield from _replace_in(text, _node_at(root, path), old, new)
     for found in COMPARED_RUNG.finditer(text):
-        yield Edit(found.start(1), found[1], WRITTEN[found[1]])
+        if not any(0 <= found.start() - edit.begin < len(edit.old) for edit in rewritten):
+            yield Edit(found.start(1), found[1], WRITTEN[found[1]])
+
+
+def _edit_guard(text: str, mapping: Any, change: KeyChange) -> Edit:
+    """Replace a condition or `past` by the whole guard, or delete `past`."""
+    key, value = mapping.value[_index_of(mapping, str(change.old))]
+    begin = key.start_mark.index
+    old = text[begin : _end_of_pair(text, key, value)].rstrip()
+    if change.new is None:
+        return _delete(text, begin, begin + len(old), bool(mapping.flow_style))
+    guard = COMPARED_RUNG.sub(lambda found: found[0].removesuffix(found[1]) + WRITTEN[found[1]], " ".join(change.value.split()))
+    is_plain = not mapping.flow_style and "(" in guard and re.fullmatch(r"[\w(][^:#]*", guard)
+    return Edit(begin, old, f"if: {guard if is_plain else json.dumps(guard)}")
 
 
 def _find_old_values(data: Any, kind: str) -> Iterator[KeyChange]:
@@ -59,7 +81,7 @@ def _replace_in(text: str, node: yaml.Node, old: str, new: str) -> Iterator[Edit
 
 def _edit_mapping(text: str, mapping: Any, change: KeyChange) -> Iterator[Edit]:
     if change.old is None:  # among the first keys, which say when a card is dealt
-        mark = mapping.value[min(2, len(mapping.value) - 1)][0].start_mark
+        mark = [key for key, _ in mapping.value if key.value not in ("past", "when")][:3][-1].start_mark  # those are rewritten
         separator = ", " if mapping.flow_style else "\n" + " " * mark.column
         yield Edit(mark.index, "", f"{change.new}: {json.dumps(change.value)}{separator}")
         return

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 from typing import Any, NamedTuple
 
+from sim.scenario.migration.upgrade_past import GUARDED, combine_guards, has_history
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.formats import FORMAT, FORMATS_WITH_OLD_KEYS
 from sim.scenario.reader.merged_source import MergedSource
@@ -55,6 +56,26 @@ def find_changes(data: Any, kind: str, is_old: bool, inherited: Inherited = lamb
             elif renamed[old] not in taken:  # otherwise validation reports the pair
                 taken.add(renamed[old])
                 yield KeyChange(path, entry, old, renamed[old])
+
+
+def find_guard_changes(data: Any, kind: str, is_old: bool, inherited: Inherited, is_loading: bool = False) -> Iterator[KeyChange]:
+    """Yield the changes that move `past` into the guard beside it. The first four arguments are those of `find_changes`.
+
+    The schema still reads `past`, so with `is_loading` it moves only where it has to be merged with an inherited guard.
+    """
+    for path, name, entry in walk(data, kind):
+        if name not in GUARDED or not ("past" in entry or (is_old and "when" in entry)):
+            continue
+        parent = None if name == "VariantEntry" else inherited(path)  # a list is replaced whole
+        parent = parent if isinstance(parent, dict) else {}
+        if parent.get("past") or not (has_history(parent.get("if")) or ("past" in entry and not is_loading)):
+            continue
+        keys = (key for key in entry if KINDS[name].renamed.get(key, key) == "if" and (is_old or (name, key) != REUSED))
+        key = next(keys, None)
+        if (guard := combine_guards(entry, key, parent.get("if"))) is not None:
+            yield KeyChange(path, entry, key or "past", "if", guard)
+            if key and "past" in entry:
+                yield KeyChange(path, entry, "past", None)
 
 
 def _join_coordinates(path: KeyPath, entry: dict[str, Any], inherited: Any) -> Iterator[KeyChange]:
@@ -119,7 +140,8 @@ def upgrade_source(own: MergedSource, parents: Sequence[Mapping[str, Any]]) -> N
     """Bring a scenario's own data to the current format in place. A file of that format is warned of deprecated keys."""
     number = own.data.get("format")
     is_old = number != FORMAT
-    changes = list(find_changes(own.data, ROOT, is_old, look_up_in(parents, own.data.get("replace"))))
+    inherited = look_up_in(parents, own.data.get("replace"))
+    changes = list(find_changes(own.data, ROOT, is_old, inherited))
     for path, _, old, new, value in () if is_old else changes:
         if old and new:
             remedy = f"write `{new}: {value}`" if value else f"write `{new}`"
@@ -127,6 +149,16 @@ def upgrade_source(own: MergedSource, parents: Sequence[Mapping[str, Any]]) -> N
                 "renamed-key", (*path, old), f"`{old}` is deprecated here", f"{remedy}, or run `article4 upgrade`", at_key=True,
                 severity="warning",
             ),)  # fmt: skip
+    cards = {"cards": own.data.get("cards")}
+    guards = list(find_guard_changes(cards, ROOT, is_old, inherited))
+    for path, _, _, new, value in () if is_old else guards:
+        if new:
+            own.warnings += (own.fault(
+                "renamed-key", (*path, "past"), "`past` is deprecated", f"write `if: {value}`, or run `article4 upgrade`",
+                at_key=True, severity="warning",
+            ),)  # fmt: skip
+    if guards:
+        changes = [*find_guard_changes(cards, ROOT, is_old, inherited, is_loading=True), *changes]
     for path, old, new in list(find_old_paths(own.data, is_old)):
         own.value(path[:-1])[path[-1]] = own.value(path).replace(old, new, 1)
     renamed: dict[KeyPath, str] = {(*change.path, change.old): change.new for change in changes if change.old and change.new}

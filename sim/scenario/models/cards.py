@@ -14,11 +14,14 @@ from typing import TYPE_CHECKING, Annotated, Literal
 from pydantic import Field, ValidationInfo, field_validator, model_validator
 
 from sim.scenario.models.bookmarks import BookmarkEntry
-from sim.scenario.models.common import Day, Identifier, Strict, Text
+from sim.scenario.models.card_guards import After, FollowsEntry, FormerGuard, Guarded
+from sim.scenario.models.common import Day, Days, Identifier, Strict, Text
 from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.pictures import Illustration
 from sim.scenario.models.rungs import lengthen, shorten
 from sim.scenario.models.short_text import AnswerTitle, Line, Said, Story, Title
+from sim.scenario.models.triggers import Hazard, Hooked, RateEntry
+from sim.scenario.reader.document import KeyPath
 from sim.vocab import cards as words
 
 if TYPE_CHECKING:
@@ -26,14 +29,12 @@ if TYPE_CHECKING:
     Level = str
     Act = str
     Scene = str
-    Fight = str
     OrderKind = str
 else:
     Office = Literal[words.OFFICES]
     Level = Literal[words.LEVELS]
     Act = Literal[words.ACTS]
     Scene = Literal[words.SCENES]
-    Fight = Literal[words.FIGHTS]
     OrderKind = Literal[tuple(words.ORDERS)]
 
 
@@ -82,29 +83,6 @@ class OutcomeEntry(Strict):
     def moves(self) -> tuple[float, float, float]:
         """The changes to threat, home and trust."""
         return self.threat, self.home, self.trust
-
-
-class PastEntry(Strict):
-    """Conditions on what has happened to the country since the game began. All given conditions must hold."""
-
-    member: bool | None = Field(None, description="whether it is a member of the alliance in focus today, or has signed")
-    left: bool | None = Field(None, description="whether it has since left that alliance and not returned")
-    called: bool | None = Field(None, description="whether it has asked an alliance for troops")
-    refused: bool | None = Field(None, description="whether its latest appeal for troops was refused, and none have come since")
-    came: list[Identifier] = Field(default_factory=list, description="states whose troops have come to it")
-    stayed_away: list[Identifier] = Field(default_factory=list, description="states whose troops did not come when it called")
-    sent: list[Identifier] = Field(default_factory=list, description="states to which its own troops have gone")
-    guests: bool | None = Field(None, description="whether allied troops are in the country today")
-    dead: Annotated[int, Field(ge=0)] = Field(0, description="minimum number of deaths in its conflicts")
-    fight: Fight | None = Field(None, description="a war or uprising at home: ongoing, or lost or held within the last ten weeks")
-    lost: bool | None = Field(None, description="whether it has given up land or power in a conflict")
-    fallen: list[Identifier] = Field(
-        default_factory=list, description="crisis locations that the attacker holds today, in any conflict"
-    )
-    stands: list[Identifier] = Field(default_factory=list, description="crisis locations that no attacker holds today")
-    answered: dict[Identifier, Identifier] = Field(
-        default_factory=dict, description="the most recent answer to each card, or `left`"
-    )
 
 
 class PromiseEntry(Strict):
@@ -164,7 +142,7 @@ class OrderEntry(Strict):
         return self.kind == "appeal" and self.option != "none"
 
 
-class AnswerEntry(Strict):
+class AnswerEntry(Strict, Guarded):
     """An answer on a card. Its cost, delay and effects are shown in advance."""
 
     title: AnswerTitle
@@ -180,7 +158,7 @@ class AnswerEntry(Strict):
     fails: OutcomeEntry | None = Field(None, description="the outcome on failure; required if the answer can fail")
     later: Line | None = Field(None, description="consequences in later months, shown before the answer is chosen")
     promise: PromiseEntry | None = None
-    past: PastEntry | None = Field(None, description="what must have happened for this answer to be available")
+    past: FormerGuard = None
     order: OrderEntry | None = Field(
         None, description="an order; the answer is available only while its decision is open or its initiative is lawful"
     )
@@ -242,19 +220,6 @@ class LeaveEntry(Strict):
         return self
 
 
-class FollowsEntry(Strict):
-    """The trigger of a follow-up card: an answer on another card, and a delay."""
-
-    card: Identifier = Field(description="the card that it follows from")
-    after: Annotated[list[Identifier], Field(min_length=1)] = Field(
-        alias="answers", description="the answers that trigger it, or `left`"
-    )
-    days: Annotated[int, Field(ge=1, le=90)] = Field(alias="delay", description="how many days after that answer")
-    went: Literal["works", "fails"] | None = Field(
-        None, alias="outcome", description="only if that answer has succeeded, or has failed, by then"
-    )
-
-
 class WordsEntry(Strict):
     """Alternative text for a card. Omitted fields keep the card's own text."""
 
@@ -265,14 +230,14 @@ class WordsEntry(Strict):
     left: Line | None = Field(None, description="text shown when the card is left to ministers")
 
 
-class VariantEntry(WordsEntry):
+class VariantEntry(WordsEntry, Guarded):
     """Alternative text that a card uses when a condition holds in the current game."""
 
     when: str | None = Field(None, alias="if", description="condition for using this wording")
-    past: PastEntry | None = Field(None, description="what must have happened for this wording to be used")
+    past: FormerGuard = None
 
 
-class CardEntry(Strict):
+class CardEntry(Strict, Guarded):
     """A card: a situation in which a government must choose an answer."""
 
     bookmark: Identifier = Field(description="the bookmark in whose games it is dealt")
@@ -297,18 +262,19 @@ class CardEntry(Strict):
         alias="at",
         description="instead of being dealt, the card appears on this day, even in mid-month, and pauses the game",
     )
-    follows: FollowsEntry | None = Field(
-        None,
-        alias="after",
-        description="instead of being dealt, the card appears some days after an answer to another card, and pauses the game",
-    )
+    after: After | None = Field(None, description="the card appears after this event, or after an answer to another card")
+    on: Hooked | None = Field(None, description="an engine hook; the card appears on the next day")
+    delay: Days = Field(0, description="days after the event given by `after`, or after the hook")
+    trigger: str | None = Field(None, alias="when", description="the card appears in the week in which this becomes true")
+    hazard: Hazard | None = Field(None, description="the yearly rate at which the card appears")
     when: str | None = Field(None, alias="if", description="condition required for the card to be dealt")
     presumes: str | None = Field(
         None, description="what the texts take for granted; unlike `if`, it must still hold when an answer is given or resolves"
     )
-    past: PastEntry | None = Field(None, description="what must have happened in this game for it to be dealt")
+    past: FormerGuard = None
     opens: bool = Field(False, description="always dealt in the first month, or in the month of `since`")
     once: bool = Field(True, description="false allows it to be dealt again")
+    cooldown: Days = Field(0, description="days before it may come again")
     calm: bool = Field(
         False,
         alias="peacetime",
@@ -318,7 +284,7 @@ class CardEntry(Strict):
         False,
         description=(
             "instead of being dealt, the card appears when a conflict at home has ended and allied troops are in the "
-            "country; with `past: {sent: [...]}`, when the country's own troops return from a mission there"
+            "country; with `if: troops_came(me, STATE)`, when the country's own troops return from a mission there"
         ),
     )
     place: str = Field(
@@ -351,9 +317,36 @@ class CardEntry(Strict):
         return self.whom or speaker or ""
 
     @property
+    def follows(self) -> FollowsEntry | None:
+        """The answer to another card after which it appears, if any."""
+        return None if isinstance(self.after, str) else self.after
+
+    @property
+    def is_triggered(self) -> bool:
+        """Whether a hidden event brings the card: by a hook, a condition, a hazard or another event."""
+        return isinstance(self.after, str) or self.on is not None or self.trigger is not None or self.hazard is not None
+
+    @property
+    def trigger_condition(self) -> str | None:
+        """The condition of its trigger: `when`, or the `if` of its hazard."""
+        return self.trigger or (self.hazard.condition if isinstance(self.hazard, RateEntry) else None)
+
+    @property
+    def trigger_event(self) -> str:
+        """The event that it comes after, or whose crisis its hook names, or ""."""
+        return self.after if isinstance(self.after, str) else (self.on.crisis if self.on else None) or ""
+
+    @property
     def is_called(self) -> bool:
-        """Whether the card is scheduled for a day, either fixed or set by an answer on another card."""
-        return self.comes is not None or self.follows is not None
+        """Whether the card has a day of its own: a date, or one set by a trigger or by an answer on another card."""
+        return self.comes is not None or self.after is not None or self.is_triggered
+
+    def list_guarded(self) -> list[tuple[KeyPath, Guarded]]:
+        """Return the card, its variants and its answers, each with its path within the card."""
+        parts: list[tuple[KeyPath, Guarded]] = [((), self)]
+        parts += [(("variants", index), variant) for index, variant in enumerate(self.variants)]
+        parts += [(("answers", name), answer) for name, answer in self.answers.items()]
+        return parts
 
     @property
     def is_by_itself(self) -> bool:
@@ -398,13 +391,13 @@ class CardEntry(Strict):
 
 
 def first_deal(card: CardEntry, bookmark: BookmarkEntry, last: date) -> date | None:
-    """Return the first day on which a card can be dealt: the bookmark's day, the first of a month, or its `at` date.
+    """Return the first day on which a card can be dealt: the bookmark's day, the first of a month, or a day of its own.
 
     `last` is the scenario's last day. Returns None if no such day lies between the card's `since` and `until`.
     """
     if card.comes is not None:
         return card.comes if bookmark.day <= card.comes <= last else None
     day = max(card.since or bookmark.day, bookmark.day)
-    if day != bookmark.day and day.day > 1:
+    if day != bookmark.day and day.day > 1 and not card.is_triggered:
         day = date(day.year + day.month // 12, day.month % 12 + 1, 1)
     return day if day <= min(card.until or last, last) else None

@@ -93,6 +93,8 @@ class Lookup:
     missteps: list[ScriptError] = field(default_factory=list)
     aliases: dict[tuple[str, str], str] = field(default_factory=dict)
     """Ids by (type, name that stands for them), such as a card's `me`."""
+    history_calls: list[tuple[str, ...]] | None = None
+    """The calls of history functions so far, each a name and its arguments; None where they cannot be used."""
 
     def known(self, sort: str) -> tuple[str, ...]:
         """Return all ids of a type (`state`, `organisation`, `event`, `base`, `unit`, `piece`, `variable`, `flag`)."""

@@ -11,6 +11,7 @@ from pydantic import AfterValidator, BeforeValidator, Field, model_validator
 
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.calendars import CalendarEntry
+from sim.scenario.models.card_events import TRIGGER_NOTE
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.charters import Charter
 from sim.scenario.models.clauses import ClauseEntry, OfficeRiskEntry
@@ -262,7 +263,7 @@ class EventEntry(Strict):
             raise ValueError(f"an event needs exactly one of {keys} (`hazard` may have a `when`)")
         if self.when is not None and isinstance(self.hazard, RateEntry) and self.hazard.condition is not None:
             raise ValueError("the condition of a hazard is written once: under `if` or under `when`")
-        if self.crisis is None and not self.do:
+        if self.crisis is None and not self.do and self.note != TRIGGER_NOTE:
             raise ValueError("an event without `crisis` and without `do` changes nothing")
         return self
 

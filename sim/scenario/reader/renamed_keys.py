@@ -70,7 +70,7 @@ KINDS: dict[str, Kind] = {
     "GenericGoal": Kind(_GOAL | {"when": "if"}),
     "CardEntry": Kind(_GUARD | {"calls": "meter", "comes": "at", "follows": "after", "calm": "peacetime"}, {
         "after": "FollowsEntry", "speaker": "SpeakerEntry", "answers": "*AnswerEntry", "leave": "LeaveEntry",
-        "variants": "*VariantEntry",
+        "variants": "*VariantEntry", "on": "HookEntry",
     }),
     "FollowsEntry": Kind({"after": "answers", "days": "delay", "went": "outcome"}),
     "SpeakerEntry": Kind({"called": "title"}),

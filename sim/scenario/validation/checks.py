@@ -10,6 +10,7 @@ from sim.scenario.errors import Diagnostic
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.validation.check_borders import check_borders, check_embedded_size
 from sim.scenario.validation.check_calendars import check_calendar
+from sim.scenario.validation.check_cards import check_card_triggers
 from sim.scenario.validation.check_clauses import check_clauses, check_office_risks
 from sim.scenario.validation.check_events import check_chains, check_crises, check_dates, check_hazards, check_triggers
 from sim.scenario.validation.check_lands import check_bases, check_disputes, check_neighbours, check_series, check_units
@@ -96,6 +97,7 @@ CHECKS: tuple[Callable[[ValidationContext], None], ...] = (
     check_procedures,
     check_dates,
     check_triggers,
+    check_card_triggers,
     check_chains,
     check_crises,
     check_hazards,

@@ -82,7 +82,7 @@ def test_the_card_shows_the_true_change_of_the_readings():
 
 
 def test_an_answer_is_offered_only_while_its_facts_hold():
-    cabinet = in_hand(january().cabinet, does({"shift": {"readiness": "me", "by": 0.1}}) | {"when": "not member(me, alliance)"})
+    cabinet = in_hand(january().cabinet, does({"shift": {"readiness": "me", "by": 0.1}}) | {"if": "not member(me, alliance)"})
     assert list(cabinet.answers("test")) == ["wait"] and cabinet.take("test", "it") is not None
 
 
@@ -96,7 +96,7 @@ def test_an_amendment_is_not_offered_twice():
 @pytest.mark.parametrize(("until", "part"), [("2022-01-08", "dropped"), ("2022-02-01", "works")])
 def test_a_delayed_result_is_dropped_if_its_facts_have_lapsed(until, part):
     game = january("ARM")
-    answer = does({"set": {"boldness": "me", "to": 0.9}}, when=f'today < "{until}"') | {"days": 10}
+    answer = does({"set": {"boldness": "me", "to": 0.9}}, **{"if": f'today < "{until}"'}) | {"days": 10}
     assert in_hand(game.cabinet, answer).take("test", "it") is None
     game.pass_time(game.day + 12, answers=False)
     (told,) = (one for one in game.cabinet.ledger.told if one.card == "test")
@@ -158,8 +158,8 @@ def test_the_player_is_asked_again_about_a_crisis_that_lasts():
 def test_a_follow_up_comes_on_its_day_and_once():
     game = january("ARM")
     cabinet, day = in_hand(game.cabinet, does({"shift": {"readiness": "me", "by": 0.1}}), whom="KGZ"), game.day
-    follows = {"card": "test", "after": ["it"], "days": 7}
-    add(cabinet, card_with(does({"shift": {"debt": ["whom", "me"], "by": 0.1}}), follows=follows), "sequel")
+    follows = {"card": "test", "answers": ["it"], "delay": 7}
+    add(cabinet, card_with(does({"shift": {"debt": ["whom", "me"], "by": 0.1}}), after=follows), "sequel")
     cabinet.calls.clear()
     assert cabinet.take("test", "it") is None and next_call(cabinet) == day + 7
     game.pass_time(day + 7, answers=False)

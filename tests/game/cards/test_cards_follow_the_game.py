@@ -66,5 +66,5 @@ def test_allies_are_blamed_only_for_the_latest_appeal(monkeypatch, story, is_dea
         | ({"who": ally, "whom": me} if kind == kinds.E_ARRIVED else {"who": me, "whom": -1})
         for kind, detail in story
     ]
-    monkeypatch.setattr(Cabinet, "past", past_of(cabinet.game, me, events))
+    monkeypatch.setattr(cabinet.script.history, "read_past", lambda state: past_of(cabinet.game, me, events))
     assert (cabinet.find_subject("nobody-came") is not None) == is_dealt

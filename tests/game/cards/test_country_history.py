@@ -4,14 +4,13 @@ import pytest
 from bench.habits import lived
 from game.cards.written_cards import candidates
 
-from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.country_history import Past, past_of
 from sim.game.cards.dealing import wording
 from sim.game.cards.generic_cards import ASKED
 from sim.game.core.position import next_month
 from sim.game.session import Game
 from sim.orders.card_actions import KIND
-from sim.scenario.models.cards import PastEntry
+from sim.scenario.models.card_guards import PastEntry
 from sim.vocab.cards import LEFT
 
 NOBODY = Past(True, frozenset(), 0)
@@ -29,18 +28,30 @@ def called() -> Game:
     return game
 
 
-def test_a_country_knows_who_came_and_how_many_died(called):
+def holds(game, condition=None, **past):
+    card = game.cabinet.cards["names-of-the-dead"].model_copy(update={"when": condition, "past": PastEntry(**past)})
+    return game.cabinet.script.holds("names-of-the-dead", "", card=card)
+
+
+def test_a_country_knows_who_came_and_how_many_died(called, monkeypatch):
     past = called.cabinet.past
     assert past.called and "RUS" in past.came and "UZB" not in past.came
     assert past.dead > 20
-    assert past.has(PastEntry(came=["RUS"], dead=past.dead), {}) and not past.has(PastEntry(dead=past.dead + 1), {})
-    assert not past.has(PastEntry(stayed_away=["RUS"]), {}) and NOBODY.has(PastEntry(stayed_away=["RUS"]), {})
-    assert not Past(False, frozenset(), 0).has(PastEntry(stayed_away=["RUS"]), {}), "who was not called did not stay away"
+    assert holds(called, came=["RUS"], dead=past.dead) and not holds(called, dead=past.dead + 1)
+    assert not holds(called, stayed_away=["RUS"]) and holds(called, stayed_away=["UZB"])
+    monkeypatch.setattr(called.cabinet.script.history, "read_past", lambda state: Past(False, frozenset(), 0))
+    assert not holds(called, stayed_away=["RUS"]), "who was not called did not stay away"
 
 
 def test_who_came_knows_where_he_has_been(called):
     russia = past_of(called, called.names.state("RUS"))
-    assert russia.has(PastEntry(sent=["KAZ"]), {}) and not russia.has(PastEntry(sent=["KAZ", "KGZ"]), {})
+    assert russia.sent == {"KAZ"} and holds(called, "troops_came(RUS, KAZ) and not troops_came(RUS, KGZ)")
+
+
+def test_history_functions_combine_like_any_others(called):
+    assert holds(called, "answered(the-order, left) or (answered(the-order, hold) and not asked_for_troops(leader))")
+    assert holds(called, f"count(states, troops_came(it, me)) == {len(called.cabinet.past.came)}")
+    assert holds(called, "not (left_alliance(me) or denied_troops(me) or defeated(me) or just_lost(me)) and just_held(me)")
 
 
 def test_what_was_answered_comes_back(called):
@@ -54,7 +65,7 @@ def test_an_ally_that_did_not_come_is_told_so(called, monkeypatch):
     cabinet, card = called.cabinet, called.cabinet.cards["a-word-on-the-war"]
     assert wording(cabinet, "a-word-on-the-war", "RUS") == "variants 0" and "january" not in cabinet.answers("a-word-on-the-war")
     assert "In January you called us" in card.worded("variants 0").speaker.line["en"]
-    monkeypatch.setattr(Cabinet, "past", NOBODY)
+    monkeypatch.setattr(cabinet.script.history, "read_past", lambda state: NOBODY)
     monkeypatch.setattr(called, "_cache", {})
     assert wording(cabinet, "a-word-on-the-war", "RUS") == "variants 1" and "january" in cabinet.answers("a-word-on-the-war")
 

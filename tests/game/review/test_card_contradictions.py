@@ -31,11 +31,11 @@ def test_random_play_meets_no_contradiction(world, bookmark, seats):
 @pytest.mark.parametrize(
     ("answer", "keys", "problem"),
     [
-        (ARM, {"when": "not member(me, alliance)"}, "does not hold"),
+        (ARM, {"if": "not member(me, alliance)"}, "does not hold"),
         (ARM, {"whom": "AZE", "text": "Your ally {whom} calls."}, "not both members"),
         (ARM | {"works": {"says": "The base is closed.", "home": 1}}, {}, "no effect or order does that"),
         (
-            ARM | {"days": 60, "works": {"says": "The troops have landed.", "when": "present(me)", "home": 1}},
+            ARM | {"days": 60, "works": {"says": "The troops have landed.", "if": "present(me)", "home": 1}},
             {},
             "no troops arrive",
         ),

@@ -296,8 +296,9 @@ say-it-aloud:
   leave: *no-motion
 
 nobody-came:
-  if: member(me, alliance) and not leads(me, alliance) and grievance_with(me, alliance) > 0.15
-  past: {refused: true, guests: false}
+  if: >-
+    member(me, alliance) and not leads(me, alliance) and grievance_with(me, alliance) > 0.15 and denied_troops(me) and not
+    hosts_allies(me)
   rate: 0.25
   meter: home
   speaker: {office: minister, line: "People want a name. It need not be yours."}

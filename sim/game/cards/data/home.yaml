@@ -205,7 +205,7 @@ the-first-visit:
   leave: {says: "You stay at your desk."}
 
 the-home-front:
-  past: {fight: "on"}
+  if: fighting_at_home(me)
   rate: 0.5
   meter: home
   speaker: {office: minister, line: "I can keep order, or keep them fond of you."}
@@ -231,7 +231,7 @@ the-home-front:
   leave: *nothing
 
 after-the-defeat:
-  past: {fight: lost}
+  if: just_lost(me)
   rate: 0.8
   meter: home
   speaker: {office: chief of staff, line: "My resignation is typed. The date is blank."}

@@ -455,8 +455,7 @@ a-poet-in-exile:
 
 shells-for-ten-days:
   whom: patron
-  if: affinity(me, whom) > 0.0 and not at_war(me, whom)
-  past: {fight: "on"}
+  if: affinity(me, whom) > 0.0 and not at_war(me, whom) and fighting_at_home(me)
   rate: 0.6
   meter: threat
   speaker: {office: chief of staff, line: "I need shells. I do not mind what is written on them."}

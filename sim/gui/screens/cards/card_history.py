@@ -2,8 +2,8 @@
 
 import re
 
-from sim.game.battles.battle_summary import sent_to
 from sim.game.cards.cabinet import Cabinet
+from sim.game.cards.dealing import sent_to
 from sim.game.cards.hand import DealtCard
 from sim.game.cards.subjects import towns_of
 from sim.game.session import Game
@@ -73,9 +73,10 @@ def story_behind(game: Game, event: str, past: list[ChronicleEvent]) -> list[Chr
 
 
 def fights_of(view: View, card: DealtCard) -> list[set[str]]:
-    """Return the parties to each battle named in a card's condition: two states, or one for an internal conflict."""
+    """Return the parties to each battle named in a card's condition or trigger: two states, or one for an internal conflict."""
     scenario = view.game.scenario
-    named = [scenario.events[event].crisis for event in NAMED.findall(card.entry.when or "") if event in scenario.events]
+    events = (*NAMED.findall(f"{card.entry.guard} {card.entry.trigger_condition}"), card.entry.trigger_event)
+    named = [scenario.events[event].crisis for event in events if event in scenario.events]
     return [{crisis.target, attacker_of(scenario, crisis) or crisis.target} for crisis in named if crisis is not None]
 
 
