@@ -16,7 +16,6 @@ import polars as pl
 from sim.batch import reliability, yearly_totals
 from sim.batch.agent_records import as_field, stored_agents
 from sim.batch.council.alliance_totals import AllianceTotals
-from sim.batch.council.crisis_answers import BY_STRENGTH
 from sim.batch.intervals import estimate_to_dict, mean, share
 from sim.batch.measures import MeasureSpec
 from sim.batch.metadata_reader import display_names
@@ -25,6 +24,7 @@ from sim.batch.parquet import column_names, read_table
 from sim.batch.reliability import Promise, ReliabilitySums
 from sim.batch.statistics import STATISTICS, Statistic
 from sim.batch.yearly_totals import QUANTITIES, Tally
+from sim.charter.appeals import BY_STRENGTH
 from sim.vocab import kinds
 
 Data = dict[str, Any]

@@ -180,7 +180,7 @@ def offer(world, setting, crisis, first, days):
     organisation = record.organisation
     rung = first
     while rung > kinds.NO_INSTRUMENT:
-        if rung == record.granted_so_far:
+        if rung == STANDS_FOR[record.granted_so_far]:
             break
         if (measures_requested(world, crisis) >> rung) & 1 == 1:
             return
@@ -282,8 +282,16 @@ STANDS_FOR = (
 )  # fmt: skip
 """For each measure, the equivalent rung of `kinds.HELP` from the target's point of view.
 
-Mediation and awards count as a mission, since they send people but no goods. So do sanctions, which go beyond a statement.
+Mediation and awards weigh as much as a mission, since they send people but no goods. So do sanctions, which go beyond a
+statement. Counters and events name the measure itself.
 """
+BY_STRENGTH = (
+    *range(kinds.MISSION), kinds.MEDIATION, kinds.AWARD, kinds.MISSION, *range(kinds.ENVOYS_RECALLED, len(kinds.INSTRUMENTS)),
+    kinds.MATERIAL_AID, *kinds.TROOPS,
+)  # fmt: skip
+"""All measures, weakest first. Their own numbers would rank an official's mediation above troops."""
+STRENGTH = tuple(BY_STRENGTH.index(measure) for measure in range(len(kinds.INSTRUMENTS)))
+"""The position of each measure in `BY_STRENGTH`."""
 
 
 @rule
@@ -294,16 +302,17 @@ def conclude(world, crisis, granted):
     open, the answer is not final.
     """
     record = world.crises[crisis]
-    granted = max(STANDS_FOR[granted], record.granted_so_far)
+    measure = granted if STRENGTH[granted] >= STRENGTH[record.granted_so_far] else record.granted_so_far
+    granted = STANDS_FOR[measure]
     note_answer(world, crisis, granted)
     if measures_requested(world, crisis) != 0:
-        record.granted_so_far = granted
+        record.granted_so_far = measure
         return
     record.granted_so_far = kinds.NO_INSTRUMENT
     if granted <= kinds.STATEMENT:
         record.unheard = unrequested_measures(world, record.organisation, crisis)
     if record.appeal == kinds.APPEAL_ASKED or granted >= kinds.MISSION:
-        count_answer(world, record.organisation, granted)
+        count_answer(world, record.organisation, measure)
     if record.appeal == kinds.APPEAL_ASKED:
         record.appeal = kinds.APPEAL_ANSWERED
         target, organisation, sought = record.target, record.organisation, float(record.sought)
@@ -314,7 +323,7 @@ def conclude(world, crisis, granted):
             whom=record.aggressor,
             organisation=organisation,
             subject=record.serial,
-            detail=granted,
+            detail=measure,
             value=sought,
         )
         if granted >= kinds.MISSION:

@@ -12,7 +12,7 @@ ANSWERS = (
     ("granted_words", "words"),
     ("refused", "nothing"),
 )
-"""The statistics that partition a run's appeals by outcome, strongest first, with their labels."""
+"""The statistics that count a run's appeals by outcome, strongest first, with their labels. The rest ended in sanctions."""
 
 
 def sentences(summary: dict[str, Any]) -> list[str]:
@@ -20,7 +20,8 @@ def sentences(summary: dict[str, Any]) -> list[str]:
     found = {entry["name"]: entry["value"] for entry in summary["statistics"]}
     if found["crises"] is None:
         return ["No run completed."]
-    answered = sum(found[name] for name, _ in ANSWERS)
+    answered, outcomes = found["appeals"], [(found[name], words) for name, words in ANSWERS]
+    outcomes.insert(2, (round(answered - sum(count for count, _ in outcomes), 4), "sanctions"))
     told = [
         (
             f"In an average run, members face a crisis {_times(found['crises'])} and the council answers an appeal "
@@ -28,7 +29,7 @@ def sentences(summary: dict[str, Any]) -> list[str]:
         )
     ]
     if answered > 0:
-        parts = [f"{percent(found[name] / answered)} result in {words}" for name, words in ANSWERS if found[name] > 0]
+        parts = [f"{percent(count / answered)} result in {words}" for count, words in outcomes if count > 0]
         told.append(
             f"Of these appeals, {', '.join(parts[:-1])} and {parts[-1]}." if len(parts) > 1 else f"Of these appeals, {parts[0]}."
         )

@@ -28,21 +28,23 @@ def count_crisis(world, target):
 
 @rule
 def count_answer(world, organisation, granted):
-    """Count an answered appeal by the rung granted (`kinds.INSTRUMENTS`).
+    """Count an answered appeal by the measure granted (`kinds.INSTRUMENTS`).
 
-    A consultation is only a procedure, so it counts as a refusal.
+    A consultation is only a procedure, so it counts as a refusal. Sanctions are neither help nor a refusal, and have no counter.
     """
     if organisation != world.now[0].focus:
         return
     row = world.years[this_year(world)]
     row.appeals += 1
-    if granted >= kinds.PEACEKEEPERS:
+    if granted >= kinds.ENVOYS_RECALLED:
+        return
+    if kinds.PEACEKEEPERS <= granted <= kinds.COLLECTIVE_DEFENCE:
         row.granted_force += 1
     elif granted == kinds.MATERIAL_AID:
         row.granted_aid += 1
     elif granted == kinds.MISSION:
         row.granted_mission += 1
-    elif granted == kinds.STATEMENT:
+    elif granted in (kinds.STATEMENT, kinds.MEDIATION, kinds.AWARD):
         row.granted_words += 1
     else:
         row.refused += 1

@@ -9,10 +9,10 @@ import polars as pl
 import pytest
 from batch_world import SIX, perform, start_of, table
 
-from sim.batch.council.crisis_answers import BY_STRENGTH
 from sim.batch.render import CLASSES, blocks, headline
 from sim.batch.summary import STATISTICS
 from sim.batch.tables import YEARLY
+from sim.charter.appeals import BY_STRENGTH
 from sim.charter.charter_20_suspension import TOLD_AS
 from sim.engine.run import Run
 from sim.presentation.tables import as_markdown
@@ -154,7 +154,7 @@ ANEW = {
     "exits": lambda t: len(set().union(*map(t.members, t.series)) - t.members(t.series[-1])),
     "crises": lambda t: t.told()[0],
     "appeals": lambda t: t.answers(),
-    "granted_words": lambda t: t.answers("statement"),
+    "granted_words": lambda t: t.answers("statement", "mediation", "award"),
     "granted_mission": lambda t: t.answers("mission"),
     "granted_aid": lambda t: t.answers("material_aid"),
     "granted_force": lambda t: t.answers(*FORCE),

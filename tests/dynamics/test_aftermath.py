@@ -152,7 +152,8 @@ def test_an_ended_crisis_waits_for_its_answer_and_is_freed_after_it():
 @pytest.mark.parametrize(
     ("granted", "column"),
     [(0, "refused"), (1, "refused"), (2, "granted_words"), (3, "granted_mission"), (4, "granted_aid"),
-     (5, "granted_force"), (6, "granted_force"), (7, "granted_force")],
+     (5, "granted_force"), (6, "granted_force"), (7, "granted_force"), (kinds.MEDIATION, "granted_words"),
+     (kinds.AWARD, "granted_words"), (kinds.BAN_ON_TRADE, None)],
 )  # fmt: skip
 def test_answers_are_counted(granted, column):
     small = small_world()
@@ -161,7 +162,7 @@ def test_answers_are_counted(granted, column):
     row = small.world.years[0]
     columns = ("refused", "granted_words", "granted_mission", "granted_aid", "granted_force")
     assert row.appeals == 1
-    assert {name: int(row[name]) for name in columns if row[name]} == {column: 1}
+    assert {name: int(row[name]) for name in columns if row[name]} == ({column: 1} if column else {})
 
 
 @pytest.mark.parametrize("granted", range(8))

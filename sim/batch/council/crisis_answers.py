@@ -5,13 +5,9 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.batch.worker import RunResults
+from sim.charter.appeals import BY_STRENGTH
 from sim.vocab import kinds, law
 
-BY_STRENGTH = (
-    *range(kinds.MISSION), kinds.MEDIATION, kinds.AWARD, kinds.MISSION, *range(kinds.ENVOYS_RECALLED, len(kinds.INSTRUMENTS)),
-    kinds.MATERIAL_AID, *kinds.TROOPS,
-)  # fmt: skip
-"""All measures, weakest first. Their own numbers would rank an official's mediation above troops."""
 STRENGTH = np.argsort(BY_STRENGTH)
 """The position of each measure in `BY_STRENGTH`."""
 SERIALS = 2**32

@@ -29,7 +29,8 @@ SEAT_CHANGES = {
     kinds.E_SUSPENDED: "is suspended from", kinds.E_FROZE: "freezes its participation in",
 }  # fmt: skip
 GRANTS = {
-    kinds.MISSION: "a mission", kinds.MATERIAL_AID: "material aid",
+    kinds.MISSION: "a mission", kinds.MATERIAL_AID: "material aid", kinds.MEDIATION: "mediation",
+    kinds.AWARD: "an award", **dict.fromkeys(range(kinds.ENVOYS_RECALLED, len(kinds.INSTRUMENTS)), "sanctions"),
     **dict.fromkeys(range(kinds.PEACEKEEPERS, kinds.COLLECTIVE_DEFENCE + 1), "troops"),
 }  # fmt: skip
 PERIOD = 5
@@ -189,7 +190,8 @@ class MilestoneReader:
     def _result(self, row: Row, crisis: Milestone) -> Iterator[Milestone]:
         if row.kind == kinds.E_ANSWERED and row.detail in GRANTS:
             council, granted = self.names.called(row.organisation, row.day), GRANTS[row.detail]
-            text = sentence_case(f"{council} approves {granted} for {self._state(row.who)}: {crisis.title}")
+            whom = f" for {self._state(row.who)}" if row.detail < kinds.ENVOYS_RECALLED else ""
+            text = sentence_case(f"{council} approves {granted}{whom}: {crisis.title}")
             key = (HELP, self.names.organisations[row.organisation], granted, *crisis.key)
             yield Milestone(key, row.day, HELP, text, text, row=row)
         elif row.kind == kinds.E_OUTCOME and row.detail == TERRITORY_LOST:

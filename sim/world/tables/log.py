@@ -12,7 +12,7 @@ YEARS = Table(
         integer("year", "0..", "the year"),
         integer("crises", "0..", "crises that hit members", "count"),
         integer("appeals", "0..", "crises put before the council that received a response", "count"),
-        integer("granted_words", "0..", "appeals answered by a statement", "count"),
+        integer("granted_words", "0..", "appeals answered by a statement, mediation or award", "count"),
         integer("granted_mission", "0..", "appeals answered by a mission", "count"),
         integer("granted_aid", "0..", "appeals answered by material aid", "count"),
         integer("granted_force", "0..", "appeals answered by troops", "count"),
