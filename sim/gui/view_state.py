@@ -106,6 +106,13 @@ class View(NotificationState):
         """Close the panel, and come back to the one before."""
         self.panel, self.shown = self.back.pop() if self.back else ("", None)
 
+    def dismiss(self) -> None:
+        """Close all panels at the player's request, and return to the calendar if they were opened from it."""
+        is_over_calendar = self.panel != CALENDAR and (CALENDAR, None) in self.back and self.seen.calendar.stage == "open"
+        self.leave()
+        if is_over_calendar:
+            self.open(CALENDAR)
+
     def leave(self) -> None:
         """Close all panels."""
         self.panel, self.shown, self.asked_for = "", None, None

@@ -191,3 +191,12 @@ def test_the_last_night_gives_two_calls_without_letting_time_pass(begin):
     stage.key("return")
     stage.step(count=3)
     assert says(stage, "You have one call left") and (view.game.day, view.running) == (day, False)
+
+
+def test_a_panel_that_was_opened_from_the_calendar_closes_to_it(begin):
+    stage = begin(reduced_motion=True)
+    view = stage.app.top.view
+    view.open("ledger")
+    stage.step(count=2)
+    stage.key("escape")
+    assert view.panel == CALENDAR

@@ -294,7 +294,7 @@ class GameScreen:
         pinned = any(tip.pinned for tip in tips_of(ui).stack)
         if not pinned and ui.action("menu"):
             if self.view.panel:
-                self.view.leave()
+                self.view.dismiss()
             elif self.game.is_over and self.game.is_calendar_over and graded_seat(self.game):
                 self.app.push(ending_of(self.app, self.game))
             else:
@@ -320,7 +320,7 @@ class GameScreen:
             pending = sight = view.motions()
             about = view.shown if view.panel == panel and view.shown in pending else pending[0] if pending else None
         if (view.panel, view.shown) == (panel, about) and view.asked_for == (panel, sight):
-            view.leave()
+            view.dismiss()
         else:
             view.open(panel, about)
             view.asked_for = (panel, sight)
