@@ -56,10 +56,11 @@ def shares(differences: pl.DataFrame) -> dict[str, tuple[float, float]]:
 
 
 def test_a_sweep_finds_the_parameter_behind_an_ending(world, tmp_path):
-    swept = lab.sweep(world, ["exit_rate", "vote_habit"], points=16, runs=20, jobs=1, out=tmp_path / "out")
+    """Sud is so aggrieved that it freezes its membership at once."""
+    swept = lab.sweep(world, ["frozen_exit_rate", "vote_habit"], points=16, runs=20, jobs=1, out=tmp_path / "out")
     assert swept.runs["ending_alone"].equals(swept.runs["ending"] == "alone")
     assert {"ending_alone", "ending_east", "ending_west"} < {outcome for _, outcome in swept.influences}
-    assert swept.findings.filter(outcome="ending_alone", clear=True)["parameter"].to_list() == ["exit_rate"]
+    assert swept.findings.filter(outcome="ending_alone", clear=True)["parameter"].to_list() == ["frozen_exit_rate"]
     assert main(["report", str(tmp_path / "out")]) == 0
     assert "Ending: Alone" in (tmp_path / "out" / "report.html").read_text(encoding="utf-8")
 

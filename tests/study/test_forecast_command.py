@@ -100,7 +100,7 @@ def test_the_command_prints_tables_the_caveat_and_a_command_that_works(capsys):
     text = capsys.readouterr().out
     assert "Who leaves" in text and "by 2027-06-30" in text and "not been validated" in " ".join(text.split())
     assert main(shlex.split(text.splitlines()[-1].removeprefix("To read one run: article4"))) == 0
-    assert capsys.readouterr().out.startswith("2026-")
+    assert "\n2026-" in capsys.readouterr().out  # after the recorded course
 
 
 def test_json_has_parameter_ranges_and_does_not_depend_on_threads(capsys):
