@@ -92,7 +92,7 @@ class CardWatch:
         if card.follows is not None:
             return f"the answer to {card.follows.card} that it follows never came about", "check that this answer can be given"
         if card.after is not None:
-            return f"the event {card.after} never happened in time", "`article4 why-not` shows what the event waits for"
+            return f"the event {card.after} never happened in time", "`article4 explain` shows what the event waits for"
         if card.on is not None:
             return f"the hook {card.on.what} never matched{period}", "review its filters"
         if card.hazard is not None:

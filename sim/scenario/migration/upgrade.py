@@ -12,11 +12,12 @@ from sim.scenario.errors import ScenarioError
 from sim.scenario.migration.old_paths import rename_draft_key
 from sim.scenario.migration.rewrite_keys import rewrite_keys
 from sim.scenario.migration.rewriting import Edit, Files, with_edits
-from sim.scenario.migration.upgrade_keys import look_up_in
+from sim.scenario.migration.upgrade_keys import Inherited, look_up_in
 from sim.scenario.migration.upgrade_law import check_charters, law_by_cases, old_law
 from sim.scenario.migration.upgrade_paths import overrides, paths_by_cases
 from sim.scenario.reader.document import Document, FileDocument
 from sim.scenario.reader.formats import FORMAT, FORMATS_WITH_OLD_KEYS
+from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.renamed_keys import ROOT
 from sim.scenario.reader.strict_yaml import read_text, with_whole_letters
 from sim.utils.text_layout import with_unix_line_ends
@@ -123,9 +124,29 @@ def _one_word_for_each_thing(files: Files) -> Iterable[tuple[Path, Edit]]:
     yield from _say_format(files, FORMAT)
     main = files.documents[files.main].data
     inherited = look_up_in(files.parents, main.get("replace"))
+    if main["format"] < FORMAT and _would_be_measured(files, inherited):
+        place = files.documents[files.main].key_place(("format",))
+        is_flow = files.texts[files.main].lstrip().startswith("{")
+        separator = ", " if is_flow else "  # history runs free; remove this line to make the events its record\n"
+        yield (
+            files.main,
+            files.edit(files.main, place, "", f"reference: none{separator}{' ' * (place.column - 1) * (not is_flow)}"),
+        )
     for file, document in files.documents.items():
         for edit in rewrite_keys(files.texts[file], document.data, ROOT, main["format"] < FORMAT, inherited):
             yield file, edit
+
+
+def _would_be_measured(files: Files, inherited: Inherited) -> bool:
+    """Return whether a scenario's history ran free for lack of a usable reference, which format 4 would measure unasked."""
+    own = MergedSource(
+        {key: value for one in files.documents.values() if isinstance(one.data, dict) for key, value in one.data.items()}
+    )
+    if "reference" in own.data or "reference" in (own.value(("remove",)) or ()):
+        return False
+    if inherited(("history",)) != "living":
+        return own.value(("history",)) == "living" and inherited(("reference",)) is None
+    return own.value(("history",)) != "scripted" and own.value(("span", "from")) not in (None, inherited(("span", "from")))
 
 
 def _say_format(files: Files, number: int) -> Iterable[tuple[Path, Edit]]:

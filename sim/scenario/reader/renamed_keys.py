@@ -55,10 +55,9 @@ KINDS: dict[str, Kind] = {
     "EndingEntry": Kind(_GUARD),
     "MeasureEntry": Kind({"when": "at", "given": "if"}),
     "ExpectEntry": Kind({"given": "if"}),
-    "CalendarEntry": Kind({}, {"asks": "*AskEntry", "allies": "*AllyEntry", "crisis": "AnnouncedCrisis"}),
-    "AllyEntry": Kind({"scene": "picture"}),
+    "CalendarEntry": Kind({}, {"asks": "*AskEntry", "crisis": "AnnouncedCrisis"}),
     "AnnouncedCrisis": Kind(rung="measure"),
-    "AskEntry": Kind(_GUARD | {"calls": "occasions"}, _EFFECTS | {"occasions": "*CallEntry"}),
+    "AskEntry": Kind(_GUARD, _EFFECTS | {"occasions": "*CallEntry"}),
     "CallEntry": Kind(_GUARD),
     "BookmarkEntry": Kind({
         "line": "summary", "story": "briefing", "scene": "picture", "heat": "difficulty", "more": "generic_cards",

@@ -9,6 +9,7 @@ import yaml
 from sim.authoring.field_descriptions import models
 from sim.authoring.upgrade import upgraded, write_all
 from sim.cli import main
+from sim.scenario.build import build
 from sim.scenario.load import examine, load
 from sim.scenario.models.introspection import fields_of
 from sim.scenario.reader.renamed_keys import KINDS
@@ -156,3 +157,11 @@ def test_wrapping_keeps_data_anchors_and_comments():
     wrapped = wrap_yaml(text)
     assert yaml.safe_load(wrapped) == yaml.safe_load(text) and "# why" in wrapped
     assert max(map(len, wrapped.splitlines())) <= WIDTH
+
+
+@pytest.mark.parametrize("text", ["extends: old.yaml\nhistory: living", "extends: ecowas\nspan: {from: 1989-01-01}"])
+def test_upgrade_leaves_a_free_history_free(old, text):
+    (path := old.with_name("free.yaml")).write_text(f"format: 3\nid: free\ntitle: F\n{text}\n", encoding="utf-8")
+    before = build(load(path)).digest
+    write_all(upgraded(str(path)))
+    assert build(load(path)).digest == before
