@@ -153,7 +153,7 @@ def _tell_events(view: LintContext, sample: Sample, trial: DynamicCheckOptions) 
             message = f"happened in none of {trial.runs} runs{_at_most(trial.runs)}"
             if key == "never-decided":
                 message += f"; {event.decider} decides on it"
-            hint = f"{view.command('why-not', name, trial.seed)} shows why"
+            hint = f"{view.command('explain', name, trial.seed)} shows why"
             because = ("events", event.after) if event.after in never else path
             view.tell(key, path, message, hint, confidence=confidence, about=path, because=because, at_key=True)
         elif count == trial.runs and need_not_happen(event) and not is_nearly_sure(event, view):

@@ -159,9 +159,8 @@ def test_wrapping_keeps_data_anchors_and_comments():
     assert max(map(len, wrapped.splitlines())) <= WIDTH
 
 
-@pytest.mark.parametrize("text", ["extends: old.yaml\nhistory: living", "extends: ecowas\nspan: {from: 1989-01-01}"])
-def test_upgrade_leaves_a_free_history_free(old, text):
-    (path := old.with_name("free.yaml")).write_text(f"format: 3\nid: free\ntitle: F\n{text}\n", encoding="utf-8")
+def test_upgrade_leaves_a_free_history_free(old):
+    path = mod(old, "history: living", 3)
     before = build(load(path)).digest
     write_all(upgraded(str(path)))
     assert build(load(path)).digest == before

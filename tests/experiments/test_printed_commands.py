@@ -150,7 +150,7 @@ def test_the_hints_in_the_terminal_run(capsys):
 def test_the_hint_of_a_check_examines_the_same_run(capsys):
     override = "--set 'events.riots.if=stability(BET) > 0.99'"
     run(f"check 'my world.yaml' --runs 2 {override} --json")
-    hints = re.findall(r"(article4 why-not [^\"]*) shows why", capsys.readouterr().out)
-    assert f"article4 why-not 'my world.yaml' riots --seed 1 {override}" in hints
+    hints = re.findall(r"(article4 explain [^\"]*) shows why", capsys.readouterr().out)
+    assert f"article4 explain 'my world.yaml' riots --seed 1 {override}" in hints
     for hint in hints:
         run(hint)

@@ -17,7 +17,6 @@ from sim.scenario.migration.upgrade_law import check_charters, law_by_cases, old
 from sim.scenario.migration.upgrade_paths import overrides, paths_by_cases
 from sim.scenario.reader.document import Document, FileDocument
 from sim.scenario.reader.formats import FORMAT, FORMATS_WITH_OLD_KEYS
-from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.renamed_keys import ROOT
 from sim.scenario.reader.strict_yaml import read_text, with_whole_letters
 from sim.utils.text_layout import with_unix_line_ends
@@ -138,15 +137,10 @@ def _one_word_for_each_thing(files: Files) -> Iterable[tuple[Path, Edit]]:
 
 
 def _would_be_measured(files: Files, inherited: Inherited) -> bool:
-    """Return whether a scenario's history ran free for lack of a usable reference, which format 4 would measure unasked."""
-    own = MergedSource(
-        {key: value for one in files.documents.values() if isinstance(one.data, dict) for key, value in one.data.items()}
-    )
-    if "reference" in own.data or "reference" in (own.value(("remove",)) or ()):
-        return False
-    if inherited(("history",)) != "living":
-        return own.value(("history",)) == "living" and inherited(("reference",)) is None
-    return own.value(("history",)) != "scripted" and own.value(("span", "from")) not in (None, inherited(("span", "from")))
+    """Return whether a scenario's history runs free for lack of a reference, which format 4 would measure unasked."""
+    own = {key: value for one in files.documents.values() if isinstance(one.data, dict) for key, value in one.data.items()}
+    is_settled = "reference" in own or inherited(("reference",)) is not None or inherited(("history",)) == "living"
+    return own.get("history") == "living" and not is_settled
 
 
 def _say_format(files: Files, number: int) -> Iterable[tuple[Path, Edit]]:
