@@ -92,7 +92,7 @@ def _states(small: Small) -> None:
     states, traits = small.world.states, small.setting.traits
     for place, name in enumerate(small.states):
         states["number"][place] = traits["number"][place] = hash_id(name)
-        traits["great_power"][place] = int(name in GREAT_POWERS)
+        states["great_power"][place] = int(name in GREAT_POWERS)
     states["present"] = 1
     states["population"] = 10e6
     states["gdp"] = 50e9

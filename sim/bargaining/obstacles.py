@@ -51,7 +51,7 @@ def request_obstacle(
         force = deployment_slot(world, subject)
         is_asked = subject == 0 or (force >= 0 and world.contingents[force, seller].asked > 0.0)
         has_answered = force >= 0 and world.contingents[force, seller].answer != 0
-        can_send = is_member(world, organisation, seller) and not keeps_troops_home(world, setting, seller)
+        can_send = is_member(world, organisation, seller) and not keeps_troops_home(world, seller)
         return deals.NO_OBSTACLE if can_send and is_asked and not has_answered else deals.NO_TROOPS
     if term == deals.SUPPORT:
         return deals.NO_OBSTACLE if is_member(world, organisation, seller) else deals.NO_VOTE
@@ -75,7 +75,7 @@ def seat_obstacle(world: WorldRows, setting: SettingRows, organisation: int, sel
     """Return why a state cannot be paid to stay, join or leave. A leading power and a neutral state are not for sale."""
     move = kinds.APPLY if term == deals.JOIN else kinds.GIVE_NOTICE if term == deals.LEAVE else kinds.UNFREEZE
     reason, _ = move_refusal(world, setting, organisation, seller, move)
-    is_neutral = term == deals.JOIN and (setting.traits[seller].neutral == 1 or setting.traits[seller].great_power == 1)
+    is_neutral = term == deals.JOIN and (world.states[seller].neutral == 1 or world.states[seller].great_power == 1)
     is_pending = world.seats[organisation, seller].status == kinds.APPLICANT
     for question in range(world.now[0].decisions_used):
         decision = world.decisions[question]
@@ -164,9 +164,7 @@ def payment_obstacle(
     elif term == deals.SHORTER_MANDATE:
         can_deliver = motion >= 0 and world.proposals[motion].proposer == buyer
     elif deals.SUPPORT <= term <= deals.TROOPS:
-        can_deliver = is_member(world, organisation, buyer) and not (
-            term == deals.TROOPS and keeps_troops_home(world, setting, buyer)
-        )
+        can_deliver = is_member(world, organisation, buyer) and not (term == deals.TROOPS and keeps_troops_home(world, buyer))
     if not can_deliver:
         return deals.CANNOT_DELIVER
     if owes(world, buyer, seller, term):

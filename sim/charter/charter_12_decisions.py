@@ -45,6 +45,8 @@ def vote_bar(world, motion, state):
         return kinds.PARTICIPATION_FROZEN, law.EXIT
     if world.seats[proposal.organisation, state].vote_lost == 1:
         return kinds.VOTE_LOST_BY_ARREARS, law.ARREARS
+    if world.states[state].occupied == 1:
+        return kinds.UNDER_OCCUPATION, law.VOTES
     if is_own_case(world, motion, state):
         return kinds.OWN_CASE, law.SUSPENSION
     procedure = world.procedures[proposal.organisation, proposal.matter]
@@ -133,7 +135,7 @@ def is_vetoed(world, setting, motion):
     for state in range(world.states.shape[0]):
         if world.votes[motion, state].choice == kinds.NO:
             named = (world.seats[proposal.organisation, state].vetoes >> proposal.matter) & 1 == 1
-            if state == procedure.veto or named or (great and setting.traits[state].great_power == 1):
+            if state == procedure.veto or named or (great and world.states[state].great_power == 1):
                 return True
     return False
 

@@ -137,7 +137,7 @@ def is_asked_for_troops(world, setting, motion, state):
     A state that has no army, or whose own law forbids deployment abroad, is not asked. Nor is the host's rival.
     """
     proposal = world.proposals[motion]
-    if keeps_troops_home(world, setting, state):
+    if keeps_troops_home(world, state):
         return False
     if state == proposal.target or not contributes(world, proposal.organisation, state, proposal.instrument):
         return False
@@ -148,7 +148,7 @@ def is_asked_for_troops(world, setting, motion, state):
 def abstains_from(world, setting, motion, state):
     """Return True for a member that could send troops but is not bound to, because it did not vote for the motion."""
     proposal = world.proposals[motion]
-    could = contributes(world, proposal.organisation, state, proposal.instrument) and not keeps_troops_home(world, setting, state)
+    could = contributes(world, proposal.organisation, state, proposal.instrument) and not keeps_troops_home(world, state)
     return could and not is_bound(world, motion, state, proposal.verdict)
 
 

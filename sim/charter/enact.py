@@ -199,7 +199,7 @@ def update_offices(world, setting):
     """Process treaty terms and, for councils, the chair, secretary general and sessions. Clauses 11.1, 13.2, 13.3, 17.1."""
     for organisation in range(world.organisations.shape[0]):
         process_renewal(world, organisation)
-        rotate_organs(world, setting, organisation)
+        rotate_organs(world, organisation)
         if keeps_council(world, organisation):
             update_chair(world, organisation)
             update_secretary(world, organisation)

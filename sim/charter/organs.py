@@ -13,23 +13,23 @@ THE_CHAIR, GREAT_POWERS = 1, 2
 
 
 @rule
-def always_sits(world, setting, organisation, organ, state):
+def always_sits(world, organisation, organ, state):
     """Return True if a member has a permanent seat in an organ."""
     always = world.organs[organisation, organ].always
     if always == THE_CHAIR:
         return world.organisations[organisation].chair == state
-    return always == GREAT_POWERS and setting.traits[state].great_power == 1
+    return always == GREAT_POWERS and world.states[state].great_power == 1
 
 
 @rule
-def pass_seats(world, setting, organisation, organ):
+def pass_seats(world, organisation, organ):
     """Assign an organ's seats to its permanent members and to the next members in rotation."""
     body, count = world.organs[organisation, organ], world.states.shape[0]
     left, last = body.seats, body.turn
     for state in range(count):
         seat = world.seats[organisation, state]
         seat.sits_in &= ~(1 << organ)
-        if left > 0 and seat.status == kinds.MEMBER and always_sits(world, setting, organisation, organ, state):
+        if left > 0 and seat.status == kinds.MEMBER and always_sits(world, organisation, organ, state):
             seat.sits_in |= 1 << organ
             left -= 1
     for step in range(1, count + 1):
@@ -43,7 +43,7 @@ def pass_seats(world, setting, organisation, organ):
 
 
 @rule
-def rotate_organs(world, setting, organisation):
+def rotate_organs(world, organisation):
     """Rotate the seats of every organ whose term has ended."""
     today = world.now[0].day
     for organ in range(world.organs.shape[1]):
@@ -51,7 +51,7 @@ def rotate_organs(world, setting, organisation):
         if body.until == 0:  # used rows precede unused ones
             return
         if body.seats > 0 and body.until <= today:
-            pass_seats(world, setting, organisation, organ)
+            pass_seats(world, organisation, organ)
             body.until = add_months(today, max(1, int(body.months)))
 
 

@@ -6,7 +6,7 @@ from sim.vocab import history, kinds
 from sim.vocab.arithmetic import log, logistic, share
 from sim.vocab.calendar import NEVER, week_of
 from sim.world.pools import open_crisis
-from sim.world.queries import appeal_organisation, can_attack, has_ended, is_member, rebels_govern, strength
+from sim.world.queries import appeal_organisation, can_attack, governs_no_land, has_ended, is_member, rebels_govern, strength
 from sim.world.rng import L_DISPUTE, L_HAZARD, derive_key, partial_key, random_uniform, uniform_for_key
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -66,7 +66,7 @@ def clash(world: WorldRows, setting: SettingRows, dispute: int, hazard: int, rat
         return
     clarity = p.drawn_clarity if record.delimited == 1 else p.disputed_clarity
     intensity = drawn_intensity(world, setting, hazard, occasion, record.number)
-    if not can_attack(world, setting, aggressor, row.kind, intensity):
+    if not can_attack(world, setting, aggressor, row.kind, intensity) or world.states[target].occupied == 1:
         return
     decay = decay_of(setting, row.kind)
     record.last_clash = world.now[0].day
@@ -121,7 +121,7 @@ def maybe_open_crisis(world: WorldRows, setting: SettingRows, hazard: int, state
         return
     occasion = derive_key(number, week_of(world.now[0].day), row.number)
     intensity = drawn_intensity(world, setting, hazard, occasion, number)
-    if has_ended(world, row.aggressor) or setting.traits[state].is_landless == 1:
+    if has_ended(world, row.aggressor) or governs_no_land(world, setting, state):
         return
     if not can_attack(world, setting, row.aggressor, row.kind, intensity) or rebels_govern(world, state, row.aggressor, row.kind):
         return

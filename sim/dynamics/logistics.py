@@ -10,9 +10,10 @@ from sim.dynamics.memory import remember_senders
 from sim.dynamics.voyages import embark, has_waiting, is_waiting
 from sim.vocab import contingents, kinds
 from sim.vocab.calendar import NEVER, WEEK
-from sim.vocab.theatre import GOVERNMENT_FALLEN
-from sim.world.chronicle import log_event, schedule_wakeup
-from sim.world.forces import order_home, release_force
+from sim.vocab.theatre import GOVERNMENT_FALLEN, HOLDER
+from sim.world.chronicle import schedule_wakeup
+from sim.world.crises.expeditions import join_earlier_expedition
+from sim.world.forces import leader_of, log_contingent, log_return, order_home, release_force
 from sim.world.journeys import days_to_first_echelon, journey, origin_of
 from sim.world.lift import days_by_route
 from sim.world.pools import crisis_slot
@@ -47,6 +48,7 @@ def dispatch_waiting(world: WorldRows, setting: SettingRows, force: int) -> None
     deployment = world.deployments[force]
     crisis = crisis_slot(world, deployment.crisis)
     is_needed = crisis >= 0 and world.crises[crisis].stage == kinds.CRISIS_OPEN
+    is_needed = is_needed or (deployment.organisation < 0 and deployment.crisis == 0)
     is_needed = is_needed and (deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE)
     for state in range(world.states.shape[0]):
         if is_waiting(world, setting, force, state):
@@ -60,10 +62,7 @@ def dispatch_waiting(world: WorldRows, setting: SettingRows, force: int) -> None
     deployment.peak = max(deployment.peak, deployment.troops)
     if not is_needed and deployment.arrives == NEVER:
         deployment.stage = kinds.GONE
-        serial, instrument = deployment.serial, deployment.instrument
-        log_event(
-            world, kinds.E_GONE, who=deployment.host, organisation=deployment.organisation, subject=serial, detail=instrument
-        )
+        log_return(world, force, 0.0)
 
 
 @rule
@@ -102,17 +101,7 @@ def receive(world: WorldRows, setting: SettingRows, force: int) -> None:
     for state in range(world.states.shape[0]):
         troops = troops_arriving(world, setting, force, state) if world.contingents[force, state].answer == 1 else 0.0
         if troops > 0.0:
-            organisation, serial, instrument = deployment.organisation, deployment.serial, deployment.instrument
-            log_event(
-                world,
-                kinds.E_ARRIVED,
-                who=state,
-                whom=deployment.host,
-                organisation=organisation,
-                subject=serial,
-                detail=instrument,
-                value=troops,
-            )
+            log_contingent(world, force, state, kinds.E_ARRIVED, troops)
     if deployment.stage == kinds.MOVING and deployment.arrives <= today:
         deployment.stage = kinds.IN_PLACE
 
@@ -142,7 +131,7 @@ def begin_withdrawal(world, setting, force):
 def has_lost_invitation(world: WorldRows, force: int) -> bool:
     """Return True for a force that is still on its way when the government that it was to help is overthrown."""
     deployment = world.deployments[force]
-    crisis = crisis_slot(world, deployment.crisis) if deployment.stage == kinds.MOVING else -1
+    crisis = crisis_slot(world, deployment.crisis) if deployment.stage == kinds.MOVING and deployment.side == HOLDER else -1
     return crisis >= 0 and world.crises[crisis].outcome == GOVERNMENT_FALLEN and world.crises[crisis].against == 0
 
 
@@ -159,20 +148,14 @@ def move_force(world, setting, force):
         order_home(world, force)
     if deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE:
         receive(world, setting, force)
+        if deployment.organisation < 0:
+            join_earlier_expedition(world, force)
     if deployment.stage == kinds.IN_PLACE and deployment.leaves <= today:
         order_home(world, force)
     if deployment.stage == kinds.WITHDRAWING and deployment.gone == NEVER:
         begin_withdrawal(world, setting, force)
     elif deployment.stage == kinds.WITHDRAWING and deployment.gone <= today:
-        log_event(
-            world,
-            kinds.E_GONE,
-            who=deployment.host,
-            organisation=deployment.organisation,
-            subject=deployment.serial,
-            detail=deployment.instrument,
-            value=deployment.peak,
-        )
+        log_return(world, force, deployment.peak)
         statistics.note_troops(world)
         release_force(world, force)
     elif deployment.stage == kinds.GONE:
@@ -191,7 +174,7 @@ def move(world, setting):
 def charge_upkeep(world, setting, force):
     """Charge a week's upkeep of the contingents in place. The leading power pays its charter share and senders the rest."""
     deployment = world.deployments[force]
-    leading = world.organisations[deployment.organisation].leading
+    leading = leader_of(world, force)
     for state in range(world.states.shape[0]):
         contingent = world.contingents[force, state]
         if contingent.answer == 1 and contingent.arrives <= world.now[0].day:

@@ -6,10 +6,11 @@ from sim.dynamics.stability import pay_for_intervention
 from sim.vocab import kinds
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import year_of
-from sim.vocab.theatre import FROZEN_LINE, SETTLED
+from sim.vocab.theatre import FROZEN_LINE, GOVERNMENT_FALLEN, SETTLED
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.pools import crisis_slot
 from sim.world.rng import L_SEIZURE, random_uniform
+from sim.world.row_types import CrisisRow, DeploymentRow
 from sim.world.yearly_counters import this_year
 
 
@@ -66,7 +67,15 @@ def attach_to_next_crisis(world, force):
     for crisis in range(world.now[0].crises_used):
         record = world.crises[crisis]
         if record.stage == kinds.CRISIS_OPEN and record.target == deployment.host and record.theatre >= 0 and record.against == 0:
-            deployment.crisis = record.serial
+            is_senders = record.aggressor >= 0 and world.contingents[force, record.aggressor].troops > 0.0
+            if deployment.organisation >= 0 or not is_senders:  # an expedition does not fight its own government
+                deployment.crisis = record.serial
+
+
+@rule
+def is_stationed(deployment: DeploymentRow, crisis: CrisisRow) -> bool:
+    """Return True for an expedition that was sent before this crisis, and so stays on while the host's government does."""
+    return deployment.organisation < 0 and deployment.serial < crisis.serial and crisis.outcome != GOVERNMENT_FALLEN
 
 
 @rule
@@ -81,12 +90,15 @@ def work(world, setting, force):
     deployment = world.deployments[force]
     charge_upkeep(world, setting, force)
     if deployment.crisis == 0:  # staying on at the host's request has a political cost
-        pay_for_intervention(world, setting, force)
+        if deployment.organisation >= 0:  # an expedition is stationed like the troops of a base
+            pay_for_intervention(world, setting, force)
         attach_to_next_crisis(world, force)
         return
     crisis = crisis_slot(world, deployment.crisis)
     if crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN:
-        if not keeps_line(world, deployment, crisis):
+        if crisis >= 0 and is_stationed(deployment, world.crises[crisis]) and world.states[deployment.host].occupied == 0:
+            deployment.crisis = 0
+        elif not keeps_line(world, deployment, crisis):
             wind_down(world, setting, force, days_of_watch(world, setting, deployment, crisis))
         return
     record = world.crises[crisis]

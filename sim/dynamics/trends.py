@@ -16,7 +16,7 @@ from sim.world.queries import is_member
 from sim.world.rng import L_CODING, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.tables import setting as layout_setting
-from sim.world.transfers import transferred
+from sim.world.transfers import set_army, transferred
 
 AFFINITY, DEPENDENCE = 0, 1
 """Indices of the two pair quantities in `setting.pair_courses`."""
@@ -128,8 +128,18 @@ def pair_push(world, first, second, which):
 
 @rule
 def size_today(world: WorldRows, setting: SettingRows, state: int, quantity: int) -> float:
-    """Return a state's population, GDP or forces: its series, which every state has, after this run's mergers and splits."""
+    """Return a state's population, GDP or forces: its series, which every state has, after this run's lasting changes."""
     return transferred(world, state, quantity, documented(world, setting, state, quantity, 0.0))
+
+
+@rule
+def reload_state(world: WorldRows, setting: SettingRows, state: int) -> None:
+    """Load a state's population, GDP, forces and democracy from their series."""
+    record = world.states[state]
+    record.population = size_today(world, setting, state, layout_setting.T_POPULATION)
+    record.gdp = size_today(world, setting, state, layout_setting.T_GDP)
+    set_army(world, state, size_today(world, setting, state, layout_setting.T_ACTIVE_MILITARY))
+    record.democracy = share(documented(world, setting, state, layout_setting.T_DEMOCRACY, record.democracy))
 
 
 @rule
@@ -138,12 +148,7 @@ def yearly(world, setting):
     read_dependence(world, setting)
     focus = world.now[0].focus
     for state in range(world.states.shape[0]):
-        record = world.states[state]
-        record.population = size_today(world, setting, state, layout_setting.T_POPULATION)
-        record.gdp = size_today(world, setting, state, layout_setting.T_GDP)
-        record.active_military = size_today(world, setting, state, layout_setting.T_ACTIVE_MILITARY)
-        record.active_military += world.resources[state].troops_commanded
-        record.democracy = share(documented(world, setting, state, layout_setting.T_DEMOCRACY, record.democracy))
+        reload_state(world, setting, state)
         if not is_member(world, focus, state):
             seat = world.seats[focus, state]
             seat.opinion = share(documented(world, setting, state, layout_setting.T_SUPPORT, seat.opinion))

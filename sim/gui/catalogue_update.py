@@ -26,7 +26,7 @@ from sim.utils.translation import NAME_CONTEXTS, read_catalogue, text_folders
 from sim.vocab import kinds, theatre
 from sim.world.parameters import PARAMETERS
 from sim.world.tables.polity import ORGANISATIONS, SEATS, STATES
-from sim.world.tables.quantities import REGISTER
+from sim.world.tables.quantities import FROM_DATES, REGISTER
 
 Entry = tuple[str, str | tuple[str, str]]
 """A context with a message id, or with the singular and plural ids."""
@@ -126,7 +126,7 @@ def extract_sources(package: Path) -> Iterator[Entry]:
 def extract_data() -> Iterator[str]:
     """Yield the messages that are not marked in the source: terms, descriptions of effects and the parameter list."""
     yield from (display_name(term) for terms in VOCABULARIES for term in terms if term != "none")
-    yield from (text for quantity in REGISTER for text in quantity.told if text != "{}")
+    yield from (text for quantity in (*REGISTER, *FROM_DATES) for text in quantity.told if text != "{}")
     tables = (organisations.OFFICES, world.UNITS, *diplomacy.PRESSURES.values(), deals.GIVEN.values())
     yield from (text for table in tables for text in table)
     yield "your country"  # the argument of `Reader.state`

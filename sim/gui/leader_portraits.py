@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from sim.game.session import Game
 from sim.gui.kit.portrait_drawing import USUAL_AGE, portrait_asset
 from sim.report.invented_names import Name
+from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.diplomacy import Leader
 from sim.scenario.models.portraits import PortraitEntry
 from sim.scenario.models.schema import Scenario
@@ -30,7 +31,7 @@ def scripted_incumbent(scenario: Scenario, state: str, day: date) -> Incumbent:
     name, born, regime, since = first.leader, first.born, first.regime, scenario.span.first
     dated = [(event.at, event) for event in scenario.events.values() if event.at is not None and event.at <= day]
     for at, event in sorted(dated, key=lambda pair: pair[0]):
-        for body in (effect.body() for effect in event.do):
+        for body in (effect.body() for effect in unconditional(event.do)):
             if isinstance(body, Leader) and body.state == state:
                 name, born, regime, since = body.name, body.born, body.regime or regime, at
     age = day.year - (born or since.year - USUAL_AGE)

@@ -18,14 +18,16 @@ class Group(NamedTuple):
 
 
 AFTER_APPEAL = ("standoff", "attacker withdrew", "attacker held")
+OF_EXPEDITIONS = ("troops sent", "fight joined", "troops arrived", "troops returned")
+OF_OCCUPATIONS = ("state occupied", "state liberated")
 GROUPS: tuple[Group, ...] = (
     Group("message", "pause", ("message",)),
     Group("story", "note", ("event happened", "option chosen", "route closed", "route opened", "lift added", "lift withdrawn")),
     Group("crisis", "pause", ("crisis opened",)),
-    Group("escalation", "note", ("clash escalated", "ceasefire", "crisis ended", *AFTER_APPEAL)),
+    Group("escalation", "note", ("clash escalated", "ceasefire", "crisis ended", *OF_OCCUPATIONS, *AFTER_APPEAL)),
     Group("vote", "pause", ("proposal opened",)),
     Group("ruling", "note", (*COUNTED, "appeal inadmissible", "mandate granted", "mandate refused")),
-    Group("force", "note", ("force mobilised", "force arrived", "force gone", "contribution refused")),
+    Group("force", "note", ("force mobilised", "force arrived", "force gone", "contribution refused", *OF_EXPEDITIONS)),
     Group(
         "membership", "note",
         ("signed", "did not sign", "invitation declined", "treaty in force",

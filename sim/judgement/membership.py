@@ -142,9 +142,9 @@ def may_apply(world, setting, organisation, state):
     A great power never applies to an alliance led by another.
     """
     leading = world.organisations[organisation].leading
-    if leading < 0 or setting.traits[state].neutral == 1 or world.charters[organisation].open_to_others == 0:
+    if leading < 0 or world.states[state].neutral == 1 or world.charters[organisation].open_to_others == 0:
         return False
-    if setting.traits[state].great_power == 1 and world.organisations[organisation].kind == kinds.ALLIANCE:
+    if world.states[state].great_power == 1 and world.organisations[organisation].kind == kinds.ALLIANCE:
         return False
     is_friendly = world.pairs[state, leading].affinity >= setting.parameters[0].applicant_affinity
     return is_friendly and is_open_for_signature(world, organisation)
@@ -362,7 +362,7 @@ def judge_invitation(world: World, setting: Setting, organisation: int, state: i
     Unstable states join more readily. `cause` keys the random number, and `legal` is a bit mask of the lawful moves.
     """
     p = setting.parameters[0]
-    if setting.traits[state].neutral == 1:
+    if world.states[state].neutral == 1:
         return kinds.STAY, 0.0
     need = noted(world, questions.NEED, p.invite_need * (1.0 - world.states[state].stability))
     probability = logistic(tie(world, setting, organisation, state) + need + noted(world, questions.HABIT, -p.invite_threshold))

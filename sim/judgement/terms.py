@@ -194,7 +194,7 @@ def sovereignty(world, setting, voter, leading, matter, subject, crisis_kind, ex
         if holder >= 0:
             return p.vote_rival_base * min(0.0, world.pairs[voter, holder].affinity)
     if matter == kinds.USE_OF_FORCE and is_internal(crisis_kind):
-        if setting.traits[voter].great_power == 1:
+        if world.states[voter].great_power == 1:
             return 0.0
         return -p.vote_sovereignty * weight * (1.0 - external)
     if matter == kinds.AID and is_home_affair(crisis_kind):
@@ -213,7 +213,7 @@ def cost(world, setting, voter, target, weight, burden):
         return 0.0
     p = setting.parameters[0]
     distance = setting.roads[voter, target].distance
-    if setting.history[0].mode != history.SCRIPTED and setting.traits[voter].great_power == 1:
+    if setting.history[0].mode != history.SCRIPTED and world.states[voter].great_power == 1:
         distance = min(distance, p.great_power_reach)
     return -p.vote_cost * weight * burden * distance / p.distance_scale
 

@@ -196,6 +196,11 @@ class LintContext:
             found.setdefault(("variable", name), []).append(Use(("clauses", name), None))
         return found
 
+    def may_change(self, quantity: str, state: str | None) -> bool:
+        """Return whether a `shift` or `set` names a quantity of a state. On a card, a word such as `me` may be any state."""
+        named = (str(mapping[quantity]) for _, mapping in self.gathered.changes if quantity in mapping)
+        return any(one == state or one not in self.scenario.states for one in named)
+
     def tell(
         self,
         key: str,

@@ -18,6 +18,7 @@ from sim.report.motions_of_events import effects_of
 from sim.report.sentences import line as chronicle_line
 from sim.scenario.build import Start
 from sim.scenario.evaluate import Expression
+from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.choices import Choice
 from sim.scenario.models.effects.organisations import Found, Propose
 from sim.script.effects_organisations import why_not_taken_up
@@ -148,7 +149,7 @@ def _weighed_in_need(world: Any, crisis: Any, victim: int, organisation: int) ->
 
 def _of_signatures(start: Start, run: Run, day: int, told: np.ndarray, name: str) -> Iterator[str]:
     """Describe each state that the event asks to sign: whether it did, with what probability, and the main inputs."""
-    bodies = [effect.body() for effect in start.scenario.events[name].do]
+    bodies = [effect.body() for effect in unconditional(start.scenario.events[name].do)]
     founded = {body.organisation for body in bodies if isinstance(body, Found)}
     asked = [
         (int(one["organisation"]), int(one["state"]), int(one["deadline"]))

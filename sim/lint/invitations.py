@@ -10,6 +10,7 @@ from sim.lint.event_responses import membership_inputs
 from sim.report.motions_of_events import effects_of
 from sim.report.sentences import line as chronicle_line
 from sim.scenario.build import Start
+from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.seats import Invite
 from sim.vocab import kinds
 from sim.vocab.number_format import percent
@@ -29,7 +30,7 @@ def invitation_answers(start: Start, name: str, seed: int, events: np.ndarray) -
     names = start.names
     invitations = [body for body in effects_of(start, name) if isinstance(body, Invite)]
     is_issued = np.isin(events["kind"], (kinds.E_HAPPENED, kinds.E_CHOSEN)) & (events["subject"] == names.event(name))
-    direct = [effect.body() for effect in start.scenario.events[name].do]
+    direct = [effect.body() for effect in unconditional(start.scenario.events[name].do)]
     answers, run = events[np.isin(events["kind"], ANSWERS)], Run(start, seed)
     for issued in events[is_issued] if invitations else ():
         day = int(issued["day"])
@@ -51,7 +52,7 @@ def _describe(start: Start, run: Run, answer: np.record) -> Iterator[str]:
     """Yield an answer, with its probability and the inputs on the morning of the decision."""
     state, organisation = int(answer["who"]), int(answer["organisation"])
     yield chronicle_line(answer, start.names)
-    if start.setting.traits[state]["neutral"] == 1:
+    if start.space.world.states[state]["neutral"] == 1:
         yield f"  {start.names.states[state]} is neutral and declines every invitation"
         return
     yield f"  the probability that {start.names.states[state]} accepts was {percent(float(answer['value']))}, based on"

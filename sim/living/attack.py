@@ -28,7 +28,7 @@ def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, d
     own, other = strength(world, attacker), strength(world, target)
     situation.land_border = float(borders)
     situation.sea_border = 1.0 if borders == 0 and dispute >= 0 else 0.0
-    situation.great_powers = float(setting.traits[attacker].great_power + setting.traits[target].great_power)
+    situation.great_powers = float(world.states[attacker].great_power + world.states[target].great_power)
     situation.rivals = float(world.disputes[dispute].rivals) if dispute >= 0 else 0.0
     situation.disputed = 1.0 if dispute >= 0 else 0.0
     situation.gravity = ratio(world.disputes[dispute].severity, 1.0 + world.disputes[dispute].severity) if dispute >= 0 else 0.0
@@ -141,12 +141,22 @@ def motive_of(situation: SituationRow, setting: SettingRows, question: int, moti
     return term
 
 
+ADJUSTED = (history.REACH, history.PROSPECTS, history.STAKES, history.DETERRENCE, history.ESTRANGEMENT)
+"""The motives to which `motive_of` adds more than their fitted term."""
+COUNTED = tuple(
+    sum(1 << one for one in range(history.ESTRANGEMENT + 1) if one in ADJUSTED or coefficients.ATTACK_WEIGHTS[row + one] != 0.0)
+    for row in range(0, len(coefficients.ATTACK_WEIGHTS), coefficients.MOTIVES)
+)
+"""For each question, a bit for each motive that can be other than 0. Skipping the rest saves a call each."""
+
+
 @rule
 def answer_to(situation: SituationRow, setting: SettingRows, question: int) -> float:
     """Return the probability of yes to a question: `FORCE`, or `CLASH` or `WAR` given force."""
     total = 0.0
     for motive in range(history.ESTRANGEMENT + 1):
-        total += motive_of(situation, setting, question, motive)
+        if (COUNTED[question - history.FORCE] >> motive) & 1 == 1:
+            total += motive_of(situation, setting, question, motive)
     return logistic(total)
 
 

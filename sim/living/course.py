@@ -9,7 +9,7 @@ from sim.living.governments import establishment
 from sim.vocab import history, kinds
 from sim.world.alignment import is_patron
 from sim.world.chronicle import log_event
-from sim.world.lasting import AFFINITY, hold_series
+from sim.world.lasting import AFFINITY, hold_at, hold_series
 from sim.world.rng import L_RECORD, derive_key, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.tables.setting import T_DEMOCRACY
@@ -82,9 +82,7 @@ def leave_course(world: WorldRows, setting: SettingRows, state: int, reason: int
     for other in range(world.states.shape[0]):
         series = affinity_series(setting, state, other)
         if series >= 0 and (is_patron(setting, state) or is_patron(setting, other)):
-            stretch = world.pair_stretches[series]
-            stretch.value = world.pairs[state, other].affinity - stretch.lasting
-            hold_series(stretch)
+            hold_at(world.pair_stretches[series], world.pairs[state, other].affinity)
     if has_record(world, setting):
         log_event(world, kinds.E_COURSE_LEFT, who=state, whom=patron, detail=reason)
 
@@ -105,7 +103,7 @@ def follow_patron(world: WorldRows, setting: SettingRows, state: int, patron: in
 
     Great powers and established democracies are nobody's dependants, whatever they buy.
     """
-    if patron < 0 or world.governments[patron].on_course == 1 or setting.traits[state].great_power == 1:
+    if patron < 0 or world.governments[patron].on_course == 1 or world.states[state].great_power == 1:
         return
     occasion = derive_key(world.states[state].number, world.states[patron].number, year)
     chance = setting.parameters[0].course_contagion * world.pairs[state, patron].dependence

@@ -5,6 +5,7 @@ from sim.living import coefficients
 from sim.vocab import history, kinds
 from sim.vocab.arithmetic import clamp, exp, log, logistic, ratio, share
 from sim.vocab.calendar import DAYS_IN_YEAR, year_of
+from sim.world.queries import governs_no_land
 from sim.world.row_types import GovernmentRow, SettingRows, StateRow, WorldRows
 
 PRICE_YEAR, INFLATION = 2010, 0.025
@@ -154,7 +155,7 @@ def chance_at_home(world: WorldRows, setting: SettingRows, state: int, risk: int
     today = world.now[0].day
     if risk >= history.SUCCESSION:
         return exit_chance(world.states[state], world.governments[state], risk, today)
-    if setting.traits[state].is_landless == 1:
+    if governs_no_land(world, setting, state):
         return 0.0
     conflict = 1.0 if has_conflict(world, state) else 0.0
     fitted = fitted_log_odds(world, setting, state, risk, conflict)

@@ -63,15 +63,21 @@ def regime_after_fall(u: float) -> int:
 
 
 @rule
+def turn_between_patrons(world: WorldRows, setting: SettingRows, state: int, turn: float) -> None:
+    """Add `turn` to a state's orientation and to its affinity with the second patron, and take it from that with the first."""
+    world.governments[state].orientation += turn
+    shift_affinity_for_good(world, setting, state, setting.history[0].first_patron, -turn)
+    shift_affinity_for_good(world, setting, state, setting.history[0].second_patron, turn)
+
+
+@rule
 def reorient(world: WorldRows, setting: SettingRows, state: int, turn: float) -> None:
     """Move a state towards the second patron (`turn` above 0) or the first, which changes its affinity with both for good."""
     first, second, government = setting.history[0].first_patron, setting.history[0].second_patron, world.governments[state]
-    if first < 0 or state in (first, second) or setting.traits[state].great_power == 1:
+    if first < 0 or state in (first, second) or world.states[state].great_power == 1:
         return
     turn = clamp(government.orientation + turn, -1.0, 1.0) - government.orientation
-    government.orientation += turn
-    shift_affinity_for_good(world, setting, state, first, -turn)
-    shift_affinity_for_good(world, setting, state, second, turn)
+    turn_between_patrons(world, setting, state, turn)
     if abs(turn) >= NOTICEABLE_TURN:
         log_event(world, kinds.E_REALIGNED, who=state, whom=second if turn > 0.0 else first, value=abs(turn))
 

@@ -15,7 +15,7 @@ from sim.world.chronicle import log_event
 from sim.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance
 from sim.world.disputes import dispute_between
 from sim.world.pools import open_crisis
-from sim.world.queries import at_war_with, can_attack
+from sim.world.queries import at_war_with, can_attack, governs_no_land
 from sim.world.rng import L_OUTBREAK, derive_key, random_uniform
 from sim.world.row_types import OpeningRow, SettingRows, WorldRows
 
@@ -99,7 +99,7 @@ def may_attack(world: WorldRows, setting: SettingRows, attacker: int, target: in
     """Return whether a state has an occasion to attack another: a border or their open `dispute`, and no fighting yet."""
     if dispute < 0 and setting.roads[attacker, target].neighbours == 0:
         return False
-    if setting.traits[target].is_landless == 1:
+    if governs_no_land(world, setting, target):
         return False
     if dispute >= 0 and world.disputes[dispute].first_initiates == 1 and world.disputes[dispute].first != attacker:
         return False
@@ -186,7 +186,7 @@ def attempt_coup(world: WorldRows, setting: SettingRows, opening: OpeningRow) ->
 def consider_upheaval(world: WorldRows, setting: SettingRows, opening: OpeningRow) -> None:
     """Weigh the risk of an uprising, an armed rising or a coup attempt in today's world."""
     state, risk = opening.first, opening.risk
-    if setting.traits[state].is_landless == 1 or is_running(world, KINDS[risk], state, -1):
+    if governs_no_land(world, setting, state) or is_running(world, KINDS[risk], state, -1):
         return
     is_fall = risk == history.FALL
     chance = chance_of_uprising(world, setting, state) if is_fall else unrecorded_at_home(world, setting, state, risk)

@@ -130,6 +130,7 @@ def hold_elections(world: WorldRows, setting: SettingRows) -> None:
     for state in range(world.states.shape[0]):
         government, record = world.governments[state], world.states[state]
         is_due = government.next_election == now.day and record.leader_since < now.day and record.present == 1
+        is_due = is_due and record.occupied == 0
         while government.next_election <= now.day:
             schedule_election(world, state, government.next_election)
         if is_due and government.regime == history.DEMOCRACY and setting.history[0].mode == history.LIVING:

@@ -1,4 +1,4 @@
-"""A state's observation as a fixed-length vector for learning policies: every registered quantity, scaled to 0..1.
+"""A state's observation as a fixed-length vector for learning policies: registered quantities, scaled to 0..1.
 
 Each entry is named in the syntax of scenario conditions, such as `affinity(KGZ, RUS)`, and can be used in one.
 """
@@ -8,15 +8,28 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.mesa.protocols import ModelView
-from sim.world.tables.quantities import A_NUMBER, A_TRUTH, ANY, ORGANISATION, PAIR, REGISTER, SEAT, STATE, Quantity
+from sim.world.tables.quantities import (
+    A_NUMBER,
+    A_TRUTH,
+    ANY,
+    OF_GOVERNMENTS,
+    ORGANISATION,
+    PAIR,
+    REGISTER,
+    SEAT,
+    STATE,
+    Quantity,
+)
 from sim.world.tables.resources import WORLD_TABLES
 
 LARGEST = 15.0
 """The number of decimal digits of the largest unbounded quantity (GDP in USD)."""
 SEEN = tuple(
-    row for row in REGISTER if row.gives in (A_NUMBER, A_TRUTH) and not row.names_first and row.table not in WORLD_TABLES
+    row
+    for row in REGISTER
+    if row.gives in (A_NUMBER, A_TRUTH) and not row.names_first and row.table not in WORLD_TABLES and row not in OF_GOVERNMENTS
 )
-"""The quantities in a vector. Resources are left out, as most scenarios have none."""
+"""The quantities in a vector. Resources are left out, as most scenarios have none. Policies depend on its released length."""
 
 
 class Observation(NamedTuple):

@@ -33,7 +33,7 @@ def open_crisis_count(model: WorldAccess) -> int:
 def troops_deployed(model: WorldAccess) -> float:
     """Return the number of troops in collective deployments, in place or in transit."""
     rows = model.space.world.deployments
-    return float(rows["troops"][rows["serial"] > 0].sum())
+    return float(rows["troops"][(rows["serial"] > 0) & (rows["organisation"] >= 0)].sum())
 
 
 REPORTERS = {

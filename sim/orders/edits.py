@@ -207,6 +207,8 @@ def ended_state_error(space: StateBuffer, table: str, row: tuple[int, ...], fiel
     """Return an error message if an edit would end a state, or would change or name one that has ended, else None."""
     if table == "states" and field in ("ended", "ended_on", "heir", "name_number", "flag_number"):
         return f"{field} is set by the effects dissolve, merge, split and rename, not by an edit"
+    if table == "states" and field in ("occupied", "stood_down"):
+        return f"{field} follows from the effect occupy, and is not set by an edit"
     named = (*concerned(table, row)[:2], int(value) if REFERS.get((table, field)) == "states" else -1)
     return "this state no longer exists" if any(state >= 0 and space.world.states["ended"][state] for state in named) else None
 

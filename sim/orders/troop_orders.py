@@ -67,7 +67,7 @@ def commands_of(space: StateBuffer, theatre: int, state: int) -> list[int]:
 def leads(space: StateBuffer, serial: int, state: int) -> bool:
     """Return whether a state is the leading power of the alliance that sent a force."""
     rows = space.world.deployments
-    found = np.flatnonzero((rows["serial"] == serial) & (rows["serial"] > 0))
+    found = np.flatnonzero((rows["serial"] == serial) & (rows["serial"] > 0) & (rows["organisation"] >= 0))
     return bool(len(found)) and int(space.world.organisations["leading"][int(rows["organisation"][found[0]])]) == state
 
 

@@ -7,6 +7,7 @@ import numpy as np
 from sim.report.effects import Say, effects_in_words
 from sim.scenario.models.name_index import Names
 from sim.script.opcodes import CHOICE, END
+from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
 
@@ -33,8 +34,8 @@ def option_index(option: str) -> int:
     return int(option.removeprefix("option_")) - 1
 
 
-def scripted_choice(setting: Setting, names: Names, event: int, say: Say = str) -> ScriptedChoice:
-    """Return an event's choice as shown to the deciding state, in the language of `names`. `say` translates the effects.
+def scripted_choice(space: StateBuffer, setting: Setting, names: Names, event: int, say: Say = str) -> ScriptedChoice:
+    """Return an event's choice as the deciding state sees it today, in the language of `names`. `say` translates the effects.
 
     Raises:
         ValueError: The event has no choice.
@@ -48,7 +49,7 @@ def scripted_choice(setting: Setting, names: Names, event: int, say: Say = str) 
         ChoiceOptionView(
             names.words("options", f"{id}/{number}"),
             names.words("option_texts", f"{id}/{number}"),
-            effects_in_words(setting, names, int(setting.instructions[place + 1 + number].c), int(row.a), say),
+            effects_in_words(space, setting, names, int(setting.instructions[place + 1 + number].c), int(row.a), say),
             int(setting.instructions[place + 1 + number].c),
         )
         for number in range(int(row.c))

@@ -4,17 +4,23 @@ The wording of each effect is on its class in `sim.scenario.models.effects`. Eff
 (messages, polls) are omitted, as are flags and variables for which the scenario has no `words`.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 import numpy as np
 
+from sim.compiler import call
+from sim.report.history_phrases import OF_LIVING_HISTORY
 from sim.report.names import describe_clause, display_name
 from sim.scenario.models.effects import PLAIN_EFFECTS
 from sim.scenario.models.effects.wording import EffectDescription, Sentence
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.name_index import Names
 from sim.script import opcodes as op
+from sim.script.effects import apply_effects
+from sim.script.interpreter import value
+from sim.utils.translation import translate
+from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
 YOU = "you"
@@ -56,6 +62,10 @@ class Viewpoint(NamedTuple):
         """Return a translated word of a vocabulary."""
         return self.say(display_name(word))
 
+    def regime(self, number: int) -> str:
+        """Return the translated name of a type of regime."""
+        return translate(OF_LIVING_HISTORY["regime"][number], self.names.language)
+
     def variable(self, place: int) -> str:
         """Return the label of a flag or variable, or "" if the scenario gives none."""
         return self.names.words("variables", self.names.variables[place])
@@ -76,12 +86,34 @@ def takes_cash(setting: Setting, row: np.record, state: int) -> bool:
     return bool(state == (setting.budget_definitions["payer"][row.a] if row.c == op.BALANCE else row.a))
 
 
+def fixed_rows(setting: Setting, first: int) -> Iterator[int]:
+    """Yield the lines of the effects from instruction `first` (0 for none) that have neither an `if` nor a computed amount."""
+    line = first
+    while line > 0 and (row := setting.instructions[line]).op != op.END:
+        if row.op not in (op.ONLY_IF, op.AMOUNT):
+            yield line
+        line += 1 + int(row.b if row.op == op.ONLY_IF else row.op == op.AMOUNT)
+
+
+def value_in_turn(space: StateBuffer, setting: Setting, first: int, line: int) -> float:
+    """Return the condition or amount at `line` as it would be today, after the effects from `first` that come before it."""
+    rows, world = setting.instructions.copy(), space.fork().world
+    rows["op"][line] = op.END
+    guards = np.flatnonzero(rows["op"][first:line] == op.ONLY_IF) + first
+    rows["b"][guards] = np.minimum(rows["b"][guards], line - guards - 1)  # no skip may pass the new end
+    rows["op"][first:line][rows["op"][first:line] == op.RECOGNITION] = op.MORE  # it needs an event, and changes no value
+    until_line = type(setting)(*(rows if name == "instructions" else getattr(setting, name) for name in type(setting)._fields))
+    call(apply_effects, world, until_line, first, -1)
+    return float(call(value, world, setting, int(rows["a"][line])))
+
+
 def effects_in_words(
-    setting: Setting, names: Names, first: int, you: int = -1, say: Say = str, is_priced: bool = False
+    space: StateBuffer, setting: Setting, names: Names, first: int, you: int = -1, say: Say = str, is_priced: bool = False
 ) -> tuple[str, ...]:
     """Describe a list of effects in order, such as `ties: China +9`. Effects of the same kind are combined.
 
     Args:
+        space: The world state, in which conditions and computed amounts are evaluated. It is left unchanged.
         setting: The static data that holds the instructions.
         names: The scenario's names.
         first: Index of the first instruction, or 0 for no effects.
@@ -89,14 +121,20 @@ def effects_in_words(
         say: Translates the descriptions.
         is_priced: Omit the sums taken from `you`, because they are shown as a price.
     """
-    reader, found = Viewpoint(names, you, say), []
-    place = first
-    while 0 < place < len(setting.instructions) and setting.instructions[place].op != op.END:
-        row = setting.instructions[place]
-        if row.op != op.MORE and not (is_priced and takes_cash(setting, row, you)):
-            found += [one for one in (effect_of(reader, row, setting.instructions[place + 1]),) if one is not None]
-        place += 1
-    return tuple(together(found, say(YOU)))
+    reader, rows, fixed = Viewpoint(names, you, say), setting.instructions, {*fixed_rows(setting, first)}
+    certain, today, otherwise = (list[EffectDescription]() for _ in range(3))
+    line, skipped_until = first, 0
+    while line > 0 and (row := rows[line].copy()).op != op.END:
+        if row.op == op.ONLY_IF and not value_in_turn(space, setting, first, line):
+            skipped_until = line + int(row.b)
+        if (before := rows[line - 1]).op == op.AMOUNT:
+            row.x = min(before.y, max(before.x, value_in_turn(space, setting, first, line - 1)))
+        if op.OPCODES[row.op].group == "effect" and not (is_priced and line in fixed and takes_cash(setting, row, you)):
+            group = certain if line in fixed else otherwise if line <= skipped_until else today
+            group += filter(None, [effect_of(reader, row, rows[line + 1])])
+        line += 1
+    groups = (certain, "{}"), (today, reader.say("{} (as things stand)")), (otherwise, reader.say("{} (only if things change)"))
+    return tuple(form.format(text) for group, form in groups for text in together(group, say(YOU)))
 
 
 def together(effects: Iterable[EffectDescription], you: str = YOU) -> Iterable[str]:

@@ -7,6 +7,7 @@ from sim.report.history_phrases import LEADER_EXITS
 from sim.report.names import display_name, sentence_case
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
+from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.effects.states import Split
 from sim.scenario.models.schema import Scenario
@@ -19,7 +20,7 @@ def label_untitled_event(scenario: Scenario, name: str) -> str:
     It gives the event's crisis, changes of leader and splits. An event without these gets its id and the kinds of its effects.
     """
     event = scenario.events[name]
-    effects = [effect.body() for effect in event.do]
+    effects = [effect.body() for effect in unconditional(event.do)]
     labels = [] if event.crisis is None else [_label_crisis(scenario, event.crisis)]
     labels += filter(None, (_label_effect(scenario, effect) for effect in effects))
     keys = ", ".join(dict.fromkeys(effect.key.replace("_", " ") for effect in effects))

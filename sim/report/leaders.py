@@ -7,6 +7,7 @@ import numpy as np
 from sim.report.history_phrases import LEADER_CHANGE, LEADER_EXITS, OF_LIVING_HISTORY
 from sim.report.invented_names import Name, NameInventor, spell
 from sim.report.sentences import EventContext
+from sim.scenario.models.card_events import PREFIX
 from sim.scenario.models.effects import EffectEntry, bodies, choice_in
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.name_index import Names
@@ -43,6 +44,8 @@ class Leaders:
         """The serial of the latest orderly arrival of a named leader whose event has no title, and so is minor."""
         self.script: np.record | None = None
         """The latest row of a scripted event or of a choice in one."""
+        self.skipped: set[tuple[int, int, int]] = set()
+        """The day, event and position of each effect that its `if` has skipped since that row."""
         if world is not None:
             self._catch_up(world)
 
@@ -52,11 +55,14 @@ class Leaders:
         fired = np.flatnonzero(world.events["fired"][: len(self.names.events)]).tolist()
         since = dict.fromkeys(range(len(self.current)), self.scenario.span.first.toordinal())
         for event in sorted(fired, key=lambda event: int(world.events["last_day"][event])):
-            for body in (effect.body() for effect in self.scenario.events[self.names.events[event]].do):
-                if isinstance(body, Leader | LeaderExit):
-                    state = self.names.state(body.state)
-                    self.current[state] = body.name if isinstance(body, Leader) else None
-                    since[state] = int(world.events["last_day"][event])
+            day, effects = int(world.events["last_day"][event]), self.scenario.events[self.names.events[event]].do
+            changes = [(effect.guard, body) for effect in effects if isinstance(body := effect.body(), Leader | LeaderExit)]
+            for guard, body in changes:
+                state = self.names.state(body.state)
+                if guard is None or world.states["leader_since"][state] == day:
+                    # The tables do not say which of several conditional leaders it was.
+                    is_known = guard is None or sum(other.state == body.state for _, other in changes) == 1
+                    self.current[state], since[state] = body.name if isinstance(body, Leader) and is_known else None, day
         for state, day in since.items():
             if world.states["leader_since"][state] > day:
                 self.current[state] = None
@@ -67,6 +73,9 @@ class Leaders:
         kind, state = int(row.kind), int(row.who)
         if kind in (kinds.E_HAPPENED, kinds.E_CHOSEN):
             self.script = row  # type: ignore[bad-assignment]
+            self.skipped.clear()
+        elif kind == kinds.E_EFFECT_SKIPPED:
+            self.skipped.add((int(row.day), int(row.subject), int(row.detail)))
         elif kind == kinds.E_CRISIS_OPENED and row.detail == kinds.COUP:
             self.before_coup[state] = self.current[state]
         elif kind == kinds.E_OUTCOME and row.detail == theatre.TERRITORY_LOST:
@@ -141,13 +150,20 @@ class Leaders:
         return self._format(context, "arrives")
 
     def _effect_of(self, context: EventContext) -> Leader | None:
-        """Return the scripted effect that has installed a leader, or None if the model or a card has."""
+        """Return the effect of an event, or of a card's hidden event, that has installed a leader; otherwise None."""
         row, script = context.row, self.script
-        if script is None or (script.day, script.subject) != (row.day, row.subject) or row.subject >= len(self.names.events):
+        if not 0 <= row.subject < len(self.names.events):
             return None
-        effects: list[EffectEntry] = list(self.scenario.events[self.names.events[row.subject]].do)
-        if script.kind == kinds.E_CHOSEN and (choice := choice_in(effects)) is not None:
+        name, is_announced = (
+            self.names.events[row.subject],
+            script is not None and (script.day, script.subject) == (row.day, row.subject),
+        )
+        if not is_announced and not name.startswith(PREFIX):
+            return None
+        effects: list[EffectEntry] = list(self.scenario.events[name].do)
+        if script is not None and script.kind == kinds.E_CHOSEN and (choice := choice_in(effects)) is not None:
             effects = list(list(choice.options.values())[script.detail].do)
+        effects = [effect for index, effect in enumerate(effects) if (row.day, row.subject, index) not in self.skipped]
         state = self.names.states[row.who]
         return next((body for body in bodies(effects) if isinstance(body, Leader) and body.state == state), None)
 

@@ -138,6 +138,8 @@ class MatterGrouper:
             members.add(int(row.who)) if kind in IN else members.discard(int(row.who))
         if kind in (kinds.E_LEADER, kinds.E_LEADER_LEFT):
             self.gone[int(row.who)] = int(row.day)
+        if kind in (kinds.E_OCCUPIED, kinds.E_LIBERATED):  # it says more than the transfer of the land
+            self.matters = [one for one in self.matters if all(one is not land for land in self.today(row, kinds.E_LAND)[:1])]
         sentence = self.narrator.follow_as_clause(row, self.names, self.language)
         if kind == kinds.E_HAPPENED:
             self.take_event(row, sentence)

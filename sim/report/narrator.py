@@ -19,7 +19,7 @@ from sim.world.layout import World
 FOLLOWED = frozenset({
     kinds.E_HAPPENED, kinds.E_CHOSEN, kinds.E_CRISIS_OPENED, kinds.E_OUTCOME, kinds.E_LEADER, kinds.E_LEADER_LEFT,
     kinds.E_RISK_WEIGHED, kinds.E_ATTACK_MOTIVE, kinds.E_RISK_CAUSE, kinds.E_COUP_FAILED, kinds.E_LAND, kinds.E_SPLIT,
-    kinds.E_STATE_ENDED, kinds.E_REGIME, kinds.E_SECRETARY,
+    kinds.E_STATE_ENDED, kinds.E_REGIME, kinds.E_SECRETARY, kinds.E_EFFECT_SKIPPED,
 })  # fmt: skip
 """The kinds of event that the narrator needs or words."""
 STANDING = (history.RANK, history.REACH)
@@ -74,7 +74,7 @@ class Narrator:
         elif kind in (kinds.E_ATTACK_MOTIVE, kinds.E_RISK_CAUSE):
             self.weighed.append(row)
         elif kind in (kinds.E_HAPPENED, kinds.E_CHOSEN) and 0 <= row.subject < len(self.effects):
-            self.scripted_on = int(row.day) if "crisis" in self.effects[row.subject] else self.scripted_on
+            self.scripted_on = int(row.day) if self.effects[row.subject] & {"crisis", "if crisis"} else self.scripted_on
             text = self._moved_war(context) if kind == kinds.E_HAPPENED else ""
         elif kind in (kinds.E_CRISIS_OPENED, kinds.E_COUP_FAILED):
             text = self._outbreak(context)

@@ -38,7 +38,7 @@ BECAUSE = translatable({
     kinds.NOT_OPEN_TO_THIS_STATE: "the treaty is not open to it", kinds.NO_ARMED_ATTACK: "there is no armed attack",
     kinds.UNKNOWN_TO_THE_CHARTER: "the law does not provide for this", kinds.OWN_CASE: "this is its own case",
     kinds.PARTY_TO_THE_DISPUTE: "it is a party to the dispute", kinds.HEARD_ELSEWHERE: "another organisation hears it",
-    kinds.TOO_FEW_MEMBERS: "the treaty has fewer than two members",
+    kinds.TOO_FEW_MEMBERS: "the treaty has fewer than two members", kinds.UNDER_OCCUPATION: "its country is occupied",
 }, context="reason")  # fmt: skip
 """Reasons for inadmissibility, to follow "because"."""
 

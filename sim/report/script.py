@@ -16,10 +16,12 @@ from sim.report.phrases import (
     STAND_OFF,
     TRUCE,
 )
-from sim.scenario.models.effects import EFFECTS, bodies
+from sim.scenario.models.crises import CrisisEffect
+from sim.scenario.models.effects import EFFECTS, bodies, unconditional
+from sim.scenario.models.effects.crises import War
 from sim.scenario.models.effects.diplomacy import Recognition
 from sim.scenario.models.name_index import Names
-from sim.scenario.models.schema import Scenario
+from sim.scenario.models.schema import EventEntry, Scenario
 from sim.utils.alphabet import ALPHABET
 from sim.vocab import kinds
 from sim.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT, SETTLED, TERRITORY_LOST
@@ -33,18 +35,26 @@ WITHOUT_FIGHT = (kinds.DISASTER, kinds.TRAFFICKING)
 
 
 def effects_of(scenario: Scenario, names: Names) -> list[frozenset[str]]:
-    """Return the effect keys of each event, by event index."""
-    keys = {name: {type(body).key for body in bodies(event.do)} for name, event in scenario.events.items()}
+    """Return the effect keys of each event, by event index. One with an `if`, which no title can cover, is `if KEY`."""
+    keys = {name: {type(body).key for body in bodies(unconditional(event.do))} for name, event in scenario.events.items()}
     for name, event in scenario.events.items():
-        if event.crisis is not None:
+        keys[name] |= {f"if {effect.key()}" for effect in event.do if effect.guard is not None}
+        if event.crisis is not None or is_fought_abroad(event):
             keys[name].add("crisis")
     return [frozenset(keys.get(name, ())) for name in names.events]
+
+
+def is_fought_abroad(event: EventEntry) -> bool:
+    """Return whether an event opens a war `in` a country other than its target's."""
+    crises = (body.as_crisis() if isinstance(body, War) else body for body in (event.crisis, *bodies(event.do)))
+    return any(isinstance(one, CrisisEffect) and one.country not in (None, one.target) for one in crises)
 
 
 def crises_off_land(scenario: Scenario, names: Names) -> dict[int, bool]:
     """Map the index of each event whose crisis is outside treaty territory to whether its border is delimited."""
     crises = {name: event.crisis for name, event in scenario.events.items() if event.crisis is not None}
-    return {names.event(name): crisis.delimited for name, crisis in crises.items() if not crisis.treaty_territory}
+    abroad = {names.event(name): False for name, event in scenario.events.items() if is_fought_abroad(event)}
+    return {names.event(name): crisis.delimited for name, crisis in crises.items() if not crisis.treaty_territory} | abroad
 
 
 def recognitions(scenario: Scenario, names: Names, language: str) -> dict[tuple[int, int], str]:

@@ -7,7 +7,7 @@ import numpy as np
 
 from sim.report.invented_names import Name, NameInventor, spell
 from sim.report.sentences import EventContext
-from sim.scenario.models.effects import bodies
+from sim.scenario.models.effects import bodies, unconditional
 from sim.scenario.models.effects.organisations import Office
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
@@ -69,7 +69,10 @@ class Secretaries:
         """Note the names in an event. The engine logs no appointment if the office stays with the same state."""
         for body in self._appointments(event):
             organisation, state = self.names.organisation(body.organisation), self.names.state(body.to)
-            if state == self.holders[organisation]:
+            is_certain = body in bodies(unconditional(self.scenario.events[self.names.events[event]].do))
+            if state == self.holders[organisation] and not is_certain:
+                self.current[organisation] = None if body.name else self.current[organisation]
+            elif state == self.holders[organisation]:
                 self.current[organisation] = body.name or self.current[organisation]
             else:
                 self.announced[day, organisation, state] = body.name

@@ -46,8 +46,11 @@ def fill_world(world: World, setting: Setting, scenario: Scenario, names: Names)
 def _fill_pieces(world: World, scenario: Scenario) -> None:
     """Fill the map pieces. Their owners follow the scenario's dates until an event transfers them."""
     world.pieces["owner"] = world.pieces["control"] = AS_DATED
+    # A piece with the number of a state is its whole country (`sim.world.crises.occupation`).
+    shown = scenario.map.shown_as.items()
+    countries = {pieces[0]: state for state, pieces in shown if len(pieces) == 1 and state not in scenario.map.pieces}
     for index, name in enumerate(scenario.map.pieces):
-        world.pieces[index].number = hash_id(name)
+        world.pieces[index].number = hash_id(countries.get(name, name))
 
 
 def _fill_actors(world: World, scenario: Scenario, names: Names) -> None:
@@ -85,7 +88,8 @@ def _fill_states(world: World, scenario: Scenario) -> None:
         row.present = state.appears is None or state.appears <= scenario.span.first
         for quantity in ("population", "gdp", "active_military", "democracy", "stability", "readiness"):
             row[quantity] = value_on(knots(getattr(state, quantity), first_day), first_day)
-        row.engaged = state.engaged
+        row.engaged, row.neutral, row.great_power = state.engaged, state.neutral, state.great_power
+        row.at_home_since, row.party_army_since = ordinal(state.troops_at_home, 0), ordinal(state.party_army, 0)
         row.legitimacy = row.stability
         row.reputation = MIDDLING
         row.leader_since = first_day

@@ -38,13 +38,18 @@ class LandClaims:
         owners, holders = self.on(day)
         if not owned and not held:
             return owners, holders
-        pieces = self.atlas.pieces
+        pieces, owned, held = self.atlas.pieces, self._spelled_out(owned), self._spelled_out(held)
         lands = zip(pieces, self.atlas.owners, owners, strict=True)
         owners = tuple(owned.get(piece, owned.get(country, owner)) for piece, country, owner in lands)
         lands = zip(pieces, self.atlas.owners, owners, strict=True)
         return owners, tuple(
             held.get(piece, held.get(country, _now(self.control.get(piece, []), day, owner))) for piece, country, owner in lands
         )
+
+    def _spelled_out(self, transfers: Mapping[str, str]) -> dict[str, str]:
+        """Add the pieces that a state is shown as, where its whole country has been transferred to another."""
+        parts = {piece: transfers[state] for piece, state in self.shown_as.items() if transfers.get(state, state) != state}
+        return parts | dict(transfers)
 
     def _owner(self, piece: str, recognised: str, day: int) -> str:
         """Return the owner of one piece. An entry for the piece overrides an entry for its country."""

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from sim.scenario.models.card_events import PREFIX
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.history_entries import RecordedChangeEntry
 from sim.scenario.models.name_index import Names
@@ -25,13 +26,15 @@ def _effects(steps: list[Instruction], line: int) -> Iterator[Instruction]:
 
 
 def changes_of(setting: Setting, names: Names) -> dict[str, RecordedChangeEntry]:
-    """Return the events that change a leader or shift a quantity for good."""
+    """Return the events that change a leader or a regime, or shift a quantity for good."""
     steps, changes = [Instruction(*row) for row in setting.instructions.tolist()], {}
     for name, line in zip(names.events, setting.script["effects"].tolist(), strict=False):
         effects = list(_effects(steps, line))
         regimes = [step.c for step in effects if step.op in (opcodes.LEADER, opcodes.LEADER_EXIT)]
-        shifts = [step.x for step in effects if step.op == opcodes.SHIFT and step.y > 0.0]
-        if regimes or shifts:
+        changed = [step for step in effects if opcodes.SHIFT <= step.op <= opcodes.SET]
+        regimes += [int(step.x) for step in changed if step.c == opcodes.REGIME]
+        shifts = [step.x for step in changed if step.y > 0.0 or step.c == opcodes.ORIENTATION]
+        if (regimes or shifts) and not name.startswith(PREFIX):  # what a player does on a card is never the record
             regime = next((history.REGIMES[regime] for regime in regimes if regime), None)
             changes[name] = RecordedChangeEntry.model_validate({"regime": regime, "shifts": round(sum(shifts, 0.0), 6)})
     return changes

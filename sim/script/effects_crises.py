@@ -1,6 +1,7 @@
 """Effects that open, end or modify crises, or involve an arbiter or peacekeepers."""
 
 from sim.compiler import rule
+from sim.script.effects_troops import leave_war
 from sim.script.interpreter import open_crisis_of
 from sim.script.occasions import occasion_of
 from sim.script.opcodes import (
@@ -17,6 +18,7 @@ from sim.script.opcodes import (
     INTENSIFY,
     MANDATE,
     ON_TERRITORY,
+    ONLY_IF,
     OPEN_END,
     SELF_INFLICTED,
     SPLIT,
@@ -34,7 +36,7 @@ from sim.world.rng import L_CODING, derive_key, random_uniform
 
 
 @rule
-def change_crises(world, setting, line, event):
+def change_crises(world, setting, line, event, amount):
     """Dispatch a crisis effect. `crisis` opens one; most others act on every open crisis of the event they name."""
     step = setting.instructions[line]
     if step.op == CRISIS:
@@ -42,6 +44,8 @@ def change_crises(world, setting, line, event):
         return
     if step.op == CEASEFIRE:
         cease_fire(world, step.a, step.b, step.c)
+        leave_war(world, step.a, step.b)
+        leave_war(world, step.b, step.a)
         return
     if step.op == GUESTS:
         apply_guests_effect(world, step.a, step.x > 0.0)
@@ -54,7 +58,7 @@ def change_crises(world, setting, line, event):
         if step.op == ASK_MANDATE:
             ask_for_mandate(world, step, crisis)
         else:
-            change_crisis(world, step, crisis)
+            change_crisis(world, step, crisis, amount)
         crisis = open_crisis_of(world, of_event, crisis + 1)
 
 
@@ -71,6 +75,8 @@ def can_begin(world, setting, line):
     step = setting.instructions[line]
     if world.states[step.b].present == 0 or (step.c >= 0 and world.states[step.c].present == 0):
         return False
+    if step.a == kinds.BORDER_CLASH and world.states[step.b].occupied == 1:
+        return False
     ground = setting.instructions[line + 2].a
     actor = setting.grounds[ground].actor if ground >= 0 else -1
     if actor >= 0:
@@ -82,7 +88,8 @@ def can_begin(world, setting, line):
 def has_its_crisis(world, setting, first):
     """Return False if the effects contain crises and none of them can begin today.
 
-    Crises that follow an `appear` or `split` effect cannot be checked in advance and are assumed to be possible.
+    Crises that follow an `appear` or `split` effect cannot be checked in advance and are assumed to be possible. One with
+    an `if` is optional, and does not count.
     """
     line, is_barred = first, False
     while line < setting.instructions.shape[0] and setting.instructions[line].op != END:
@@ -90,7 +97,7 @@ def has_its_crisis(world, setting, first):
         if step.op == APPEAR or step.op == SPLIT or (step.op == CRISIS and can_begin(world, setting, line)):
             return True
         is_barred = is_barred or step.op == CRISIS
-        line += 1 + (step.c if step.op == CHOICE else 0)
+        line += 1 + (step.c if step.op == CHOICE else step.b if step.op == ONLY_IF else 0)
     return not is_barred
 
 
@@ -134,7 +141,7 @@ def begin_crisis(world, setting, line, event):
 
 
 @rule
-def change_crisis(world, step, crisis):
+def change_crisis(world, step, crisis, amount):
     """Apply `end_crisis`, `open_end`, `intensify`, `enlist`, `mandate` or `offer_peacekeepers` to one open crisis."""
     record = world.crises[crisis]
     if step.op == END_CRISIS:
@@ -145,13 +152,13 @@ def change_crisis(world, step, crisis):
             world.theatres[record.theatre].ends = 0
             world.theatres[record.theatre].until = NEVER
     elif step.op == INTENSIFY:
-        record.intensity = share(record.intensity + step.x)
+        record.intensity = share(record.intensity + amount)
         if record.theatre >= 0:
-            world.theatres[record.theatre].level = share(world.theatres[record.theatre].level + step.x)
+            world.theatres[record.theatre].level = share(world.theatres[record.theatre].level + amount)
         record.peak = max(record.peak, record.intensity)
     elif step.op == ENLIST:
         if record.theatre >= 0:
-            enlist(world, record.theatre, step.b, step.x)
+            enlist(world, record.theatre, step.b, amount)
     elif step.op == MANDATE:
         record.mandated = 1
         log_event(
@@ -221,7 +228,7 @@ def apply_guests_effect(world, host, stays):
     for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
         is_here = deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE
-        if deployment.serial > 0 and deployment.host == host and is_here:
+        if deployment.serial > 0 and deployment.host == host and is_here and deployment.side == words.HOLDER:
             if stays:
                 deployment.crisis = 0
                 deployment.leaves = deployment.mandate_until

@@ -9,12 +9,12 @@ from sim.world.row_types import SettingRows, WorldRows
 
 
 @rule
-def make_deal(world: WorldRows, setting: SettingRows, line: int) -> None:
+def make_deal(world: WorldRows, setting: SettingRows, line: int, money: float) -> None:
     """Strike the deal at instruction `line`. A promised vote also covers motions that are already pending."""
     step, base = setting.instructions[line], setting.instructions[line + 1].a
     if step.a == step.b:
         return  # a card that is bound to a state can name it on both sides
-    deal = open_deal(world, setting, step.a, taker=step.b, proposer=step.a, organisation=world.now[0].focus, money=step.x)
+    deal = open_deal(world, setting, step.a, taker=step.b, proposer=step.a, organisation=world.now[0].focus, money=money)
     if deal < 0:
         fail(world, kinds.FULL_DEALS)
         return

@@ -25,18 +25,18 @@ from sim.world.succession import count_fall, install_leader, lose_office
 
 
 @rule
-def apply_diplomatic_effect(world, setting, step, event):
+def apply_diplomatic_effect(world, setting, step, event, amount):
     """Dispatch a diplomatic effect, poll or message."""
     if step.op == SET_BASE:
         set_base(world, step.a, step.b)
     elif step.op == ASK_BASE:
         ask_for_base(world, step.a)
     elif step.op == PRESSURE:
-        put_pressure(world, step)
+        put_pressure(world, step, amount)
     elif step.op == LIFT_PRESSURE:
-        lift_pressure(world, step)
+        lift_pressure(world, step, amount)
     elif step.op == LEADER or step.op == LEADER_EXIT:
-        change_leader(world, step, event)
+        change_leader(world, step, event, amount)
     elif step.op == RECOGNITION:
         ask_for_recognition(world, setting, step, event)
     elif step.op == POLL:
@@ -46,23 +46,23 @@ def apply_diplomatic_effect(world, setting, step, event):
 
 
 @rule
-def change_leader(world, step, event):
+def change_leader(world, step, event, amount):
     """Apply `leader` (a new leader takes power) or `leader_exit` (the leader leaves; a later `leader` logs the successor)."""
     state = world.states[step.a]
-    state.stability = share(state.stability + step.x)
+    state.stability = share(state.stability + amount)
     if step.b == kinds.OUSTED or step.b == kinds.DEPOSED:
         count_fall(world, step.a)
         lose_office(world, step.a, history.BY_OVERTHROW if step.b == kinds.OUSTED else history.BY_COUP)
     elif step.b == kinds.VOTED_OUT:
         lose_office(world, step.a, history.BY_ELECTION)
     if step.op == LEADER:
-        install_leader(world, step.a, event=event, how=kinds.NO_EXIT, backer=-1, stability=step.x)
+        install_leader(world, step.a, event=event, how=kinds.NO_EXIT, backer=-1, stability=amount)
         government = world.governments[step.a]
         government.regime = step.c if step.c > 0 else government.regime
         government.regime_set_on = world.now[0].day if step.c > 0 else government.regime_set_on
         government.leader_born = int(step.y) if step.y > 0.0 else government.leader_born
     else:
-        log_event(world, kinds.E_LEADER_LEFT, who=step.a, subject=event, detail=step.b, value=step.x)
+        log_event(world, kinds.E_LEADER_LEFT, who=step.a, subject=event, detail=step.b, value=amount)
 
 
 @rule
@@ -104,7 +104,7 @@ def ask_for_base(world, base):
 
 
 @rule
-def put_pressure(world, step):
+def put_pressure(world, step, amount):
     """Apply `pressure`: record it as the sender's answered decision, so that it is applied and logged like any other."""
     sender, on, kind = step.a, step.b, step.c
     if world.states[sender].present == 0 or world.states[on].present == 0:
@@ -115,18 +115,18 @@ def put_pressure(world, step):
         decision = world.decisions[question]
         decision.whom = on
         decision.option = kind
-        decision.value = step.x
+        decision.value = amount
         decision.chosen_by = kinds.BY_SCRIPT
 
 
 @rule
-def lift_pressure(world, step):
+def lift_pressure(world, step, amount):
     """Apply `lift_pressure`: reduce a pressure or reward by the given strength, stopping at zero."""
     pair = world.pairs[step.b, step.a]
     if step.c == kinds.GAS_CUT or step.c == kinds.TRADE_BAN:
-        pair.pressure = max(pair.pressure, min(0.0, pair.pressure + step.x))
+        pair.pressure = max(pair.pressure, min(0.0, pair.pressure + amount))
     else:
-        pair.pressure = min(pair.pressure, max(0.0, pair.pressure - step.x))
+        pair.pressure = min(pair.pressure, max(0.0, pair.pressure - amount))
 
 
 @rule

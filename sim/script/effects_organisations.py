@@ -33,7 +33,7 @@ SECRETARY = 1
 
 
 @rule
-def change_organisation(world, setting, line, event):
+def change_organisation(world, setting, line, event, amount):
     """Dispatch an effect on an organisation. All effects except `create` require it to exist."""
     step = setting.instructions[line]
     organisation = step.a
@@ -58,11 +58,11 @@ def change_organisation(world, setting, line, event):
     elif step.op == PROPOSE:
         propose(world, setting, line, event)
     elif in_force(world, organisation):
-        apply_in_force_effect(world, setting, step, event)
+        apply_in_force_effect(world, setting, step, event, amount)
 
 
 @rule
-def apply_in_force_effect(world, setting, step, event):
+def apply_in_force_effect(world, setting, step, event, amount):
     """Apply an effect that requires a treaty in force: renewal, amendment motion, exercise, vacancy or session."""
     organisation = step.a
     if step.op == RENEWAL:
@@ -70,7 +70,7 @@ def apply_in_force_effect(world, setting, step, event):
     elif step.op == PROPOSE_AMENDMENT:
         propose_amendment(world, setting, step, event)
     elif step.op == EXERCISE:
-        hold_exercise(world, setting, step, event)
+        hold_exercise(world, setting, step, event, amount)
     elif step.op == VACANCY:
         leave_vacant(world, setting, organisation, step.b)
     else:
@@ -151,7 +151,7 @@ def propose_amendment(world, setting, step, event):
 
 
 @rule
-def hold_exercise(world, setting, step, event):
+def hold_exercise(world, setting, step, event, amount):
     """Apply `exercise`: hold an exercise if the host is willing and has not recently fought a member.
 
     Attendance raises interoperability, and absences are logged. The leading power plans and pays for it, and always attends.
@@ -161,7 +161,7 @@ def hold_exercise(world, setting, step, event):
     occasion = occasion_of(world, setting, event, 0, host)
     is_willing = takes_part(world, setting, organisation, state=host, host=host, occasion=occasion, habit=p.exercise_host_habit)
     if not is_willing or has_fought_member(world, setting, organisation, host):
-        log_event(world, kinds.E_EXERCISE_CANCELLED, who=host, organisation=organisation, subject=event, value=step.x)
+        log_event(world, kinds.E_EXERCISE_CANCELLED, who=host, organisation=organisation, subject=event, value=amount)
         return
     attending = 1
     for state in range(world.states.shape[0]):
@@ -170,7 +170,7 @@ def hold_exercise(world, setting, step, event):
                 attending += 1
             else:
                 log_event(world, kinds.E_EXERCISE_BOYCOTTED, who=state, whom=host, organisation=organisation, subject=event)
-    log_event(world, kinds.E_EXERCISE, who=host, organisation=organisation, subject=event, detail=attending, value=step.x)
+    log_event(world, kinds.E_EXERCISE, who=host, organisation=organisation, subject=event, detail=attending, value=amount)
     group = world.organisations[organisation]
     members = max(1, member_count(world, organisation))
     group.interoperability = share(group.interoperability + p.exercise_gain * attending / members)
@@ -209,6 +209,8 @@ def takes_part(world, setting, organisation, state, host, occasion, habit):
 
     A player-controlled state attends unless the player has ordered a boycott or a freeze.
     """
+    if world.states[state].occupied == 1:
+        return False
     if world.states[state].played == 1:
         return world.states[state].present == 1 and not is_boycotting(world, organisation, state)
     p = setting.parameters[0]

@@ -6,20 +6,21 @@ from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.world.bases import clear_bases
 from sim.world.chronicle import log_event
+from sim.world.crises.occupation import review_occupation
 from sim.world.row_types import WorldRows
 
 FORMED, MOVED, DISBANDED = range(3)
 
 
 @rule
-def change_stage(world, step, event):
+def change_stage(world, step, event, amount):
     """Dispatch one of this module's effects. Choices are handled in `sim.script.choices`."""
     if step.op == APPEAR:
         if world.states[step.a].present == 0:
             world.states[step.a].present = 1
             log_event(world, kinds.E_APPEARED, who=step.a, subject=event)
     elif step.op == SET_UNIT:
-        change_unit(world, step)
+        change_unit(world, step, amount)
     elif step.op == LAND:
         hand_over(world, step, event)
     elif step.op == CANCEL:
@@ -44,7 +45,7 @@ def settle(world: WorldRows, first: int, second: int, event: int) -> None:
 
 
 @rule
-def change_unit(world, step):
+def change_unit(world, step, amount):
     """Apply `unit`: form a unit, station it in a state, or disband it. Troops on a mission return home first."""
     unit = world.units[step.a]
     today = world.now[0].day
@@ -52,8 +53,8 @@ def change_unit(world, step):
     if step.b == FORMED:
         unit.since = today
         unit.until = NEVER
-        if step.x > 0.0:
-            unit.personnel = step.x
+        if amount > 0.0:
+            unit.personnel = amount
         if step.c >= 0:
             unit.home = step.c
     elif step.b == MOVED:
@@ -79,6 +80,7 @@ def hand_over(world, step, event):
     log_event(world, kinds.E_LAND, who=step.c, subject=step.a, detail=step.b, value=float(event))
     if step.b == kinds.CONTROL:
         clear_bases(world, step.a, step.c)
+    review_occupation(world, step.a)
 
 
 @rule

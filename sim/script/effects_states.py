@@ -13,7 +13,7 @@ from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.disputes import leave_dispute
 from sim.world.garrisons import own_army, pass_garrisons
 from sim.world.row_types import SettingRows, WorldRows
-from sim.world.transfers import resize
+from sim.world.transfers import peacetime_army, resize
 
 
 @rule
@@ -33,7 +33,7 @@ def change_state(world: WorldRows, setting: SettingRows, line: int, event: int) 
         if step.op == MERGE:
             add_share(world, step.b, step.a, 1.0)
         log_event(world, kinds.E_MERGED if step.op == MERGE else kinds.E_DISSOLVED, who=step.a, whom=step.b)
-        end_state(world, setting, step.a, step.b, step.c == 1)
+        end_state(world, step.a, step.b, step.c == 1)
 
 
 @rule
@@ -42,15 +42,15 @@ def add_share(world: WorldRows, state: int, source: int, share: float) -> None:
     to, of = world.states[state], world.states[source]
     kept = float(to.present)  # a new state's own series give only the trend
     population, gdp = kept * to.population + share * of.population, kept * to.gdp + share * of.gdp
-    resize(world, state, population, gdp, kept * own_army(world, state) + share * own_army(world, source))
+    resize(world, state, population, gdp, kept * peacetime_army(world, state) + share * own_army(world, source))
     to.treasury = kept * to.treasury + share * of.treasury
 
 
 @rule
-def end_state(world: WorldRows, setting: SettingRows, state: int, heir: int, passes_seats: bool) -> None:
+def end_state(world: WorldRows, state: int, heir: int, passes_seats: bool) -> None:
     """End a state today. `heir` (-1 for none) gets its land, bases and disputes, and with `passes_seats` its memberships."""
     record = world.states[state]
-    pass_memberships(world, setting, state, heir if passes_seats else -1)
+    pass_memberships(world, state, heir if passes_seats else -1)
     close_business(world, state)
     pass_bases(world, state, heir)
     pass_units(world, state, heir)
@@ -85,9 +85,9 @@ def split(world: WorldRows, setting: SettingRows, line: int, event: int) -> None
             leave_dispute(world, setting, rival, more.a)
     if step.c >= 0:
         log_event(world, kinds.E_DISSOLVED, who=state, whom=step.c if step.y > 0.0 else -1)
-        end_state(world, setting, state, step.c, step.y > 0.0)
+        end_state(world, state, step.c, step.y > 0.0)
     else:
-        resize(world, state, rest * record.population, rest * record.gdp, rest * own_army(world, state))
+        resize(world, state, rest * record.population, rest * record.gdp, rest * peacetime_army(world, state))
         record.treasury *= rest
 
 

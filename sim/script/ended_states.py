@@ -29,7 +29,7 @@ def subject_is_state(matter: int) -> bool:
 def states_named(world: WorldRows, setting: SettingRows, line: int) -> int:
     """Return what the effect at instruction `line` names, including the parties of its base or unit."""
     step = setting.instructions[line]
-    operands = STATE_OPERANDS[step.c if step.op == SHIFT or step.op == SET else step.op]
+    operands = STATE_OPERANDS[step.c if SHIFT <= step.op <= SET else step.op]
     named = standing_of(world, step.a if operands & 1 != 0 else -1)
     named = max(named, standing_of(world, step.b if operands & 2 != 0 else -1))
     named = max(named, standing_of(world, step.c if operands & 4 != 0 else -1))

@@ -8,11 +8,13 @@ from sim.compiler import rule
 from sim.living.meters import home_meter, threat_meter, trust_meter
 from sim.script import opcodes
 from sim.script.quantities import quantity
+from sim.script.state_quantities import read_from_date
 from sim.vocab import calendars, deals, kinds
 from sim.vocab.arithmetic import ratio
 from sim.vocab.calendar import NEVER, civil
 from sim.vocab.goals import ME
 from sim.world import facts
+from sim.world.crises.expeditions import has_joined_war
 from sim.world.disputes import dispute_between
 from sim.world.garrisons import garrisoned
 from sim.world.law import value_of_clause
@@ -100,6 +102,8 @@ def reading(world, setting, op, a, b):
         a, b = bound_state(world, a), bound_state(world, b)
     if op <= opcodes.LAST_QUANTITY:
         return quantity(world, setting, op, a, b)
+    if op == opcodes.TERRITORY:
+        return float(1 - setting.traits[a].is_landless)
     if op == opcodes.THREAT_METER:
         return threat_meter(world, setting, a)
     if op == opcodes.HOME_METER:
@@ -160,6 +164,8 @@ def answer(world, op, a, b):
         return float(year) if op == opcodes.YEAR else float(month)
     if op == opcodes.LEADER_DAYS:
         return float(world.now[0].day - world.states[a].leader_since)
+    if op == opcodes.LEADER_AGE or op == opcodes.TROOPS_AT_HOME or op == opcodes.PARTY_ARMY:
+        return read_from_date(world, op, a)
     if op == opcodes.CRISES:
         return float(crises_of(world, a))
     if op == opcodes.DEPLOYED:
@@ -216,7 +222,7 @@ def holds(world, op, a, b):
     if op == opcodes.IN_FORCE:
         return in_force(world, a)
     if op == opcodes.AT_WAR:
-        return at_war_with(world, a, b)
+        return at_war_with(world, a, b) or has_joined_war(world, a, b)
     if op == opcodes.DISPUTED:
         return dispute_between(world, a, b) >= 0
     if op == opcodes.OWES:

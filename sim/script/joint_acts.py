@@ -3,14 +3,17 @@
 from sim.compiler import rule
 from sim.script.opcodes import (
     AMEND,
+    AMOUNT,
     END,
     EXERCISE,
     FORCE,
     MESSAGE,
     MORE,
+    ONLY_IF,
     PROPOSE,
     PROPOSE_AMENDMENT,
     RENEWAL,
+    SCALE,
     SESSION,
     SET,
     SHIFT,
@@ -38,7 +41,7 @@ def is_act_without_partners(world: WorldRows, setting: SettingRows, event: int) 
         op = setting.instructions[line].op
         if lacks_partners(world, setting, line):
             is_skipped = True
-        elif op not in (SHIFT, SET, MESSAGE, MORE):
+        elif op not in (SHIFT, SCALE, SET, MESSAGE, MORE, ONLY_IF, AMOUNT):
             return False
         line += 1
     return is_skipped

@@ -24,6 +24,7 @@ from sim.world.tables.quantities import (
     CASE,
     CHARTER_CLAUSE,
     EVENT,
+    FROM_DATES,
     MATTER,
     MOTION,
     ORGANISATION,
@@ -120,6 +121,9 @@ for _row in REGISTER:
         Operation(_row.name, _group, _row.word or _row.name, _row.takes, _row.gives, _row.meaning, *_row.range, "", _stored_in)
     )
 LAST_QUANTITY = len(OPCODES) - 1
+LEADER_AGE, TROOPS_AT_HOME, PARTY_ARMY = (
+    append(Operation(row.name, "quantity", row.name, row.takes, row.gives, row.meaning, *row.range)) for row in FROM_DATES
+)
 
 
 def named(name: str) -> int:
@@ -132,6 +136,9 @@ TREASURY, ENGAGED, STATE_PRESENT, ORGANISATION_PRESENT = map(
     named, ("treasury", "engaged", "state_present", "organisation_present")
 )
 BALANCE = named("balance")
+POPULATION, GDP, ACTIVE_MILITARY, DEMOCRACY = map(named, ("population", "gdp", "active_military", "democracy"))
+STABILITY, READINESS, OPINION = map(named, ("stability", "readiness", "opinion"))
+REGIME, ORIENTATION, NEXT_ELECTION = map(named, ("regime", "orientation", "next_election"))
 STATUS, GRANTED, TODAY = named("status"), named("granted"), named("today")
 """Quantities that other code refers to by name."""
 
@@ -141,7 +148,7 @@ IS_MEMBER = question(
     "member", SEAT, A_TRUTH, "whether the state is a member (also under notice or frozen)", follows=(SEATS, "status")
 )
 AT_WAR = question(
-    "at_war", PAIR, A_TRUTH, "whether an open aggression or border clash exists between the two states", in_chronicle=True
+    "at_war", PAIR, A_TRUTH, "whether the two states are enemies in an open aggression or border clash", in_chronicle=True
 )
 ALLIED = question("allied", PAIR, A_TRUTH, "whether both are members of one alliance in force")
 FIRED = question("fired", (EVENT,), A_TRUTH, "whether the event has happened", follows=(EVENTS, "fired"))
@@ -198,8 +205,12 @@ SOLDIERS_LOST = question(
     "soldiers_lost", (STATE,), A_NUMBER, "the state's soldiers killed since the run or game began",
     follows=(SETBACKS, "soldiers_lost"),
 )  # fmt: skip
-TROOPS_SENT = question("troops_sent", PAIR, A_NUMBER, "troops of the first state in a collective force in the second, today")
-TROOPS_HOSTED = question("troops_hosted", (STATE,), A_NUMBER, "foreign troops of collective forces in the state today")
+TROOPS_SENT = question(
+    "troops_sent", PAIR, A_NUMBER, "troops of the first state in a collective force or an expedition in the second, today"
+)
+TROOPS_HOSTED = question(
+    "troops_hosted", (STATE,), A_NUMBER, "foreign troops of collective forces and expeditions in the state today"
+)
 GARRISONED = question("garrisoned", PAIR, A_NUMBER, "troops of the garrisons that the first state commands in the second")
 DEPARTURES = question(
     "departures", (ORGANISATION,), A_NUMBER,
@@ -220,10 +231,12 @@ PLEDGE_OWED = question("pledge_owed", (ASK,), A_TRUTH, "whether an ask of the ca
 PLEDGE_KEPT = question("pledge_kept", (ASK,), A_TRUTH, "whether an ask of the calendar was pledged and delivered")
 PLEDGE_BROKEN = question("pledge_broken", (ASK,), A_TRUTH, "whether an ask of the calendar was pledged and then refused")
 MOTION_PASSED = question("motion_passed", (MOTION,), A_TRUTH, "whether a summit has adopted a motion of the calendar")
+TERRITORY = question("territory", (STATE,), A_TRUTH, "false for a government that is declared without land")
 LAST_READING = len(OPCODES) - 1
 """Conditions read quantities and questions: the op-codes from `FIRST_QUANTITY` to this one."""
 
 SHIFT = effect("shift", ("a, b: subject", "c: quantity", "x: amount"), "adds an amount to a quantity, within its range")
+SCALE = effect("scale", ("a, b: subject", "c: quantity", "x: share"), "adds a share of itself to a quantity, within its range")
 SET = effect("set", ("a, b: subject", "c: quantity", "x: value"), "gives a quantity a value, within its range")
 CRISIS = effect(
     "crisis",
@@ -234,7 +247,7 @@ CRISIS = effect(
         "x: intensity",
         "y: decay",
         "more a: until",
-        "more b: 1 treaty territory, 2 delimited, 4 self-inflicted",
+        "more b: 1 treaty territory, 2 delimited, 4 self-inflicted, 8 in another country",
         "more c: which crisis of the event",
         "more x: external",
         "more y: clarity",
@@ -385,6 +398,25 @@ SET_GARRISON = effect(
     ("a: garrison", "b: state that commands", "c: state that pays", "x: troops, -1 as before", "more a: location"),
     "a garrison gets another commander, payer, location or strength",
 )
+SEND_TROOPS = effect(
+    "send_troops",
+    (
+        "a: from",
+        "b: target of the crisis or host, -1 with an event",
+        "c: aggressor that the crisis must have, -1 any",
+        "x: troops, negative for that part of what the task needs",
+        "y: days, 0 without a limit",
+        "more a: event of the crisis, -1 any",
+        "more b: side",
+        "more c: caveat",
+    ),
+    "a state sends troops without a council",
+)
+RECALL_TROOPS = effect("recall_troops", ("a: state", "b: host"), "a state recalls the troops that it has sent on its own")
+
+ONLY_IF = append(Operation("only_if", "control", "", (), "", "unless condition `a` holds, skips `b` rows: effect `c` of a list"))
+AMOUNT = append(Operation("amount", "control", "", (), "", "expression `a`, kept between `x` and `y`, is the next row's `x`"))
+DEFER = append(Operation("defer", "control", "", (), "", "makes event `a`, which ends a conditional effect, due in `b` days"))
 
 WITHOUT_RESERVE, WITH_RESERVE, AD_HOC = range(3)
 """How a member contributes to the joint force: by treaty, by treaty subject to approval of each use, or only ad hoc."""
@@ -418,7 +450,7 @@ TRIGGERS = (
     "after another event",
 )
 
-ON_TERRITORY, DELIMITED, SELF_INFLICTED = 1, 2, 4
+ON_TERRITORY, DELIMITED, SELF_INFLICTED, ABROAD = 1, 2, 4, 8
 """Flag bits in the second instruction of a `crisis` effect."""
 
 YES_OR_NO = 3

@@ -98,12 +98,12 @@ def review_quiet_week(world: WorldRows, setting: SettingRows) -> None:
 
 @rarely_called
 @rule
-def change_garrison(world: WorldRows, setting: SettingRows, line: int) -> None:
+def change_garrison(world: WorldRows, setting: SettingRows, line: int, troops: float) -> None:
     """Apply `garrison`: give a garrison another strength, location, commander or payer."""
     step, location = setting.instructions[line], setting.instructions[line + 1].a
     record = world.garrisons[step.a]
-    if step.x >= 0.0:
-        resize_garrison(world, step.a, step.x)
+    if troops >= 0.0:
+        resize_garrison(world, step.a, troops)
     if location >= 0 and location != record.location and not has_ended(world, location):
         record.location = location
         log_event(world, kinds.E_GARRISON_MOVED, who=record.commander, whom=location, subject=step.a, value=record.troops)

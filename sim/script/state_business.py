@@ -8,8 +8,7 @@ from sim.script.ended_states import subject_is_state
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
-from sim.world.chronicle import log_event
-from sim.world.forces import order_home, release_force
+from sim.world.forces import log_return, order_home, release_force
 from sim.world.pools import clear_vote, close_decision, crisis_slot, end_crisis, free_ended_crises, free_proposal
 from sim.world.row_types import WorldRows
 from sim.world.yearly_counters import count_days
@@ -141,15 +140,7 @@ def disband(world: WorldRows, force: int) -> None:
     if deployment.stage == kinds.WITHDRAWING and deployment.gone == NEVER:
         count_days(world, force, world.now[0].day - 1)
     if deployment.stage != kinds.GONE:
-        log_event(
-            world,
-            kinds.E_GONE,
-            who=deployment.host,
-            organisation=deployment.organisation,
-            subject=deployment.serial,
-            detail=deployment.instrument,
-            value=deployment.peak,
-        )
+        log_return(world, force, deployment.peak)
     for question in range(world.now[0].decisions_used):
         decision = world.decisions[question]
         if decision.serial > 0 and decision.kind == kinds.CONTRIBUTE and decision.subject == deployment.serial:

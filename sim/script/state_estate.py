@@ -8,16 +8,16 @@ from sim.world.chronicle import log_event
 from sim.world.memberships import awaits_a_date, set_status
 from sim.world.pools import close_decision
 from sim.world.queries import belongs, is_member
-from sim.world.row_types import SettingRows, WorldRows
+from sim.world.row_types import WorldRows
 
 EVERY_MATTER = (1 << len(kinds.MATTERS)) - 1
 """The value of `seats.vetoes` for a veto on all matters."""
 
 
 @rule
-def pass_memberships(world: WorldRows, setting: SettingRows, state: int, heir: int) -> None:
+def pass_memberships(world: WorldRows, state: int, heir: int) -> None:
     """End a state's memberships and offices. `heir`, unless -1, takes the seats that it lacks and may hold."""
-    is_free = heir >= 0 and may_enter_alliances(world, setting, state, heir)
+    is_free = heir >= 0 and may_enter_alliances(world, state, heir)
     for organisation in range(world.organisations.shape[0]):
         seat = world.seats[organisation, state]
         is_allowed = is_free or (heir >= 0 and world.organisations[organisation].kind != kinds.ALLIANCE)
@@ -27,7 +27,7 @@ def pass_memberships(world: WorldRows, setting: SettingRows, state: int, heir: i
         if successor >= 0 and belongs(world, organisation, state):
             inherited = world.seats[organisation, successor]
             inherited.dues_share = min(1.0, inherited.dues_share + seat.dues_share)
-            is_permanent = world.organisations[organisation].kind == kinds.ARBITER and setting.traits[state].great_power == 1
+            is_permanent = world.organisations[organisation].kind == kinds.ARBITER and world.states[state].great_power == 1
             inherited.vetoes |= EVERY_MATTER if is_permanent else seat.vetoes
         world.now[0].seats_awaited -= awaits_a_date(seat.status)
         seat.status, seat.since, seat.leaves_on = kinds.ENDED, world.now[0].day, NEVER
@@ -36,13 +36,13 @@ def pass_memberships(world: WorldRows, setting: SettingRows, state: int, heir: i
 
 
 @rule
-def may_enter_alliances(world: WorldRows, setting: SettingRows, state: int, heir: int) -> bool:
+def may_enter_alliances(world: WorldRows, state: int, heir: int) -> bool:
     """Return False for an heir that is neutral or has an alliance of its own, as West Germany had in 1990."""
     for organisation in range(world.organisations.shape[0]):
         is_its_own = belongs(world, organisation, heir) and not belongs(world, organisation, state)
         if is_its_own and world.organisations[organisation].kind == kinds.ALLIANCE:
             return False
-    return setting.traits[heir].neutral == 0
+    return world.states[heir].neutral == 0
 
 
 @rule

@@ -1,6 +1,6 @@
 """Allied troops ("guests") in a theatre. Each contingent is a formation, with a task set by its mandate."""
 
-from sim.compiler import rule
+from sim.compiler import rarely_called, rule
 from sim.theatre.commitment import might_of
 from sim.theatre.losses import KILLED
 from sim.theatre.setup import clear_formation, stand_of
@@ -8,8 +8,7 @@ from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share, square_root
 from sim.vocab.calendar import NEVER
-from sim.world.chronicle import log_event
-from sim.world.forces import stays_to_the_end
+from sim.world.forces import leader_of, stays_to_the_end, withdraw_contingent
 from sim.world.journeys import arrival_without_airhead, readiness_of
 from sim.world.pools import deployment_slot
 from sim.world.row_types import FormationRow, SettingRows, WorldRows
@@ -28,7 +27,10 @@ def is_here(contest, deployment):
 
 @rule
 def row_of(world, theatre, serial, state):
-    """Return a contingent's formation index: its own, else a free one, else the last, which is shared."""
+    """Return a contingent's formation index: its own, else a free one, else the last, which is shared.
+
+    Beside an expedition, which may be on the other side, only a row of the same force is shared; -1 if it has none.
+    """
     for index in range(words.FIRST[2], words.FIRST[3]):
         formation = world.formations[theatre, index]
         if formation.deployment == serial and formation.owner == state:
@@ -36,7 +38,36 @@ def row_of(world, theatre, serial, state):
     for index in range(words.FIRST[2], words.FIRST[3]):
         if world.formations[theatre, index].deployment == 0 and world.formations[theatre, index].men == 0.0:
             return index
-    return words.FIRST[3] - 1
+    return last_row_of(world, theatre, serial) if world.theatres[theatre].has_expedition == 1 else words.FIRST[3] - 1
+
+
+@rule
+def last_row_of(world: WorldRows, theatre: int, serial: int) -> int:
+    """Return the last formation of the force with this serial, or -1."""
+    last = -1
+    for index in range(words.FIRST[2], words.FIRST[3]):
+        if world.formations[theatre, index].deployment == serial:
+            last = index
+    return last
+
+
+@rarely_called
+@rule
+def give_each_force_a_row(world: WorldRows, setting: SettingRows, theatre: int) -> None:
+    """Give the largest contingent of each force without a formation a free row, or one of a force that has several."""
+    for force in range(world.now[0].deployments_used):
+        deployment, largest = world.deployments[force], 0
+        if not is_here(world.theatres[theatre], deployment) or last_row_of(world, theatre, deployment.serial) >= 0:
+            continue
+        for state in range(world.states.shape[0]):
+            largest = state if world.contingents[force, state].troops > world.contingents[force, largest].troops else largest
+        row = row_of(world, theatre, deployment.serial, largest)
+        for index in range(words.FIRST[2], words.FIRST[3]):
+            other = world.formations[theatre, index].deployment
+            if row < 0 and other > 0 and last_row_of(world, theatre, other) > index:
+                row = last_row_of(world, theatre, other)
+        if row >= 0 and world.contingents[force, largest].troops > 0.0:
+            arrive(world, setting, theatre, row, force=force, state=largest)
 
 
 @rule
@@ -67,9 +98,11 @@ def arrive(world, setting, theatre, index, force, state):
     formation.owner, formation.deployment, formation.guest = state, deployment.serial, 1
     formation.caveat = world.contingents[force, state].caveat
     take_task(world, theatre, formation, deployment.instrument)
+    if deployment.organisation < 0 and deployment.side != formation.side:
+        formation.side, formation.opposes = deployment.side, 1
     formation.place = stand_of(world, theatre, min(formation.side, 1), index - words.FIRST[2])
     formation.stood = formation.place
-    drill = world.organisations[deployment.organisation].interoperability
+    drill = world.organisations[deployment.organisation].interoperability if deployment.organisation >= 0 else 0.0
     formation.skill = 0.5 + 0.5 * readiness_of(world, force, state) + p.skill_of_drill * drill
     formation.ready, formation.tempo = p.guests_rested, p.guests_rest
     formation.promised = deployment.decided
@@ -99,12 +132,19 @@ def call_guests(world, setting, theatre):
         if world.formations[theatre, index].deployment > 0:  # leave a party's own brigade alone
             world.formations[theatre, index].men, world.formations[theatre, index].might = 0.0, 0.0
     for force in range(world.now[0].deployments_used):
+        if world.deployments[force].organisation < 0 and is_here(world.theatres[theatre], world.deployments[force]):
+            world.theatres[theatre].has_expedition = 1
+    if world.theatres[theatre].has_expedition == 1:
+        give_each_force_a_row(world, setting, theatre)
+    for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
         if is_here(world.theatres[theatre], deployment):
             for state in range(world.states.shape[0]):
                 contingent = world.contingents[force, state]
                 if contingent.answer == 1 and contingent.troops > 0.0:
                     index = row_of(world, theatre, deployment.serial, state)
+                    if index < 0:  # it waits in reserve
+                        continue
                     formation = world.formations[theatre, index]
                     if formation.deployment == 0:
                         arrive(world, setting, theatre, index, force=force, state=state)
@@ -165,7 +205,7 @@ def serve(world, theatre, days):
     for index in range(words.FORMATIONS):
         troops = world.formations[theatre, index]
         if troops.task >= words.EVACUATE and troops.men > 0.0 and troops.arrives <= world.now[0].day:
-            side = side_helped(world.theatres[theatre]) if troops.guest == 1 else troops.side
+            side = side_helped(world.theatres[theatre]) if troops.guest == 1 and troops.opposes == 0 else troops.side
             host = world.theatre_sides[theatre, side].state
             done = min(1.0, troops.men / HELPERS)
             if troops.task == words.EVACUATE:
@@ -196,7 +236,7 @@ def has_lost_patience(world: WorldRows, setting: SettingRows, theatre: int, inde
     if force < 0:
         return False
     borne = p.patience * (p.patience_unfree - world.states[guest.owner].democracy)
-    if world.organisations[world.deployments[force].organisation].leading == guest.owner:
+    if leader_of(world, force) == guest.owner:
         borne *= 2.0
     return ratio(guest.lost, guest.lost + guest.men) > borne
 
@@ -213,20 +253,8 @@ def lose_patience(world, setting, theatre):
 @rule
 def bring_home(world, theatre, force, state):
     """Withdraw a contingent before its mandate ends."""
-    contingent, deployment = world.contingents[force, state], world.deployments[force]
-    log_event(
-        world,
-        kinds.E_BROUGHT_HOME,
-        who=state,
-        whom=deployment.host,
-        organisation=deployment.organisation,
-        subject=deployment.serial,
-        detail=deployment.instrument,
-        value=contingent.troops,
-    )
-    world.states[state].troops_abroad = max(0.0, world.states[state].troops_abroad - contingent.troops)
-    deployment.troops = max(0.0, deployment.troops - contingent.troops)
-    contingent.troops = 0.0
+    deployment = world.deployments[force]
+    withdraw_contingent(world, force, state)
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         if guest.owner == state and guest.deployment == deployment.serial:

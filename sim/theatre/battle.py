@@ -89,7 +89,8 @@ def take_position(setting, formation, place, guns):
             place.guard0 += power
         else:  # evacuation, relief and training defend poorly
             place.guard0 += p.relief_guard * power
-    if formation.guest == 1 and formation.caveat != contingents.NO_COMBAT:  # others neither deter nor relieve a garrison
+    is_ally = formation.guest == 1 and formation.opposes == 0
+    if is_ally and formation.caveat != contingents.NO_COMBAT:  # others neither deter nor relieve a garrison
         place.guests += present(formation)
 
 

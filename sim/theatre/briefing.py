@@ -41,6 +41,6 @@ def move_guests_alone(world: WorldRows, setting: SettingRows, theatre: int) -> N
         if guest.guest == 1 and guest.men > 0.0:
             if guest.leaves <= today or has_lost_patience(world, setting, theatre, index):
                 clear_formation(guest)
-            elif guest.arrives >= today and is_cut_off(world, theatre):
+            elif guest.arrives >= today and guest.opposes == 0 and is_cut_off(world, theatre):
                 delay = delayed(guest.arrives, guest.by_road, today, days_of(world.theatres[theatre].turn)) - guest.arrives
                 guest.arrives, guest.complete = guest.arrives + delay, guest.complete + delay

@@ -149,7 +149,7 @@ def stay_longer(world, theatre, state, days):
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         force = deployment_slot(world, guest.deployment)
-        if guest.owner == state and force >= 0:
+        if guest.owner == state and force >= 0 and world.deployments[force].mandate_until < NEVER:
             world.deployments[force].mandate_until += days
             world.deployments[force].leaves += days
             return

@@ -31,17 +31,24 @@ def belief_in_announcement(setting: SettingRows, credibility: float) -> float:
     return credibility + setting.parameters[0].pledge_announced * (1.0 - credibility)
 
 
+@rule
+def rival_strength(world: WorldRows, theatre: int) -> float:
+    """Return the strength of the side that outside help is directed against; at least 1."""
+    enemy = world.theatre_sides[theatre, 1 - side_helped(world.theatres[theatre])]
+    return max(1.0, strength(world, enemy.state) if enemy.state >= 0 else in_all(enemy))
+
+
 @rarely_called
 @rule
 def note_answer(world: WorldRows, setting: SettingRows, theatre: int, crisis: int, day: int) -> None:
     """Record the day of the alliance's first public answer on troops, and the backing that both sides had expected until then."""
     contest, record = world.theatres[theatre], world.crises[crisis]
-    enemy, might = world.theatre_sides[theatre, 1 - side_helped(contest)], 0.0
+    might = 0.0
     for state in range(world.states.shape[0]):
         is_third = state != record.target and state != record.aggressor
-        if is_third and is_member(world, record.organisation, state) and not keeps_troops_home(world, setting, state):
+        if is_third and is_member(world, record.organisation, state) and not keeps_troops_home(world, state):
             might += might_of(world, setting, state, record.target)
-    contest.rival = max(1.0, strength(world, enemy.state) if enemy.state >= 0 else in_all(enemy))
+    contest.rival = rival_strength(world, theatre)
     contest.answered, contest.reach = day, ratio(might, might + contest.rival)
     contest.expected = contest.shield * contest.reach
 
@@ -51,11 +58,13 @@ def hear_answer(world: WorldRows, setting: SettingRows, theatre: int, crisis: in
     """Tell a theatre whether troops have been voted for it, are still being raised, or were requested and refused."""
     contest, record = world.theatres[theatre], world.crises[crisis]
     contest.mobilising = 0
+    if contest.has_expedition == 1 and contest.rival == 0.0:
+        contest.rival = rival_strength(world, theatre)
     if record.organisation < 0:
         return
     for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
-        if deployment.serial > 0 and deployment.crisis == record.serial:
+        if deployment.serial > 0 and deployment.crisis == record.serial and deployment.organisation >= 0:
             if contest.answered == 0:
                 note_answer(world, setting, theatre, crisis, deployment.decided)
             if deployment.stage == kinds.MOBILISING:
@@ -74,7 +83,7 @@ def backing_of(world: WorldRows, setting: SettingRows, theatre: int) -> float:
     might, believed = 0.0, 0.0
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
-        if guest.guest == 1 and guest.men > 0.0 and guest.promised <= today:
+        if guest.guest == 1 and guest.opposes == 0 and guest.men > 0.0 and guest.promised <= today:
             might += guest.might
             believed += guest.might * guest.pledge * (1.0 if guest.arrives <= today else announced)
     everybody = ratio(contest.rival, 1.0 - contest.reach)  # members that stay away are counted, and missed
@@ -93,9 +102,9 @@ def shift_resolve(world: WorldRows, theatre: int, side: int, logits: float) -> N
 
 @rule
 def weigh_commitment(world: WorldRows, setting: SettingRows, theatre: int) -> None:
-    """Shift both sides' resolve by the change in the alliance's backing since the last turn."""
+    """Shift both sides' resolve by the change in the backing of the alliance and of expeditions since the last turn."""
     p, contest = setting.parameters[0], world.theatres[theatre]
-    if contest.answered == 0 or contest.answered > world.now[0].day:
+    if (contest.answered == 0 and contest.has_expedition == 0) or contest.answered > world.now[0].day:
         return
     surprise = backing_of(world, setting, theatre) - contest.expected
     change, helped = surprise - contest.surprise, side_helped(contest)

@@ -4,15 +4,19 @@ The magnitudes are assumptions (the `mark_...` parameters). For a recorded outco
 """
 
 from sim.compiler import rule
+from sim.theatre.prospects import LONG_HELD
 from sim.theatre.setup import DRAW_HIDDEN, ground_of
 from sim.vocab import history, kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.world.bases import clear_bases
 from sim.world.chronicle import log_event
+from sim.world.crises.expeditions import charge_staged_troops
+from sim.world.crises.occupation import country_of, holder_of, review_occupation
 from sim.world.disputes import leave_dispute
 from sim.world.memberships import move_affinity, move_credibility, raise_grievance, register_for_decay
 from sim.world.rng import L_COURSE, derive_key, partial_key, uniform_for_key
+from sim.world.row_types import WorldRows
 from sim.world.succession import install_leader, lose_office
 
 FLED_CONTESTED, FLED_LOST = 1.0 / 3.0, 2.0 / 3.0
@@ -59,6 +63,19 @@ def hold_piece(world, index, holder, is_news):
         piece.held_since = world.now[0].day
         log_event(world, kinds.E_LAND, who=holder, subject=index, detail=kinds.CONTROL, value=-1.0)
     piece.control = holder
+    review_occupation(world, index)
+
+
+@rule
+def liberate(world: WorldRows, theatre: int, country: int) -> None:
+    """Give an occupied country back to its government if its occupier has lost the war there, or most of the ground."""
+    contest, occupier = world.theatres[theatre], world.theatre_sides[theatre, words.HOLDER].state
+    is_beaten = contest.outcome == words.TERRITORY_LOST or contest.outcome == words.GOVERNMENT_FALLEN
+    if is_beaten or (contest.outcome == words.FROZEN_LINE and contest.taken >= LONG_HELD * contest.wanted):
+        for piece in range(world.pieces.shape[0]):
+            if world.pieces[piece].number == world.states[country].number and holder_of(world, piece) == occupier:
+                hold_piece(world, piece, country, True)
+                clear_bases(world, piece, country)
 
 
 @rule
@@ -166,8 +183,8 @@ def apply_theatre_consequences(world, setting, theatre, crisis):
     """Apply all lasting consequences of a theatre that has just ended."""
     p, contest = setting.parameters[0], world.theatres[theatre]
     target, winner, outcome = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state, contest.outcome
-    state = world.states[target]
-    fled = ratio(count_fled(world, theatre), state.population)
+    state, country = world.states[target], country_of(setting, crisis)
+    fled = ratio(count_fled(world, theatre), state.population) if country == target else 0.0
     change = -p.mark_fled * fled
     if outcome == words.HELD_OUT:
         change += p.mark_held
@@ -179,11 +196,14 @@ def apply_theatre_consequences(world, setting, theatre, crisis):
     elif outcome == words.TERRITORY_LOST:
         change -= p.mark_lost
         oust(world, setting, theatre, target)
-    if outcome == words.TERRITORY_LOST or (outcome == words.FROZEN_LINE and contest.taken > 0.0):
+    if country != target:
+        liberate(world, theatre, country)
+    elif outcome == words.TERRITORY_LOST or (outcome == words.FROZEN_LINE and contest.taken > 0.0):
         leave_dispute(world, setting, target, winner)
     if outcome != words.GOVERNMENT_FALLEN:
         take_land(world, setting, theatre, ground_of(setting, crisis))
     state.stability = share(state.stability + contest.level * change)
     blame(world, setting, theatre, crisis)
+    charge_staged_troops(world, setting, world.theatre_sides[theatre, words.CHALLENGER], country)
     if world.theatre_sides[theatre, 1].actor >= 0:
         go_home(world, setting, theatre, world.theatre_sides[theatre, 1].actor)

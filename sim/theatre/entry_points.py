@@ -62,7 +62,7 @@ def hold_back(world: WorldRows, setting: SettingRows, theatre: int, days: int) -
     today = world.now[0].day
     for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
-        if is_here(world.theatres[theatre], deployment) and deployment.arrives < NEVER:
+        if is_here(world.theatres[theatre], deployment) and deployment.arrives < NEVER and deployment.side == words.HOLDER:
             first = NEVER
             for state in range(world.states.shape[0]):
                 contingent = world.contingents[force, state]

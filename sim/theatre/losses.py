@@ -98,7 +98,7 @@ def apply_casualties(world, setting, theatre, formation, days):
     spared = ratio(PROTECTION, PROTECTION + place.watch)
     contest.civilians += dead * setting.parameters[0].civilian_losses * place.people * spared
     if formation.guest == 1:
-        contest.own_dead += dead
+        contest.own_dead += dead if formation.opposes == 0 else 0.0
     elif formation.owner >= 0:  # a guest's dead are shared among its contingents (`report_losses`)
         world.setbacks[formation.owner].soldiers_lost += dead
     if formation.side == words.CHALLENGER and is_pogrom(contest):

@@ -28,7 +28,7 @@ def ties(world, setting, state):
     """
     if state < 0:
         return 0.0
-    p, record, since = setting.parameters[0], world.states[state], setting.traits[state].party_army_since
+    p, record, since = setting.parameters[0], world.states[state], world.states[state].party_army_since
     pay = ratio(record.active_military, record.population) * ratio(record.gdp, record.population)
     firmness = p.police_paid * (ratio(pay, pay + p.police_pay) - 0.5) - p.police_elected * record.democracy
     return firmness + p.police_partisan if 0 < since <= world.now[0].day else firmness

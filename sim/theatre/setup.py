@@ -142,7 +142,7 @@ def skill_of(world, setting, state):
     """Return the skill of a state's soldiers, from its readiness and, for a great power, air support."""
     p = setting.parameters[0]
     ready = p.skill_unready + (1.0 - p.skill_unready) * world.states[state].readiness
-    return ready * p.skill_great_power if setting.traits[state].great_power == 1 else ready
+    return ready * p.skill_great_power if world.states[state].great_power == 1 else ready
 
 
 @rule
@@ -302,7 +302,7 @@ def is_ground_of(place, side):
 @rule
 def clear_formation(formation):
     """Reset a formation row to its free state."""
-    formation.owner, formation.deployment = -1, 0
+    formation.owner, formation.deployment, formation.opposes = -1, 0, 0
     formation.side, formation.guest, formation.may_assault, formation.garrison, formation.ordered = 0, 0, 0, 0, 0
     formation.place, formation.stood, formation.task = 0, 0, words.REST
     formation.promised, formation.arrives, formation.by_road, formation.leaves = NEVER, NEVER, NEVER, NEVER
@@ -379,7 +379,7 @@ def begin_theatre(world, contest, crisis):
     contest.quiet, contest.commands, contest.offer, contest.supplied = 0, 0, 0, 0
     contest.level, contest.fed, contest.mediation, contest.shield = crisis.intensity, 1.0, 0.0, 0.0
     contest.dead, contest.civilians, contest.own_dead = 0.0, 0.0, 0.0
-    contest.answered, contest.mobilising = 0, 0
+    contest.answered, contest.mobilising, contest.has_expedition = 0, 0, 0
     contest.rival, contest.reach, contest.expected, contest.surprise = 0.0, 0.0, 0.0, 0.0
     contest.standoff, contest.reacts_on = words.RUNNING, 0
     contest.feared, contest.withdraws, contest.presses = 0.0, 0.0, 0.0

@@ -550,7 +550,7 @@ E_COUP_FAILED = event("coup failed", "home", "A coup attempt fails in {who}")
 E_REGIME = event(
     "regime changed", "offices",
     "{who} {who:sg=comes|pl=come} under {detail}",
-    Hook("regime_changed", "a state gets another type of regime that the scenario did not script"),
+    Hook("regime_changed", "a state gets another type of regime, other than with a scripted leader"),
     detail="regime",
 )
 E_REALIGNED = event(
@@ -800,6 +800,37 @@ E_CONTRIBUTION_RESUMED = event(
     "contribution resumed", "home",
     "{who} pays {whom} its contribution again",
 )
+E_TROOPS_SENT = event(
+    "troops sent", "forces",
+    "{who} sends {troops|0} troops to {whom}",
+    Hook("troops_sent", "a state sends troops on its own to help a government", "the sender", "the host"),
+)
+E_FIGHT_JOINED = event(
+    "fight joined", "forces",
+    "{who} sends {troops|0} troops against {whom}",
+    Hook("fight_joined", "a state sends troops on its own against a government", "the sender", "its enemy"),
+)
+E_TROOPS_ARRIVED = event(
+    "troops arrived", "forces",
+    "{troops|0} troops of {who} arrive in {whom}",
+    Hook("troops_arrived", "troops that a state has sent on its own are in place", "the sender", "the country"),
+)
+E_TROOPS_RETURNED = event(
+    "troops returned", "forces",
+    "{who} brings its troops home from {whom}[, {troops} of them]",
+    Hook("troops_returned", "troops that a state has sent on its own are home again", "the sender", "the country"),
+)
+E_OCCUPIED = event(
+    "state occupied", "crises",
+    "{whom|Another state} occupies the whole of {who}",
+    Hook("state_occupied", "a whole country is occupied", "the occupied state", "the occupier"),
+)
+E_LIBERATED = event(
+    "state liberated", "crises",
+    "The occupation of {who} ends",
+    Hook("state_liberated", "the occupation of a whole country ends"),
+)
+E_EFFECT_SKIPPED = event("effect skipped", "other", "An effect is skipped, because its condition does not hold", is_quiet=True)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

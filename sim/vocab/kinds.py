@@ -141,6 +141,7 @@ REASONS = (
     "no vote for a party to the dispute",
     "another organisation hears it",
     "fewer than two members",
+    "no vote under occupation",
 )
 """Reasons for a legal refusal. A refusal pairs a reason with an article; zero means no refusal."""
 (
@@ -170,7 +171,8 @@ REASONS = (
     PARTY_TO_THE_DISPUTE,
     HEARD_ELSEWHERE,
     TOO_FEW_MEMBERS,
-) = range(26)
+    UNDER_OCCUPATION,
+) = range(27)
 
 SEAT_STATUSES = (
     "outside",

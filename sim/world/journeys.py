@@ -4,9 +4,16 @@ from sim.compiler import rarely_called, rule
 from sim.vocab import contingents, kinds
 from sim.vocab.arithmetic import ratio
 from sim.vocab.calendar import NEVER
+from sim.world.forces import leader_of
 from sim.world.lift import NO_LINK, days_by_route, quickest_route
 from sim.world.routes import NO_ROAD, flight_length, road_length
 from sim.world.row_types import SettingRows, WorldRows
+
+STRATEGIC_LIFT = 3000.0
+"""Troops a day that a great power moves in an expedition of its own, for which it also takes up airliners and ships.
+
+An assumption: the United States took about half a year to bring half a million to the Gulf in 1990.
+"""
 
 
 @rule
@@ -87,8 +94,10 @@ def days_by_air(world: WorldRows, setting: SettingRows, force: int, state: int, 
     """Return the days needed to fly troops in. The leading power has more aircraft, and long flights mean fewer sorties."""
     p, carrier = setting.parameters[0], carrier_of(world, force, state)
     way = flight_length(world, setting, force, state, origin_of(world, setting, force, state))
-    leads = world.organisations[world.deployments[force].organisation].leading == carrier
+    leads = leader_of(world, force) == carrier
     lift = (p.lift_capacity if leads else p.lift_others) * p.lift_range / max(way, p.lift_range)
+    if world.deployments[force].organisation < 0 and world.states[carrier].great_power == 1:
+        lift = max(lift, STRATEGIC_LIFT)
     return way / p.lift_speed + ratio(troops + waiting_for_lift(world, force, state), lift)
 
 

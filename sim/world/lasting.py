@@ -29,3 +29,10 @@ def hold_series(stretch: StretchRow | PairStretchRow) -> None:
     """Keep a series at its last dated value from now on. Interpolation already anticipates the next value, so it is undone."""
     stretch.slope = 0.0
     stretch.until = NEVER
+
+
+@rule
+def hold_at(stretch: StretchRow | PairStretchRow, level: float) -> None:
+    """Keep a series at a level from now on."""
+    stretch.value = level - stretch.lasting
+    hold_series(stretch)

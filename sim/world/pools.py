@@ -453,7 +453,7 @@ def open_deployment(world, organisation, instrument, crisis, event, host, task, 
             deployment.planned = planned
             deployment.peak = 0.0
             deployment.cost = 0.0
-            deployment.occasion = occasion
+            deployment.occasion, deployment.side = occasion, 0
             for state in range(world.states.shape[0]):
                 contingent = world.contingents[force, state]
                 contingent.asked = 0.0
@@ -463,6 +463,8 @@ def open_deployment(world, organisation, instrument, crisis, event, host, task, 
                 contingent.answer = 0
                 contingent.caveat, contingent.caveat_ordered, contingent.route = 0, 0, 0
                 contingent.unit, contingent.lifter, contingent.complete = -1, -1, NEVER
+            if organisation < 0:  # each sender of an expedition is logged instead
+                return force
             log_event(
                 world,
                 kinds.E_MOBILISED,
@@ -480,7 +482,7 @@ def open_deployment(world, organisation, instrument, crisis, event, host, task, 
 @rule
 def free_deployment(world, force):
     """Free the row of a force that has returned home."""
-    world.deployments[force].serial = 0
+    world.deployments[force].serial, world.deployments[force].side = 0, 0  # `sim.living.deterrence` borrows free rows
     world.deployments[force].stage = kinds.DEPLOYMENT_FREE
     now = world.now[0]
     while now.deployments_used > 0 and world.deployments[now.deployments_used - 1].serial == 0:

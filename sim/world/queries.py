@@ -173,9 +173,16 @@ def strength(world, state):
 
 
 @rule
-def keeps_troops_home(world, setting, state):
+def keeps_troops_home(world, state):
     """Return True if a state cannot send troops abroad, because it has no army or its own law forbids it."""
-    return world.states[state].active_military <= 0.0 or 0 < setting.traits[state].at_home_since <= world.now[0].day
+    record = world.states[state]
+    return record.active_military <= 0.0 or record.occupied == 1 or 0 < record.at_home_since <= world.now[0].day
+
+
+@rule
+def governs_no_land(world: WorldRows, setting: SettingRows, state: int) -> bool:
+    """Return True for a government without territory, or an occupied one. The model generates no crises against it."""
+    return setting.traits[state].is_landless == 1 or world.states[state].occupied == 1
 
 
 @rule
@@ -188,8 +195,8 @@ def can_attack(world, setting, state, kind, intensity):
     if state < 0 or (kind != kinds.AGGRESSION and kind != kinds.BORDER_CLASH):
         return True
     if kind == kinds.BORDER_CLASH and intensity < setting.parameters[0].clash_to_war:
-        return world.states[state].active_military > 0.0
-    return not keeps_troops_home(world, setting, state)
+        return world.states[state].active_military > 0.0 and world.states[state].occupied == 0
+    return not keeps_troops_home(world, state)
 
 
 @rule

@@ -4,6 +4,7 @@ Every permission goes through `grants_transit`, so that is the one place in whic
 """
 
 from sim.compiler import rarely_called, rule
+from sim.vocab.theatre import CHALLENGER
 from sim.world.pools import crisis_slot
 from sim.world.queries import at_war_with, is_boycotting, is_member
 from sim.world.row_types import SettingRows, WorldRows
@@ -21,14 +22,19 @@ def grants_transit(world: WorldRows, setting: SettingRows, force: int, sender: i
     """
     deployment = world.deployments[force]
     host, crisis = deployment.host, crisis_slot(world, deployment.crisis)
-    if crisis >= 0 and world.crises[crisis].aggressor == through:
+    if crisis >= 0 and deployment.side == CHALLENGER:  # what counts is the attacker that it joins, not the country invaded
+        if world.crises[crisis].target == through or world.crises[crisis].aggressor == through:
+            return world.crises[crisis].aggressor == through
+        host = sender
+    if (crisis >= 0 and world.crises[crisis].aggressor == through) or world.states[through].occupied == 1:
         return False
     if at_war_with(world, through, sender) or at_war_with(world, through, host):
         return False
-    if is_member(world, deployment.organisation, through) and not is_boycotting(world, deployment.organisation, through):
+    organisation = deployment.organisation
+    if organisation >= 0 and is_member(world, organisation, through) and not is_boycotting(world, organisation, through):
         return True
     affinity = min(world.pairs[through, sender].affinity, world.pairs[through, host].affinity)
-    return setting.traits[through].neutral == 0 and affinity >= setting.parameters[0].transit_affinity
+    return world.states[through].neutral == 0 and affinity >= setting.parameters[0].transit_affinity
 
 
 @rule

@@ -105,6 +105,12 @@ class StateRow:
     victors_sponsor: int
     played: int
     protest: float
+    neutral: int
+    great_power: int
+    at_home_since: int
+    party_army_since: int
+    occupied: int
+    stood_down: float
 
 
 class SeatRow:
@@ -342,6 +348,7 @@ class TheatreRow:
     mediation: float
     shield: float
     answered: int
+    has_expedition: int
     mobilising: int
     rival: float
     reach: float
@@ -419,6 +426,7 @@ class FormationRow:
     deployment: int
     side: int
     guest: int
+    opposes: int
     may_assault: int
     garrison: int
     ordered: int
@@ -537,6 +545,7 @@ class DeploymentRow:
     peak: float
     cost: float
     occasion: int
+    side: int
 
 
 class ContingentRow:
@@ -2068,10 +2077,6 @@ class TraitRow:
     number: int
     latitude: float
     longitude: float
-    neutral: int
-    great_power: int
-    at_home_since: int
-    party_army_since: int
     is_landless: int
 
 
@@ -2430,6 +2435,7 @@ class GroundRow:
     skill: float
     cause: float
     loyalty: float
+    country: int
 
 
 class GroundPlaceRow:

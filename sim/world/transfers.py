@@ -1,4 +1,4 @@
-"""Lasting changes to the size of a state, by merger or split.
+"""Lasting changes to the size of a state, by merger, split, `shift` or `set`.
 
 A state follows its dated series in proportion: one that gains a tenth stays a tenth above its series. Only where the series is
 zero, as for a state without an army, is the amount added instead.
@@ -28,11 +28,25 @@ def record_change(transfer: TransferRow, before: float, after: float) -> None:
 
 
 @rule
+def peacetime_army(world: WorldRows, state: int) -> float:
+    """Return a state's own forces or, while it is occupied, those that it will have again."""
+    return own_army(world, state) + world.states[state].stood_down
+
+
+@rule
+def set_army(world: WorldRows, state: int, forces: float) -> None:
+    """Set a state's own forces for today. They are stood down while it is occupied."""
+    record = world.states[state]
+    record.stood_down = forces if record.occupied == 1 else 0.0
+    record.active_military = forces - record.stood_down + world.resources[state].troops_commanded
+
+
+@rule
 def resize(world: WorldRows, state: int, population: float, gdp: float, forces: float) -> None:
     """Set a state's population, GDP and own forces for good. The garrisons that it commands are added to those."""
     record = world.states[state]
     record_change(world.transfers[state, T_POPULATION], record.population, population)
     record_change(world.transfers[state, T_GDP], record.gdp, gdp)
-    record_change(world.transfers[state, T_ACTIVE_MILITARY], own_army(world, state), forces)
+    record_change(world.transfers[state, T_ACTIVE_MILITARY], peacetime_army(world, state), forces)
     record.population, record.gdp = population, gdp
-    record.active_military = forces + world.resources[state].troops_commanded
+    set_army(world, state, forces)

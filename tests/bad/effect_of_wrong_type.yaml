@@ -1,4 +1,4 @@
-# expect: effect_of_wrong_type.yaml:37:45: error: events.raid.do.0.shift.by must be a number, not the text "much" [wrong-type]
+# expect: effect_of_wrong_type.yaml:37:45: error: events.raid.do.0.shift.by must be a number or an expression, not the text "much" [wrong-type]
 format: 2
 id: broken
 title: {en: "Broken"}

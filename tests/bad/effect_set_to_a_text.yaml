@@ -1,4 +1,4 @@
-# expect: effect_set_to_a_text.yaml:37:37: error: events.raid.do.0.set.to must be true or false or a number, not the text "high" [wrong-type]
+# expect: effect_set_to_a_text.yaml:37:37: error: events.raid.do.0.set.to must be true or false, a number or an expression, not the text "high" [wrong-type]
 format: 2
 id: broken
 title: {en: "Broken"}

@@ -449,3 +449,7 @@
   name: on any other matter one no still blocks
   given: {law: {dissent: 2}, council: {statement: {rule: consensus}}, answers: {votes: {ARM: "no"}}, motion: {matter: statement}, live: 0}
   expect: {ruling: {verdict: objection}}
+- id: 12.8-occupied
+  name: a member whose whole country is occupied has no vote
+  given: {states: {ARM: {occupied: 1}}, motion: {matter: statement}}
+  expect: {no_vote: {ARM: no vote under occupation (Charter 12), KGZ: true}}

@@ -92,8 +92,8 @@ def test_the_first_and_the_last_clause_can_be_amended(clause: int) -> None:
 
 def test_who_keeps_its_troops_at_home_by_its_own_law_is_not_asked() -> None:
     court = summon({"given": UNREST})
-    court.small.setting.traits["at_home_since"][court.small.state("BLR")] = court.small.world.now["day"][0]
-    court.small.setting.traits["at_home_since"][court.small.state("ARM")] = court.small.world.now["day"][0] + 400
+    court.small.world.states["at_home_since"][court.small.state("BLR")] = court.small.world.now["day"][0]
+    court.small.world.states["at_home_since"][court.small.state("ARM")] = court.small.world.now["day"][0] + 400
     set_live(court, 3)
     force = court.small.world.contingents[0]
     assert force["asked"][court.small.state("BLR")] == 0.0 < force["asked"][court.small.state("ARM")]

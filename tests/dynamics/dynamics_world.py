@@ -110,7 +110,7 @@ def _states(world: World, setting: Setting) -> None:
     states["gdp"][LEADER] = 1.5e12
     states["gdp"][PATRON] = 15e12
     states["active_military"][PATRON] = 2_000_000.0
-    setting.traits["great_power"][[LEADER, PATRON]] = 1
+    world.states["great_power"][[LEADER, PATRON]] = 1
     for field in ("democracy", "stability", "readiness", "legitimacy", "reputation"):
         states[field] = 0.5
     states["treasury"] = 500.0

@@ -101,14 +101,14 @@ def test_a_small_clash_that_widens_stays_a_clash():
 @pytest.mark.parametrize(("intensity", "widens"), [(0.3, True), (0.6, False)])
 def test_who_keeps_his_troops_at_home_makes_no_war_of_a_clash(intensity, widens):
     small = with_crisis(kinds.BORDER_CLASH, intensity)
-    small.setting.traits["at_home_since"][FOE] = MONDAY
+    small.world.states["at_home_since"][FOE] = MONDAY
     call(escalation.change_course, small.world, small.setting, 0, kinds.DO_ESCALATE, -1)
     assert small.world.crises["kind"][0] == kinds.BORDER_CLASH and (kinds.E_ESCALATED in told(small)) == widens
 
 
 def test_a_state_that_may_not_wage_war_is_not_offered_escalation():
     small = with_crisis(kinds.AGGRESSION)
-    small.setting.traits["at_home_since"][FOE] = MONDAY
+    small.world.states["at_home_since"][FOE] = MONDAY
     after(small, 3)
     (decision,) = asked(small, kinds.ESCALATE)
     assert decision.legal == (1 << kinds.STAND_DOWN) | (1 << kinds.HOLD)

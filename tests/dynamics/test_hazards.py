@@ -226,12 +226,12 @@ def test_kinds_fade_each_in_its_own_time():
 def test_who_has_no_army_begins_no_clash_and_who_keeps_it_at_home_no_war():
     def drawn(army: float, at_home: int, kind: int = kinds.BORDER_CLASH) -> int:
         small = disputed(rate=20.0, first_initiates=1)
-        small.world.states["active_military"][FOE], small.setting.traits["at_home_since"][FOE] = army, at_home
+        small.world.states["active_military"][FOE], small.world.states["at_home_since"][FOE] = army, at_home
         small.setting.hazards["kind"][0] = kind
         return len(outbreaks(small, 40))
 
     assert drawn(50_000.0, 0, kinds.AGGRESSION) > 0 and drawn(50_000.0, MONDAY) > 0
     assert drawn(50_000.0, MONDAY, kinds.AGGRESSION) == drawn(0.0, 0) == 0
     named = troubled(kinds.AGGRESSION, rate=20.0)
-    named.setting.hazards["aggressor"][0], named.setting.traits["at_home_since"][FOE] = FOE, MONDAY
+    named.setting.hazards["aggressor"][0], named.world.states["at_home_since"][FOE] = FOE, MONDAY
     assert outbreaks(named, 40) == []

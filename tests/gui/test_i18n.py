@@ -140,7 +140,7 @@ def test_choices_and_what_they_change_are_told_in_russian(in_russian, world):
     names, told = translated(start.names), []
     for name, event in start.scenario.events.items():
         if choice_in(event.do) is not None:
-            choice = scripted_choice(start.setting, names, names.event(name), i18n.translate_term)
+            choice = scripted_choice(start.space, start.setting, names, names.event(name), i18n.translate_term)
             told += [choice.title, choice.text, *(part for one in choice.answers for part in (one.title, one.text, *one.effects))]
     assert len(told) > 10 and [text for text in told if LATIN.search(text)] == []
 

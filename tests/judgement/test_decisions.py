@@ -252,14 +252,14 @@ def test_the_leading_power_asks_for_no_troops_at_home(kind):
 def test_a_neutral_or_unfriendly_state_does_not_apply():
     small = small_world()
     small.world.charters["open_to_others"][0] = 1
-    small.setting.traits["great_power"][PATRON] = 0
+    small.world.states["great_power"][PATRON] = 0
     small.world.pairs["affinity"][PATRON, LEADER] = 0.9
     small.world.pairs["dependence"][PATRON, LEADER] = 0.9
     willing = call(membership.apply_rate, small.world, small.setting, 0, PATRON)
-    small.setting.traits["neutral"][PATRON] = 1
+    small.world.states["neutral"][PATRON] = 1
     assert willing > 0.0
     assert call(membership.apply_rate, small.world, small.setting, 0, PATRON) == 0.0
-    small.setting.traits["neutral"][PATRON] = 0
+    small.world.states["neutral"][PATRON] = 0
     small.world.pairs["affinity"][PATRON, LEADER] = -0.5
     assert call(membership.apply_rate, small.world, small.setting, 0, PATRON) == 0.0
 
@@ -271,7 +271,7 @@ def test_no_great_power_puts_itself_under_the_lead_of_another():
     small.world.organisations["kind"][0] = kinds.ALLIANCE
     small.world.pairs["affinity"][PATRON, LEADER] = 0.9
     for is_great in (0, 1):
-        small.setting.traits["great_power"][PATRON] = is_great
+        small.world.states["great_power"][PATRON] = is_great
         assert (call(membership.apply_rate, small.world, small.setting, 0, PATRON) > 0.0) == (not is_great)
 
 

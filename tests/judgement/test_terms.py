@@ -113,7 +113,7 @@ def intervention(**changes):
 
 def test_a_great_power_fears_no_precedent_and_who_leads_has_a_name_to_lose():
     small = intervention()
-    small.setting.traits["great_power"][LEADER] = 1
+    small.world.states["great_power"][LEADER] = 1
     leads, follows = weighed(small, LEADER), weighed(small, FRIEND)
     assert float(follows.term_sovereignty) < 0.0 == float(leads.term_sovereignty)
     small.world.pairs["threat"] = 0.0

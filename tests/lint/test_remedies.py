@@ -129,7 +129,7 @@ SLIPS = (
     ("events", "occupy: {piece: isle, by: TOR}", "occupy: {piece: isle, by: Toria}",
      "unknown-state", "Toria", "write TOR"),
     ("events", "occupy: {piece: isle, by: TOR}", "occupy: {piece: isle, by: TOR, if: flag(betrayed)}",
-     "unknown-key", "if", "an effect has no condition of its own: write `requires` at the event, or another event"),
+     "unknown-key", "if", "write `if` beside the effect, not inside it: {if: CONDITION, EFFECT: {...}}"),
     ("events", "shift: {variable: insults, by: 1}", "shift: {variable: insults, to: 1}",
      "unknown-key", "to", "`shift` adds an amount under `by`; `set` gives a value under `to`"),
     ("events", "on: {what: option_chosen, crisis: lease}", "on: {what: option_chosen, crisis: lease, option: end}",

@@ -314,7 +314,7 @@ def test_an_attacker_that_may_not_wage_war_is_not_offered_to_press_on():
     run = Run(start_of(), 1)
     decisions = run.space.world.decisions
     list(run.live(date(2000, 3, 2).toordinal()))
-    run.setting.traits["at_home_since"][run.start.names.state("RIV")] = run.day
+    run.space.world.states["at_home_since"][run.start.names.state("RIV")] = run.day
     while not (is_reaction := (decisions["serial"] > 0) & (decisions["kind"] == kinds.ESCALATE)).any():
         assert run.day < run.last_day
         list(run.live(run.day + 1))

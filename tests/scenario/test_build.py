@@ -129,7 +129,7 @@ def test_states_have_their_numbers_and_their_first_day_values(six):
     assert (ardia.population, ardia.gdp, ardia.active_military) == (140e6, 500e9, 1e6)
     assert (ardia.stability, ardia.readiness, ardia.democracy) == (0.7, 0.35, 0.45)
     assert (celia.stability, celia.present) == (0.5, 1)
-    assert list(setting.traits["great_power"]) == [1, 0, 0, 0, 0, 0]
+    assert list(world.states["great_power"]) == [1, 0, 0, 0, 0, 0]
 
 
 def test_a_state_that_appears_later_is_not_there_yet():

@@ -87,7 +87,9 @@ print(json.dumps({
     "told": told,
     "covered": BRINGS["feast"] == (kinds.E_FEAST,),
     "guide": reference(),
-    "words": effects_in_words(start.setting, start.names, int(start.setting.script["effects"][start.names.event("feast")])),
+    "words": effects_in_words(
+        start.space, start.setting, start.names, int(start.setting.script["effects"][start.names.event("feast")])
+    ),
 }))
 """
 

@@ -295,6 +295,9 @@ OF_RESOURCES = (
     "garrison_troops(south) == 40000 and troops_commanded(UNI) == 130000 and garrisoned(UNI, ISL) == 40000",
     "back_pay(south) == 0 and most_back_pay(UNI) == 0",
     "commands(UNI, south) and pays(UNI, south) and hosts(ISL, south) and not hosts(BIG, south)",
+    "regime(ISL) != 'military' and orientation(ISL) == 0 and 53 <= leader_age(ISL) <= 54 and territory(ISL)",
+    "not (neutral(ISL) or great_power(ISL) or troops_at_home(ISL) or party_army(ISL) or occupied(ISL))",
+    "term(ISL) == 1 and term_years(ISL) == 4 and term_limit(ISL) == 2 and next_election(ISL) > today",
 )
 """Conditions that hold in a world with routes, stocks, budgets and garrisons."""
 

@@ -33,7 +33,7 @@ def warnings_of(text: str, tmp_path) -> list[str]:
 def test_an_attack_that_cannot_be_made_is_not_told(army, at_home, attack, happens):
     play = Play(f"  act: {{at: 2000-01-02, {attack}}}\n  then: {{after: act, do: [{{leader: {{state: BOR}}}}]}}\n" + GROUP % "")
     play.state("FEN").active_military = army
-    play.setting.traits["at_home_since"][play.start.names.state("FEN")] = FIRST if at_home else 0
+    play.world.states["at_home_since"][play.start.names.state("FEN")] = FIRST if at_home else 0
     play.fire(FIRST + 1)
     assert len(play.crises()) == play.event("act").fired == play.event("then").fired == int(happens)
     assert play.event("act").fell_away == int(not happens)

@@ -20,7 +20,7 @@ def told(effects: str, state: str = "CEL", rest: str = "") -> tuple[str, ...]:
     options = f"{{a: {{title: A, do: [{effects}]}}, b: {{title: B, do: [{{shift: {{stability: {state}, by: 0.1}}}}]}}}}"
     ask = f"  ask: {{at: 2000-01-03, do: [{{choice: {{state: {state}, title: Well, options: {options}}}}}]}}\n"
     play = Play(RIOT + ask + rest)
-    return scripted_choice(play.setting, play.start.names, play.start.names.event("ask")).answers[0].effects
+    return scripted_choice(play.space, play.setting, play.start.names, play.start.names.event("ask")).answers[0].effects
 
 
 @pytest.mark.parametrize("key", [body.key for body in PLAIN_EFFECTS])
@@ -59,4 +59,4 @@ def test_the_authors_own_numbers_are_told_where_he_has_words_for_them():
 def test_an_event_without_a_choice_is_refused():
     play = Play(RIOT)
     with pytest.raises(ValueError, match="riot offers no choice"):
-        scripted_choice(play.setting, play.start.names, play.start.names.event("riot"))
+        scripted_choice(play.space, play.setting, play.start.names, play.start.names.event("riot"))

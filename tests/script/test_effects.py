@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from resource_world import RESOURCE_SUBJECTS
 from script_world import FIRST, Play, do, faults
+from test_declared_quantities import CHANGES
 
 from sim.scenario.models.effects import EFFECTS, KEYS, messages
 from sim.scenario.reader.strict_yaml import read_text
@@ -22,6 +23,8 @@ CLASH = (
 )
 
 BAD = {
+    "send_troops": ("{from: ARD}", "name either the state under `to`, or the event"),
+    "recall_troops": ("{state: [ARD, ARD], in: CEL}", "ARD is listed twice"),
     "garrison": ("{id: depot}", "nothing about the garrison changes"),
     "deal": ("{from: ARD, to: BOR, give: gas, get: support}", "`give: gas` needs `money`"),
     "promise": ("{from: ARD, to: BOR, give: base_closed}", "`base` goes with exactly one term"),
@@ -30,7 +33,7 @@ BAD = {
     "crisis": ("{kind: unrest, target: CLE}", 'there is no state "CLE"'),
     "end_crisis": ("{of: riots}", 'there is no event "riots"'),
     "open_end": ("{of: riots}", 'there is no event "riots"'),
-    "intensify": ("{of: riot, by: 2}", "must be a number from -1 to 1, not the number 2"),
+    "intensify": ("{of: riot, by: 2}", "must be a number from -1 to 1 or an expression, not the number 2"),
     "enlist": ("{of: riot, men: -5}", "must be a number of at least 0"),
     "mandate": ("{crisis: riot, by: ONU}", 'there is no organisation "ONU"'),
     "offer_peacekeepers": ("{organisation: PACT}", 'lacks the key "crisis"'),
@@ -88,6 +91,8 @@ BAD = {
 }
 
 GOOD = {
+    "send_troops": "{from: [ARD, BOR], to: CEL, troops: 1%}",
+    "recall_troops": "{state: ARD, in: CEL}",
     "garrison": "{id: depot, commander: CEL, payer: BOR, location: BOR, troops: 500}",
     "deal": "{from: ARD, to: BOR, give: gas, money: 5, get: support}",
     "promise": "{from: ARD, to: BOR, give: troops, months: 6}",
@@ -180,6 +185,7 @@ def test_the_documented_example_is_that_of_the_effect(body):
 
 def test_every_op_code_of_an_effect_is_compiled_from_the_examples():
     effects = ", ".join(f"{{{key}: {GOOD[key]}}}" for key in KEYS)
+    effects += ", {shift: {gdp: CEL, by: 5%}}, {if: flag(calm), leader_exit: {state: CEL, how: died, vacancy: 9}}"
     play = Play(RIOT + f"  act: {{at: 2000-01-03, do: [{effects}, {{shift: {{variable: count, by: 1}}}}]}}\n")
     produced = set(play.setting.instructions["op"].tolist())
     needed = {number for number, row in enumerate(OPCODES) if row.group in ("effect", "control")}
@@ -187,6 +193,7 @@ def test_every_op_code_of_an_effect_is_compiled_from_the_examples():
 
 
 NEEDED_BEFORE = {
+    "recall_troops": "{send_troops: {from: ARD, to: CEL}}",
     "lapse": "{observer: {organisation: PACT, state: FEN}}",
     "in_force": "{create: {organisation: LEAGUE}}",
     "return": "{freeze: {organisation: PACT, state: CEL}}",
@@ -294,7 +301,8 @@ SUBJECTS = {
 
 
 def test_every_quantity_is_tried():
-    assert {*SUBJECTS, *RESOURCE_SUBJECTS, "flag"} == {row.name for row in OPCODES if row.group == "quantity"}
+    declared = {effect.split("{")[1].split(":")[0] for effect, _ in CHANGES.values()}
+    assert {*SUBJECTS, *RESOURCE_SUBJECTS, *declared, "flag"} == {row.name for row in OPCODES if row.group == "quantity"}
 
 
 @pytest.mark.parametrize("name", SUBJECTS)
@@ -370,7 +378,7 @@ def test_who_sends_no_soldier_abroad_attacks_nobody_whatever_the_script_says(why
     if why == "no army":
         bound.state("FEN").active_military = 0.0
     else:
-        bound.setting.traits["at_home_since"][bound.start.names.state("FEN")] = FIRST
+        bound.world.states["at_home_since"][bound.start.names.state("FEN")] = FIRST
     for play in (free, bound):
         play.fire(FIRST + 1)
     assert len(free.crises()) == 1 and bound.crises() == []

@@ -1,6 +1,8 @@
 """The table of op-codes is complete: documented, bounded, and in step with the layout. That each is carried out is shown by
 `test_conditions` and `test_effects`, whose examples cover the table."""
 
+from itertools import groupby
+
 from sim.script import opcodes
 from sim.script.opcodes import FIRST_QUANTITY, LAST_QUANTITY, OPCODES, REGISTERS
 from sim.world import layout
@@ -15,15 +17,16 @@ def test_every_op_code_has_a_meaning_and_those_that_are_not_in_the_register_a_co
 
 
 def test_groups_lie_together():
-    groups = [row.group for row in OPCODES]
-    assert groups == sorted(groups, key=("control", "step", "quantity", "question", "effect").index)
+    """The interpreter tells steps, readings and effects apart by their ranges."""
+    groups = ["reading" if row.group in ("quantity", "question") else row.group for row in OPCODES]
+    assert [group for group, _ in groupby(groups)] == ["control", "step", "reading", "effect", "control"]
 
 
-def test_effects_write_real_numbers_within_what_their_field_may_hold():
+def test_effects_write_numbers_within_what_their_field_may_hold():
     for row in REGISTER:
         low, high = row.column.range
         assert low <= row.range[0] < row.range[1] <= max(high, ANY) or row.gives == A_TRUTH, row.name
-        assert not row.is_written or row.column.kind == "f8", row.name
+        assert not row.is_written or row.column.kind == "f8" or (row.column.kind == "i8" and row.range[1] < 2**53), row.name
         assert len(row.told) in (0, 4 if row.takes == PAIR else 1), row.name
 
 

@@ -294,6 +294,10 @@ def test_what_is_stored_nowhere_is_computed_each_week_or_when_the_chronicle_has_
     assert {row.name for row in others if not row.in_chronicle} == with_time | {
         "outcome",
         "garrisoned",
+        "leader_age",
+        "troops_at_home",
+        "party_army",
+        "territory",
         "owes",
         "promises_kept",
         "promises_broken",

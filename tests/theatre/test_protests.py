@@ -55,7 +55,7 @@ def firmness(**changes: float) -> float:
     state.population, state.gdp, state.active_military = 10e6, 20e9, 30_000.0
     for name, value in changes.items():
         setattr(state, name, value)
-    small.setting.traits["party_army_since"][HERE] = since
+    small.world.states["party_army_since"][HERE] = since
     return float(call(protests.ties, small.world, small.setting, HERE))
 
 

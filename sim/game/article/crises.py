@@ -21,6 +21,8 @@ OF_A_CRISIS = frozenset({
 })  # fmt: skip
 """Kinds whose subject is the serial of a crisis."""
 OF_A_FORCE = (kinds.E_MOBILISED, kinds.E_GONE, kinds.E_BROUGHT_HOME)
+OF_AN_EXPEDITION = (kinds.E_TROOPS_SENT, kinds.E_FIGHT_JOINED, kinds.E_TROOPS_RETURNED)
+"""Their subject is the serial of a crisis, or 0 for troops that are only stationed."""
 AFTERMATH = (kinds.E_LEADER, kinds.E_LEADER_LEFT, kinds.E_REGIME, kinds.E_REALIGNED, kinds.E_DISPUTE_OPENED, kinds.E_LAND)
 """Kinds that belong to a crisis if they concern one of its parties on the day on which it is decided."""
 LINGERS = 31
@@ -111,7 +113,7 @@ class Crises:
         row, subject = item.first, int(item.first["subject"])
         if item.matter.appeal is not None:
             return self.by_serial.get(item.matter.appeal.crisis)
-        if item.kind in OF_A_CRISIS:
+        if item.kind in OF_A_CRISIS or item.kind in OF_AN_EXPEDITION:
             return self.by_serial.get(subject)
         if item.kind in OF_A_FORCE:
             return self.story_of_force(subject)

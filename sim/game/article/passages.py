@@ -4,7 +4,7 @@ from collections import Counter
 from dataclasses import dataclass, replace
 from datetime import date
 
-from sim.game.article.crises import AFTERMATH, Story
+from sim.game.article.crises import AFTERMATH, OF_AN_EXPEDITION, Story
 from sim.game.article.duplicates import without_duplicates
 from sim.game.article.items import AUTHORED, LEADER_CHANGES, Item
 from sim.game.article.stories import NEW_MAP, Stories
@@ -78,6 +78,11 @@ def _is_same_change(earlier: Item, item: Item) -> bool:
         is_same_month = len({date.fromordinal(one.day).replace(day=1) for one in (earlier, item)}) == 1
         is_close = item.day == earlier.day or (item.kind == kinds.E_SIGNED and is_same_month)
         return is_close and earlier.first["organisation"] == item.first["organisation"]
+    if item.kind in OF_AN_EXPEDITION:
+        return (
+            item.day - earlier.day <= (SOON if item.kind == kinds.E_TROOPS_RETURNED else 0)
+            and earlier.first["whom"] == item.first["whom"]
+        )
     if item.kind == kinds.E_DEAL:
         is_for_troops = all(one.first["detail"] % deals.TERM_BASE == deals.TROOPS for one in (earlier, item))
         is_for_votes = earlier.is_bought_vote and item.is_bought_vote and item.day - earlier.day <= SOON

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from sim.game.article.items import Collector, Item
 from sim.game.article.timeline import Timeline
-from sim.scenario.models.effects import EffectBody, bodies, choice_in
+from sim.scenario.models.effects import EffectBody, bodies, choice_in, unconditional
 from sim.vocab import kinds
 
 OPEN_CRISIS = re.compile(r"(?<!not )crisis_open\(([\w-]+)\)")
@@ -42,12 +42,12 @@ class ScriptIndex:
         return self.collector.effects[event] if 0 <= event < len(self.collector.effects) else frozenset()
 
     def applied(self, item: Item) -> list[EffectBody]:
-        """Return the effects of an item's event or, for a choice, of the option that was taken."""
+        """Return the certain effects of an item's event or, for a choice, of the option that was taken."""
         if (entry := self.entry(item.event)) is None:
             return []
         if item.kind == kinds.E_CHOSEN and (choice := choice_in(entry.do)) is not None:
-            return list(bodies(list(choice.options.values())[item.first["detail"]].do))
-        return [body for effect in entry.do if (body := effect.body()).key != "choice"]
+            return list(bodies(unconditional(list(choice.options.values())[item.first["detail"]].do)))
+        return [body for effect in unconditional(entry.do) if (body := effect.body()).key != "choice"]
 
     def proposals(self, item: Item) -> set[str]:
         """Return the levels of clauses that an item puts to the council, as `clause/index`."""
@@ -68,7 +68,7 @@ class ScriptIndex:
 
     def changing_leader(self, event: int) -> list[int]:
         """Return the states whose leader an event may replace."""
-        effects = bodies(entry.do) if (entry := self.entry(event)) is not None else ()
+        effects = bodies(unconditional(entry.do)) if (entry := self.entry(event)) is not None else ()
         return [self.timeline.names.state(one.model_dump()["state"]) for one in effects if one.key in ("leader", "leader_exit")]
 
     def links(self, item: Item) -> Links:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable
 
-from sim.game.article.crises import OF_A_CRISIS, Crises, Story
+from sim.game.article.crises import OF_A_CRISIS, OF_AN_EXPEDITION, Crises, Story
 from sim.game.article.items import AUTHORED, LEADER_CHANGES, MINOR_EFFECTS, Collector, Item
 from sim.game.article.roster import Roster
 from sim.game.article.script_index import IDENTIFIER, ScriptIndex, strings
@@ -17,7 +17,7 @@ ROUTINE = frozenset({
     kinds.E_POLL, kinds.E_EXERCISE, kinds.E_EXERCISE_BOYCOTTED, kinds.E_EXERCISE_CANCELLED, kinds.E_SESSION_BOYCOTTED,
     kinds.E_OFFER, kinds.E_DEMAND, kinds.E_POSTPONED, kinds.E_MISSION_REPORTED, kinds.E_AVERTED, kinds.E_GAME_OVER,
     kinds.E_INVITATION_ACCEPTED, kinds.E_UNIT_FORMED, kinds.E_UNIT_MOVED, kinds.E_UNIT_DISBANDED,
-    kinds.E_INADMISSIBLE, kinds.E_WITHDRAWN, kinds.E_VOTE_REGAINED,
+    kinds.E_INADMISSIBLE, kinds.E_WITHDRAWN, kinds.E_VOTE_REGAINED, kinds.E_TROOPS_ARRIVED,
 })  # fmt: skip
 """Kinds that get no sentence of their own. The lead counts the exercises."""
 NEW_MAP = (kinds.E_SPLIT, kinds.E_MERGED, kinds.E_DISSOLVED, kinds.E_APPEARED)
@@ -148,7 +148,7 @@ class Stories:
 
     def _is_peripheral(self, story: Story) -> bool:
         """Return whether a crisis is minor or an outsider's, and brought no force, player's decision or member's new leader."""
-        weighty = (kinds.E_MOBILISED, *(LEADER_CHANGES if story.parties & self.roster.circle else ()))
+        weighty = (kinds.E_MOBILISED, *OF_AN_EXPEDITION, *(LEADER_CHANGES if story.parties & self.roster.circle else ()))
         is_eventful = any(one.kind in weighty or (self.is_players(one) and not one.is_bought_vote) for one in story.items)
         is_outside = story.parties.isdisjoint({*self.roster.circle, *self.roster.own_governments, *self.players})
         is_asked = any(one.kind == kinds.E_APPEAL and one.first["organisation"] == self.timeline.focus for one in story.items)
@@ -199,6 +199,8 @@ class Stories:
             return False
         if story.is_peripheral:
             return focus in acted
+        if any(one.kind in OF_AN_EXPEDITION and one.who in {*self.roster.circle, *self.players} for one in story.items):
+            return True
         if focus in acted or (story.dead >= 1.0 and story.parties & self.players) or story.dead >= GREAT_WAR:
             return True
         is_near = bool(story.parties & self.roster.circle) and int(story.opened["subject"]) not in self.collector.elsewhere

@@ -14,7 +14,7 @@ from sim.game.core.objectives import localised_text
 from sim.report.appeals import ADOPTED
 from sim.report.names import describe_clause, instrument_words, sentence_case
 from sim.report.sentences import script_text
-from sim.scenario.models.effects import bodies
+from sim.scenario.models.effects import bodies, unconditional
 from sim.scenario.models.effects.organisations import Office
 from sim.utils.placeholders import fill_placeholders
 from sim.utils.translation import format_number
@@ -172,7 +172,7 @@ def membership(timeline: Timeline, roster: Roster) -> Section:
 def appointee(timeline: Timeline, event: int) -> int | None:
     """Return the state whose candidate a scripted event makes secretary general, or None if it appoints nobody."""
     if event < len(timeline.names.events):
-        for body in bodies(timeline.scenario.events[timeline.names.events[event]].do):
+        for body in bodies(unconditional(timeline.scenario.events[timeline.names.events[event]].do)):
             if isinstance(body, Office) and (body.organisation, body.office) == (timeline.subject, "secretary"):
                 return timeline.names.state(body.to)
     return None

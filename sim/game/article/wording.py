@@ -34,7 +34,8 @@ PLAIN = {
     kinds.E_DISSOLVED: "ceased", kinds.E_DISPUTE_SETTLED: "settled", kinds.E_COUP_FAILED: "coup failed",
     kinds.E_REALIGNED: "realigned", kinds.E_NO_APPEAL: "no appeal", kinds.E_MEDIATED: "mediated", kinds.E_ESCALATED: "escalated",
     kinds.E_CEASEFIRE: "ceasefire", kinds.E_RUPTURE: "rupture", kinds.E_ATTACKER_WITHDREW: "backed down",
-    kinds.E_BROUGHT_HOME: "brought home", kinds.E_GONE: "withdrew",
+    kinds.E_BROUGHT_HOME: "brought home", kinds.E_GONE: "withdrew", kinds.E_TROOPS_RETURNED: "expedition home",
+    kinds.E_OCCUPIED: "country occupied", kinds.E_LIBERATED: "country liberated",
     kinds.E_PLOT_SUCCEEDED: "plot", kinds.E_WENT_ABROAD: "went abroad", kinds.E_FAVOUR_CALLED: "favour called",
 }  # fmt: skip
 """The kinds whose clause needs only the names in their rows."""
@@ -91,6 +92,7 @@ class Wording:
             kinds.E_REGIME: lambda item: [self._say("regime", item, regime=self._regime(item.first))],
             **dict.fromkeys((kinds.E_PASSED, kinds.E_FAILED), self._vote), **dict.fromkeys(LEADER_CHANGES, self._leader_change),
             **dict.fromkeys(OF_A_CALENDAR, self._calendar), **dict.fromkeys(ROUTINE_ORDERS, self._order),
+            **dict.fromkeys((kinds.E_TROOPS_SENT, kinds.E_FIGHT_JOINED), self._expedition),
         }  # fmt: skip
 
     def clauses(self, item: Item) -> list[str]:
@@ -278,6 +280,10 @@ class Wording:
         return [
             self._say(key, item, force=sent, state=self._states(senders[:1], item.day), states=self._states(senders, item.day))
         ]
+
+    def _expedition(self, item: Item) -> list[str]:
+        key = "expedition to" if item.kind == kinds.E_TROOPS_SENT else "expedition against"
+        return [self._say(key, item, troops=format_number(sum(row["value"] for row in item.rows), self.language))]
 
     def _calendar(self, item: Item) -> list[str]:
         key, deed = OF_A_CALENDAR[item.kind], self.collector.narratives.of_calendar(item.first)

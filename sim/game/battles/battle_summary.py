@@ -235,7 +235,7 @@ def guests_of(game: Game, state: str) -> int:
     """Return the number of allied troops in a country or in transit to it."""
     rows, host = game.space.world.deployments, game.names.state(state)
     here = (rows["serial"] > 0) & (rows["host"] == host) & np.isin(rows["stage"], (kinds.MOVING, kinds.IN_PLACE))
-    return round(float(rows["troops"][here].sum()))
+    return round(float(rows["troops"][here & (rows["side"] == 0)].sum()))
 
 
 def closed_row(space: StateBuffer, event: np.record) -> int:
@@ -289,7 +289,9 @@ def on_the_way(game: Game, crisis: int) -> dict[str, tuple[float, int]]:
     """Return (troops, arrival day) by sender for a crisis's contingents that are still in transit."""
     world = game.space.world
     found: dict[str, tuple[float, int]] = {}
-    for force in np.flatnonzero((world.deployments["crisis"] == crisis) & (world.deployments["serial"] > 0)):
+    for force in np.flatnonzero(
+        (world.deployments["crisis"] == crisis) & (world.deployments["serial"] > 0) & (world.deployments["side"] == 0)
+    ):
         for place in np.flatnonzero((world.contingents["answer"][force] == 1) & (world.contingents["troops"][force] > 0.0)):
             lands = int(world.contingents["arrives"][force, place])
             if lands >= game.day:

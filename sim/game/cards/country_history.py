@@ -119,7 +119,7 @@ class SeatHistory:
 
 def has_guests(world: World, state_index: int) -> bool:
     """Return whether allied troops are in place in a state."""
-    forces = world.deployments
+    forces = world.deployments[world.deployments["organisation"] >= 0]
     return bool(((forces["serial"] > 0) & (forces["host"] == state_index) & (forces["stage"] == kinds.IN_PLACE)).any())
 
 

@@ -30,6 +30,7 @@ from sim.report.phrases import with_article
 from sim.report.standoffs import REACTION_MEANINGS, read_relief
 from sim.scenario.bytecode.compile_cards import spot_of
 from sim.scenario.models.cards import CardEntry, SpeakerEntry
+from sim.script.effects import apply_effects
 from sim.utils.messages import Message
 from sim.vocab.cards import ASKED, BASE, WHOM, asked_kind
 from sim.world.buffer import StateBuffer
@@ -124,9 +125,13 @@ def effects_of(cabinet: Advisers, act: Act | None, is_priced: bool = False) -> t
         return ()
     setting, first = cabinet.script.effects_of(act)
     event = cabinet.script.event_of(act)
-    lists = ((first, is_priced), (int(setting.script["effects"][event]) if event >= 0 else 0, False))
-    describe = partial(effects_in_words, setting, cabinet.game.names, you=cabinet.state_index, say=cabinet.say)
-    return tuple(words for one, priced in lists for words in describe(one, is_priced=priced))
+    describe = partial(effects_in_words, names=cabinet.game.names, you=cabinet.state_index, say=cabinet.say)
+    own = describe(cabinet.game.space, setting, first=first, is_priced=is_priced)
+    if event < 0:
+        return own
+    space = cabinet.game.space.fork()  # the effects of the hidden event come after the others
+    call(apply_effects, space.world, setting, first, -1)
+    return own + describe(space, setting, first=int(setting.script["effects"][event]))
 
 
 def follow_ups_of(cabinet: Advisers, act: Act | None) -> list[Message]:
@@ -145,7 +150,7 @@ def what_it_does(cabinet: Advisers, name: str, answer: str, whom: str) -> Iterat
     entry = card.answers[answer].order
     found = order_of(cabinet, entry, whom) if entry is not None else None
     if found is not None and found.order is not None and found.order.kind == "choose":
-        choice = scripted_choice(game.setting, game.names, found.order.subject, cabinet.say)
+        choice = scripted_choice(game.space, game.setting, game.names, found.order.subject, cabinet.say)
         number, decision = option_index(found.order.option), cabinet.asked(card.answers[answer])
         if decision is not None:
             first = choice.answers[number].first

@@ -7,9 +7,8 @@ import numpy as np
 
 from sim.compiler import call
 from sim.orders.dispatch import OpenDecision
-from sim.report.effects import takes_cash
+from sim.report.effects import fixed_rows, takes_cash
 from sim.scenario.models.name_index import Names
-from sim.script import opcodes
 from sim.script.effects import apply_effects
 from sim.script.follow_ups import fire_follow_ups
 from sim.utils.messages import Message, join_messages
@@ -49,11 +48,9 @@ def holds_budget(setting: Setting, state: int) -> bool:
 
 
 def cash_taken(setting: Setting, first: int, state: int) -> float:
-    """Return the million USD that the effects from instruction `first` (0 for none) take from a state."""
-    total = 0.0
-    while first > 0 and (row := setting.instructions[first]).op != opcodes.END:
-        total, first = total - row.x * takes_cash(setting, row, state), first + 1
-    return float(total)
+    """Return the million USD that the effects from instruction `first` (0 for none) take from a state in any case."""
+    rows = (setting.instructions[line] for line in fixed_rows(setting, first))
+    return float(sum(-row.x for row in rows if takes_cash(setting, row, state)))
 
 
 def members_of(space: StateBuffer, setting: Setting, budget: int) -> list[int]:

@@ -79,6 +79,8 @@ class Snapshot:
         rows, found = self.world.units, dict[int, int]()
         here = (rows["organisation"] == self.focus) & (rows["since"] <= self.day) & (rows["until"] > self.day)
         for force in self.open_rows("deployments"):
+            if self.world.deployments["organisation"][force] < 0:  # an expedition takes none of them
+                continue
             contingents = self.world.contingents[force]
             for sender in np.flatnonzero((contingents["arrives"] < NEVER) & (contingents["troops"] > 0)):
                 left = float(contingents["troops"][sender])

@@ -133,7 +133,7 @@ def words_of(view: AgendaContext, decision: OpenDecision) -> tuple[str, dict[str
         return ASKED.get(decision.kind, display_name(decision.kind)), {
             option: display_name(option) for option in decision.options
         }
-    asked = scripted_choice(view.setting, view.names, decision.subject)
+    asked = scripted_choice(view.space, view.setting, view.names, decision.subject)
     return f'"{asked.title}"', {option: asked.answers[option_index(option)].title for option in decision.options}
 
 

@@ -21,7 +21,7 @@ from sim.vocab.cards import ASKED, LEFT, WHOM
 ALLY_ROLES = ("ally", "close_ally", "ally_in_crisis")
 MARCH = 30
 """Days before or after a result within which troops that it announces must arrive."""
-BRING_TROOPS = frozenset(("enlist", "form_unit", "move_unit", "guests", "war", "crisis"))
+BRING_TROOPS = frozenset(("enlist", "form_unit", "move_unit", "guests", "send_troops", "war", "crisis"))
 
 
 def contradictions(game: Game) -> list[Contradiction]:

@@ -35,7 +35,7 @@ ABOUT_EVENTS = (
     kinds.E_MESSAGE, kinds.E_CHOSEN, kinds.E_GAME_OVER, kinds.E_HAPPENED, kinds.E_CREATED, kinds.E_IN_FORCE, kinds.E_EXERCISE,
     kinds.E_EXERCISE_CANCELLED, kinds.E_EXERCISE_BOYCOTTED, kinds.E_POLL, kinds.E_LEADER, kinds.E_LEADER_LEFT, kinds.E_APPEARED,
     kinds.E_RISK_WEIGHED, kinds.E_ATTACK_MOTIVE, kinds.E_HELP_EXPECTED, kinds.E_AVERTED, kinds.E_DISPUTE_SETTLED,
-    kinds.E_REFERENCE_ADJUSTED,
+    kinds.E_REFERENCE_ADJUSTED, kinds.E_EFFECT_SKIPPED,
 )  # fmt: skip
 """Kinds of chronicle rows whose subject is the index of a scripted event."""
 WANTED_CLAUSES = {"promises": "term", "interests": "kind"}

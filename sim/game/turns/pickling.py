@@ -36,7 +36,7 @@ class _GamePickler(pickle.Pickler):
 
     def reducer_override(self, obj: Any) -> Any:
         if isinstance(obj, EffectEntry):
-            return entry_of, (obj.body(),)
+            return entry_of, (obj.body(), obj.guard)
         if isinstance(obj, StateBuffer):
             return _restore_world, (obj.content(), obj.drawn)
         if isinstance(obj, Setting):

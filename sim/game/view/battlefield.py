@@ -14,6 +14,7 @@ from sim.orders.order import Order
 from sim.orders.troop_orders import BY_MANDATE, free_orders, instrument_of, is_bound
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
+from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.crises import Enlist
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
@@ -153,6 +154,7 @@ class Battlefield:
         sentences = [sentence.fill(self.theatre.sides[1 - self.battle.side].name, round(enemy, -1), round(own, -1), self.dead)]
         forces = self._world.deployments
         is_coming = (forces["crisis"] == self.battle.serial) & np.isin(forces["stage"], (kinds.MOBILISING, kinds.MOVING))
+        is_coming &= forces["organisation"] >= 0
         return join_messages(" ", sentences + ([Message("Alliance troops are on their way.")] if is_coming.any() else []))
 
     @cached_property
@@ -164,8 +166,8 @@ class Battlefield:
             if event.kind != happened or not opened <= event.day <= today:
                 continue
             entry, title = game.scenario.events.get(names.events[event.subject]), names.title(event.subject)
-            for body in (effect.body() for effect in entry.do) if entry is not None and title else ():
-                if isinstance(body, Enlist) and names.event(body.of) == self._theatre["event"]:
+            for body in (effect.body() for effect in unconditional(entry.do)) if entry is not None and title else ():
+                if isinstance(body, Enlist) and not isinstance(body.men, str) and names.event(body.of) == self._theatre["event"]:
                     found.append(Reinforcement(event.day, title, body.men, (body.side == "challenger") == self.is_challenger))
         return tuple(found)
 
@@ -220,7 +222,7 @@ class Battlefield:
         force, contingents, owner, limit = world.deployments[forces[0]], world.contingents[forces[0]], troops["owner"], None
         if owner >= 0:
             share = parameters["patience"] * (parameters["patience_unfree"] - world.states["democracy"][owner])
-            share *= 2.0 if world.organisations["leading"][force["organisation"]] == owner else 1.0
+            share *= 2.0 if force["organisation"] >= 0 and world.organisations["leading"][force["organisation"]] == owner else 1.0
             limit = max(1, round(share * (troops["men"] + troops["lost"])))
         sent = np.flatnonzero((contingents["answer"] == 1) & (contingents["troops"] > 0.0))
         senders = tuple(self.battle.names.states[state] for state in sent)
@@ -230,7 +232,7 @@ class Battlefield:
     def has_force(self) -> bool:
         """Whether a council has voted a force for this crisis."""
         forces = self._world.deployments
-        return bool(((forces["crisis"] == self.battle.serial) & (forces["serial"] > 0)).any())
+        return bool(((forces["crisis"] == self.battle.serial) & (forces["serial"] > 0) & (forces["organisation"] >= 0)).any())
 
     @property
     def is_ruled_out(self) -> bool:

@@ -216,7 +216,7 @@ class Finances(Subject):
     def follow_ups(self, decision: OpenDecision, option: int) -> list[Message]:
         """Describe what follows from an option of an open choice for budgets and garrisons, beyond its own effects."""
         game = self.game
-        first = scripted_choice(game.setting, game.names, decision.subject).answers[option].first
+        first = scripted_choice(game.space, game.setting, game.names, decision.subject).answers[option].first
         return choice_follow_ups(game.space, game.setting, game.names, decision, option, first)
 
     def _calendar(self, before: StateBuffer, after: StateBuffer) -> Iterator[Effect]:

@@ -101,7 +101,8 @@ class Relief(Subject):
         world, states, found, arrived = self.game.space.world, self.game.names.states, {}, Counter[str]()
         for event in arrivals:
             arrived[str(event.who)] += round(event.value)
-        rows = world.contingents[(world.deployments["serial"] > 0) & (world.deployments["crisis"] == crisis)]
+        forces = world.deployments
+        rows = world.contingents[(forces["serial"] > 0) & (forces["crisis"] == crisis) & (forces["organisation"] >= 0)]
         is_sent = (rows["answer"] == 1) & (rows["troops"] > 0.0)
         for index in np.flatnonzero(is_sent.any(axis=0)).tolist():
             own, state = rows[is_sent[:, index], index], states[index]

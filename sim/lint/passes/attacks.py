@@ -28,7 +28,7 @@ def crises_that_cannot_begin(view: LintContext) -> None:
         for path, crisis in crises_of(event):
             first = reach.earliest(name)
             days = (first, event.at or scenario.span.last)
-            reason = _of_a_group(view, crisis, *days) if crisis.by in scenario.actors else _of_a_state(scenario, crisis, *days)
+            reason = _of_a_group(view, crisis, *days) if crisis.by in scenario.actors else _of_a_state(view, crisis, *days)
             if reason is not None:
                 message = f"this crisis cannot begin: {reason}"
                 hint = "if none of an event's crises can begin, the event is skipped with all its effects"
@@ -45,9 +45,11 @@ def crises_of(event: EventEntry) -> Iterator[tuple[KeyPath, CrisisEffect]]:
             yield ("do", place, effect.key()), body.as_crisis() if isinstance(body, War) else body
 
 
-def _of_a_state(scenario: Scenario, crisis: CrisisEffect, first: date, last: date) -> str | None:
+def _of_a_state(view: LintContext, crisis: CrisisEffect, first: date, last: date) -> str | None:
     """Return why a state cannot make this attack between two days (`sim.world.queries.can_attack`), or None."""
-    name = attacker_of(scenario, crisis)
+    scenario, name = view.scenario, attacker_of(view.scenario, crisis)
+    if view.may_change("active_military", name) or view.may_change("troops_at_home", name):
+        return None
     if crisis.kind not in ATTACKS or name not in scenario.states:
         return None
     state, begin, end = scenario.states[name], first.toordinal(), last.toordinal()

@@ -3,6 +3,7 @@
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN, LIKELY
 from sim.scenario.models.common import Coded
+from sim.scenario.models.effects.operands import share_in
 from sim.scenario.reader.document import KeyPath
 from sim.world.parameters import PARAMETERS
 
@@ -10,7 +11,7 @@ from sim.world.parameters import PARAMETERS
 def effects_of_nothing(view: LintContext) -> None:
     """Report zero shifts, zero hazard rates, amendments that change nothing and parameters at their default."""
     for path, mapping in view.of_events:
-        if path and path[-1] in ("shift", "intensify") and mapping.get("by") in (0, 0.0):
+        if path and path[-1] in ("shift", "intensify") and 0.0 in (mapping.get("by"), share_in(mapping.get("by"))):
             view.tell("shift-of-nothing", (*path, "by"), "an amount of 0 changes nothing", confidence=CERTAIN)
     for name, hazard in view.scenario.hazards.items():
         if hazard.rate == 0.0 and (hazard.range is None or hazard.range[1] == 0.0):

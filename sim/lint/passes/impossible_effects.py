@@ -9,8 +9,11 @@ from sim.lint.context import LintContext
 from sim.lint.event_conditions import FiringConstraints, quoted
 from sim.lint.finding import LIKELY
 from sim.lint.reachability import Reachability
-from sim.scenario.models.effects import EffectBody, crises, organisations, seats
+from sim.scenario.bytecode.bounds import expression_bounds
+from sim.scenario.bytecode.satisfiability import is_possible
+from sim.scenario.models.effects import EffectBody, crises, organisations, seats, troops
 from sim.scenario.models.effects.quantities import QUANTITIES, Set, Shift
+from sim.scenario.reader.document import KeyPath
 
 _OUTSIDE, _INSIDE = "not member({state}, {organisation})", "member({state}, {organisation})"
 NEEDS: dict[str, str] = {
@@ -38,6 +41,8 @@ NEEDS: dict[str, str] = {
     "disband_unit": "formed({unit})",
 }
 """The precondition for each effect to change anything, as a condition template over the effect's keys."""
+NOT_ONLY_A_VALUE = ("democracy", "active_military", "troops_at_home", "party_army", "next_election")
+"""Quantities whose change can matter later, although it leaves today's value as it is."""
 HINTS = {
     "leave": "`lapse` ends the status of an observer, a partner, an applicant or a signatory",
     "lapse": "`leave` ends a membership",
@@ -67,11 +72,13 @@ def _of_land(effect: Any) -> str | None:
 
 def _of_a_quantity(effect: Any) -> str | None:
     """Return the precondition that a quantity differs from its new value, or is not at the bound it is shifted towards."""
-    if isinstance(effect, Set) and effect.flag is not None:
-        return f"{'not ' if effect.to else ''}flag({effect.flag})"
     (name,) = effect.quantities()
     subject = getattr(effect, name)
     reading = f"{name}({subject if isinstance(subject, str) else ', '.join(subject)})"
+    if isinstance(effect.to if isinstance(effect, Set) else effect.by, str) or effect.lasting or name in NOT_ONLY_A_VALUE:
+        return None
+    if isinstance(effect, Set) and isinstance(effect.to, bool):
+        return f"{'not ' if effect.to else ''}{reading}"
     if isinstance(effect, Set):
         return f"{reading} != {_plain(float(effect.to))}"
     end = QUANTITIES[name][1].high if effect.by > 0 else QUANTITIES[name][1].low
@@ -86,6 +93,7 @@ def _plain(number: float) -> str:
 NEEDED_BY: dict[str, Callable[[Any], str | None]] = {
     "office": _of_an_office,
     "base": _of_a_base,
+    "send_troops": lambda effect: f"crisis_open({effect.of})" if effect.of else None,
     "form_unit": _of_a_unit,
     "cede": _of_land,
     "occupy": _of_land,
@@ -114,14 +122,26 @@ def effects_ruled_out(view: LintContext) -> None:
             body = effect.body()
             sort, names = type(body).__module__, _names_in(body)
             need = needed_by(body)
-            if need is not None and not any(alike(sort, other) and names & named for other, named in before):
+            if effect.guard is not None:
+                _tell_of_guard(view, reach, ("events", name, "do", index, "if"), effect.guard, is_first=not before)
+            elif need is not None and not any(alike(sort, other) and names & named for other, named in before):
                 _tell(view, reach.occasions[name], index, effect.key(), need)
             before.append((sort, names | ({name} if effect.key() in ("crisis", "war") else set())))
 
 
 def alike(sort: str, other: str) -> bool:
     """Return whether an effect from one module may establish the precondition of an effect from the other on the same id."""
-    return sort == other or {sort, other} == {seats.__name__, organisations.__name__}
+    return sort == other or {sort, other} in ({seats.__name__, organisations.__name__}, {crises.__name__, troops.__name__})
+
+
+def _tell_of_guard(view: LintContext, reach: Reachability, path: KeyPath, guard: str, is_first: bool) -> None:
+    """Report an `if` that is never true. The event's own conditions count only until an effect may have changed them."""
+    rows = view.rows(guard)
+    is_never = bool(rows) and (expression_bounds(rows, reach.known).is_never or not is_possible([[*rows]], reach.known))
+    core = reach.occasions[str(path[1])].at_fault(rows) if is_first and rows and not is_never else None
+    if is_never or core is not None:
+        message = f"this is never true{f' where {quoted(core)} holds' if core else ''}, so the effect is always skipped"
+        view.tell("effect-ruled-out", path, message, "change the condition, or remove the effect", confidence=LIKELY)
 
 
 def _tell(view: LintContext, occasion: FiringConstraints, place: int, key: str, need: str) -> None:

@@ -38,7 +38,7 @@ def lands_of_the_map(view: LintContext) -> None:
                 severity="error",
             )  # fmt: skip
     for name in view.scenario.map.pieces:
-        if name not in known:
+        if name not in known and name not in view.scenario.states:
             message = "the map has no such piece: events can transfer it, but it is not shown in `play` and `shot`"
             view.tell("unknown-land", ("map", "pieces", name), message, _meant(name, held), confidence=CERTAIN, at_key=True)
 
@@ -136,6 +136,8 @@ def land_that_nobody_gets(view: LintContext) -> None:
             known = state in view.scenario.states and piece in view.scenario.map.pieces
             if (function == "holds" and (state, piece) in _fought_over(view)) or _may_inherit(view, state):
                 continue
+            if function == "holds" and state == piece and any(body.get("in") == piece for _, body in view.of_events):
+                continue  # a war may liberate it
             if known and not any(
                 place[-1] == effect and (body.get("piece"), body.get(to)) == (piece, state) for place, body in view.of_events
             ):

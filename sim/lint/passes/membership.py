@@ -53,7 +53,7 @@ def neutral_states_asked(view: LintContext) -> None:
         states = mapping.get("signatories") if path[-1] == "found" else [mapping.get("state")]
         for index, name in enumerate(states if isinstance(states, list) else ()):
             state = view.scenario.states.get(str(name))
-            if state is not None and state.neutral:
+            if state is not None and state.neutral and not view.may_change("neutral", name):
                 where = (*path, "signatories", index) if path[-1] == "found" else (*path, "state")
                 view.tell("neutral-member", where, f"{name} is neutral by law, so it never agrees", confidence=CERTAIN)
 
@@ -83,13 +83,12 @@ def _is_open(view: LintContext, organisation: str) -> bool:
 
 
 def _steps(view: LintContext, *, dated: bool) -> Iterator[MembershipStep]:
-    """Yield the membership-related effects of the dated events, or of the undated ones."""
+    """Yield the membership-related effects of the dated events, or else of the undated ones and those with an `if`."""
     for name, event in view.scenario.events.items():
         effects = view.written.value(("events", name, "do"))
-        if (event.at is not None) != dated or not isinstance(effects, list):
-            continue
-        for index, effect in enumerate(effects):
-            for key, body in effect.items() if isinstance(effect, dict) else ():
+        for index, effect in enumerate(effects if isinstance(effects, list) else ()):
+            is_wanted = isinstance(effect, dict) and (event.at is not None and "if" not in effect) == dated
+            for key, body in effect.items() if is_wanted else ():
                 if isinstance(body, dict) and (key in GIVES or key in ENDS or key in NEEDS):
                     yield MembershipStep(event.at or date.max, ("events", name, "do", index, key), key, body)
 

@@ -24,6 +24,7 @@ OF_A_CRISIS = {
     "open_end": "of",
     "intensify": "of",
     "enlist": "of",
+    "send_troops": "of",
     "mandate": "crisis",
     "ask_mandate": "crisis",
     "offer_peacekeepers": "crisis",

@@ -42,10 +42,19 @@ def keys_without_effect(view: LintContext) -> None:
     history = _of_living_history(scenario) if scenario.history == "living" else _of_scripted_history(view)
     first: dict[str, KeyPath] = {}
     for path, reason, remedy in (*history, *_of_organisations(view), *_of_the_game(scenario)):
+        if path[2:3] == ("government",) and _is_used_by_the_script(view, str(path[-1])):
+            continue
         if view.written.value(path) is not None and view.written.origin(path)[0].place(()).file in own_files:
             message, root = f"it has no effect, because {reason}", first.get(reason)
             view.tell("stray-key", path, message, remedy, confidence=CERTAIN, at_key=True, about=path, because=root)
             first.setdefault(reason, path)
+
+
+def _is_used_by_the_script(view: LintContext, key: str) -> bool:
+    """Return whether a condition reads, or an effect changes, the quantity that a key of a government declares."""
+    quantity = "leader_age" if key == "born" else key
+    is_read = any(f"{quantity}(" in text for _, text in view.gathered.with_brackets)
+    return is_read or any(quantity in change for _, change in view.gathered.changes)
 
 
 def _given(entry: BaseModel, path: KeyPath, fields: Iterable[str], reason: str, remedy: str = REMOVE) -> Iterator[Stray]:

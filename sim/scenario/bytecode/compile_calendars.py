@@ -82,8 +82,7 @@ def compile_ask(name: str, ask: AskEntry, encoder: Encoder) -> AskRow:
     """Compile one ask with its effects."""
     path, encoder.rows = ("calendar", "asks", name), []
     for index, effect in enumerate(ask.do):
-        encoder.path = (*path, "do", index, effect.key())
-        effect.body().encode(encoder)
+        effect.encode(encoder, (*path, "do"), index)
         if encoder.later:
             encoder.misstep("later-in-option", "an ask cannot have an effect that expires: write an event with `on: pledge_kept`")
             encoder.later.clear()

@@ -16,9 +16,11 @@ from sim.scenario.models import card_conditions
 from sim.scenario.models.card_events import needs_event
 from sim.scenario.models.cards import CardEntry, OutcomeEntry
 from sim.scenario.models.crises import CrisisEffect
+from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.base import Encoder
 from sim.scenario.models.effects.deals import Promise
 from sim.scenario.models.effects.entry import EffectEntry
+from sim.scenario.models.effects.operands import listed
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
@@ -157,7 +159,10 @@ class Deck:
         for index, effect in enumerate(effects):
             encoder.path = (*path, index, effect.key())
             if not needs_event(effect.key(), vars(effect.body())):
-                effect.body().encode(encoder)
+                needed = dict(self.lookup.states)
+                effect.encode(encoder, path, index)
+                if effect.guard is not None:  # the answer does not depend on the states of an optional effect
+                    self.lookup.states = needed
             elif path[1] not in self.lookup.scenario.cards:  # only a scenario's own cards get hidden events
                 encoder.misstep("effect-on-a-card", f"`{effect.key()}` needs an event, which a generic card cannot have")
         if encoder.later:
@@ -193,7 +198,7 @@ def list_named_answers(card: CardEntry) -> Iterator[tuple[KeyPath, str, str]]:
 
 def implied_facts(effects: Sequence[EffectEntry]) -> Iterator[str]:
     """Yield the conditions without which some effects would do nothing."""
-    for effect in effects:
+    for effect in unconditional(effects):
         key, body = effect.key(), vars(effect.body())
         if key in ("enlist", "intensify", "end_crisis"):
             yield f"crisis_open({body['of']})"
@@ -204,6 +209,15 @@ def implied_facts(effects: Sequence[EffectEntry]) -> Iterator[str]:
         elif key in ("propose", "propose_amendment"):
             yield f"member({body['by']}, {body['organisation']}) and in_force({body['organisation']})"
             yield f"members({body['organisation']}) >= 2"
+        elif key == "send_troops":
+            able = (
+                f"active_military({one}) > troops_abroad({one}) and not troops_at_home({one})" for one in listed(body["sender"])
+            )
+            yield f"({' or '.join(able)})"
+            if body["of"] or body["side"] == "challenger":
+                yield f"crisis_open({body['of']})" if body["of"] else f"crises({body['to']}) > 0"
+        elif key == "recall_troops":
+            yield " + ".join(f"troops_abroad({one})" for one in listed(body["state"])) + " > 0"
         elif key == "settle":
             yield "not at_war({}, {})".format(*body["between"])
 

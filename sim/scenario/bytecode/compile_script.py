@@ -100,7 +100,7 @@ class Script(NamedTuple):
 
     def changes_lift(self) -> bool:
         """Return whether an effect of an event changes a state's lift."""
-        return any(row.op in (opcodes.SHIFT, opcodes.SET) and row.c == opcodes.named("lift") for row in self.instructions)
+        return any(opcodes.SHIFT <= row.op <= opcodes.SET and row.c == opcodes.named("lift") for row in self.instructions)
 
     def listeners(self) -> list[tuple[int, int]]:
         """Return the sorted (event kind, event index) pairs of hook-triggered events (`sim.world.tables.script.LISTENERS`)."""
@@ -208,12 +208,12 @@ class _ScriptCompiler:
     def event(self, name: str, event: EventEntry) -> None:
         """Compile one event and its effects."""
         encoder = Encoder(self.lookup, put=self.put, compiled=self.compiled, grounds=self.grounds)
+        encoder.first_follower = len(self.names.events) + len(self.followers)
         if event.crisis is not None:
             encoder.path = ("events", name, "crisis")
             encode_crisis(event.crisis, encoder)
         for place, effect in enumerate(event.do):
-            encoder.path = ("events", name, "do", place, effect.key())
-            effect.body().encode(encoder)
+            effect.encode(encoder, ("events", name, "do"), place)
         row = ScriptRow(
             number=hash_id(name),
             trigger=trigger_of(event),
@@ -239,7 +239,7 @@ class _ScriptCompiler:
         if row.trigger == opcodes.BY_HAZARD and not self.lookup.missteps:
             self.draws.append(self.draw(row, place))
         for order, (days, later) in enumerate(encoder.later):
-            self.follower(f"{name}/{order}", place, days, later)
+            self.follower(f"{name}/{order}", -1 if order in encoder.deferred else place, days, later)
         if event.crisis is not None and event.crisis.unless is not None:
             self.release(name, place, event.crisis.unless)
 

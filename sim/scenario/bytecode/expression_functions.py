@@ -3,8 +3,8 @@
 from sim.scenario.models.rungs import HELP
 from sim.script import opcodes
 from sim.script.opcodes import OPCODES, Operation
-from sim.vocab import kinds, theatre
-from sim.world.tables.quantities import A_DATE, A_NUMBER, A_STATUS, A_TRUTH, AN_INSTRUMENT, AN_OUTCOME
+from sim.vocab import history, kinds, theatre
+from sim.world.tables.quantities import A_DATE, A_NUMBER, A_REGIME, A_STATUS, A_TRUTH, AN_INSTRUMENT, AN_OUTCOME
 
 _ASKED = [(number, row) for number, row in enumerate(OPCODES) if row.group in ("quantity", "question") and row.takes]
 FUNCTIONS: dict[str, tuple[tuple[int, Operation], ...]] = {
@@ -25,9 +25,12 @@ NAMED_VALUES: dict[str, tuple[str, ...]] = {
     A_STATUS: kinds.SEAT_STATUSES,
     AN_INSTRUMENT: HELP,
     AN_OUTCOME: ("none", *theatre.OUTCOMES[1:]),
+    A_REGIME: history.REGIMES,
     A_DATE: (),
 }
 """Types whose values are written as strings."""
+UNORDERED = {A_STATUS: "statuses", AN_OUTCOME: "outcomes", A_REGIME: "regimes"}
+"""Those that have no order, with their plurals."""
 
 QUANTIFIERS = {
     "any": A_TRUTH, "all": A_TRUTH, "count": A_NUMBER, "sum": A_NUMBER, "mean": A_NUMBER, "most": A_NUMBER, "least": A_NUMBER,

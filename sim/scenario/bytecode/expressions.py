@@ -16,6 +16,7 @@ from sim.scenario.bytecode.expression_functions import (
     OF_TWO,
     QUANTIFIER_SIGNATURES,
     QUANTIFIERS,
+    UNORDERED,
     WORDS,
     conversion,
     signature,
@@ -33,7 +34,7 @@ from sim.scenario.reader.document import KeyPath
 from sim.script import opcodes
 from sim.script.opcodes import OPCODES, REGISTERS, Operation
 from sim.vocab.cards import ME
-from sim.world.tables.quantities import A_DATE, A_NUMBER, A_STATUS, A_TRUTH, AN_OUTCOME, FLAG, VARIABLE
+from sim.world.tables.quantities import A_DATE, A_NUMBER, A_TRUTH, FLAG, VARIABLE
 
 MAX_DEPTH = 100
 """Maximum nesting depth."""
@@ -281,7 +282,7 @@ class _Compiler(Quantifiers):
             for _, way in ways
             if other != name and len(way.takes) == len(given) > 0 and min(self.places(way, given)) >= 0
         ]
-        near = nearest(name, fits, 1)
+        near = nearest(name, [other for other in fits if other[:2] == name[:2] or not self.completed(name, given)], 1)
         return f"did you mean {near[0]}({', '.join(given)})?" if near else self.completed(name, given)
 
     def completed(self, name: str, given: list[str]) -> str | None:
@@ -389,10 +390,9 @@ class _Compiler(Quantifiers):
             self.rows.insert(begin, Instruction(opcodes.NUMBER, c=register, x=self.option(right, left, first.literal)))
         elif first.sort is not None and second.sort is not None:
             self.check_sorts(left, first, second)
-        if A_STATUS in (first.sort, second.sort) and op not in (opcodes.EQUAL, opcodes.UNEQUAL):
-            self.tell("wrong-sort", left, "statuses have no order: compare them with == or !=")
-        if AN_OUTCOME in (first.sort, second.sort) and op not in (opcodes.EQUAL, opcodes.UNEQUAL):
-            self.tell("wrong-sort", left, "outcomes have no order: compare them with == or !=")
+        for sort, plural in UNORDERED.items():
+            if sort in (first.sort, second.sort) and op not in (opcodes.EQUAL, opcodes.UNEQUAL):
+                self.tell("wrong-sort", left, f"{plural} have no order: compare them with == or !=")
         self.rows.append(Instruction(op, c=register))
 
     def is_bare_value(self, node: ast.expr, other: ast.expr) -> bool:

@@ -7,6 +7,7 @@ from sim.scenario.bytecode.compile_cards import compile_cards
 from sim.scenario.bytecode.compile_script import Script, compile_script
 from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.merging.hidden_events import add_hidden_events
+from sim.scenario.merging.implied_pieces import implied_pieces, with_pieces
 from sim.scenario.merging.inherited_game import leave_out, misfits_in
 from sim.scenario.merging.removals import NEVER
 from sim.scenario.models.card_events import PREFIX, is_in_trigger_event
@@ -68,10 +69,13 @@ def _diagnose(written: MergedSource) -> Diagnosis:
         faults = [fault for fault in faults if not _is_hidden(fault.path)] or faults
         return Diagnosis(faults + unknown + (_errors_in_the_rest(written) if len(faults) < MAX_FAULTS else []))
     scenario = with_beginnings(scenario)
-    names = Names.of(scenario)
-    faults += unknown + consistency_errors(ValidationContext(scenario, written))
-    script, errors = _compiled(scenario, names, written)
-    return Diagnosis(faults + errors, scenario, names, script)
+    while True:
+        names = Names.of(scenario)
+        inconsistent = consistency_errors(ValidationContext(scenario, written))
+        script, errors = _compiled(scenario, names, written)
+        if not (pieces := implied_pieces(scenario, inconsistent + errors)):
+            return Diagnosis(faults + unknown + inconsistent + errors, scenario, names, script)
+        scenario = with_pieces(scenario, pieces)
 
 
 def _is_hidden(path: KeyPath) -> bool:
@@ -114,6 +118,7 @@ def _errors_in_the_rest(written: MergedSource) -> list[Diagnostic]:
     check_dates(review)
     check_borders(review)
     faults = review.faults + _compiled(scenario, Names.of(scenario), written)[1]
+    faults = [fault for fault in faults if not implied_pieces(scenario, [fault])]
     if any(len(path) == 1 for path in gone):  # a whole section is missing, perhaps under a misspelt name
         faults = [fault for fault in faults if not fault.key.startswith("unknown-")]
     entries, words = {path[:2] for path in gone}, {str(path[-1]) for path in gone} | {str(path[1]) for path in gone if path[1:]}

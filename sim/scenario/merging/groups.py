@@ -12,7 +12,7 @@ from sim.scenario.reader.merged_source import MergedSource
 STATE_LISTS = frozenset({
     "neighbours", "between", "patrons", "open_to", "veto", "always", "from", "to", "on", "through", "states", "tabled_by",
     "signatories", "signed_by", "case_by_case", "seats", "targets", "came", "stayed_away", "sent", "active_military",
-    "stability", "democracy", "opinion",
+    "stability", "democracy", "opinion", "state",
 })  # fmt: skip
 """The keys whose value, where it is a list, lists states."""
 BY_STATE = frozenset({"members", "contributions", "transfers", "interests", "seats"})

@@ -14,7 +14,21 @@ from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.vocab.cards import ALLIANCE, LEADER, ME, WHOM
 
-NAMING = ("state", "from", "on", "target", "aggressor", "by", "by_request_of", "organisation", "unless")
+NAMING = (
+    "state",
+    "from",
+    "on",
+    "target",
+    "aggressor",
+    "by",
+    "by_request_of",
+    "organisation",
+    "unless",
+    "in",
+    "troops",
+    "strength",
+    "stability",
+)
 """The keys of these effects in which `me`, `whom`, `leader` and `alliance` can occur."""
 OPPOSED = (("from", "on"), ("aggressor", "target"))
 """Pairs of keys that must name different states."""
@@ -67,6 +81,7 @@ def _bindings(data: dict[str, Any], card: dict[str, Any], effects: list[dict[str
     """Yield the states that `me` and `whom` can be. `whom` is "" if the effects do not name it or the card is about no state."""
     states = data["states"]
     values = [str(_mapping(body).get(key)) for effect in effects for body in effect.values() for key in NAMING]
+    values += [str(effect.get("if")) for effect in effects]
     speaker = _mapping(card.get("speaker")).get("of")
     about = card.get("whom") or (speaker if speaker not in (ME, WHOM) else None)
     is_about = about or card.get("after") or any(_mapping(one).get("order") for one in _mapping(card.get("answers")).values())
@@ -96,6 +111,8 @@ def _add(written: MergedSource, name: str, outcome: KeyPath, chosen: list[int], 
     for index in chosen:
         source = (*outcome, "do", index)
         effect = merger.joined((*path, "do", len(effects)), [TemplateLayer(written.value(source), source)], False)
+        if "if" in effect:
+            effect["if"] = _bound(effect["if"], aliases)
         if all(_bind(_mapping(body), aliases) for body in effect.values()):
             effects.append(effect)
     if not effects:
@@ -153,11 +170,17 @@ def _store(written: MergedSource, name: str, event: dict[str, Any], merger: Laye
 
 def _bind(body: dict[str, Any], aliases: dict[str, str]) -> bool:
     """Replace a card's words by ids in an effect. Return False if that makes a state act against itself."""
-    was_opposed = [(first, second) for first, second in OPPOSED if body.get(first) != body.get(second)]
-    for key in NAMING:
-        if isinstance(body.get(key), str):
-            body[key] = _WORD.sub(lambda word: aliases.get(word[0], word[0]), body[key])
-    return all(body.get(first) != body.get(second) for first, second in was_opposed)
+    was_sound = not _opposes_itself(body)
+    body |= {key: _bound(body[key], aliases) for key in NAMING if key in body}
+    if was_sound and isinstance(senders := body.get("from"), list) and senders:
+        body["from"] = [one for index, one in enumerate(senders) if one not in (body.get("on"), *senders[:index])]
+        return bool(body["from"])
+    return not (was_sound and _opposes_itself(body))
+
+
+def _opposes_itself(body: dict[str, Any]) -> bool:
+    sides = ((body.get(first), body[second]) for first, second in OPPOSED if second in body)
+    return any(target in (actors if isinstance(actors, list) else [actors]) for actors, target in sides)
 
 
 def _bound(value: Any, aliases: dict[str, str]) -> Any:

@@ -151,10 +151,11 @@ class Site(NamedTuple):
 
 def sites_of(scenario: ScenarioView, crisis: CrisisEffect) -> tuple[Site, ...]:
     """Return the locations of a scripted crisis: those that it names, or else the default layout for its kind."""
-    state = scenario.states[crisis.target]
+    country = crisis.country or crisis.target
+    state = scenario.states[country]
     if not crisis.places:
-        scene = scene_in(scenario.states, crisis.target, attacker_of(scenario, crisis))
-        return default_sites(crisis.target, state, LAYOUTS[layout_of(crisis.kind)], scene)
+        scene = scene_in(scenario.states, country, attacker_of(scenario, crisis))
+        return default_sites(country, state, LAYOUTS[layout_of(crisis.kind)], scene)
     names = [*crisis.places]
     return tuple(
         written_site(name, entry, capital_coordinates(state), names.index(entry.behind) if entry.behind else -1)
@@ -351,6 +352,7 @@ def fill_grounds(setting: "Setting", scenario: ScenarioView, names: NameIndex, s
             0.0 if crisis.troops is None else words.SKILLS[words.TROOPS.index(crisis.troops)],
             crisis.cause or 0.0,
             crisis.loyalty or 0.0,
+            0 if crisis.country is None else 1 + names.place("states", crisis.country),
         )
         write_sites(setting, names, row, sites_of(scenario, crisis))
     row = len(scripted)
@@ -362,7 +364,7 @@ def fill_grounds(setting: "Setting", scenario: ScenarioView, names: NameIndex, s
         risings = [(rising_scene(state, day), LAYOUTS[words.RISING_LAYOUT]) for day in range(words.RISING_SCENES)]
         for scene, layout in (*product(firsts, LAYOUTS), *risings):
             against = layout is LAYOUTS[OF_COUPS]
-            setting.grounds[row] = (0, -1, against, 0, False, False, False, False, 1.0, words.BY_KIND, 0.0, 0.0, 0.0, 0.0, 0.0)
+            setting.grounds[row] = (0, -1, against, 0, False, False, False, False, 1.0, words.BY_KIND, 0.0, 0.0, 0.0, 0.0, 0.0, 0)
             write_sites(setting, names, row, default_sites(name, state, layout, scene))
             row += 1
 

@@ -11,8 +11,11 @@ from collections.abc import Mapping
 from typing import Any
 
 ALWAYS = ("message", "poll", "rename", "recognition", "end_game")
-WITH_KEYS = {"pressure": ("days",), "leader_exit": ("vacancy",), "crisis": ("places", "by", "ends", "unless")}
-"""Effects that need an event only if they have one of some keys."""
+WITH_KEYS = {
+    "pressure": ("days",), "leader": ("name",), "leader_exit": ("vacancy",),
+    "crisis": ("places", "by", "ends", "unless", "in", "country"), "war": ("troops", "ends", "in", "country"),
+}  # fmt: skip
+"""Effects that need an event only if they have one of some keys, as written or as attributes."""
 PREFIX = "card--"
 TRIGGER_PREFIX = f"{PREFIX}-"
 TRIGGER_NOTE = "the trigger of a card"

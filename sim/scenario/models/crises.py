@@ -11,6 +11,10 @@ At = Annotated[
     tuple[Annotated[float, Field(ge=-180, le=180)], Annotated[float, Field(ge=-90, le=90)]],
     Field(strict=False, description="longitude and latitude in degrees"),
 ]
+Country = Annotated[
+    Identifier | None,
+    Field(description="another country in which the target's army is attacked; if it occupies that one, its defeat frees it"),
+]
 if TYPE_CHECKING:
     PlaceKind = str
     Status = str
@@ -102,6 +106,7 @@ class CrisisEffect(Strict):
     target: Identifier
     aggressor: Identifier | None = Field(None, description="the aggressor or sponsoring state")
     by: Identifier | None = Field(None, description="the challenger: an armed group from `actors`, or the aggressor")
+    country: Country = Field(None, alias="in")
     intensity: Quantity = 0.5
     external: Share = Field(0.0, description="evidence of foreign involvement")
     clarity: Share = Field(0.7, description="how clear the facts are to the other members")
@@ -156,6 +161,12 @@ class CrisisEffect(Strict):
         for key in ("cause", "loyalty"):
             if getattr(self, key) == 0:
                 raise ValueError(f"a side needs some will to fight: set `{key}` above 0 (0.2 is wavering), or omit it")
+        return self
+
+    @model_validator(mode="after")
+    def _is_a_war_abroad(self) -> "CrisisEffect":
+        if self.country is not None and self.kind != "aggression":
+            raise ValueError("only an aggression can be fought `in` another country: remove `in`")
         return self
 
     @model_validator(mode="after")

@@ -121,7 +121,7 @@ class Lookup:
 
     def number(self, sort: str, name: str) -> int:
         """Return the index of an id, or -1 if it is unknown."""
-        name = self.aliases.get((sort, name), name)
+        name = self.aliases.get((STATE if sort == PIECE else sort, name), name)
         if sort in (PLACE, ENDING, FACT, ASK, MOTION) or sort in VOCABULARIES:
             known = self.known(sort)
             return known.index(name) if name in known else -1

@@ -16,6 +16,7 @@ from pydantic.fields import FieldInfo
 from sim.scenario.errors import quote
 from sim.scenario.models.common import Coded, Moment
 from sim.scenario.models.effects import EffectBody
+from sim.scenario.models.effects.operands import EXPRESSION
 from sim.scenario.models.schema import Scenario
 
 
@@ -154,6 +155,8 @@ class Shape:
         kind, origin = self.annotation, _origin(self)
         if kind is Coded:
             return _noun(kind)
+        if any(mark is EXPRESSION for mark in self.metadata):
+            return "an expression"
         if _is_model(kind):
             return f"a mapping with the fields of {_noun(kind)}"
         if origin is Literal:

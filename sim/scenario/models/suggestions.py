@@ -8,6 +8,7 @@ from datetime import date
 from typing import Any
 
 from sim.scenario.errors import nearest, quote
+from sim.scenario.models.effects.quantities import ONLY_SET
 from sim.scenario.models.introspection import Shape
 from sim.scenario.reader.amount_suggestions import cut_number, days_meant, number_meant, period_meant, rule_meant, share_meant
 from sim.scenario.reader.document import KeyPath
@@ -50,9 +51,9 @@ SAID_OTHERWISE: dict[str, tuple[str, ...]] = {
 SAID_ELSEWHERE: dict[str, tuple[str, str]] = {
     "to": ("shift", "`shift` adds an amount under `by`; `set` gives a value under `to`"),
     "option": ("on", "test it next to `on`: if: chosen(EVENT) == 'OPTION'"),
-    "if": ("do", "an effect has no condition of its own: write `requires` at the event, or another event"),
-    "when": ("do", "an effect has no condition of its own: write `requires` at the event, or another event"),
-    "requires": ("do", "an effect has no condition of its own: write `requires` at the event, or another event"),
+    "if": ("do", "write `if` beside the effect, not inside it: {if: CONDITION, EFFECT: {...}}"),
+    "when": ("do", "write `if` beside the effect, not inside it: {if: CONDITION, EFFECT: {...}}"),
+    "requires": ("do", "write `if` beside the effect, not inside it: {if: CONDITION, EFFECT: {...}}"),
     "delay": ("do", "an effect has no delay of its own: write another event with `after` and `delay`"),
 }
 """Commonly misplaced keys, each with the parent key under which it is tried and the suggestion."""
@@ -289,6 +290,8 @@ def remedy_for_key(written: MergedSource, path: KeyPath, shape: Shape | None) ->
             if key in (written.value((section,)) or {}):
                 amount = "to" if path[-2] == "set" else "by"
                 return f"{key} is a {sort}: write {path[-2]}: {{{sort}: {key}, {amount}: {_plain(value)}}}"
+        if key in ONLY_SET:
+            return f"{key} is no number: write set: {{{key}: {_plain(value)}, to: {'democracy' if key == 'regime' else 'true'}}}"
     if key in SAID_ELSEWHERE:
         place, remedy = SAID_ELSEWHERE[key]
         if place in path[-3:-1] or (place == "do" and len(path) > 4 and path[-4] == "do"):

@@ -57,7 +57,7 @@ def _steps(scenario: Scenario) -> Iterator[Step]:
     for name, event in scenario.events.items():
         for place, effect in enumerate(event.do):
             path, body = ("events", name, "do", place, effect.key()), effect.body()
-            yield Step(name, place, path, body)
+            yield Step(name, place, path, body, effect.guard is not None)
             for key, option in body.options.items() if isinstance(body, Choice) else ():
                 for index, inner in enumerate(option.do):
                     yield Step(name, len(event.do), (*path, "options", key, "do", index, inner.key()), inner.body(), True)

@@ -70,6 +70,7 @@ REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
     (("events", ANY, "decider"), STATES),
     (("events", ANY, "crisis", "target"), STATES),
     (("events", ANY, "crisis", "aggressor"), STATES),
+    (("events", ANY, "crisis", "in"), STATES),
     (("actors", ANY, "sponsor"), STATES),
     (("actors", ANY, "base"), STATES),
     (("bookmarks", ANY, "seats", KEY), STATES),

@@ -13,7 +13,7 @@ from sim.scenario.models.goals import goal_slots
 from sim.scenario.models.readings import readings_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import explained
-from sim.script.opcodes import OPCODES
+from sim.script.opcodes import OPCODES, SEND_TROOPS
 from sim.vocab import kinds
 from sim.world.parameters import SETTING
 from sim.world.tables.order import WORLD
@@ -24,6 +24,8 @@ MAX_BYTES = 400_000_000
 """Maximum combined size of the world state and the static data."""
 NEW_DISPUTES = 4
 """Spare rows for disputes that wars create between states that had none."""
+MOST_EXPEDITIONS = 16
+"""The most rows that are added to `capacity.deployments` for the troops that events send."""
 RISKS_AT_HOME = 5
 """Openings of a state in a year of living history."""
 COURSES = {"affinity", "dependence", "dependence_back"}
@@ -48,7 +50,8 @@ def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
         "C": capacity.crises,
         "P": capacity.proposals,
         "D": capacity.decisions,
-        "M": capacity.deployments,
+        "M": capacity.deployments
+        + min(MOST_EXPEDITIONS, sum(row.op == SEND_TROOPS for row in script.instructions) if script else 0),
         "R": capacity.chronicle,
         "N": capacity.rulings,
         "U": len(scenario.units),

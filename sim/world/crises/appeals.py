@@ -66,10 +66,10 @@ def is_losing_rising(world: WorldRows, setting: SettingRows, crisis: CrisisRow) 
 
 @rule
 def has_force(world: WorldRows, serial: int) -> bool:
-    """Return True while a force is being raised for the crisis with this serial, on its way or in place."""
+    """Return True while a collective force is being raised for the crisis with this serial, on its way or in place."""
     for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
-        if deployment.serial > 0 and deployment.crisis == serial:
+        if deployment.serial > 0 and deployment.crisis == serial and deployment.organisation >= 0:
             if deployment.stage != kinds.WITHDRAWING and deployment.stage != kinds.GONE:
                 return True
     return False

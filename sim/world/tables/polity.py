@@ -94,19 +94,30 @@ STATES = Table(
         real("boldness", "index", "-1..1", "willingness to use force against its neighbours, above the baseline"),
         real("treasury", "million USD", "0..", "money available for foreign policy"),
         real("influence", "points", "0..100", "attention and favours available for foreign policy"),
-        real("troops_abroad", "persons", "0..", "troops in collective deployments"),
+        real("troops_abroad", "persons", "0..", "troops in collective forces and expeditions"),
         real("outside_patron", "index", UNIT, "strongest tie to a power outside the alliance in focus"),
         day("leader_since", "day on which the present leader came to power"),
         identity("victors_sponsor", "`number` of the state whose unnamed rebels overthrew the last government; 0 for none"),
         integer("played", "0..1", "1: orders come from a person or a policy first"),
         real("protest", "index", UNIT, "public anger"),
+        flag("neutral", "whether it stays out of alliances by law"),
+        flag("great_power", "whether it is a permanent member of the arbiter"),
+        integer("at_home_since", "0..", "day from which its own law keeps its troops at home; 0 when none does", "day"),
+        integer(
+            "party_army_since",
+            "0..",
+            "day from which the army belongs to the ruling party or ethnic group; 0 if it never does",
+            "day",
+        ),
+        flag("occupied", "whether another state holds its whole country"),
+        real("stood_down", "persons", "0..", "the army that it gets back when its occupation ends"),
     ),
 )
 
 TRANSFERS = Table(
     "transfers",
     ("S", "3"),
-    "What mergers and splits have made of a state's population, GDP and forces: its dated series times `factor`, plus `added`.",
+    "What events have made of a state's population, GDP and forces: its dated series times `factor`, plus `added`.",
     (real("factor", "factor", "0..", "1 for a state that is unchanged"), real("added", "", "0..", "gains while it had none")),
 )
 
@@ -401,11 +412,11 @@ DECISIONS = Table(
 DEPLOYMENTS = Table(
     "deployments",
     ("M",),
-    "A collective force that is en route, deployed or returning.",
+    "A force that is en route, deployed or returning.",
     (
         integer("serial", "0..", "unique serial number; 0 for a free slot"),
         integer("stage", "0..5", "`kinds.DEPLOYMENT_STAGES`"),
-        index("organisation", "the organisation that sends it"),
+        index("organisation", "the organisation that sends it; -1 for an expedition, which states send on their own"),
         integer("instrument", "0..15", "peacekeepers, rapid reaction force or collective defence"),
         integer("crisis", "0..", "serial of the crisis"),
         index("event", "the scripted event of the crisis"),
@@ -421,6 +432,7 @@ DEPLOYMENTS = Table(
         real("peak", "persons", "0..", "peak number of troops so far"),
         real("cost", "million USD", "0..", "cost so far"),
         identity("occasion", "its random key"),
+        integer("side", "0..1", "whether an expedition fights for the holder (0) or the challenger (1)"),
     ),
 )
 

@@ -5,12 +5,14 @@ Each entry names a layout field and inherits its unit, range and description. Fr
 observations of a model, and the text that describes a choice's effects.
 
 Every field is an 8-byte number at a known offset, so quantities are accessed by offset arithmetic (`sim.script.quantities`) and
-need no code of their own.
+need code of their own only where a change entails others (`sim.script.state_quantities`).
 """
 
+from datetime import date
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from sim.vocab import kinds
+from sim.vocab.history import REGIMES
 from sim.world.fields import Field, Table
 from sim.world.tables.calendars import OUTCOMES
 from sim.world.tables.history import GOVERNMENTS
@@ -39,6 +41,8 @@ A_NUMBER, A_TRUTH, A_STATUS, AN_INSTRUMENT, A_DATE = "number", "truth", "status"
 """Result types of condition functions."""
 AN_OUTCOME = "outcome"
 """The result type of `outcome(event)`."""
+A_REGIME = "regime"
+"""The result type of `regime(state)`."""
 
 
 ANY = 1e300
@@ -92,7 +96,7 @@ class Quantity(NamedTuple):
         notes = [] if self.column.unit in ("", "index", "share", "day", "persons") else [self.column.unit]
         if high < ANY and self.gives == A_NUMBER:
             notes.append(f"{low:g} to {high:g}")
-        elif self.is_written and low > -ANY:
+        elif self.is_written and low > -ANY and self.gives == A_NUMBER:
             notes.append(f"{low:g} or more")
         return self.column.meaning + (f" ({', '.join(notes)})" if notes else "")
 
@@ -101,6 +105,40 @@ LEAST_SUPPORT, MOST_SUPPORT = 0.02, 0.98
 """Bounds on public support: opinion is never unanimous."""
 OWN = ("{}",)
 """Display text for flags and variables, which the author labels."""
+
+OF_GOVERNMENTS = (
+    Quantity(
+        "regime", GOVERNMENTS, (STATE,), ("regime",), gives=A_REGIME, bounds=(1.0, len(REGIMES) - 1.0),
+        asked='the type of regime, compared with its name: `regime(KGZ) == "democracy"`',
+    ),
+    Quantity("orientation", GOVERNMENTS, (STATE,), ("orientation between the patrons",)),
+    Quantity("neutral", STATES, (STATE,), ("neutrality",), gives=A_TRUTH),
+    Quantity("great_power", STATES, (STATE,), ("rank of a great power",), gives=A_TRUTH),
+    Quantity(
+        "term_years", GOVERNMENTS, (STATE,), ("years of a term",), bounds=(1.0, 20.0),
+        asked="the length of an elected term, in years (1 to 20)",
+    ),
+    Quantity("term_limit", GOVERNMENTS, (STATE,), ("term limit",), bounds=(0.0, 20.0)),
+    Quantity("term", GOVERNMENTS, (STATE,), ("the leader's term",), bounds=(1.0, 10_000.0)),
+    Quantity("next_election", GOVERNMENTS, (STATE,), ("next election",), gives=A_DATE, bounds=(1.0, date.max.toordinal())),
+    Quantity("occupied", STATES, (STATE,), gives=A_TRUTH),
+)  # fmt: skip
+"""The part of the register that says how a state is governed."""
+FROM_DATES = (
+    Quantity(
+        "leader_age", GOVERNMENTS, (STATE,), ("the leader's age",), field="leader_born", bounds=(0.0, ANY),
+        asked="the leader's age, in completed years",
+    ),
+    Quantity(
+        "troops_at_home", STATES, (STATE,), ("ban on sending troops abroad",), field="at_home_since", gives=A_TRUTH,
+        asked="whether its own law keeps its troops at home",
+    ),
+    Quantity(
+        "party_army", STATES, (STATE,), ("party control of the army",), field="party_army_since", gives=A_TRUTH,
+        asked="whether the army belongs to the ruling party or ethnic group",
+    ),
+)  # fmt: skip
+"""Quantities outside the register, which `sim.script.state_quantities` computes from a stored day."""
 
 REGISTER = (
     Quantity("affinity", PAIRS, PAIR, ("ties", "ties", "ties", "{who} and {whom}"), is_mirrored=True),
@@ -144,12 +182,12 @@ REGISTER = (
     Quantity("pressed", PAIRS, PAIR, field="pressure", word="pressure"),
     Quantity("threat", PAIRS, PAIR),
     Quantity("recognised", PAIRS, PAIR, field="recognition", gives=A_TRUTH),
-    Quantity("democracy", STATES, (STATE,)),
+    Quantity("democracy", STATES, (STATE,), ("democracy",)),
     Quantity("on_course", GOVERNMENTS, (STATE,), gives=A_TRUTH),
     Quantity("recorded_leader", GOVERNMENTS, (STATE,), field="on_record", gives=A_TRUTH),
-    Quantity("population", STATES, (STATE,)),
-    Quantity("gdp", STATES, (STATE,)),
-    Quantity("active_military", STATES, (STATE,)),
+    Quantity("population", STATES, (STATE,), ("population",)),
+    Quantity("gdp", STATES, (STATE,), ("GDP",)),
+    Quantity("active_military", STATES, (STATE,), ("armed forces",)),
     Quantity("reputation", STATES, (STATE,)),
     Quantity("protest", STATES, (STATE,)),
     Quantity("troops_abroad", STATES, (STATE,)),
@@ -219,8 +257,9 @@ REGISTER = (
         "hosts", GARRISONS, (STATE, GARRISON), field="location", gives=A_TRUTH, names_first=True,
         asked="whether the garrison stands in the state",
     ),
+    *OF_GOVERNMENTS,
 )  # fmt: skip
-"""All quantities, the writable ones first."""
+"""All stored quantities."""
 
 
 class Location(NamedTuple):

@@ -11,10 +11,6 @@ TRAITS = Table(
         identity("number", "stable hash of the state's id"),
         real("latitude", "degrees", "-90..90", "of the capital"),
         real("longitude", "degrees", "-180..180", "of the capital"),
-        flag("neutral", "whether it stays out of alliances by law"),
-        flag("great_power", "whether it is a permanent member of the arbiter"),
-        day("at_home_since", "day from which its own law keeps its troops at home; 0 when none does"),
-        day("party_army_since", "day from which the army belongs to the ruling party or ethnic group; 0 if it never does"),
         flag("is_landless", "whether it is a government without territory"),
     ),
 )

@@ -52,6 +52,7 @@ THEATRES = Table(
         real("mediation", "index", UNIT, "level of third-party mediation and observation"),
         real("shield", "index", UNIT, "how strongly the alliance is expected to intervene"),
         integer("answered", "0..", "day on which the alliance publicly granted or refused troops; 0 if it has not"),
+        flag("has_expedition", "whether a third state has sent troops on its own"),
         flag("mobilising", "whether troops have been voted and are still being raised"),
         real("rival", "persons", "0..", "the whole strength of the helped side's enemy, on the day of that answer"),
         real("reach", "share", UNIT, "the alliance's share of its own and that strength"),
@@ -137,7 +138,8 @@ FORMATIONS = Table(
         index("owner", "whose troops they are; -1 for an armed group, or for several contributors together"),
         integer("deployment", "0..", "serial of the collective force that allied troops belong to"),
         integer("side", "0..2", "whose side it is on (`theatre.SIDES`)"),
-        flag("guest", "whether it was sent by an alliance"),
+        flag("guest", "whether it was sent by an alliance, or by a third state on its own"),
+        flag("opposes", "whether it is a guest of the side that an alliance would act against"),
         flag("may_assault", "whether its mandate lets it attack"),
         flag("garrison", "whether it is bound to its place"),
         integer("ordered", "0..3", "turns for which an order of its government still stands"),
@@ -181,6 +183,7 @@ GROUNDS = Table(
         real("skill", "factor", "0..2", "skill of the challenger's personnel; 0 if derived from the kind"),
         real("cause", "index", UNIT, "the challenger's determination; 0 if derived from the kind"),
         real("loyalty", "index", UNIT, "the holder's cause; 0 if derived from the kind"),
+        integer("country", "0..", "the state in which it is fought, counted from 1; 0 for the target"),
     ),
 )
 

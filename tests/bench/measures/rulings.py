@@ -85,7 +85,7 @@ def aftermath(run: Run, serial: int, choice: int, is_disarmed: bool) -> Aftermat
     if is_disarmed:
         allies = np.isin(world.seats["status"][motion["organisation"]], kinds.IN)
         allies[motion["target"]] = False
-        run.setting.traits["at_home_since"][allies] = run.day
+        world.states["at_home_since"][allies] = run.day
     rows = np.concatenate([part.events for part in run.live(min(run.day + YEAR, run.last_day + 1))])
     own = rows[rows["subject"] == motion["crisis"]]
     outcomes, fights = own["detail"][own["kind"] == kinds.E_OUTCOME], world.theatres["crisis"] == motion["crisis"]
@@ -99,7 +99,6 @@ def aftermath(run: Run, serial: int, choice: int, is_disarmed: bool) -> Aftermat
 
 def forced_pairs(start: Start, runs: int, event: int | None) -> Iterator[tuple[int, dict[bool, tuple[Aftermath, Aftermath]]]]:
     """Yield the kind of crisis for each ruling, with its (upheld, rejected) aftermaths by whether the allies are disarmed."""
-    at_home = start.setting.traits["at_home_since"].copy()
     for seed in range(1, runs + 1):
         for ruling, _ in Run(start, seed).finish()[1]:
             if not ruling.claim or ruling.verdict == kinds.NO_VERDICT or event not in (None, ruling.event):
@@ -113,7 +112,6 @@ def forced_pairs(start: Start, runs: int, event: int | None) -> Iterator[tuple[i
                 for choice in (kinds.YES, kinds.NO):
                     np.copyto(run.space.buffer, morning)
                     arms.append(aftermath(run, int(ruling.serial), choice, is_disarmed))
-                    run.setting.traits["at_home_since"] = at_home
                 pairs[is_disarmed] = tuple(arms)
             yield int(ruling.crisis_kind), pairs
 

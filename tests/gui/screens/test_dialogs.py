@@ -95,7 +95,7 @@ def test_every_scripted_choice_is_read_with_its_words_and_what_it_does(world):
         setting, names = read.game.setting, read.game.names
         for event in [name for name, whom in scripted(world) if whom == state]:
             place = names.event(event)
-            choice = scripted_choice(setting, names, place)
+            choice = scripted_choice(read.game.space, setting, names, place)
             words = read.words("decision", read.asked(kinds.CHOOSE, place, legal=(1 << len(choice.answers)) - 1))
             assert not unfit(world, words), event
             said = " ".join(words).replace("\u00a0", " ").casefold()

@@ -31,6 +31,7 @@ from sim.gui.vote_stakes import LOOKS
 from sim.report.names import sentence_case
 from sim.report.theatres import POGROM
 from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
 from sim.vocab.number_format import percent
 
 TAKER_MEANINGS = {
@@ -128,7 +129,7 @@ def allies_panel(ui: Ui, view: View, front: BattleView, box: Box) -> None:
     if not guests:
         ui.paragraph(Box(x, box.y + 40, wide, box.h - 50), awaited_words(view, front), 14, c.second)
         return
-    if (mandate := front.mandate(guests[0])) is not None and mandate.until >= view.game.day:
+    if (mandate := front.mandate(guests[0])) is not None and view.game.day <= mandate.until < NEVER:
         until = translate("until {day}", day=format_day(mandate.until, False))
         ui.text(box.right - 16, box.y + 11, until, 13, c.gold, align="right")
     high = min(62.0, (box.h - 44) / len(guests))

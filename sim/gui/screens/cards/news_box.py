@@ -13,7 +13,7 @@ DAYS = 300
 """How long an event stays in the box. Its date is shown without the year."""
 LEAST = 150.0
 """The height below which the box is left out."""
-ROUTINE = ("proposal opened", "force mobilised", "force arrived", "appeal inadmissible")
+ROUTINE = ("proposal opened", "force mobilised", "force arrived", "troops arrived", "appeal inadmissible")
 """Steps on the way to a result that is reported itself."""
 
 

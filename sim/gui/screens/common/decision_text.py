@@ -119,7 +119,7 @@ class Answer(NamedTuple):
 def title_of(view: View, one: "OpenDecision") -> str:
     """Return the title of a decision."""
     if one.kind == "choose":
-        return scripted_choice(view.game.setting, view.game.names, one.subject).title
+        return scripted_choice(view.game.space, view.game.setting, view.game.names, one.subject).title
     if is_reaction(one.kind, one.organisation):
         return translate("Their allies have answered")
     return translate(TITLE_WORDS[one.kind])
@@ -128,7 +128,9 @@ def title_of(view: View, one: "OpenDecision") -> str:
 def answer_of(view: View, one: "OpenDecision", option: str) -> Answer:
     """One of the options of a decision."""
     if one.kind == "choose":
-        found = scripted_choice(view.game.setting, view.game.names, one.subject, translate_term).answers[option_index(option)]
+        found = scripted_choice(view.game.space, view.game.setting, view.game.names, one.subject, translate_term).answers[
+            option_index(option)
+        ]
         listed = *map(translate_term, view.seen.finances.follow_ups(one, option_index(option))), *found.effects
         effects = " · ".join(effect.replace(" ", "\u00a0") if len(effect) <= UNBROKEN else effect for effect in listed)
         return Answer(found.title, found.text, effects[:1].upper() + effects[1:])
@@ -158,7 +160,7 @@ def order_words(view: GameQueries, entry: dict[str, Any]) -> str:
     if is_reaction(kind, entry.get("organisation")):
         return translate("After the allies' answer: {what}", what=translate_term(REACTIONS[option]))
     if kind == "choose":
-        found = scripted_choice(view.game.setting, view.game.names, int(entry["subject"]))
+        found = scripted_choice(view.game.space, view.game.setting, view.game.names, int(entry["subject"]))
         return f"{found.title}: {found.answers[option_index(option)].title}"
     if kind == "summit" and option != "nothing" and (calendar := view.game.scenario.calendar) is not None:
         return scenario_text([*calendar.motions.values()][calendars.SUMMITS.index(option) - 1].title)
@@ -265,7 +267,7 @@ def asked_of_host(view: View, one: "OpenDecision") -> str:
 def story_of(view: View, one: "OpenDecision") -> str:
     """Return the background text of a decision."""
     if one.kind == "choose":
-        return scripted_choice(view.game.setting, view.game.names, one.subject).text
+        return scripted_choice(view.game.space, view.game.setting, view.game.names, one.subject).text
     if one.kind in ("deal", "keep"):
         return sentence_case(view.game.deal(one.subject).text) + "."
     if is_reaction(one.kind, one.organisation):

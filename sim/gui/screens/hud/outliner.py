@@ -122,7 +122,8 @@ def force_row(view: View, place: int, stage: int) -> Row:
     """One deployment."""
     row = view.snapshot.world.deployments[place]
     host = view.code(int(row["host"]))
-    organisation = translate_term(view.game.names.organisations[int(row["organisation"])])
+    sender = int(row["organisation"])
+    organisation = translate_term(view.game.names.organisations[sender]) if sender >= 0 else translate("Expedition")
     title = translate("{organisation} in {state}", organisation=organisation, state=view.state_name(host))
     share = float(row["troops"]) / max(1.0, float(row["planned"]))
     days = (
@@ -132,7 +133,8 @@ def force_row(view: View, place: int, stage: int) -> Row:
     )
     known = int(row["arrives"]) < NEVER
     coming = translate("D−{n}", n=days) if known else ""
-    tag = coming if stage in (kinds.MOBILISING, kinds.MOVING) else translate("{n} d", n=max(0, days))
+    staying = translate("{n} d", n=max(0, days)) if row["mandate_until"] < NEVER else ""
+    tag = coming if stage in (kinds.MOBILISING, kinds.MOVING) else staying
     serial = int(row["serial"])
     strength = men(float(row["troops"] if row["troops"] > 0 else row["planned"]))  # before departure, show the planned strength
 

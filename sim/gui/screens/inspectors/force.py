@@ -31,17 +31,19 @@ def force_panel(ui: Ui, view: View, box: Box) -> None:
     place = int(found[0])
     row = rows[place]
     host = view.code(int(row["host"]))
-    y = head(ui, view, box, "plane", translate("Collective force"), translate_term(kinds.DEPLOYMENT_STAGES[int(row["stage"])]))
+    sender = int(row["organisation"])
+    heading = translate("Collective force") if sender >= 0 else translate("Expedition")
+    y = head(ui, view, box, "plane", heading, translate_term(kinds.DEPLOYMENT_STAGES[int(row["stage"])]))
     title = translate(
         "{what} in {state}",
-        what=sentence_case(translate_term(kinds.INSTRUMENTS[int(row["instrument"])])),
+        what=sentence_case(translate_term(kinds.INSTRUMENTS[int(row["instrument"])])) if sender >= 0 else heading,
         state=view.state_name(host),
     )
     headline(ui, Box(box.x + 16, y, box.w - 32, 30), title, (20, 18, 16, 14))
     x = box.x + 16
     for text, icon in (
-        (translate_term(view.game.names.organisations[int(row["organisation"])]), "shield"),
-        (translate_term(kinds.TASKS[int(row["task"])]), "target"),
+        (translate_term(view.game.names.organisations[sender]) if sender >= 0 else translate("without a council"), "shield"),
+        (translate("joins the attack") if row["side"] else translate_term(kinds.TASKS[int(row["task"])]), "target"),
     ):
         x += chip(ui, x, y + 34, text, icon) + 6
     with body(ui, f"force.{view.shown}", box, y + 66, box.bottom - 10) as flow:

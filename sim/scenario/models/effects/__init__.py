@@ -35,6 +35,11 @@ def bodies(effects: Iterable[EffectEntry]) -> Iterator[EffectBody]:
                 yield from bodies(option.do)
 
 
+def unconditional(effects: Iterable[EffectEntry]) -> list[EffectEntry]:
+    """Return the effects without an `if`, which are known to have been applied once their event has happened."""
+    return [effect for effect in effects if effect.guard is None]
+
+
 def choice_in(effects: Iterable[EffectEntry]) -> Choice | None:
     """Return the choice among an event's effects, or None."""
     return next((body for body in bodies(effects) if isinstance(body, Choice)), None)

@@ -7,9 +7,12 @@ from typing import ClassVar
 from sim.scenario.errors import did_you_mean
 from sim.scenario.models.common import Strict
 from sim.scenario.models.crises import CrisisEffect
+from sim.scenario.models.effects.operands import share_in
 from sim.scenario.models.effects.wording import EffectDescription, Reader, Sentence
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.reader.document import KeyPath
+from sim.script import opcodes
+from sim.world.tables.quantities import A_NUMBER, ANY
 
 
 @dataclass
@@ -23,6 +26,10 @@ class Encoder:
     messages: int = 0
     later: list[tuple[int, Instruction]] = field(default_factory=list)
     """(delay in days, row) pairs to execute after the event."""
+    first_follower: int = 0
+    """The index of the event that will execute the first of `later`."""
+    deferred: set[int] = field(default_factory=set)
+    """Those of `later` that belong to an effect with an `if`, which schedules them itself."""
     choices: int = 0
     put: Callable[[list[Instruction]], int] = field(default=lambda _: 0)
     """Appends rows to the script and returns the index of the first."""
@@ -51,6 +58,25 @@ class Encoder:
         """Compile an expression and return the index of its first instruction, or 0 for None."""
         return 0 if text is None else self.put(self.compiled(text, path, sorts))
 
+    def amount(self, amount: float | str, key: str, low: float = -ANY, high: float = ANY, sort: str = A_NUMBER) -> float:
+        """Return `x` for the row that is added next. For an expression, add the row that computes it, and return 0.
+
+        Args:
+            amount: A number or an expression.
+            key: The effect's key that holds it.
+            low: The least value that an expression may give.
+            high: The greatest.
+            sort: The type of its value.
+        """
+        if not isinstance(amount, str):
+            return amount
+        if (share := share_in(amount)) is not None:
+            hint = f"write {share:g}" if low <= share <= high <= 1.0 else "write a number or an expression"
+            self.lookup.missteps.append(ScriptError("wrong-sort", (*self.path, key), f"`{key}` takes no percentage here", hint))
+        else:
+            self.add(opcodes.AMOUNT, self.expression(amount, (*self.path, key), (sort,)), x=low, y=high)
+        return 0.0
+
     def misstep(self, key: str, message: str) -> None:
         """Report an error in the effect as a whole."""
         self.lookup.missteps.append(ScriptError(key, self.path, message))
@@ -62,6 +88,12 @@ class Encoder:
     def state(self, name: str | None, *inside: str | int) -> int:
         """Return the index of a state named at a path inside the effect, or -1 for None. An unknown id is reported."""
         return self.lookup.place("state", name, (*self.path, *inside))
+
+    def states(self, names: str | list[str], key: str) -> list[int]:
+        """Return the indices of the state or the list of states under a key of the effect."""
+        if isinstance(names, str):
+            return [self.state(names, key)]
+        return [self.state(name, key, index) for index, name in enumerate(names)]
 
     def organisation(self, name: str | None, *inside: str | int) -> int:
         """Return the index of an organisation named at a path inside the effect."""

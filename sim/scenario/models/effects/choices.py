@@ -97,8 +97,7 @@ class Choice(EffectBody):
         outer, encoder.rows = encoder.rows, []
         later = len(encoder.later)
         for index, effect in enumerate(option.do):
-            encoder.path = (*path, index, effect.key())
-            effect.body().encode(encoder)
+            effect.encode(encoder, path, index)
             if len(encoder.later) > later:
                 message = "an option cannot have an effect that expires: write an event with `on: option_chosen`"
                 encoder.lookup.missteps.append(ScriptError("later-in-option", encoder.path, message))

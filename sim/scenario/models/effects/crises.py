@@ -5,16 +5,17 @@ from typing import Annotated, Literal
 from pydantic import Field, model_validator
 
 from sim.scenario.models.battlefields import attacker_of
-from sim.scenario.models.common import Coded, Day, Identifier, Positive, Quantity, Share, Signed
-from sim.scenario.models.crises import CrisisEffect, Outcome
+from sim.scenario.models.common import Coded, Day, Identifier, Quantity, Share
+from sim.scenario.models.crises import Country, CrisisEffect, Outcome
 from sim.scenario.models.effects.base import EffectBody, Encoder
+from sim.scenario.models.effects.operands import MOST_TROOPS, PositiveAmount, SignedAmount, States, listed
 from sim.scenario.models.effects.wording import Reader, amount_of, of_event, of_organisation
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.rungs import TroopRung
 from sim.script import opcodes
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
-from sim.vocab.theatre import OUTCOMES
+from sim.vocab.theatre import CHALLENGER, OUTCOMES
 
 
 class Crisis(CrisisEffect, EffectBody):
@@ -32,6 +33,10 @@ class Crisis(CrisisEffect, EffectBody):
     @staticmethod
     def describe(reader: Reader, row: Instruction, more: Instruction) -> str:
         """Describe the start of a crisis."""
+        if more.b & opcodes.ABROAD:
+            return reader.say("an attack by {who} on the troops of {whom} abroad").format(
+                who=reader.state(row.c, "your country"), whom=reader.state(row.b, "your country")
+            )
         what, where = reader.term(kinds.CRISIS_KINDS[row.a]), reader.state(row.b, "your country")
         if row.c < 0:
             return reader.say("{what} in {where}").format(what=what, where=where)
@@ -42,10 +47,11 @@ def encode_crisis(crisis: CrisisEffect, encoder: Encoder) -> None:
     """Emit the three rows of a crisis: its sides, its end and circumstances, and the range of its intensity."""
     low, middle, high = bounds_of(crisis.intensity)
     target = encoder.state(crisis.target, "target")
+    encoder.state(crisis.country, "in")
     behind = attacker_of(encoder.lookup.scenario, crisis)
     aggressor = encoder.state(behind, "aggressor" if crisis.aggressor else "by")
     facts = opcodes.ON_TERRITORY * crisis.treaty_territory + opcodes.DELIMITED * crisis.delimited
-    facts += opcodes.SELF_INFLICTED * crisis.self_inflicted
+    facts += opcodes.SELF_INFLICTED * crisis.self_inflicted + opcodes.ABROAD * (crisis.country not in (None, crisis.target))
     until = NEVER if crisis.until is None else crisis.until.toordinal()
     encoder.add(opcodes.CRISIS, kinds.CRISIS_KINDS.index(crisis.kind), target, aggressor, middle, decay_of(crisis))
     encoder.add(opcodes.MORE, until, facts, encoder.crises, crisis.external, crisis.clarity)
@@ -69,45 +75,53 @@ def bounds_of(quantity: Quantity) -> tuple[float, float, float]:
 
 
 class War(EffectBody):
-    """One state attacks another: a crisis of the kind `aggression`."""
+    """One state attacks another, alone or with partners: a crisis of the kind `aggression`."""
 
     key = "war"
     example = "war: {from: RUS, on: KGZ, intensity: 0.8}"
-    sender: Identifier = Field(alias="from", description="the aggressor")
+    sender: States = Field(alias="from", description="the aggressor; in a list the first, and the others send troops to join it")
     on: Identifier = Field(description="the state attacked")
+    country: Country = Field(None, alias="in")
+    troops: dict[Identifier, Annotated[float, Field(ge=1, le=MOST_TROOPS)]] = Field(
+        default_factory=dict, description="the troops of any of the states under `from` and `on`; the model sizes the rest"
+    )
     intensity: Quantity = 0.7
     clarity: Share = Field(0.9, description="how clear the facts are to the other members")
-    treaty_territory: bool = True
+    treaty_territory: bool = Field(True, description="whether the target's treaties cover the land; by default not with `in`")
     until: Day | None = Field(None, description="day on which external circumstances end it")
+    ends: Outcome | None = Field(None, description="the documented outcome on `until`, for the state attacked")
     decay: Share = Field(0.05, description="weekly decay of its intensity, as a share, if no one intervenes")
 
     @model_validator(mode="after")
     def _two(self) -> "War":
-        if self.sender == self.on:
+        if self.on in listed(self.sender):
             raise ValueError(f"{self.on} cannot attack itself: open a crisis of the kind unrest or insurgency")
+        if stranger := next((state for state in self.troops if state not in (*listed(self.sender), self.on)), None):
+            raise ValueError(f"{stranger} under `troops` is no party to this war: add it to `from`, or remove it")
+        if self.ends is not None and self.until is None:
+            raise ValueError("`ends` gives the outcome on the day `until`, but `until` is missing")
         return self
 
     def encode(self, encoder: Encoder) -> None:
-        """Emit the rows of the equivalent crisis."""
-        encoder.state(self.sender, "from")
-        encoder.state(self.on, "on")
+        """Emit the rows of the equivalent crisis, and those of `send_troops` for each partner."""
+        (aggressor, *partners), target = encoder.states(self.sender, "from"), encoder.state(self.on, "on")
+        encoder.state(self.country, "in")
         known = len(encoder.lookup.missteps)
         encode_crisis(self.as_crisis(), encoder)
         del encoder.lookup.missteps[known:]
+        for name, partner in zip(listed(self.sender)[1:], partners, strict=True):
+            encoder.add(opcodes.SEND_TROOPS, partner, target, aggressor, self.troops.get(name, -1.0 / len(partners)))
+            encoder.add(opcodes.MORE, -1, CHALLENGER)
 
     def as_crisis(self) -> CrisisEffect:
         """Return the equivalent `crisis` effect."""
-        return CrisisEffect(
-            kind="aggression",
-            target=self.on,
-            aggressor=self.sender,
-            intensity=self.intensity,
-            external=1.0,
-            clarity=self.clarity,
-            treaty_territory=self.treaty_territory,
-            until=self.until,
-            decay=self.decay,
-        )
+        aggressor = listed(self.sender)[0]
+        is_covered = self.treaty_territory and (self.country in (None, self.on) or "treaty_territory" in self.model_fields_set)
+        return CrisisEffect.model_validate({
+            "kind": "aggression", "target": self.on, "aggressor": aggressor, "in": self.country, "intensity": self.intensity,
+            "external": 1.0, "clarity": self.clarity, "treaty_territory": is_covered, "until": self.until, "ends": self.ends,
+            "decay": self.decay, "men": self.troops.get(aggressor), "holders": self.troops.get(self.on),
+        })  # fmt: skip
 
 
 class Ceasefire(EffectBody):
@@ -167,11 +181,11 @@ class Intensify(EffectBody):
     example = "intensify: {of: osh-2010, by: 0.2}"
     op = opcodes.INTENSIFY
     of: Identifier = Field(description="the event that opened the crisis")
-    by: Signed = Field(description="added to its intensity")
+    by: SignedAmount = Field(description="added to its intensity")
 
     def encode(self, encoder: Encoder) -> None:
         """Emit one row."""
-        encoder.add(self.op, encoder.event(self.of, "of"), x=self.by)
+        encoder.add(self.op, encoder.event(self.of, "of"), x=encoder.amount(self.by, "by", -1.0, 1.0))
 
     @staticmethod
     def describe(reader: Reader, row: Instruction, more: Instruction) -> str:
@@ -189,11 +203,16 @@ class Enlist(EffectBody):
     side: Literal["holder", "challenger"] = Field(
         "holder", description="the side that holds the places, or the side that challenges it"
     )
-    men: Positive = Field(description="number of personnel")
+    men: PositiveAmount = Field(description="number of personnel")
 
     def encode(self, encoder: Encoder) -> None:
         """Emit one row."""
-        encoder.add(self.op, encoder.event(self.of, "of"), int(self.side == "challenger"), x=self.men)
+        encoder.add(
+            self.op,
+            encoder.event(self.of, "of"),
+            int(self.side == "challenger"),
+            x=encoder.amount(self.men, "men", 0.0, MOST_TROOPS),
+        )
 
     @staticmethod
     def describe(reader: Reader, row: Instruction, more: Instruction) -> str:

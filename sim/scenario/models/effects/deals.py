@@ -6,6 +6,7 @@ from pydantic import Field, model_validator
 
 from sim.scenario.models.common import Identifier
 from sim.scenario.models.effects.base import EffectBody, Encoder
+from sim.scenario.models.effects.operands import MOST_MONEY, MoneyAmount
 from sim.scenario.models.effects.wording import Reader
 from sim.scenario.models.encoder import Instruction
 from sim.script import opcodes
@@ -37,9 +38,7 @@ class Agreement(EffectBody):
     give: Literal["money", "debt_relief", "gas", "arms"] | Promised = Field(
         description="what is handed over at once for `money`, or promised; `support` is a yes on the other's next motion"
     )
-    money: Annotated[float, Field(ge=0, le=1e7)] = Field(
-        0.0, description="million USD that the giver spends at once, as far as its treasury allows"
-    )
+    money: MoneyAmount = Field(0.0, description="million USD that the giver spends at once, as far as its treasury allows")
     base: Identifier | None = Field(None, description="the base that is to be opened or closed")
     months: Annotated[int, Field(ge=1, le=1200)] | None = Field(
         None, description="how long promises bind; if omitted, 24 months, or 60 days for a base"
@@ -64,7 +63,13 @@ class Agreement(EffectBody):
         """Emit two rows."""
         give, get = (deals.TERMS.index(term) for term in self.terms)
         parties = encoder.state(self.giver, "from"), encoder.state(self.to, "to")
-        encoder.add(opcodes.DEAL, *parties, give * deals.TERM_BASE + get, self.money, self.months or 0)
+        encoder.add(
+            opcodes.DEAL,
+            *parties,
+            give * deals.TERM_BASE + get,
+            encoder.amount(self.money, "money", 0.0, MOST_MONEY),
+            self.months or 0,
+        )
         encoder.add(opcodes.MORE, encoder.lookup.place("base", self.base, (*encoder.path, "base")) if self.base else 0)
 
 

@@ -5,8 +5,9 @@ from typing import Annotated, Literal
 
 from pydantic import Field, model_validator
 
-from sim.scenario.models.common import Identifier, Share, Signed, Text
+from sim.scenario.models.common import Identifier, Signed, Text
 from sim.scenario.models.effects.base import EffectBody, Encoder
+from sim.scenario.models.effects.operands import ShareAmount, SignedAmount, States, listed
 from sim.scenario.models.effects.wording import EffectDescription, Reader, amount_of, of_organisation, untold
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.history_entries import Pair, Regime, Term, Year
@@ -76,26 +77,28 @@ class Pressure(EffectBody):
     op = opcodes.PRESSURE
     follow_ups = ((opcodes.LIFT_PRESSURE, describe_lifted_pressure),)
     kind: Literal[kinds.PRESSURES[1:]]  # type: ignore[valid-type]
-    sender: Identifier = Field(alias="from")
+    sender: States = Field(alias="from", description="the state that does so, or several")
     on: Identifier
-    strength: Share
+    strength: ShareAmount
     days: Annotated[int, Field(ge=1, le=100_000)] | None = Field(
         None, description="days until the remaining pressure ends; if omitted, it decays gradually"
     )
 
     @model_validator(mode="after")
     def _on_another(self) -> "Pressure":
-        if self.sender == self.on:
+        if self.on in listed(self.sender):
             raise ValueError(f"{self.on} cannot put pressure on itself: name the other state under `on`")
         return self
 
     def encode(self, encoder: Encoder) -> None:
-        """Emit one row, and a delayed row for the end. The pressure begins on the day after the event."""
-        sender, on = encoder.state(self.sender, "from"), encoder.state(self.on, "on")
-        kind = kinds.PRESSURES.index(self.kind)
-        encoder.add(self.op, sender, on, kind, self.strength)
-        if self.days is not None:
-            encoder.later.append((self.days + 1, Instruction(opcodes.LIFT_PRESSURE, sender, on, kind, self.strength)))
+        """Emit one row for each sender, and a delayed row for the end. The pressure begins on the day after the event."""
+        senders, on = encoder.states(self.sender, "from"), encoder.state(self.on, "on")
+        kind, lifted = kinds.PRESSURES.index(self.kind), 1.0 if isinstance(self.strength, str) else self.strength
+        for sender in senders:
+            if sender != on or len(senders) == 1:  # a card that is bound to a state can name it on both sides
+                encoder.add(self.op, sender, on, kind, encoder.amount(self.strength, "strength", 0.0, 1.0))
+            if self.days is not None:
+                encoder.later.append((self.days + 1, Instruction(opcodes.LIFT_PRESSURE, sender, on, kind, lifted)))
 
     @staticmethod
     def describe(reader: Reader, row: Instruction, more: Instruction | None = None) -> EffectDescription:
@@ -120,25 +123,27 @@ class Leader(EffectBody):
     """A new leader comes to power."""
 
     key = "leader"
-    example = "leader: {state: KGZ, stability: -0.1}"
+    example = "leader: {state: KGZ, name: Roza Otunbayeva, stability: -0.1}"
     op = opcodes.LEADER
     describe = staticmethod(describe_leader)
     brings = (kinds.E_LEADER,)
     state: Identifier
-    stability: Signed = Field(0.0, description="added to the state's stability")
+    stability: SignedAmount = Field(0.0, description="added to the state's stability")
     how: Literal[kinds.EXITS[1:]] | None = Field(  # type: ignore[valid-type]
         None, description="how the predecessor left; after `ousted` or `deposed` living history makes another fall likelier"
     )
     regime: Regime | None = Field(None, description="the new type of regime, if it changes")
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
-    name: Text | None = Field(None, description="the leader's name, for the chronicle's line on a generated exit")
+    name: Text | None = Field(None, description="the leader's name, for the chronicle, the article and the screens")
     term: Term = Field(1, description="which term of the leader begins, for a democracy's term limit")
 
     def encode(self, encoder: Encoder) -> None:
         """Emit one row, and another for a later term."""
         how, regime = kinds.EXITS.index(self.how or "none"), history.REGIMES.index(self.regime or "none")
         born = date(self.born, 7, 1).toordinal() if self.born else 0
-        encoder.add(self.op, encoder.state(self.state, "state"), how, regime, self.stability, born)
+        encoder.add(
+            self.op, encoder.state(self.state, "state"), how, regime, encoder.amount(self.stability, "stability", -1.0, 1.0), born
+        )
         if self.term > 1:
             encoder.add(opcodes.MORE, self.term)
 
@@ -174,7 +179,7 @@ class LeaderExit(EffectBody):
     brings = (kinds.E_LEADER_LEFT,)
     state: Identifier
     how: Literal[kinds.EXITS[1:]]  # type: ignore[valid-type]
-    stability: Signed = Field(0.0, description="added to the state's stability at once")
+    stability: SignedAmount = Field(0.0, description="added to the state's stability at once")
     vacancy: Annotated[int, Field(ge=1, le=3650)] | None = Field(
         None, description="days until a successor is in office; if omitted, write an event with `leader`"
     )
@@ -183,7 +188,7 @@ class LeaderExit(EffectBody):
     def encode(self, encoder: Encoder) -> None:
         """Emit one row, and a delayed row for the successor."""
         state = encoder.state(self.state, "state")
-        encoder.add(self.op, state, kinds.EXITS.index(self.how), x=self.stability)
+        encoder.add(self.op, state, kinds.EXITS.index(self.how), x=encoder.amount(self.stability, "stability", -1.0, 1.0))
         if self.vacancy is not None:
             encoder.later.append((self.vacancy, Instruction(opcodes.LEADER, state, x=self.recovery)))
 
@@ -194,11 +199,13 @@ class WarEffort(EffectBody):
     key = "war_effort"
     example = "war_effort: {state: RUS, engaged: 0.5}"
     state: Identifier
-    engaged: Share
+    engaged: ShareAmount
 
     def encode(self, encoder: Encoder) -> None:
         """Emit one row that sets the quantity `engaged`."""
-        encoder.add(opcodes.SET, encoder.state(self.state, "state"), 0, opcodes.ENGAGED, self.engaged)
+        encoder.add(
+            opcodes.SET, encoder.state(self.state, "state"), 0, opcodes.ENGAGED, encoder.amount(self.engaged, "engaged", 0.0, 1.0)
+        )
 
 
 class Recognition(EffectBody):

@@ -4,10 +4,14 @@ from collections.abc import Iterable
 from functools import cache
 from typing import Annotated, Any, Union, get_args
 
-from pydantic import BeforeValidator, Discriminator, Tag, create_model
+from pydantic import BeforeValidator, Discriminator, Field, Tag, create_model
 
 from sim.scenario.models.common import Strict, unknown_word
-from sim.scenario.models.effects.base import EffectBody
+from sim.scenario.models.effects.base import EffectBody, Encoder
+from sim.scenario.models.encoder import Instruction
+from sim.scenario.reader.document import KeyPath
+from sim.script import opcodes
+from sim.world.tables.quantities import A_TRUTH
 
 EFFECTS_SAID_OTHERWISE = {
     "accede": "join",
@@ -21,14 +25,18 @@ EFFECTS_SAID_OTHERWISE = {
     "conquer": "occupy",
     "coup": "leader",
     "declare_war": "war",
+    "deploy": "send_troops",
     "election": "leader",
     "embargo": "pressure",
     "end_war": "ceasefire",
     "exit": "leave",
     "flag": "set",
     "increase": "shift",
+    "intervene": "send_troops",
     "invade": "war",
     "invasion": "war",
+    "join_war": "send_troops",
+    "liberate": "occupy",
     "log": "message",
     "meeting": "session",
     "peace": "ceasefire",
@@ -46,24 +54,44 @@ EFFECTS_SAID_OTHERWISE = {
     "variable": "set",
     "vote": "propose",
     "withdraw": "leave",
+    "withdraw_troops": "recall_troops",
 }
 """Names that authors commonly try, mapped to the actual effect."""
-OF_AN_EVENT = ("at", "after", "when", "if", "requires", "delay")
+OF_AN_EVENT = ("at", "after", "delay")
 """Keys that belong to an event but that authors put next to an effect by mistake."""
+GUARD = "if"
+BESIDE_AN_EFFECT = {
+    **{key: f"`{key}` is an event key, so write another event" for key in OF_AN_EVENT},
+    **{key: f"write its condition under `if`, not `{key}`" for key in ("when", "requires", "condition")},
+    **dict.fromkeys(("do", "then", "else"), "write each effect as an item of its own, with its `if` beside it"),
+}
+"""The remedy for each key that does not belong next to an effect."""
 
 
 class EffectEntry(Strict):
-    """An effect: a mapping with one key."""
+    """An effect: a mapping with one key, and optionally `if`."""
+
+    guard: str | None = Field(None, alias="if", description="the effect is skipped unless this holds when its turn comes")
 
     def body(self) -> EffectBody:
         """Return the value under the key."""
-        (body,) = self.__dict__.values()
-        return body
+        return self.__dict__[self.key()]
 
     def key(self) -> str:
         """Return the effect's key."""
-        (key,) = self.__dict__
-        return key
+        first, second = self.__dict__
+        return second if first == "guard" else first
+
+    def encode(self, encoder: Encoder, path: KeyPath, index: int) -> None:
+        """Add the rows of the effect and of its `if`. It is item `index` of the list at `path`."""
+        encoder.path, begin, expiring = (*path, index, self.key()), len(encoder.rows), len(encoder.later)
+        self.body().encode(encoder)
+        if self.guard is not None:
+            for order, (days, _) in enumerate(encoder.later[expiring:], expiring):
+                encoder.add(opcodes.DEFER, encoder.first_follower + order, days)
+                encoder.deferred.add(order)
+            condition = encoder.expression(self.guard, (*path, index, GUARD), (A_TRUTH,))
+            encoder.rows.insert(begin, Instruction(opcodes.ONLY_IF, condition, len(encoder.rows) - begin, index))
 
 
 @cache
@@ -75,16 +103,16 @@ def _wrapped(body: type[EffectBody]) -> Any:
     return Annotated[model, Tag(f"effect {body.key}")]
 
 
-def entry_of(body: EffectBody) -> EffectEntry:
-    """Return the effect that holds a validated body under its key."""
-    return get_args(_wrapped(type(body)))[0].model_construct(**{body.key: body})
+def entry_of(body: EffectBody, guard: str | None = None) -> EffectEntry:
+    """Return the effect that holds a validated body under its key, with its `if`."""
+    return get_args(_wrapped(type(body)))[0].model_construct(**{body.key: body}, **({} if guard is None else {GUARD: guard}))
 
 
 def _sort_of(written: Any) -> str | None:
     """Return the union tag of an effect mapping, or None."""
     if isinstance(written, EffectEntry):
         return f"effect {written.key()}"
-    return f"effect {next(iter(written))}" if isinstance(written, dict) and written else None
+    return next((f"effect {key}" for key in written if key != GUARD), None) if isinstance(written, dict) else None
 
 
 def one_of(bodies: Iterable[type[EffectBody]]) -> Any:
@@ -96,13 +124,15 @@ def one_of(bodies: Iterable[type[EffectBody]]) -> Any:
         """Reject anything but a mapping with one known effect key, with a helpful message."""
         if isinstance(written, EffectEntry):
             return written
-        if not isinstance(written, dict) or len(written) != 1:
-            found = f", not {len(written)} keys" if isinstance(written, dict) else ""
-            misplaced = [key for key in written if key in OF_AN_EVENT] if isinstance(written, dict) else []
-            if misplaced:
-                found += f"; `{misplaced[0]}` is an event key, so write another event"
+        given = [key for key in written if key != GUARD] if isinstance(written, dict) else []
+        remedies = [BESIDE_AN_EFFECT[key] for key in given if key in BESIDE_AN_EFFECT and len(written) > 1]
+        if len(given) != 1 or remedies:
+            found = f", not {len(given)} keys" if isinstance(written, dict) and len(given) != 1 else ""
+            found += f"; {remedies[0]}" if remedies else ""
             raise ValueError(f"an effect is a mapping with exactly one key, such as {bodies[0].example}{found}")
-        (key,) = written
+        (key,) = given
+        if key == "choice" and key in keys and GUARD in written:
+            raise ValueError("a choice has no `if` of its own: move it to the event, or to the options")
         if key == "choice" and key not in keys:
             raise ValueError("a choice cannot be nested: add a follow-up event with `on: option_chosen`")
         if key not in keys:

@@ -1,11 +1,12 @@
 """The effect that changes a garrison."""
 
-from typing import Annotated, Self
+from typing import Self
 
 from pydantic import Field, model_validator
 
 from sim.scenario.models.common import Identifier
 from sim.scenario.models.effects.base import EffectBody, Encoder
+from sim.scenario.models.effects.operands import MOST_TROOPS, TroopAmount
 from sim.scenario.models.effects.wording import Reader
 from sim.scenario.models.encoder import Instruction
 from sim.script import opcodes
@@ -23,9 +24,7 @@ class Garrison(EffectBody):
     )
     payer: Identifier | None = Field(None, description="the state that pays it from now on")
     location: Identifier | None = Field(None, description="the state to which it moves")
-    troops: Annotated[float, Field(ge=0, le=1e8)] | None = Field(
-        None, description="its new strength, with pay in proportion; 0 disbands it"
-    )
+    troops: TroopAmount | None = Field(None, description="its new strength, with pay in proportion; 0 disbands it")
 
     @model_validator(mode="after")
     def _changes_something(self) -> Self:
@@ -37,7 +36,13 @@ class Garrison(EffectBody):
         """Emit two rows."""
         garrison = encoder.lookup.place("garrison", self.id, (*encoder.path, "id"))
         commander, payer = encoder.state(self.commander, "commander"), encoder.state(self.payer, "payer")
-        encoder.add(self.op, garrison, commander, payer, -1.0 if self.troops is None else self.troops)
+        encoder.add(
+            self.op,
+            garrison,
+            commander,
+            payer,
+            -1.0 if self.troops is None else encoder.amount(self.troops, "troops", 0.0, MOST_TROOPS),
+        )
         encoder.add(opcodes.MORE, encoder.state(self.location, "location"))
 
     @staticmethod

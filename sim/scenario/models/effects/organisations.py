@@ -7,8 +7,9 @@ from pydantic import Field, model_validator
 
 from sim.scenario.models.charter_clauses import clauses_of
 from sim.scenario.models.charters import FIRST_AGAINST, MEASURES, Charter, Measure, amended
-from sim.scenario.models.common import Identifier, Positive, Share, Text
+from sim.scenario.models.common import Identifier, Share, Text
 from sim.scenario.models.effects.base import EffectBody, Encoder
+from sim.scenario.models.effects.operands import MOST_TROOPS, PositiveAmount
 from sim.scenario.models.effects.wording import Reader, of_organisation, of_seat
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.rungs import Rung, StandingForce
@@ -301,12 +302,14 @@ class Exercise(EffectBody):
     names_itself = True
     organisation: Identifier
     host: Identifier
-    troops: Positive = Field(description="persons")
+    troops: PositiveAmount = Field(description="persons")
 
     def encode(self, encoder: Encoder) -> None:
         """Emit one row."""
         organisation = encoder.organisation(self.organisation, "organisation")
-        encoder.add(self.op, organisation, encoder.state(self.host, "host"), x=self.troops)
+        encoder.add(
+            self.op, organisation, encoder.state(self.host, "host"), x=encoder.amount(self.troops, "troops", 0.0, MOST_TROOPS)
+        )
 
     @staticmethod
     def describe(reader: Reader, row: Instruction, more: Instruction) -> str:

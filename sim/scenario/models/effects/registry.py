@@ -12,12 +12,13 @@ from sim.scenario.models.effects import (
     quantities,
     seats,
     states,
+    troops,
     world,
 )
 from sim.scenario.models.effects.base import EffectBody
 from sim.scenario.models.effects.entry import EffectEntry, one_of
 
-MODULES = (quantities, crises, seats, organisations, clauses, diplomacy, deals, world, garrisons, states)
+MODULES = (quantities, crises, troops, seats, organisations, clauses, diplomacy, deals, world, garrisons, states)
 """The modules that declare effects. The format reference lists effects in this order, and by position within a module."""
 
 PLAIN_EFFECTS: tuple[type[EffectBody], ...] = tuple(

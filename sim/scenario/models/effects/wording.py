@@ -47,6 +47,9 @@ class Reader(Protocol):
     def term(self, word: str) -> str:
         """Return a translated word of a vocabulary, such as `kinds.INSTRUMENTS`."""
 
+    def regime(self, number: int) -> str:
+        """Return the translated name of a type of regime."""
+
     def variable(self, place: int) -> str:
         """Return the label of a flag or variable, or "" if the scenario gives none."""
 
@@ -67,6 +70,8 @@ def amount_of(reader: Reader, row: Instruction, money: bool = False, unit: str |
     A known `unit` says whether the value is a share. Without one, any fraction is taken for a share.
     """
     value = row.x
+    if row.op == opcodes.SCALE:
+        return f"{MINUS if value < 0.0 else '+'}{abs(100.0 * value):g}%"
     is_share = not money and value != int(value) if unit is None else unit == "share"
     scale = 100.0 if is_share else 1.0
     is_small = not is_share and abs(value) < 1.0  # one decimal would turn 0.25 into 0.2, and 0.04 into 0

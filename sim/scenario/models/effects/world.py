@@ -4,8 +4,9 @@ from typing import ClassVar, Literal
 
 from pydantic import Field, model_validator
 
-from sim.scenario.models.common import Identifier, Positive
+from sim.scenario.models.common import Identifier
 from sim.scenario.models.effects.base import EffectBody, Encoder
+from sim.scenario.models.effects.operands import MOST_TROOPS, PositiveAmount
 from sim.scenario.models.effects.wording import Reader, of_event
 from sim.scenario.models.encoder import Instruction
 from sim.script import opcodes
@@ -55,12 +56,18 @@ class FormUnit(_Unit):
     key = "form_unit"
     example = "form_unit: {unit: alfa-brigade, personnel: 3000}"
     brings = (kinds.E_UNIT_FORMED,)
-    personnel: Positive = Field(0.0, description="number of personnel; 0 for the declared number")
+    personnel: PositiveAmount = Field(0.0, description="number of personnel; 0 for the declared number")
     at: Identifier | None = Field(None, description="the host state; defaults to the owner")
 
     def encode(self, encoder: Encoder) -> None:
         """Emit one row."""
-        encoder.add(opcodes.SET_UNIT, self.place(encoder), 0, encoder.state(self.at, "at"), self.personnel)
+        encoder.add(
+            opcodes.SET_UNIT,
+            self.place(encoder),
+            0,
+            encoder.state(self.at, "at"),
+            encoder.amount(self.personnel, "personnel", 1.0, MOST_TROOPS),
+        )
 
 
 class MoveUnit(_Unit):
@@ -89,10 +96,10 @@ class DisbandUnit(_Unit):
 
 
 class _Land(EffectBody):
-    """Base class of effects on a declared piece of the map."""
+    """Base class of effects on a piece of the map or a whole country."""
 
     op = opcodes.LAND
-    brings = (kinds.E_LAND,)
+    brings = (kinds.E_LAND, kinds.E_OCCUPIED, kinds.E_LIBERATED)
     claim: ClassVar[int]
     piece: Identifier
 
@@ -122,7 +129,10 @@ class Cede(_Land):
 
 
 class Occupy(_Land):
-    """Transfers control of a piece of the map to another state, regardless of its owner."""
+    """Transfers control of a piece of the map to another state, regardless of its owner.
+
+    A state whose whole country is held by another has no army and no vote until it holds it again.
+    """
 
     key = "occupy"
     example = "occupy: {piece: hills, by: KGZ}"
