@@ -1,6 +1,6 @@
 """Format a summary as tables, for both the terminal and `summary.md`."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from sim.batch.agent_records import agent_options
@@ -260,7 +260,7 @@ def comparison_blocks(comparison: Data) -> list[Block]:
     return made
 
 
-def unpaired_blocks(other: Data, most: int | None = None) -> list[Block]:
+def unpaired_blocks(other: Mapping[str, Any], most: int | None = None) -> list[Block]:
     """Return a table for each of two compared scenarios that has measures which the other lacks.
 
     Args:

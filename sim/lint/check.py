@@ -11,7 +11,7 @@ from sim.lint.passes.registry import broken, run_passes
 from sim.lint.trial_options import DynamicCheckOptions
 from sim.scenario.load import ExaminedScenario, LoadedScenario, examine, examine_text
 from sim.scenario.merging.extends import Layer, is_inherited
-from sim.scenario.models.card_events import is_in_trigger_event
+from sim.scenario.models.card_logic.card_events import is_in_trigger_event
 from sim.utils.gc_control import gc_paused
 
 OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused")

@@ -11,7 +11,8 @@ from sim.vocab import kinds, law
 from sim.world.buffer import StateBuffer
 from sim.world.campaigns import clauses
 from sim.world.law import FIRST_DECLARED
-from sim.world.layout import Setting, World
+from sim.world.layout import Setting
+from sim.world.row_types import SettingRows, WorldRows
 
 REASONS = {
     clauses.NOT_SEATED: kinds.REASONS[kinds.NOT_A_MEMBER],
@@ -37,7 +38,7 @@ def check_declared_clause(space: StateBuffer, setting: Setting, ask: Ask) -> Ref
 
 
 @entry
-def enter_clause_motion(world: World, setting: Setting, state: int, clause: int, level: int) -> None:
+def enter_clause_motion(world: WorldRows, setting: SettingRows, state: int, clause: int, level: int) -> None:
     """Open the motion of an order that `check_declared_clause` has accepted."""
     table_at_own_cost(world, setting, clause - FIRST_DECLARED, level, state)
     world.now[0].orders += 1

@@ -7,7 +7,7 @@ import numpy as np
 from sim.report.history_phrases import LEADER_CHANGE, LEADER_EXITS, OF_LIVING_HISTORY
 from sim.report.invented_names import Name, NameInventor, spell
 from sim.report.sentences import EventContext
-from sim.scenario.models.card_events import PREFIX
+from sim.scenario.models.card_logic.card_events import PREFIX
 from sim.scenario.models.effects import EffectEntry, bodies, choice_in
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.name_index import Names

@@ -1,7 +1,7 @@
 """Fill the initial world state of a scenario, with one function per mutable table. The pools start empty."""
 
 from sim.scenario.build_law import LONG_AGO, NOBODY, fill_law, fill_organisations, fill_seats
-from sim.scenario.models.card_events import TRIGGER_PREFIX
+from sim.scenario.models.card_logic.card_events import TRIGGER_PREFIX
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import PairEntry, Scenario
 from sim.scenario.models.series import knots, ordinal, value_on

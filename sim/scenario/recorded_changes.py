@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from sim.scenario.models.card_events import PREFIX
+from sim.scenario.models.card_logic.card_events import PREFIX
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.history_entries import RecordedChangeEntry
 from sim.scenario.models.name_index import Names

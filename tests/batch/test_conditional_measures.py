@@ -81,7 +81,7 @@ def test_an_expectation_counts_the_runs_that_have_it(folder, printed):
     done = command("test", folder / "world.yaml")
     some = next(line for line in done.stdout.splitlines() if "some" in line)
     assert f" {table(folder / 'out', 'runs')['measure_then'].count()} " in some and "holds" in some
-    assert "none: no run qualifies: change the `given`" in done.stdout
+    assert "none: no run qualifies: change the `if`" in done.stdout
 
 
 def test_a_comparison_says_how_many_pairs_have_it(folder, printed):

@@ -72,3 +72,13 @@ def test_errors_are_grouped_by_file(tmp_path):
     (tmp_path / "scenario.yaml").write_text(MINIMAL + "include: [a.yaml, b.yaml]\n", encoding="utf-8")
     files = [Path(one.fault.place.file).stem for one in report(tmp_path).findings]
     assert [(name, len([*same])) for name, same in groupby(files)] == [("a", 3), ("b", 3)]
+
+
+def test_a_choice_without_effects_is_reported_unless_a_condition_reads_it():
+    choice = "events: {e: {at: 2001-01-01, do: [{choice: {state: BET, title: T, options: {a: {title: A}, b: {title: B}}}}]}}"
+    assert [one.key for one in faults(choice)] == ["shift-of-nothing"]
+    assert not faults(choice, "endings: {a: {title: A, if: chosen(e) == 'a'}, b: {title: B}}")
+
+
+def test_an_undated_owner_that_names_nothing_is_reported():
+    assert [one.suggestion for one in faults("map: {pieces: {MDA: {owner: BETT}}}")] == ['did you mean "BET"?']

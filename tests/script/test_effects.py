@@ -87,7 +87,7 @@ BAD = {
     "occupy": ("{piece: hills, by: ADR}", 'did you mean "ARD"?'),
     "cancel": ("{event: riots}", 'did you mean "riot"?'),
     "end_game": ("{outcome: won}", "not all players can win"),
-    "choice": ("{state: CEL, title: Well?, options: {yes: {title: Yes}, no: {title: No}}}", "no option does anything"),
+    "choice": ("{state: CEL, title: Well?, recorded: maybe, options: {yes: {title: Yes}, no: {title: No}}}", "not an option"),
 }
 
 GOOD = {

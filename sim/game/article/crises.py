@@ -12,7 +12,7 @@ from sim.game.article.timeline import CardAnswer, Timeline
 from sim.report.appeals import ADOPTED
 from sim.report.facts import FOUGHT
 from sim.report.matters import Matter
-from sim.scenario.models.card_conditions import FIGHTS, split_condition
+from sim.scenario.models.card_logic.card_conditions import FIGHTS, split_condition
 from sim.vocab import deals, kinds
 
 OF_A_CRISIS = frozenset({

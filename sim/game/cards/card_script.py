@@ -13,7 +13,7 @@ from sim.orders.card_actions import Act
 from sim.scenario.bytecode.compile_cards import PRESUMES, Deck, Key
 from sim.scenario.bytecode.compile_script import to_diagnostic
 from sim.scenario.errors import ScenarioError
-from sim.scenario.models.card_events import hidden_event_id
+from sim.scenario.models.card_logic.card_events import hidden_event_id
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.encoder import Instruction
 from sim.script import opcodes

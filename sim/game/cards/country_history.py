@@ -93,7 +93,7 @@ OF_A_STATE: dict[str, Callable[[Past], float]] = {
 
 
 class SeatHistory:
-    """Evaluates the history functions (`sim.scenario.models.card_conditions`) on one government's cards."""
+    """Evaluates the history functions (`sim.scenario.models.card_logic.card_conditions`) on one government's cards."""
 
     def __init__(self, game: GamePosition, state: str, read_answers: Callable[[], Mapping[str, str]]) -> None:
         """Bind a game and a player's state. `read_answers` returns the player's latest answer to each card."""

@@ -16,7 +16,7 @@ from sim.game.cards.meters import draw_for_cards
 from sim.game.cards.roles import Roles
 from sim.game.core.position import next_month
 from sim.orders.card_actions import KIND, Act
-from sim.scenario.models.card_conditions import SENT, split_condition
+from sim.scenario.models.card_logic.card_conditions import SENT, split_condition
 from sim.scenario.models.cards import CardEntry
 from sim.vocab.calendar import NEVER
 from sim.vocab.cards import LEFT, WHOM

@@ -1,11 +1,11 @@
-"""The hidden events that trigger a player's cards (`sim.scenario.models.card_events`).
+"""The hidden events that trigger a player's cards (`sim.scenario.models.card_logic.card_events`).
 
 The world state holds all that they remember, so saves and earlier days need nothing more.
 """
 
 import numpy as np
 
-from sim.scenario.models.card_events import trigger_event_id
+from sim.scenario.models.card_logic.card_events import trigger_event_id
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.world.layout import World

@@ -6,7 +6,7 @@ from sim.game.cards import dealing
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.subjects import possible_subjects
 from sim.scenario.bytecode.compile_cards import PRESUMES, TRIGGER
-from sim.scenario.models.card_conditions import split_condition
+from sim.scenario.models.card_logic.card_conditions import split_condition
 from sim.scenario.models.cards import CardEntry
 from sim.vocab.cards import asked_kind
 

@@ -13,7 +13,7 @@ import numpy as np
 from sim.engine.run import Run
 from sim.scenario.build import Start
 from sim.scenario.evaluate import Expression
-from sim.scenario.models.card_events import PREFIX
+from sim.scenario.models.card_logic.card_events import PREFIX
 from sim.scenario.models.effects import choice_in
 from sim.scenario.passages import event_passages
 from sim.scenario.presumptions import FactWordings, Presumption

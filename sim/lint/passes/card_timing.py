@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from datetime import date
 
 from sim.lint.context import LintContext
-from sim.scenario.models.card_conditions import split_condition, without_brackets
+from sim.scenario.models.card_logic.card_conditions import split_condition, without_brackets
 from sim.scenario.models.cards import CardEntry, first_deal
 from sim.scenario.models.schema import Scenario
 from sim.vocab.cards import ASKED

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN
-from sim.scenario.models.card_conditions import ANSWERED, split_condition
+from sim.scenario.models.card_logic.card_conditions import ANSWERED, split_condition
 from sim.scenario.models.cards import CardEntry, first_deal
 from sim.scenario.reader.document import KeyPath
 from sim.vocab.cards import ASKED, LEFT

@@ -3,6 +3,7 @@
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN, LIKELY
 from sim.scenario.models.common import Coded
+from sim.scenario.models.effects import choice_in
 from sim.scenario.models.effects.operands import share_in
 from sim.scenario.reader.document import KeyPath
 from sim.world.parameters import PARAMETERS
@@ -18,6 +19,16 @@ def effects_of_nothing(view: LintContext) -> None:
             view.tell("rate-of-nothing", ("hazards", name, "rate"), "at a rate of 0 it never occurs", confidence=CERTAIN)
     _default_parameters(view)
     _idle_amendments(view)
+    _idle_choices(view)
+
+
+def _idle_choices(view: LintContext) -> None:
+    """Report a choice whose options have no effects, unless a condition reads what was chosen."""
+    for name, event in view.scenario.events.items():
+        if (choice := choice_in(event.do)) is not None and not any(option.do for option in choice.options.values()):
+            if not any(f"chosen({name})" in text.replace(" ", "") for _, text in view.gathered.with_brackets):
+                hint = f"give an option effects under `do`, or test `chosen({name})` in a condition"
+                view.tell("shift-of-nothing", ("events", name, "do"), "no option does anything", hint, confidence=CERTAIN)
 
 
 def _default_parameters(view: LintContext) -> None:

@@ -37,7 +37,12 @@ def lands_of_the_map(view: LintContext) -> None:
                 "unknown-land", path, f"the map has no piece {quote(name)}", _meant(name, held), confidence=CERTAIN,
                 severity="error",
             )  # fmt: skip
+    owners = {*known, *view.scenario.states, *view.scenario.map.lands}
     for name in view.scenario.map.pieces:
+        for path in (("map", "pieces", name, key) for key in ("owner", "control")):  # loading checks those with dates
+            if isinstance(owner := view.written.value(path), str) and owner not in owners:
+                hint = did_you_mean(owner, view.scenario.states) or "name a state of the scenario"
+                view.tell("unknown-land", path, f"there is no state or country {quote(owner)}", hint, confidence=CERTAIN)
         if name not in known and name not in view.scenario.states:
             message = "the map has no such piece: events can transfer it, but it is not shown in `play` and `shot`"
             view.tell("unknown-land", ("map", "pieces", name), message, _meant(name, held), confidence=CERTAIN, at_key=True)

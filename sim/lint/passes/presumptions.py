@@ -7,8 +7,8 @@ from sim.lint.finding import LIKELY
 from sim.scenario.bytecode.compile_cards import Deck
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.bytecode.satisfiability import is_possible, negated
-from sim.scenario.models.card_conditions import split_condition
-from sim.scenario.models.card_events import PREFIX
+from sim.scenario.models.card_logic.card_conditions import split_condition
+from sim.scenario.models.card_logic.card_events import PREFIX
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.facts import FactEntry

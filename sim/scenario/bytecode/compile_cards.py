@@ -12,8 +12,8 @@ from sim.scenario.bytecode.compile_script import to_diagnostic
 from sim.scenario.bytecode.expression_history import HISTORY
 from sim.scenario.bytecode.expressions import compile_condition, conjunction
 from sim.scenario.errors import ScenarioError, did_you_mean, quote
-from sim.scenario.models import card_conditions
-from sim.scenario.models.card_events import needs_event
+from sim.scenario.models.card_logic import card_conditions
+from sim.scenario.models.card_logic.card_events import needs_event
 from sim.scenario.models.cards import CardEntry, OutcomeEntry
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import unconditional

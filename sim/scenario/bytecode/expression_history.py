@@ -1,4 +1,4 @@
-"""Compile the functions of a game's history (`sim.scenario.models.card_conditions`).
+"""Compile the functions of a game's history (`sim.scenario.models.card_logic.card_conditions`).
 
 The world state does not hold that history. Each call becomes a placeholder row, which the game replaces by today's value before
 it evaluates the condition.
@@ -9,7 +9,7 @@ import ast
 from sim.scenario.bytecode.expression_parser import NAME
 from sim.scenario.bytecode.expression_steps import ExpressionType, InstructionBuilder
 from sim.scenario.errors import did_you_mean, quote
-from sim.scenario.models.card_conditions import HISTORY_FUNCTIONS
+from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.models.encoder import Instruction
 from sim.script.opcodes import A_NUMBER, A_TRUTH, OPCODES
 

@@ -26,7 +26,7 @@ from sim.scenario.bytecode.expression_parser import DAY, NAME, NUMBER, TEXT, TOO
 from sim.scenario.bytecode.expression_quantifiers import Quantifiers
 from sim.scenario.bytecode.expression_steps import CompilationAborted, ExpressionType
 from sim.scenario.errors import did_you_mean, nearest, quote
-from sim.scenario.models.card_conditions import HISTORY_FUNCTIONS
+from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.models.encoder import ENDING, FACT, Instruction, Lookup
 from sim.scenario.models.rungs import shorten
 from sim.scenario.models.suggestions import remedy_for_day

@@ -10,7 +10,7 @@ from sim.scenario.merging.hidden_events import add_hidden_events
 from sim.scenario.merging.implied_pieces import implied_pieces, with_pieces
 from sim.scenario.merging.inherited_game import leave_out, misfits_in
 from sim.scenario.merging.removals import NEVER
-from sim.scenario.models.card_events import PREFIX, is_in_trigger_event
+from sim.scenario.models.card_logic.card_events import PREFIX, is_in_trigger_event
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.start_dates import with_beginnings

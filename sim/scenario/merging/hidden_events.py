@@ -1,4 +1,4 @@
-"""Add a hidden event for each trigger of a card and each outcome whose effects need one (`sim.scenario.models.card_events`).
+"""Add a hidden event for each trigger of a card and each outcome whose effects need one (see `card_events`).
 
 An event cannot know who was asked, so there is one for each seat and, if the effects name `whom`, for each state it may be.
 """
@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from sim.scenario.merging.assembly import Assembled, LayerMerger, TemplateLayer
-from sim.scenario.models.card_conditions import join_conditions
-from sim.scenario.models.card_events import TRIGGER_NOTE, hidden_event_id, needs_event, trigger_event_id
+from sim.scenario.models.card_logic.card_conditions import join_conditions
+from sim.scenario.models.card_logic.card_events import TRIGGER_NOTE, hidden_event_id, needs_event, trigger_event_id
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.vocab.cards import ALLIANCE, LEADER, ME, WHOM

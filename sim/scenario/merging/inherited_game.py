@@ -9,7 +9,7 @@ from typing import Any
 
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.merging.removals import names_in
-from sim.scenario.models.card_conditions import ANSWERED
+from sim.scenario.models.card_logic.card_conditions import ANSWERED
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 

@@ -7,7 +7,7 @@ file leaves alone is therefore carried over.
 from collections.abc import Mapping
 from typing import Any
 
-from sim.scenario.models.card_conditions import (
+from sim.scenario.models.card_logic.card_conditions import (
     find_past_key,
     join_conditions,
     split_condition,
@@ -32,7 +32,9 @@ def combine_guards(entry: Mapping[str, Any], key: str | None, inherited: Any) ->
         key: The key of its condition, if it has one.
         inherited: The `if` that it inherits, if any.
     """
-    from sim.scenario.models.card_guards import PastEntry  # deferred: reading a scenario does not otherwise need Pydantic
+    from sim.scenario.models.card_logic.card_guards import (
+        PastEntry,  # deferred: reading a scenario does not otherwise need Pydantic
+    )
 
     past, own = entry.get("past", {}), entry.get(key or "")
     try:

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Annotated, Literal
 from pydantic import Field, ValidationInfo, field_validator, model_validator
 
 from sim.scenario.models.bookmarks import BookmarkEntry
-from sim.scenario.models.card_guards import After, FollowsEntry, FormerGuard, Guarded
+from sim.scenario.models.card_logic.card_guards import After, FollowsEntry, FormerGuard, Guarded
 from sim.scenario.models.common import Day, Days, Identifier, Strict, Text
 from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.pictures import Illustration

@@ -11,7 +11,7 @@ from pydantic import AfterValidator, BeforeValidator, Field, model_validator
 
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.calendars import CalendarEntry
-from sim.scenario.models.card_events import TRIGGER_NOTE
+from sim.scenario.models.card_logic.card_events import TRIGGER_NOTE
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.charters import Charter
 from sim.scenario.models.clauses import ClauseEntry, OfficeRiskEntry

@@ -9,7 +9,7 @@ from sim.game import contradictions
 from sim.game.session import Game
 from sim.game.turns.table import Table
 from sim.lint.check import report
-from sim.scenario.models.card_events import TRIGGER_PREFIX
+from sim.scenario.models.card_logic.card_events import TRIGGER_PREFIX
 
 OPENED = {"what": "crisis_opened", "state": "me"}
 BOTH = ["ALF", "BET"]

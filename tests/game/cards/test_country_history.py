@@ -10,7 +10,7 @@ from sim.game.cards.generic_cards import ASKED
 from sim.game.core.position import next_month
 from sim.game.session import Game
 from sim.orders.card_actions import KIND
-from sim.scenario.models.card_guards import PastEntry
+from sim.scenario.models.card_logic.card_guards import PastEntry
 from sim.vocab.cards import LEFT
 
 NOBODY = Past(True, frozenset(), 0)

@@ -51,9 +51,7 @@ class Choice(EffectBody):
     recorded: Identifier | None = Field(None, description="the option that is taken where history is followed as recorded")
 
     @model_validator(mode="after")
-    def _of_consequence(self) -> "Choice":
-        if not any(option.do for option in self.options.values()):
-            raise ValueError("no option does anything: write effects under `do`")
+    def _records_an_option(self) -> "Choice":
         if self.recorded is not None and self.recorded not in self.options:
             raise ValueError(f"`recorded` names {self.recorded}, which is not an option: write one of {', '.join(self.options)}")
         return self

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import Discriminator, Field, Tag
 
-from sim.scenario.models.card_conditions import join_conditions, translate_past
+from sim.scenario.models.card_logic.card_conditions import join_conditions, translate_past
 from sim.scenario.models.common import Identifier, Strict
 from sim.scenario.reader.document import KeyPath
 from sim.vocab.cards import FIGHTS
