@@ -39,15 +39,22 @@ women: {sex: [female], hair: [bob, bun, long], brows: [thin], moustache: [false]
 
 # What differs by state id. Model-labelled.
 regions:
-  - states: [KAZ, KGZ, UZB, TKM, MNG, CHN, IMC, JPN, KOR, PRK, TWN, VNM, THA, IDN, MYS, PHL]
+  - states: [KAZ, KGZ, UZB, TKM, MNG, CHN, IMC, JPN, KOR, PRK, TWN, VNM, THA, IDN, MYS, PHL,
+      BRN, BTN, HKG, KHM, LAO, MAC, MMR, SGP]
     features: {skin: [olive, olive, tan], hair_colour: [black], eyes: [almond], eye_colour: [brown], beard: [none]}
-  - states: [ARM, AZE, GEO, TJK, TUR, GRC, IRQ, SYR, JOR, EGY, LBY, TUN, DZA, MAR, MEX]
+  - states: [ARM, AZE, GEO, TJK, TUR, GRC, IRQ, SYR, JOR, EGY, LBY, TUN, DZA, MAR, MEX,
+      CYP, ISR, LBN, PSE]
     features: {skin: [fair, olive, tan], hair_colour: [black], eye_colour: [brown]}
-  - states: [ANU, BOL, BRA, COL, CRI, CUB, DOM, ECU, GTM, HND, NCY, NIC, PAN, PER, PRY, SLV, VEN]
+  - states: [ANU, BOL, BRA, COL, CRI, CUB, DOM, ECU, GTM, HND, NCY, NIC, PAN, PER, PRY, SLV, VEN,
+      BLZ, CHL, PRI]
     features: {skin: [fair, olive, tan, tan, brown], hair_colour: [black, black, brown], eye_colour: [brown]}
   - states: [AFG, IRN, SAU]
     features: {skin: [olive, tan], hair_colour: [black], eye_colour: [brown], beard: [short, long], dress: [robe, jacket]}
-  - states: [IND, PAK, BGD, LKA, MRT, CPV, ECF]
+  - states: [IND, PAK, BGD, LKA, MRT, CPV, ECF,
+      ARE, BHR, ESH, KWT, OMN, QAT, YEM, MDV, NPL, MUS, SYC, GUY, SUR, TTO, TLS, FSM, KIR, MHL, NRU, PLW, TON, TUV, WSM]
     features: {skin: [tan, brown], hair_colour: [black], eye_colour: [brown]}
-  - states: [BEN, BFA, CIV, GHA, GIN, GMB, GNB, LBR, MLI, NER, NGA, SEN, SLE, TGO, TCD, CMR, COD, AGO, ETH, ERI, SSD, KEN, SDN, TZA, UGA, ZAF]
+  - states: [BEN, BFA, CIV, GHA, GIN, GMB, GNB, LBR, MLI, NER, NGA, SEN, SLE, TGO, TCD, CMR, COD, AGO, ETH, ERI, SSD, KEN, SDN, TZA, UGA, ZAF,
+      BDI, BWA, CAF, COG, COM, DJI, GAB, GNQ, LSO, MDG, MOZ, MWI, NAM, RWA, SOM, STP, SWZ, ZMB, ZWE]
     features: {skin: [brown, dark], hair: [short, short, receding, bald], hair_colour: [black], eye_colour: [brown], dress: [suit, suit, robe]}
+  - states: [ATG, BHS, BRB, DMA, GRD, HTI, JAM, KNA, LCA, VCT, FJI, PNG, SLB, VUT]
+    features: {skin: [brown, dark], hair: [short, short, receding, bald], hair_colour: [black], eye_colour: [brown]}

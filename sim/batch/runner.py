@@ -12,7 +12,7 @@ import polars as pl
 
 from sim.batch.assembly import Stopped, write_summary, years_table
 from sim.batch.background import Background
-from sim.batch.council.recorded_events import common_title, recorded_wars
+from sim.batch.council.recorded_events import common_title, recorded_wars, state_names
 from sim.batch.data_dictionary import Column
 from sim.batch.errors import BatchError, Interrupted
 from sim.batch.files import write_error_message
@@ -248,8 +248,8 @@ def within(gaps: Sequence[tuple[int, int]], share: tuple[int, int]) -> list[tupl
 
 def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
     """Return what a summary needs from the scenario, so that a later release can assemble the runs without loading it."""
-    names = {"states": {name: start.names.words("states", name) for name in start.names.states}}
-    names["events"] = {name: common_title(start, name) for name in start.names.events}
+    states, former_names = state_names(start)
+    names = {"states": states, "events": {name: common_title(start, name) for name in start.names.events}}
     world, focus = start.space.world, start.names.organisation(start.scenario.focus)
     article = start.names.article(focus, law.ATTACK, int(world.now["last_day"][0]))
     charter = {
@@ -260,6 +260,8 @@ def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
     described = {"focus": start.scenario.focus, "history": start.scenario.history, "charter": charter}
     described["first_day"] = date.fromordinal(int(world.now["day"][0])).isoformat()
     described["wars"] = {name: day.isoformat() for name, day in recorded_wars(start).items()}
+    if former_names:
+        described["former_names"] = former_names
     return described | {"names": names, "measures": [measure._asdict() for measure in measures]}
 
 

@@ -188,6 +188,8 @@ class SummaryAccumulator:
         if self._alliance is not None:
             summary |= {key: self._labels[key] for key in ("history", "first_day", "charter")}
             summary |= self._alliance.summary(sound, self._labels["record"], self._labels.get("wars", {}))
+        if "former_names" in self._labels:
+            summary["former_names"] = self._labels["former_names"]
         return summary | {"names": display_names(summary, self._labels.get("names", {}))}
 
     def _appeals(self, sound: int) -> list[Data]:

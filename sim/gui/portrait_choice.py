@@ -73,10 +73,15 @@ def government_of(scenario: Scenario, state: str, bookmark: str = "", mood: Mood
     return _SCRIPTED[key]
 
 
+def local_face(scenario: Scenario, speaker: str, state: str) -> str:
+    """Return the face of a stock `speaker`, such as `commander`, with the colouring declared for a `state` or common in it."""
+    declared = scenario.portraits[state].model_dump(exclude_unset=True, exclude_none=True) if state in scenario.portraits else {}
+    return _coloured_face(speaker, state, tuple(declared.items()))
+
+
 @lru_cache(maxsize=512)
-def local_face(speaker: str, state: str) -> str:
-    """Return the face of a stock `speaker`, such as `commander`, with colouring that is common in a `state`."""
-    local = derived_features(state, speaker)
+def _coloured_face(speaker: str, state: str, declared: tuple[tuple[str, object], ...]) -> str:
+    local = derived_features(state, speaker) | dict(declared)
     colouring = {key: local[key] for key in ("skin", "hair_colour", "eyes", "eye_colour")}
     return face_key(read_face(speaker)[0].model_copy(update=colouring))
 

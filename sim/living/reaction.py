@@ -1,7 +1,8 @@
 """An attacker's reaction to the council: it notes what it expects, waits for the answer, and withdraws, holds or presses on.
 
 The reaction is an `ESCALATE` decision that names the organisation. It turns on the troops that are coming, never on a ruling or a
-vote as such. A scripted end of the fight holds unless troops come to fight, and always if the event is a fixed fact.
+vote as such. A scripted end of the fight holds unless a council's troops come to fight, and always if the event is a fixed fact.
+Expeditions are the script's own doing, and no answer of a council.
 """
 
 from sim.compiler import rarely_called, rule
@@ -19,7 +20,7 @@ from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
 from sim.world.crises.appeals import is_before_council, next_alliance
 from sim.world.crises.standoff import withdraw
-from sim.world.pools import close_decision, crisis_slot, end_crisis, open_decision
+from sim.world.pools import close_decision, crisis_slot, deployment_slot, end_crisis, open_decision
 from sim.world.queries import may_escalate, strength
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
@@ -67,6 +68,18 @@ def weight_of_allies(world: WorldRows, crisis: CrisisRow) -> float:
     return share(allies / max(1.0, strength(world, crisis.target)))
 
 
+@rule
+def has_council_troops(world: WorldRows, theatre: int, must_fight: bool) -> bool:
+    """Return True if troops other than expeditions are in a theatre or coming; with `must_fight`, only those that may attack."""
+    for index in range(words.FIRST[2], words.FIRST[3]):
+        guest = world.formations[theatre, index]
+        if guest.guest == 1 and guest.men > 0.0 and (guest.may_assault == 1 or not must_fight):
+            force = deployment_slot(world, guest.deployment)
+            if force < 0 or world.deployments[force].organisation >= 0:
+                return True
+    return False
+
+
 @rarely_called
 @rule
 def weigh_reaction(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
@@ -75,7 +88,8 @@ def weigh_reaction(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
     contest = world.theatres[record.theatre]
     brief(world, setting, record.theatre, crisis)
     if record.until < NEVER:
-        if first_relief(world, record.theatre) == NEVER or is_bound_to_script(setting, record):
+        is_relieved = first_relief(world, record.theatre) < NEVER and has_council_troops(world, record.theatre, must_fight=True)
+        if not is_relieved or is_bound_to_script(setting, record):
             contest.reacts_on = 0
             return False
         record.until, contest.until, contest.ends = NEVER, NEVER, words.RUNNING
@@ -83,6 +97,8 @@ def weigh_reaction(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
     feared = contest.feared * belief_in_announcement(setting, contest.shield) * contest.reach
     contest.feared = backing_of(world, setting, record.theatre) if contest.answered > 0 else 0.0
     faced = feared + weight_of_allies(world, record) * (contest.feared - feared)
+    if contest.has_expedition == 1 and not has_council_troops(world, record.theatre, must_fight=False):
+        faced = min(faced, feared)  # expeditions can make up for a refusal, but a refusal is no reason to withdraw
     contest.withdraws, contest.presses = reaction_odds(world, setting, crisis, feared, faced=faced)
     if not may_press_on(world, setting, record):
         contest.presses = 0.0

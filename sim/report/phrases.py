@@ -171,7 +171,10 @@ SETTLED = translatable({
     "base_consent": ("a foreign base needs no consent", "a foreign base needs the consent of all members"),
     "renewed_by_signature": ("the treaty renews automatically", "a member that does not sign the renewal leaves"),
     "open_to_others": ("no other state may join", "others may join"),
-    "may_freeze": ("no member may freeze its participation", "a member may freeze its participation"),
+    "may_freeze": (
+        "a member that freezes its participation keeps its vote and protection",
+        "a member may freeze its participation",
+    ),
     "no_exit": ("members may leave", "no member may leave"),
 }, context="clause")  # fmt: skip
 """Sentences for enumerated clauses, one per value."""

@@ -17,6 +17,7 @@ from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message, translatable
 from sim.utils.translation import format_number, list_names, translate, translate_message
 from sim.vocab import deals, kinds
+from sim.vocab.contingents import AFTER_LOSSES
 from sim.vocab.events import EVENTS
 from sim.vocab.number_format import percent
 from sim.world.tables.log import CHRONICLE
@@ -27,6 +28,8 @@ STATEMENT_ISSUED = Message("{organisation} issues {motion} ({value:.0f} in favou
 """The template for an adopted statement, which is issued rather than approved."""
 ARBITER_INFORMED = Message("{organisation} is informed of the collective measures for {who}", context="chronicle")
 """A casus foederis is logged a second time, for the organisation to which the charter requires a report."""
+LOSSES_TOO_HIGH = Message("{who} will bear no more losses, and brings its troops home from {whom}", context="chronicle")
+"""The template for an expedition that leaves a fight without an order."""
 DETAIL_WORDS = OF_LIVING_HISTORY | {"outcome": translatable(kinds.OUTCOMES, context="outcome")}
 """The vocabularies of an event's `detail` that have words of their own. Each name is the context of its words."""
 Asked = Mapping[int, str]
@@ -237,6 +240,8 @@ def describe_event(context: EventContext) -> str:
         templates = (STATEMENT_ISSUED,)
     elif row.kind == kinds.E_CASUS_FOEDERIS and context.names.is_arbiter(int(row.organisation)):
         templates = (ARBITER_INFORMED,)
+    elif row.kind == kinds.E_TROOPS_RETURNED and row.detail == AFTER_LOSSES:
+        templates = (LOSSES_TOO_HIGH,)
     elif row.kind == kinds.E_VOTE and row.detail in phrases.VOTES:
         templates = (phrases.VOTES[int(row.detail)],)
     return fill_first_complete(templates, context)

@@ -25,9 +25,6 @@ from sim.world.succession import AGE_AT_ACCESSION
 from sim.world.tables.setting import TREND_NAMES
 from sim.world.uncertainty import MEASURED
 
-DEMOCRATIC = 0.5
-"""The democracy index from which a state without a stated regime is a democracy."""
-
 
 def birthday(year: int) -> int:
     """Return the middle of a year of birth as an ordinal."""
@@ -42,7 +39,7 @@ def fill_governments(world: World, scenario: Scenario, names: Names) -> None:
     table["last_fall"] = table["last_conflict"] = LONG_AGO
     for index, (name, state) in enumerate(scenario.states.items()):
         given, row = state.government, table[index]
-        usual = "democracy" if world.states["democracy"][index] >= DEMOCRATIC else "personal"
+        usual = "democracy" if world.states["democracy"][index] >= history.DEMOCRATIC else "personal"
         row.regime, row.orientation = history.REGIMES.index(given.regime or usual), given.orientation
         row.leader_born = birthday(given.born) if given.born else max(1, first_day - int(AGE_AT_ACCESSION * DAYS_IN_YEAR))
         row.recorded_regime = history.REGIMES.index(regimes.get(name, history.REGIMES[row.regime]))

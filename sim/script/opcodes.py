@@ -209,7 +209,7 @@ TROOPS_SENT = question(
     "troops_sent", PAIR, A_NUMBER, "troops of the first state in a collective force or an expedition in the second, today"
 )
 TROOPS_HOSTED = question(
-    "troops_hosted", (STATE,), A_NUMBER, "foreign troops of collective forces and expeditions in the state today"
+    "troops_hosted", (STATE,), A_NUMBER, "foreign troops of collective forces and friendly expeditions in the state today"
 )
 GARRISONED = question("garrisoned", PAIR, A_NUMBER, "troops of the garrisons that the first state commands in the second")
 DEPARTURES = question(

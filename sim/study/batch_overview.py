@@ -66,7 +66,7 @@ def _appeal_lines(summary: dict[str, Any]) -> Iterator[Line | Block]:
 
 def _title(summary: dict[str, Any], entry: dict[str, Any], room: int) -> str:
     """Return the words of an appeal's title that fit in `room` columns, with the state's name where they would not show it."""
-    state, title = single_line(summary["names"]["states"][entry["target"]]), single_line(findings.appeal_title(summary, entry))
+    state, title = single_line(findings.target_name(summary, entry)), single_line(findings.appeal_title(summary, entry))
     if state not in _shortened(title, room):
         first, _, rest = title.partition(" ")
         title = f"{first} {state}: {rest}" if entry["event"] else f"{state}: {title.lower()}"

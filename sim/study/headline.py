@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from sim.batch.council.main_findings import target_name
 from sim.presentation.numbers import humanise
 from sim.vocab.number_format import percent
 
@@ -51,4 +52,4 @@ def crisis_label(summary: dict[str, Any], entry: dict[str, Any]) -> str:
 
 def target_label(summary: dict[str, Any], entry: dict[str, Any]) -> str:
     """Return the name of the state that an appeal concerns."""
-    return summary["names"]["states"][entry["target"]] if entry["target"] else ""
+    return target_name(summary, entry) if entry["target"] else ""

@@ -247,14 +247,14 @@ def lose_patience(world, setting, theatre):
     for index in range(words.FIRST[2], words.FIRST[3]):
         if has_lost_patience(world, setting, theatre, index):
             guest = world.formations[theatre, index]
-            bring_home(world, theatre, deployment_slot(world, guest.deployment), guest.owner)
+            bring_home(world, theatre, deployment_slot(world, guest.deployment), guest.owner, reason=contingents.AFTER_LOSSES)
 
 
 @rule
-def bring_home(world, theatre, force, state):
+def bring_home(world, theatre, force, state, reason):
     """Withdraw a contingent before its mandate ends."""
     deployment = world.deployments[force]
-    withdraw_contingent(world, force, state)
+    withdraw_contingent(world, force, state, reason)
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         if guest.owner == state and guest.deployment == deployment.serial:

@@ -9,6 +9,7 @@ from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import NEVER
+from sim.vocab.contingents import AS_ORDERED
 from sim.world.calendars import charge_office
 from sim.world.pools import close_decision, crisis_slot, deployment_slot
 
@@ -193,7 +194,7 @@ def obey_one(world, setting, decision):
         for force in range(world.now[0].deployments_used):
             if world.deployments[force].serial > 0 and world.deployments[force].crisis == contest.crisis:
                 if world.contingents[force, decision.state].troops > 0.0:
-                    bring_home(world, theatre, force, decision.state)
+                    bring_home(world, theatre, force, decision.state, reason=AS_ORDERED)
 
 
 @rule

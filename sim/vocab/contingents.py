@@ -25,3 +25,6 @@ ORDERS = ("no", "yes", *CAVEATS, "unit", "offer_lift", "withdraw_lift")
 """
 FIRST_CAVEAT = 2
 UNIT, OFFER_LIFT, WITHDRAW_LIFT = range(5, 8)
+
+AS_ORDERED, AFTER_LOSSES = range(2)
+"""Why an expedition's contingent leaves: the `detail` of `E_TROOPS_RETURNED`."""

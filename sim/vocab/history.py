@@ -53,3 +53,5 @@ OF_STATE, OF_PAIR, OF_DISPUTE = range(3)
 
 REFERENCE_VERSION = 2
 """Rises when a change of the risks makes measured references unfit. Version 1 is that of release 0.2.0."""
+DEMOCRATIC = 0.5
+"""The democracy index from which a state without a stated regime is a democracy."""

@@ -3,6 +3,7 @@
 from sim.compiler import rule
 from sim.vocab import deals, kinds, law
 from sim.vocab import theatre as words
+from sim.world.pools import crisis_slot
 from sim.world.row_types import WorldRows
 
 TROOP_MEASURES = sum(1 << measure for measure in kinds.TROOPS)
@@ -37,24 +38,42 @@ def by_ballot(world: WorldRows, organisation: int, matter: int) -> bool:
 
 
 @rule
+def troops_in(world: WorldRows, force: int, state: int, host: int) -> float:
+    """Return a state's contingent in a force if its first troops have reached `host`, else 0."""
+    deployment, contingent = world.deployments[force], world.contingents[force, state]
+    is_there = deployment.serial > 0 and deployment.host == host and deployment.stage != kinds.GONE
+    return contingent.troops if is_there and contingent.answer == 1 and contingent.arrives <= world.now[0].day else 0.0
+
+
+@rule
+def is_invading(world: WorldRows, force: int) -> bool:
+    """Return True for an expedition that fights the government of its host, or for the host's occupier."""
+    deployment = world.deployments[force]
+    if deployment.organisation >= 0:
+        return False
+    crisis = crisis_slot(world, deployment.crisis)
+    is_occupiers_war = crisis >= 0 and world.crises[crisis].target != deployment.host
+    return deployment.side == (words.HOLDER if is_occupiers_war else words.CHALLENGER)
+
+
+@rule
 def troops_sent(world: WorldRows, state: int, host: int) -> float:
     """Return the troops that a state has in collective forces in a host state today. Those still on their way do not count."""
     troops = 0.0
     for force in range(world.now[0].deployments_used):
-        deployment, contingent = world.deployments[force], world.contingents[force, state]
-        if deployment.serial > 0 and deployment.host == host and deployment.stage != kinds.GONE:
-            if contingent.answer == 1 and contingent.arrives <= world.now[0].day:
-                troops += contingent.troops
+        troops += troops_in(world, force, state, host)
     return troops
 
 
 @rule
 def troops_hosted(world: WorldRows, host: int) -> float:
-    """Return the foreign troops of collective forces in a state today."""
+    """Return the foreign troops of collective forces and friendly expeditions in a state today."""
     troops = 0.0
     for state in range(world.states.shape[0]):
-        if state != host:
-            troops += troops_sent(world, state, host)
+        for force in range(world.now[0].deployments_used):
+            guests = troops_in(world, force, state, host)
+            if guests > 0.0 and state != host and not is_invading(world, force):
+                troops += guests
     return troops
 
 

@@ -63,10 +63,16 @@ def log_return(world: WorldRows, force: int, troops: float) -> None:
 
 
 @rule
-def withdraw_contingent(world: WorldRows, force: int, state: int) -> None:
-    """Take a contingent out of a force today."""
+def withdraw_contingent(world: WorldRows, force: int, state: int, reason: int) -> None:
+    """Take a contingent out of a force today. An expedition logs the `reason`, such as `contingents.AFTER_LOSSES`."""
     contingent, deployment = world.contingents[force, state], world.deployments[force]
-    log_contingent(world, force, state, kinds.E_BROUGHT_HOME, contingent.troops)
+    if deployment.organisation < 0:
+        log_event(
+            world, kinds.E_TROOPS_RETURNED, who=state, whom=deployment.host, subject=deployment.crisis, detail=reason,
+            value=contingent.troops,
+        )  # fmt: skip
+    else:
+        log_contingent(world, force, state, kinds.E_BROUGHT_HOME, contingent.troops)
     world.states[state].troops_abroad = max(0.0, world.states[state].troops_abroad - contingent.troops)
     deployment.troops = max(0.0, deployment.troops - contingent.troops)
     contingent.troops = 0.0

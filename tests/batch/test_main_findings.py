@@ -146,3 +146,8 @@ def test_every_shipped_scenario_fits_the_screen(tmp_path, scenario, crises):
     done = command("batch", scenario, "--runs", 20, "--jobs", 1, "--crises", crises, "--out", tmp_path)
     assert done.returncode == 0, done.stderr
     assert_one_screen(done.stdout)
+
+
+def test_more_forces_than_crises_are_not_called_unasked(batch):
+    summary = with_means(batch[2], rapid_force_asked=1.0, rapid_force_deployed=2.0)
+    assert "asked for in 1.00 crises a run, deployed 2.00 times" in text_of(summary, 2)

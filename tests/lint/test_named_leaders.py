@@ -128,3 +128,11 @@ def test_a_plain_title_in_a_template_keeps_the_word_it():
 def test_a_bad_value_gets_one_error_at_its_key(event, government, place, tmp_path):
     (fault,) = faults(world(event, government), tmp_path)
     assert fault.severity == "error" and place in (fault.message if "presumes" not in event else fault.path)
+
+
+@pytest.mark.parametrize(("keys", "count"), [("term: 2", 1), ("term: 1", 0), ("term: 2, regime: military", 0)])
+def test_the_last_scripted_leader_is_held_to_the_term_limit(keys, count, tmp_path):
+    event = f"at: 2000-06-01, do: [{{leader: {{state: BET, name: Oleg Sidorov, {keys}}}}}]"
+    text = world(event, "elections: {years: 4}", "reference: {version: 2, since: 2000-01-01, until: 2006-12-31}\n")
+    text = text.replace("{state: BET, stab", "{state: ALF, stab").replace("2001-12-31", "2006-12-31")
+    assert [one.message.split(":")[0] for one in faults(text, tmp_path, "no-successor")] == ["events.told"] * count

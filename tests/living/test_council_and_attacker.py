@@ -345,3 +345,13 @@ def test_allies_that_add_little_to_their_target_seldom_make_an_attacker_withdraw
         return run.space.world.theatres["withdraws"][0]
 
     assert 0 < withdrawals(5_000_000) < withdrawals(40_000) / 3
+
+
+def test_the_scripts_own_troops_neither_release_its_end_nor_count_as_the_answer():
+    sent = "events: {attack: {occurs: decided, decider: RIV, do: [{send_troops: {from: BIG, of: attack, troops: 2000}}]}}"
+    changes = (sent, "parameters: {script_decided_habit: 3}")
+    scripted = start_of(*changes, "events: {attack: {crisis: {until: 2000-06-01, ends: territory_lost}}}")
+    assert history(scripted, 1, vote=kinds.NO, reaction=kinds.STAND_DOWN).end[0] == words.TERRITORY_LOST
+    free = start_of(*changes)
+    runs = [history(free, seed, vote=kinds.NO) for seed in range(1, 11)]
+    assert any(one.has(kinds.E_ATTACKER_HELD) for one in runs) and not any(one.has(kinds.E_ATTACKER_WITHDREW) for one in runs)

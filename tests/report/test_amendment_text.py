@@ -17,7 +17,7 @@ NAMES = Names.of(load("tests/worlds/minimal.yaml").scenario)
     ("clause", "value", "told"),
     [
         (charter_clause("peace"), 1.0, "members renounce force against each other"),
-        (charter_clause("may_freeze"), 0.0, "no member may freeze its participation"),
+        (charter_clause("may_freeze"), 0.0, "a member that freezes its participation keeps its vote and protection"),
         (charter_clause("days"), 5.0, "a request is considered for 5 days"),
         (charter_clause("other_alliances"), 2.0, "members may join no other alliance"),
         (NUMBER["in_case_of.revolt.measures"], 7.0, "no troops in a revolt (allowed: consultation, statement)"),

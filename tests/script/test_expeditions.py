@@ -4,6 +4,7 @@ import pytest
 from script_world import BASE
 from watched_run import WatchedRun, event
 
+from sim.game.core.snapshot import Snapshot
 from sim.scenario.atlas import shipped_atlas
 from sim.scenario.build import build
 from sim.scenario.land_claims import LandClaims
@@ -110,3 +111,19 @@ def test_a_country_is_a_piece_without_being_declared(piece, is_whole):
     run = WatchedRun(build(load_text(text, "test.yaml"))).through("2000-06-01")
     _, holders = LandClaims(run.start.scenario.map, shipped_atlas()).after_transfers(run.run.day, {}, {piece: "FEN"})
     assert run["occupied(BOR)"] == is_whole == (holders[shipped_atlas().place("BLR")] == "FEN")
+
+
+def test_invaders_are_no_guests_and_expeditions_bear_their_senders_names():
+    sends = "{send_troops: {from: [BOR, CEL], to: FEN, troops: 5000}}, {send_troops: {from: ARD, to: FEN, side: challenger}}"
+    run = WatchedRun(RISING.replace("men:", "until: 2001-06-01, men:") + event(sends)).through("2000-02-05")
+    assert run["troops_sent(ARD, FEN)"] > 0
+    assert run["troops_hosted(FEN)"] == run["troops_sent(BOR, FEN) + troops_sent(CEL, FEN)"] > 0
+    snapshot = Snapshot(run.run.space, run.start.names)
+    assert snapshot.sender_label(0) in ("Borland +1", "Celia +1") and snapshot.sender_label(1) == "Ardia"
+    assert snapshot.is_arriving(0) and not Snapshot(run.through("2000-08-01").run.space, run.start.names).is_arriving(0)
+
+
+def test_the_chronicle_says_when_losses_end_an_expedition():
+    events = RISING.replace("men:", "until: 2008-06-01, men:") + event("{send_troops: {from: BOR, to: FEN, troops: 500}}")
+    run = WatchedRun(events + "parameters: {patience: 0.01}\n").through("2008-01-01")
+    assert "Borland will bear no more losses" in run.chronicle()

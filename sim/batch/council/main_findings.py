@@ -117,8 +117,10 @@ def _forces(summary: Data, means: Data) -> list[str]:
     ):
         asked, deployed = means[f"{name}_asked"], means[f"{name}_deployed"]
         if asked or deployed or instrument in charter["ladder"]:
-            request = f"asked for {_mean(asked)} times a run" if asked else "never asked for"
-            remark = " times a run" if not asked else ", also unasked" if deployed > asked else ""
+            # Requests count once per crisis, which can bring several forces.
+            count = f"in {_mean(asked)} crises" if deployed > asked else f"{_mean(asked)} times"
+            request = f"asked for {count} a run" if asked else "never asked for"
+            remark = " times a run" if not asked else " times" if deployed > asked else ""
             result = f"deployed {_mean(deployed)}{remark}{_main_host(summary, instrument)}" if deployed else "never deployed"
             lines.append(f"{title}: {request}, {result}.")
     return lines or ["The charter has neither a rapid reaction force nor peacekeepers."]
@@ -158,6 +160,13 @@ def appeal_title(summary: Data, entry: Data) -> str:
         year = (entry.get("date") or entry["first"])[:4]
         return f"{MOVED * is_often_moved(entry)}{year} {summary['names']['events'][entry['event']]}"
     return f"Generated {humanise(entry['kind'])}"
+
+
+def target_name(summary: Data, entry: Data) -> str:
+    """Return the name of an appeal's target at the time of its scripted crisis; for generated crises, its last name."""
+    former = summary.get("former_names", {}).get(entry["target"], {}) if entry["event"] else {}
+    ends = [day for day in former if day > (entry.get("date") or entry["first"])]
+    return former[min(ends)] if ends else summary["names"]["states"][entry["target"]]
 
 
 def is_often_moved(entry: Data) -> bool:
@@ -213,7 +222,7 @@ def appeals_block(summary: Data, most: int = 12) -> Block:
     entries = gravest_appeals(summary, most) if has_findings(summary) else []
     rows = [
         (
-            appeal_title(summary, entry), summary["names"]["states"][entry["target"]], f"{entry['peak']:.2f}",
+            appeal_title(summary, entry), target_name(summary, entry), f"{entry['peak']:.2f}",
             with_interval(entry["runs"]), usual_response(entry), troops_share(entry), recorded_response(entry),
         )
         for entry in entries

@@ -4,6 +4,8 @@ from datetime import date
 
 from sim.report.event_labels import label_untitled_event
 from sim.scenario.build import Start
+from sim.scenario.models.effects import unconditional
+from sim.scenario.models.effects.states import Rename
 from sim.vocab import history
 
 
@@ -19,3 +21,18 @@ def recorded_wars(start: Start) -> dict[str, date]:
     """Return the date of each recorded war, from which living history may move it."""
     is_war, days = start.setting.recorded["risk"] == history.WAR, start.setting.script["at"]
     return {name: date.fromordinal(int(days[index])) for index, name in enumerate(start.names.events) if is_war[index]}
+
+
+def state_names(start: Start) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
+    """Return each state's last name, and the former names of renamed states by the ISO date on which each ended.
+
+    Only dated events without a condition count, because other renamings differ from run to run.
+    """
+    names, former = {state: start.names.words("states", state) for state in start.names.states}, dict[str, dict[str, str]]()
+    dated = ((one.at, one) for one in start.scenario.events.values() if one.at and not (one.requires or one.when))
+    for day, event in sorted(dated, key=lambda pair: pair[0]):
+        for body in (effect.body() for effect in unconditional(event.do)):
+            if isinstance(body, Rename) and body.state in names and day.toordinal() <= start.space.world.now["last_day"][0]:
+                former.setdefault(body.state, {}).setdefault(day.isoformat(), names[body.state])
+                names[body.state] = body.name.get("en") or next(iter(body.name.values()))
+    return names, former

@@ -82,6 +82,7 @@ def _is_same_change(earlier: Item, item: Item) -> bool:
         return (
             item.day - earlier.day <= (SOON if item.kind == kinds.E_TROOPS_RETURNED else 0)
             and earlier.first["whom"] == item.first["whom"]
+            and earlier.first["detail"] == item.first["detail"]
         )
     if item.kind == kinds.E_DEAL:
         is_for_troops = all(one.first["detail"] % deals.TERM_BASE == deals.TROOPS for one in (earlier, item))

@@ -21,11 +21,11 @@ ROUTINE = frozenset({
 })  # fmt: skip
 """Kinds that get no sentence of their own. The lead counts the exercises."""
 NEW_MAP = (kinds.E_SPLIT, kinds.E_MERGED, kinds.E_DISSOLVED, kinds.E_APPEARED)
-TOLD_BY_THE_ENGINE = frozenset({"leader", "leader_exit", "office", "sign", "in_force", "invite", "offer_peacekeepers"})
+TOLD_BY_THE_ENGINE = frozenset({"office", "sign", "in_force", "invite", "offer_peacekeepers"})
 """Effects whose own sentences say what the title of their event would."""
 ROUTINE_EFFECTS = frozenset({"exercise", "poll", "choice"})
 """Effects whose event is not worth a line. A choice is told by the option that was taken."""
-IMPLIED = (*MINOR_EFFECTS, *ROUTINE_ORDERS, kinds.E_DISPUTE_SETTLED, kinds.E_GARRISON_CHANGED)
+IMPLIED = (*MINOR_EFFECTS, *ROUTINE_ORDERS, kinds.E_DISPUTE_SETTLED, kinds.E_GARRISON_CHANGED, kinds.E_RENAMED)
 """Kinds that an author's clause of the same day is taken to cover, unless a vote brought them."""
 FIRST_ACT = 500
 """Days within which a leading state's new leader must decide something for the succession to get its own sentence."""
@@ -218,6 +218,8 @@ class Stories:
             is_kept = self._is_relevant(item)
         elif self._is_routine(item):
             is_kept = False
+        elif item.kind == kinds.E_RENAMED:  # even before it joins, or the reader meets one state under two names
+            is_kept = item.who in self.roster.circle
         elif row["organisation"] >= 0:
             is_kept = row["organisation"] == timeline.focus
         else:
@@ -234,7 +236,7 @@ class Stories:
         soon = [one for one in acts if 0 <= one.day - item.day <= FIRST_ACT]
         if any(item.who in leading or "leader_changed" in self.script.links(one).reads for one in soon):
             return False
-        is_orderly = item.first["detail"] in (kinds.NO_EXIT, kinds.TERM_ENDED, kinds.VOTED_OUT, kinds.DIED)
+        is_orderly = self.wording.manner_of_exit(item) in (kinds.NO_EXIT, kinds.TERM_ENDED, kinds.VOTED_OUT, kinds.DIED)
         return bool(is_orderly and self.wording.change_of_leader(item)[1])
 
     def _is_of_its_government(self, item: Item) -> bool:
@@ -289,7 +291,7 @@ class Stories:
         if item.kind == kinds.E_CHOSEN or effects & {"split", "merge", "dissolve"}:
             return True
         if effects & {"leader", "leader_exit"} and not item.narrative:
-            return self._concerns(item, self.script.changing_leader(event))
+            return not self.roster.circle.isdisjoint(self.script.changing_leader(event))
         if self.timeline.called(item.day).removeprefix("the ") in text or self._is_affair(event) or item.narrative:
             return True
         if is_about_others and effects <= {"observer", "partner", "lapse"}:

@@ -17,11 +17,15 @@ from sim.report.history_phrases import MOTIVES, OF_LIVING_HISTORY
 from sim.report.motions import AGAINST
 from sim.report.names import FIRST_DECLARED, describe_clause
 from sim.report.narrator import strongest_motives
+from sim.report.phrases import with_article
 from sim.report.script import ending_of
+from sim.scenario.models.effects import bodies, unconditional
+from sim.scenario.models.effects.diplomacy import Leader
 from sim.utils.grammar import Person
 from sim.utils.placeholders import fill_placeholders
 from sim.utils.translation import format_number, get_language, list_names, translate
 from sim.vocab import deals, kinds, theatre
+from sim.vocab.contingents import AFTER_LOSSES
 
 PLAIN = {
     kinds.E_SIGNED: "signed treaty", kinds.E_NOT_SIGNED: "not signed", kinds.E_IN_FORCE: "in force", kinds.E_JOINED: "joined",
@@ -92,7 +96,7 @@ class Wording:
             kinds.E_REGIME: lambda item: [self._say("regime", item, regime=self._regime(item.first))],
             **dict.fromkeys((kinds.E_PASSED, kinds.E_FAILED), self._vote), **dict.fromkeys(LEADER_CHANGES, self._leader_change),
             **dict.fromkeys(OF_A_CALENDAR, self._calendar), **dict.fromkeys(ROUTINE_ORDERS, self._order),
-            **dict.fromkeys((kinds.E_TROOPS_SENT, kinds.E_FIGHT_JOINED), self._expedition),
+            **dict.fromkeys((kinds.E_TROOPS_SENT, kinds.E_FIGHT_JOINED), self._expedition), kinds.E_RENAMED: self._renaming,
         }  # fmt: skip
 
     def clauses(self, item: Item) -> list[str]:
@@ -110,6 +114,8 @@ class Wording:
             return []
         if item.kind in RATIFICATIONS and item.day in self.collector.ratification_days:
             key = RATIFICATIONS[item.kind]
+        if item.kind == kinds.E_TROOPS_RETURNED and item.first["detail"] == AFTER_LOSSES:
+            key = "expedition worn out"
         is_founder = not item.covered and item.day - self.roster.in_force <= FOUNDING
         if item.kind == kinds.E_JOINED and is_founder and all(row["subject"] == kinds.SIGNATORY for row in item.rows):
             key = "ratified treaty"
@@ -132,6 +138,10 @@ class Wording:
             "treaty": treaty, "rival": names.words("calendar", "rival", self.language),
         }  # fmt: skip
         return say(self.language, key, **(known | fields))
+
+    def _renaming(self, item: Item) -> list[str]:
+        former = self.timeline.last_names.on(item.day, int(item.first["serial"]) - 1).text("states", item.who)
+        return [self._say("state renamed", item, former=with_article(former, self.language))]
 
     def _states(self, states: Iterable[int], day: int) -> str:
         return list_names(dict.fromkeys(self.timeline.the_state(state, day) for state in states), self.language)
@@ -170,8 +180,18 @@ class Wording:
         before, after = (self.collector.leader(item.who, item.serial - back) for back in (1, 0))
         return before, after if after != before else ""
 
+    def manner_of_exit(self, item: Item) -> int:
+        """Return how a leader left (`kinds.EXITS`). The row of a scripted overthrow does not say it, but its effect does."""
+        how, state = int(item.first["detail"]), self.timeline.names.states[item.who]
+        is_scripted = item.kind == kinds.E_LEADER and how == kinds.NO_EXIT
+        entry = self.collector.narratives.entry(int(item.first["subject"])) if is_scripted else None
+        for body in bodies(unconditional(entry.do)) if entry is not None else ():
+            if isinstance(body, Leader) and body.state == state and body.how in ("ousted", "deposed"):
+                return kinds.EXITS.index(body.how)
+        return how
+
     def _leader_change(self, item: Item) -> list[str]:
-        (before, after), how = self.change_of_leader(item), int(item.first["detail"])
+        (before, after), how = self.change_of_leader(item), self.manner_of_exit(item)
         is_own = item.who in self.roster.own_governments
         who = self.timeline.called(item.day) if is_own else self.timeline.the_state(item.who, item.day)
         if (item.kind == kinds.E_LEADER and how not in (kinds.OUSTED, kinds.DEPOSED)) or (how == kinds.TERM_ENDED and after):

@@ -70,6 +70,20 @@ class Snapshot:
         found.flags.writeable = False
         return found
 
+    def is_arriving(self, force: int) -> bool:
+        """Return whether the first troops of the deployment with this index are in place, and others still on their way."""
+        rows = self.world.contingents[force]
+        is_coming = (rows["troops"] > 0) & (rows["complete"] > self.day)
+        return bool(self.world.deployments["stage"][force] == kinds.IN_PLACE and is_coming.any())
+
+    def sender_label(self, force: int) -> str:
+        """Return the id of a deployment's organisation; for an expedition, its largest sender and the number of others."""
+        organisation, troops = int(self.world.deployments["organisation"][force]), self.world.contingents["troops"][force]
+        if organisation >= 0:
+            return self.names.organisations[organisation]
+        others = np.count_nonzero(troops) - 1
+        return self.names.text("states", int(troops.argmax())) + (f" +{others}" if others > 0 else "")
+
     def units_away(self) -> dict[int, int]:
         """Map the index of each deployed unit of the organisation in focus to the index of its deployment.
 

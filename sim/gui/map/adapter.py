@@ -167,16 +167,17 @@ def _missions(snapshot: Snapshot, territory: Territory, capitals: dict, crises: 
     """Yield the deployed forces, located at their crisis while it lasts and otherwise in the host's territory."""
     names = snapshot.names
     owners = territory.for_markers(snapshot)
-    for row in snapshot.world.deployments:
+    for force, row in enumerate(snapshot.world.deployments):
         if row["serial"] <= 0 or row["stage"] != kinds.IN_PLACE or row["host"] < 0:
             continue
         host = names.states[int(row["host"])]
-        if host in capitals:
-            title = f"{names.organisations[int(row['organisation'])]} · {float(row['troops']):,.0f}"
+        if host in capitals and snapshot.world.contingents["troops"][force].any():
+            title = f"{snapshot.sender_label(force)} · {float(row['troops']):,.0f}"
+            title += f" · {translate('arriving')}" if snapshot.is_arriving(force) else ""
             at = crises.get(str(int(row["crisis"]))) or spot_in(
                 owners, host, capitals[host][1], (capitals[host][1],), territory.regions
             )
-            yield Mission(int(row["serial"]), title, at)
+            yield Mission(int(row["serial"]), title, at, is_attacking=bool(row["side"]))
 
 
 def _progress(row, arrives: int, day: int) -> float:

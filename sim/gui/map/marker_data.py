@@ -97,11 +97,12 @@ class Convoy(NamedTuple):
 
 
 class Mission(NamedTuple):
-    """A deployed collective force; `at` is the location of its host's crisis."""
+    """A deployed force; `at` is the location of its host's crisis."""
 
     serial: int
     title: str
     at: Place
+    is_attacking: bool = False
 
 
 class CrisisMarker(NamedTuple):

@@ -103,7 +103,7 @@ BESIDE = ((34.0, 26.0), (34.0, -26.0), (34.0, 52.0), (34.0, -52.0))
 
 
 def mission(ui: Ui, overlay: MarkCanvas, box: Box, one: Mission) -> None:
-    """Draw a deployed collective force next to its crisis: a gold shield with its organisation and strength."""
+    """Draw a deployed force next to its crisis, with its sender and strength: a gold shield, or swords if it attacks."""
     point = overlay.point(ui, box, one.at)
     if point is None:
         return
@@ -113,7 +113,8 @@ def mission(ui: Ui, overlay: MarkCanvas, box: Box, one: Mission) -> None:
     x, y = chip.x + 12, chip.y + 11
     over = overlay.hit(ui, "deployment", str(one.serial), chip, one.title)
     ui.box(chip, (14, 22, 32, 236), 11, GOLD if over else (176, 150, 84))
-    ui.icon("shield-check", x, y, 14, GOLD, centre=True)
+    icon, colour = ("swords", ui.colours.danger) if one.is_attacking else ("shield-check", GOLD)
+    ui.icon(icon, x, y, 14, colour, centre=True)
     ui.text(x + 12, y - ui.line_height(13) / 2, one.title, 13, ui.colours.text, "medium")
     overlay.take(chip)
 

@@ -13,10 +13,12 @@ from sim.lint.finding import CERTAIN
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.schema import EventEntry, Scenario
+from sim.scenario.models.series import knots, value_on
 from sim.scenario.passages import Passage, card_passages, event_passages
 from sim.scenario.validation.risks import has_usable_reference, is_kept_current
 from sim.utils.grammar import Person
 from sim.utils.translation import get_language
+from sim.vocab.history import DEMOCRATIC
 
 CODE = "unguarded-leader"
 WORD = re.compile(r"[^\W\d_]+")
@@ -32,6 +34,14 @@ class NamedLeader(NamedTuple):
     state: str
     name: dict[str, str]
     since: date
+
+
+class LeaderChange(NamedTuple):
+    """An effect that replaces a leader, with its event and that event's date."""
+
+    event: str
+    day: date | None
+    body: Leader | LeaderExit
 
 
 class LeaderIndex:
@@ -174,19 +184,47 @@ def leaders_without_successor(view: LintContext) -> None:
     if scenario.history != "living" or not (is_kept_current(view.written) or has_usable_reference(scenario)):
         return
     reference = scenario.reference
-    scripted = {
-        body.state for event in scenario.events.values() for body in bodies(event.do) if isinstance(body, Leader | LeaderExit)
-    }
     last_year = min(reference.until, scenario.span.last).year if reference else scenario.span.last.year
+    changes: dict[str, list[LeaderChange]] = {}
+    for name, event in sorted(scenario.events.items(), key=lambda pair: pair[1].at or date.max):
+        for body in bodies(event.do):
+            if isinstance(body, Leader | LeaderExit):
+                changes.setdefault(body.state, []).append(LeaderChange(name, event.at, body))
     for state, entry in scenario.states.items():
-        government, elections = entry.government, entry.government.elections
-        is_kept = government.leader is not None and government.successors == "recorded" and state not in scripted
-        regime = reference.regimes.get(state) if reference else government.regime
-        if not is_kept or regime != "democracy" or elections.term_limit == 0:
+        if entry.government.successors != "recorded" or entry.government.elections.term_limit == 0:
             continue
-        next_year = elections.next.year if elections.next else scenario.span.first.year + elections.years // 2
-        due = next_year + elections.years * max(0, elections.term_limit - elections.term)
-        if due < last_year:
+        own = changes.get(state, [])
+        due = _end_of_last_term(scenario, state, own)
+        if due is None or due >= last_year or _last_regime(scenario, state, own) != "democracy":
+            continue
+        if not any(view.may_change(key, state) for key in ("regime", "term", "term_years", "term_limit", "next_election")):
             message = f"the leader's last term ends in {due}, but the record runs to {last_year} and names no successor"
-            hint = "script the successor with a `leader` effect, or set `successors: generated`"
-            view.tell("no-successor", ("states", state, "government", "leader"), message, hint, at_key=True)
+            hint = f"script the successor with a `leader` effect, or set `successors: generated` in the `government` of {state}"
+            path = ("events", own[-1].event) if own else ("states", state, "government", "leader")
+            view.tell("no-successor", path, message, hint, at_key=True)
+
+
+def _end_of_last_term(scenario: Scenario, state: str, changes: list[LeaderChange]) -> int | None:
+    """Return the year in which a state's last scripted leader reaches the term limit; None without a name or a date."""
+    government = scenario.states[state].government
+    elections = government.elections
+    if changes:
+        _, day, body = changes[-1]
+        if day is None or not isinstance(body, Leader) or body.name is None:
+            return None
+        next_year, term = day.year + elections.years, body.term
+    elif government.leader is None:
+        return None
+    else:
+        next_year = elections.next.year if elections.next else scenario.span.first.year + elections.years // 2
+        term = elections.term
+    return next_year + elections.years * max(0, elections.term_limit - term)
+
+
+def _last_regime(scenario: Scenario, state: str, changes: list[LeaderChange]) -> str:
+    """Return a state's regime after its scripted changes of leader."""
+    entry, first_day = scenario.states[state], scenario.span.first.toordinal()
+    scripted = (one.body.regime for one in reversed(changes) if isinstance(one.body, Leader))
+    recorded = scenario.reference.regimes.get(state) if scenario.reference else None
+    usual = "democracy" if value_on(knots(entry.democracy, first_day), first_day) >= DEMOCRATIC else "personal"
+    return next(filter(None, scripted), None) or recorded or entry.government.regime or usual

@@ -223,7 +223,11 @@ class Charter(Strict):
         default_factory=dict,
         description="non-member statuses and the highest rung that each may request; `nothing` disables the status",
     )
-    may_freeze: bool = Field(False, description="whether a member may freeze its participation")
+    may_freeze: bool = Field(
+        False,
+        description="whether the charter recognises a freeze, which then suspends the member's vote and claim to help; "
+        "a government can declare one either way",
+    )
     term: Term | None = Field(None, description="duration of the treaty; indefinite if omitted")
     exit_months: Annotated[float, Field(ge=0, le=60)] | None = Field(
         None, description="notice period; if omitted, no member may leave"

@@ -2,6 +2,7 @@
 
 from sim.compiler import rarely_called, rule
 from sim.vocab import kinds
+from sim.vocab.contingents import AS_ORDERED
 from sim.vocab.theatre import RUNNING, TERRITORY_LOST
 from sim.world.chronicle import log_event
 from sim.world.forces import withdraw_contingent
@@ -37,7 +38,7 @@ def lay_down_arms(world: WorldRows, state: int, occupier: int) -> None:
             end_crisis(world, crisis)
     for force in range(world.now[0].deployments_used):
         if world.deployments[force].serial > 0 and world.contingents[force, state].troops > 0.0:
-            withdraw_contingent(world, force, state)
+            withdraw_contingent(world, force, state, reason=AS_ORDERED)
 
 
 @rarely_called

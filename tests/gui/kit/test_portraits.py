@@ -41,10 +41,12 @@ def test_moods_differ_and_an_unknown_one_is_refused():
         face_key(PortraitEntry(), "cross")  # type: ignore[arg-type]
 
 
-def test_every_speaker_has_a_face_that_suits_the_country():
+def test_every_speaker_has_a_face_that_suits_the_country(scenario):
     speakers = {*OFFICES, *TRADES, *portrait_asset("people")["speakers"]}
     assert len({pixels(speaker) for speaker in speakers}) == len(speakers)
-    assert {read_face(local_face(speaker, "NGA"))[0].skin for speaker in speakers} == {"brown", "dark"}
+    declared = scenario.model_copy(update={"portraits": {"NRD": PortraitEntry(skin="tan")}})
+    for state, skins in {"NGA": {"brown", "dark"}, "ZWE": {"brown", "dark"}, "NRD": {"tan"}}.items():
+        assert {read_face(local_face(declared, speaker, state))[0].skin for speaker in speakers} == skins
 
 
 @pytest.mark.parametrize("day", [date(2000, 1, 24), date(2020, 1, 1), date(2022, 12, 31)])

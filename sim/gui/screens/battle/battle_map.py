@@ -315,7 +315,7 @@ class TheatreMap:
                 ui.circle(*at, radius, with_alpha(hue, alpha))
         army = front.enemy_state
         flag = self.ground.view.flag(army)
-        face = local_face("commander", army) if army else local_face("armed", front.state)
+        face = local_face(self.ground.view.game.scenario, "commander" if army else "armed", army or front.state)
         draw_face(ui, face, hue, at[0] - size / 2, at[1] - size / 2, size, flag)
         label = Box(box.x, box.y, box.w, box.h - size - 4)
         ui.box(label, mix_colours((12, 20, 30), hue, 0.16), 6, hue)

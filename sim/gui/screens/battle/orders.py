@@ -57,7 +57,9 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
         ui.paragraph(Box(box.x, box.y, box.w, box.h), translate("Choose a unit on the map."), 15, c.second)
         return
     if size:
-        draw_face(ui, local_face("commander", unit.state), c.gold, box.x, box.y + 2, size, view.flag(unit.state))
+        draw_face(
+            ui, local_face(view.game.scenario, "commander", unit.state), c.gold, box.x, box.y + 2, size, view.flag(unit.state)
+        )
     name = front.unit_label(unit.row)
     if ui.text_width(name, 11, "bold") > wide:
         name = translate("Contingent") if unit.is_guest else translate("Army brigade")

@@ -136,7 +136,15 @@ def allies_panel(ui: Ui, view: View, front: BattleView, box: Box) -> None:
     for place, unit in enumerate(guests):
         y = box.y + 38 + place * high
         size = min(46.0, high - 6)
-        draw_face(ui, local_face("commander", unit.state), c.blue if unit.obeys else c.good, x, y, size, view.flag(unit.state))
+        draw_face(
+            ui,
+            local_face(view.game.scenario, "commander", unit.state),
+            c.blue if unit.obeys else c.good,
+            x,
+            y,
+            size,
+            view.flag(unit.state),
+        )
         room = wide - size - 14
         men = ui.text(box.right - 16, y, format_troops(unit.men), 15, c.text, "bold", "right")
         name = view.state_name(unit.state) or shared_contingent_name(view, front, unit, [one.state for one in guests])

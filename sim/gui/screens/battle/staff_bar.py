@@ -15,7 +15,9 @@ def staff_bar(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
     c, view, inner = ui.colours, operations.view, box.inset(14, 12)
     ui.panel(box)
     ui.block("operations.orders", box)
-    draw_face(ui, local_face("commander", front.state), c.gold, inner.x, inner.y, inner.h, view.flag(front.state))
+    draw_face(
+        ui, local_face(view.game.scenario, "commander", front.state), c.gold, inner.x, inner.y, inner.h, view.flag(front.state)
+    )
     wide = min(620.0, inner.w * 0.52)
     command, leave, clock = Box(inner.right - wide, inner.centre[1] - 21, wide, 42).columns(3, 8)
     x, room = inner.x + inner.h + 14, inner.w - wide - inner.h - 28

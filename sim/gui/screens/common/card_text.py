@@ -55,7 +55,7 @@ def speaker_of(view: View, card: DealtCard) -> str:
 
 def speaker_face(view: View, card: DealtCard) -> str:
     """Return the face of a card's speaker."""
-    return local_face(face_of(card.entry.speaker), card.entry.speaker.of or card.whom or str(view.seat))
+    return local_face(view.game.scenario, face_of(card.entry.speaker), card.entry.speaker.of or card.whom or str(view.seat))
 
 
 def flag_of(view: View, card: DealtCard) -> str:

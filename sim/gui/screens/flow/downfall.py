@@ -191,7 +191,7 @@ class Downfall:
         ui.text(box.x, box.y, translate("Your successor").upper(), 14, c.gold, "bold", spacing=1.4)
         size = min(112.0, box.h * 0.34)
         state = self.cabinet.state
-        face = local_face(FACES[fall.cause], state)
+        face = local_face(self.game.scenario, FACES[fall.cause], state)
         flag = flag_code(state, self.game.names.words("flags", state), self.game.today)
         draw_face(ui, face, c.danger, box.x, box.y + 28, size, flag)
         beside = Box(box.x + size + 14, box.y + 30, box.w - size - 14, size)

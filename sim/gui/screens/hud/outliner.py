@@ -90,7 +90,7 @@ def section(ui: Ui, view: View, name: str, wide: float) -> tuple[str, str, str, 
         "forecasts": "chart-line",
     }
     titles = {
-        "forces": translate("Collective forces"), "crises": translate("Crises"), "motions": translate("Council agenda"),
+        "forces": translate("Troops abroad"), "crises": translate("Crises"), "motions": translate("Council agenda"),
         "units": translate("Assigned units · {name}", name=translate_term(view.focus)),
         "members": translate("Members · {name}", name=translate_term(view.focus)), "bases": translate("Foreign bases"),
         "forecasts": (
@@ -122,8 +122,11 @@ def force_row(view: View, place: int, stage: int) -> Row:
     """One deployment."""
     row = view.snapshot.world.deployments[place]
     host = view.code(int(row["host"]))
-    sender = int(row["organisation"])
-    organisation = translate_term(view.game.names.organisations[sender]) if sender >= 0 else translate("Expedition")
+    if row["organisation"] >= 0:
+        organisation = translate_term(view.snapshot.sender_label(place))
+    else:
+        organisation = view.snapshot.sender_label(place) if row["troops"] >= 1.0 else translate("Expedition")
+    status = translate("arriving") if view.snapshot.is_arriving(place) else translate(STAGE_WORDS[stage])
     title = translate("{organisation} in {state}", organisation=organisation, state=view.state_name(host))
     share = float(row["troops"]) / max(1.0, float(row["planned"]))
     days = (
@@ -146,7 +149,7 @@ def force_row(view: View, place: int, stage: int) -> Row:
             box.right - 8, box.y + 1, tag, 13, c.gold if stage in (kinds.MOBILISING, kinds.MOVING) else c.good, "bold", "right"
         )
         ui.icon(STAGE_ICONS[stage], box.x + 32, box.y + 21, 12, c.gold if stage == kinds.MOVING else c.good)
-        ui.text(box.x + 48, box.y + 18, f"{translate(STAGE_WORDS[stage])} · {strength}", 13, c.second, most=box.w - 110)
+        ui.text(box.x + 48, box.y + 18, f"{status} · {strength}", 13, c.second, most=box.w - 110)
         bar(ui, Box(box.right - 58, box.y + 26, 50, 4), share, c.good if share > 0.6 else c.gold)
 
     return str(serial), 40.0, draw, lambda: view.open("force", serial), title

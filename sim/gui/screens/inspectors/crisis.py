@@ -150,6 +150,7 @@ def forces(ui: Ui, view: View, serial: int, flow: Flow) -> None:
     for place in view.snapshot.open_rows("deployments"):
         if int(rows["crisis"][place]) == serial:
             stage = translate_term(kinds.DEPLOYMENT_STAGES[int(rows["stage"][place])])
+            stage = translate("arriving") if view.snapshot.is_arriving(place) else stage
             words = translate("{n} troops, {stage}", n=format_number(float(rows["troops"][place])), stage=stage)
             if button(ui, f"crisis.force.{int(rows['serial'][place])}", flow.take(34, 4), words, "plane", size=14):
                 view.open("force", int(rows["serial"][place]))

@@ -33,7 +33,8 @@ def force_panel(ui: Ui, view: View, box: Box) -> None:
     host = view.code(int(row["host"]))
     sender = int(row["organisation"])
     heading = translate("Collective force") if sender >= 0 else translate("Expedition")
-    y = head(ui, view, box, "plane", heading, translate_term(kinds.DEPLOYMENT_STAGES[int(row["stage"])]))
+    stage = translate_term(kinds.DEPLOYMENT_STAGES[int(row["stage"])])
+    y = head(ui, view, box, "plane", heading, translate("arriving") if view.snapshot.is_arriving(place) else stage)
     title = translate(
         "{what} in {state}",
         what=sentence_case(translate_term(kinds.INSTRUMENTS[int(row["instrument"])])) if sender >= 0 else heading,
