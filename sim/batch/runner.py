@@ -257,7 +257,7 @@ def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
         "ladder": [name for name, rung in zip(kinds.INSTRUMENTS, world.rungs["rung"][focus], strict=True) if rung > 0],
         "rapid_force": start.scenario.organisations[start.scenario.focus].rapid_force or "",
     }
-    described = {"focus": start.scenario.focus, "history": start.scenario.history, "charter": charter}
+    described: dict[str, Any] = {"focus": start.scenario.focus, "history": start.scenario.history, "charter": charter}
     described["first_day"] = date.fromordinal(int(world.now["day"][0])).isoformat()
     described["wars"] = {name: day.isoformat() for name, day in recorded_wars(start).items()}
     if former_names:

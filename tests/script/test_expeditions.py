@@ -116,6 +116,7 @@ def test_a_country_is_a_piece_without_being_declared(piece, is_whole):
 def test_invaders_are_no_guests_and_expeditions_bear_their_senders_names():
     sends = "{send_troops: {from: [BOR, CEL], to: FEN, troops: 5000}}, {send_troops: {from: ARD, to: FEN, side: challenger}}"
     run = WatchedRun(RISING.replace("men:", "until: 2001-06-01, men:") + event(sends)).through("2000-02-05")
+    run.through(int(run.run.space.world.deployments["arrives"][:2].max()))
     assert run["troops_sent(ARD, FEN)"] > 0
     assert run["troops_hosted(FEN)"] == run["troops_sent(BOR, FEN) + troops_sent(CEL, FEN)"] > 0
     snapshot = Snapshot(run.run.space, run.start.names)

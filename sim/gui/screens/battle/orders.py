@@ -58,7 +58,13 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
         return
     if size:
         draw_face(
-            ui, local_face(view.game.scenario, "commander", unit.state), c.gold, box.x, box.y + 2, size, view.flag(unit.state)
+            ui,
+            local_face(view.game.scenario, "commander", unit.state or ""),
+            c.gold,
+            box.x,
+            box.y + 2,
+            size,
+            view.flag(unit.state),
         )
     name = front.unit_label(unit.row)
     if ui.text_width(name, 11, "bold") > wide:

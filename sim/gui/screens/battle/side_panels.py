@@ -138,7 +138,7 @@ def allies_panel(ui: Ui, view: View, front: BattleView, box: Box) -> None:
         size = min(46.0, high - 6)
         draw_face(
             ui,
-            local_face(view.game.scenario, "commander", unit.state),
+            local_face(view.game.scenario, "commander", unit.state or ""),
             c.blue if unit.obeys else c.good,
             x,
             y,
