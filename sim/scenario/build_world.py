@@ -5,7 +5,7 @@ from sim.scenario.models.card_logic.card_events import TRIGGER_PREFIX
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import PairEntry, Scenario
 from sim.scenario.models.series import knots, ordinal, value_on
-from sim.scenario.validation.references import split_pair
+from sim.scenario.reader.pair_keys import split_pair
 from sim.script.opcodes import ASK_BASE, SET_BASE
 from sim.vocab import kinds, theatre
 from sim.vocab.calendar import NEVER

@@ -164,3 +164,39 @@ def test_upgrade_leaves_a_free_history_free(old):
     before = build(load(path)).digest
     write_all(upgraded(str(path)))
     assert build(load(path)).digest == before
+
+
+GROUP = "groups: {both: [ALF, BET]}\n"
+
+
+@pytest.mark.parametrize(("short", "long"), [
+    ("{shift: {stability: both, by: 0.1}}", "{shift: {stability: ALF, by: 0.1}}, {shift: {stability: BET, by: 0.1}}"),
+    ("{shift: {affinity: [both, both], by: 0.1}}", "{shift: {affinity: [ALF, BET], by: 0.1}}"),
+    ("{if: flag(open), set: {debt: [BET, both], to: 1}}", "{if: flag(open), set: {debt: [BET, ALF], to: 1}}"),
+    ("{poll: {state: both, organisation: PACT}}",
+     "{poll: {state: ALF, organisation: PACT}}, {poll: {state: BET, organisation: PACT}}"),
+    ("{send_troops: {from: both, of: riot, troops: {ALF: 10%, BET: 50}}}",
+     "{send_troops: {from: ALF, of: riot, troops: 10%}}, {send_troops: {from: BET, of: riot, troops: 50}}"),
+], ids=range(5))  # fmt: skip
+def test_an_effect_on_a_group_is_that_on_each_of_its_states(old, short, long):
+    one, other = (load(mod(old, f"{GROUP}events: {{e: {{at: 2000-04-01, do: [{do}]}}}}")) for do in (short, long))
+    assert one.script.instructions == other.script.instructions
+
+
+def test_a_pair_with_a_group_keeps_its_direction_and_yields_to_a_named_pair(old):
+    text = "pairs: {both: {affinity: 0.1, grievance: 0.3}, BET-both: {affinity: 0.2, dependence: 0.7}, ALF-BET: {grievance: 0.5}}"
+    (pair,) = load(mod(old, GROUP + text)).scenario.pairs.values()
+    assert (pair.affinity, pair.dependence_back, pair.grievance) == (0.2, 0.7, 0.5)
+
+
+@pytest.mark.parametrize(("text", "remedy"), [
+    ("events: {riot: {if: stability(both) > 0}}", "any(both"),
+    ("events: {riot: {decider: both, occurs: decided}}", "name one of its states"),
+    ("events: {riot: {if: place_held(a)}}", "`towns`"),
+    ("events: {riot: {do: [{shift: {reputation: ALF, by: 1}}]}}", "no effect changes"),
+    ("events: {riot: {do: [{force: {organisation: PACT, kind: force, signed_by: members(PACT)}}]}}", "name the states"),
+    ("cards: {gate: {answers: {a: {chance: 60%}}}}", "write 0.6"),
+], ids=range(6))  # fmt: skip
+def test_a_natural_mistake_gets_a_remedy_that_fits(old, text, remedy):
+    (fault,) = (one for one in examine(mod(old, GROUP + text)).faults if one.severity == "error")
+    assert remedy in fault.suggestion

@@ -18,7 +18,7 @@ OWN = ("like", "with", "then", "for")
 
 
 class TemplateLayer(NamedTuple):
-    """A node of source data and its key path."""
+    """A node of source data and its key path. An item of a list may be one itself, if it was written elsewhere."""
 
     node: Any
     path: KeyPath
@@ -97,8 +97,8 @@ class LayerMerger:
                 whole[key] = self.joined((*path, key), parts, prose or key in PROSE)
             return whole
         if isinstance(node, list):
-            parts = [TemplateLayer(one, (*layer.path, index)) for layer in layers if isinstance(layer.node, list)
-                     for index, one in enumerate(layer.node)]  # fmt: skip
+            parts = [one if isinstance(one, TemplateLayer) else TemplateLayer(one, (*layer.path, index))
+                     for layer in layers if isinstance(layer.node, list) for index, one in enumerate(layer.node)]  # fmt: skip
             return [self.joined((*path, index), [part], prose) for index, part in enumerate(parts)]
         return self.filled(node, prose, str(path[-1]) if path[-1] in LANGUAGE_CODES else "en")
 

@@ -19,10 +19,10 @@ from sim.scenario.models.introspection import SCENARIO, Shape, describe_value
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
+from sim.scenario.reader.pair_keys import split_pair
 from sim.scenario.reader.renamed_keys import follow_path, rename_path
 from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.validation.pydantic_errors import dotted
-from sim.scenario.validation.references import split_pair
 from sim.utils.deprecation import warn_deprecated
 from sim.world.parameters import PARAMETERS
 

@@ -146,6 +146,12 @@ class Lookup:
         other = next((sort for sort in SORTS if sort not in sorts and self.number(sort, name) >= 0), None)
         article = "an" if other and other[0] in "aeiou" else "a"
         hint = f"{name} is {article} {other}" if other else self._called(sorts, name) or did_you_mean(name, candidates)
+        if STATE in sorts and name in self.scenario.groups:
+            hint = f"{name} is a group: " + (
+                f"write any({name}, …) or all({name}, …) about `it`" if text else "name one of its states here"
+            )
+        elif sorts == (PLACE,):
+            hint = hint or "declare it under a state's `towns`, even if it is the capital, or under the `places` of a crisis"
         if hint is None and all(sort in (*SORTS, ENDING, FACT) for sort in sorts):
             sections = ["map.pieces" if sort == PIECE else plural(sort) for sort in sorts]
             hint = declare_or_use(sections, () if EVENT in sorts else candidates)  # events include hidden ones

@@ -15,6 +15,7 @@ from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.synonyms import meant_word
+from sim.world.tables.quantities import REGISTER
 
 SAID_OTHERWISE: dict[str, tuple[str, ...]] = {
     "alliance": ("focus", "organisation"),
@@ -290,6 +291,8 @@ def remedy_for_key(written: MergedSource, path: KeyPath, shape: Shape | None) ->
             if key in (written.value((section,)) or {}):
                 amount = "to" if path[-2] == "set" else "by"
                 return f"{key} is a {sort}: write {path[-2]}: {{{sort}: {key}, {amount}: {_plain(value)}}}"
+        if any(quantity.name == key and not quantity.is_written for quantity in REGISTER):
+            return f"the model computes {key}, which conditions can read but no effect changes: remove this effect"
         if key in ONLY_SET:
             return f"{key} is no number: write set: {{{key}: {_plain(value)}, to: {'democracy' if key == 'regime' else 'true'}}}"
     if key in SAID_ELSEWHERE:

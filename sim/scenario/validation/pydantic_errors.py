@@ -235,6 +235,9 @@ def _bad_value(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
     path = complaint.path
     value = written.value(path)
     shape = SCENARIO.at(path)
+    if isinstance(value, str) and value.startswith("members(") and complaint.sort in ("list_type", "string_pattern_mismatch"):
+        message = f"{dotted(path)}: {quote(value)} changes during a run, so only a condition or an event's `for` can use it"
+        return written.fault("bad-id", path, message, "name the states, or a group of them")
     if complaint.sort == UNKNOWN_WORD:
         message = f"{dotted(path)}: {complaint.words}"
         return written.fault("unknown-name", path, message, complaint.hint, at_key=isinstance(value, dict))
@@ -248,7 +251,9 @@ def _bad_value(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
         return written.fault("bad-id", path, f"{dotted(path)}: {quote(value)} is not a valid id", called or ID_RULE)
     choices = (shape.choices() or (item.choices() if (item := shape.child(0)) else ())) if shape else ()
     if complaint.sort == "literal_error" and isinstance(value, str):
-        suggestion = did_you_mean(value, choices) or f"one of {', '.join(choices)}"
+        is_number_too = shape is not None and any(way.annotation is float for way in shape.alternatives())
+        other = remedy_for_value(shape, value) or f"write {shape.needed()}" if shape and is_number_too else None
+        suggestion = did_you_mean(value, choices) or other or f"one of {', '.join(choices)}"
         return written.fault("unknown-name", path, f"{dotted(path)} cannot be {quote(value)}", suggestion)
     needed = complaint.words if complaint.sort == "wrong_sort" or shape is None else shape.needed()
     key = "out-of-range" if "than_equal" in complaint.sort else "wrong-type"

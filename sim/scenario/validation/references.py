@@ -5,13 +5,14 @@ References in effects and conditions are checked when those are compiled.
 """
 
 import re
-from collections.abc import Collection, Container, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from typing import Any
 
 from sim.scenario.errors import Diagnostic, declare_or_use, did_you_mean, quote
 from sim.scenario.models.suggestions import id_called
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
+from sim.scenario.reader.pair_keys import split_pair
 from sim.scenario.validation.pydantic_errors import dotted
 from sim.world.parameters import PARAMETERS
 
@@ -144,16 +145,6 @@ def pair_errors(written: MergedSource) -> list[Diagnostic]:
     return faults
 
 
-def split_pair(key: str, states: Container[str]) -> tuple[str, str] | None:
-    """Split a pair key `A-B` into two known states, or return None. An id may itself contain a hyphen."""
-    parts = key.split("-")
-    for cut in range(1, len(parts)):
-        first, second = "-".join(parts[:cut]), "-".join(parts[cut:])
-        if first in states and second in states:
-            return first, second
-    return None
-
-
 def _bad_pair(written: MergedSource, path: KeyPath, key: str, states: Collection[str]) -> list[Diagnostic]:
     """Return the errors for a pair key that is not two known states."""
     parts = key.split("-")
@@ -240,4 +231,6 @@ def _unknown(written: MergedSource, path: KeyPath, name: str, sections: tuple[st
     message = f"{dotted(path[:-1] if at_key else path)}: there is no {words} {quote(name)}"
     key = f"unknown-{SINGULAR[sections[0]]}"
     hint = id_called(written, name, sections) or did_you_mean(name, candidates) or declare_or_use(sections, candidates)
+    if "states" in sections and name in _section(written, "groups"):
+        hint = f"{name} is a group: name one of its states here"
     return written.fault(key, path, message, hint, at_key=at_key)

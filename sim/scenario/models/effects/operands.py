@@ -48,6 +48,10 @@ SignedAmount = Annotated[Annotated[Signed, _NUMBER] | _Expression, _BY_TYPE]
 PositiveAmount = Annotated[Annotated[Positive, _NUMBER] | _Expression, _BY_TYPE]
 MOST_TROOPS = 1e8
 TroopAmount = Annotated[Annotated[float, Field(ge=0, le=MOST_TROOPS), _NUMBER] | _Expression, _BY_TYPE]
+TroopsByState = Annotated[
+    Annotated[TroopAmount, Tag("for all")] | Annotated[dict[Identifier, TroopAmount], Tag("by state")],
+    Discriminator(lambda value: "by state" if isinstance(value, dict) else "for all"),
+]
 MOST_MONEY = 1e7
 MoneyAmount = Annotated[Annotated[float, Field(ge=0, le=MOST_MONEY), _NUMBER] | _Expression, _BY_TYPE]
 

@@ -9,7 +9,7 @@ from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.operands import (
     MOST_TROOPS,
     States,
-    TroopAmount,
+    TroopsByState,
     listed,
     share_in,
 )
@@ -31,8 +31,8 @@ class SendTroops(EffectBody):
     )
     of: Identifier | None = Field(None, description="instead of `to`: the event that opened the crisis")
     side: Literal["holder", "challenger"] = Field("holder", description="they fight for the government, or for its challenger")
-    troops: TroopAmount | None = Field(
-        None, description="from each sender, or a percentage of its forces; by default they share what a council would plan"
+    troops: TroopsByState | None = Field(
+        None, description="from each sender, or by sender; may be a percentage of its forces; by default, as a council would plan"
     )
     caveat: Literal[CAVEATS] = Field("no_caveat", description="what their government forbids them")  # type: ignore[valid-type]
     days: Annotated[int, Field(ge=1, le=100_000)] | None = Field(None, description="days after which they leave at the latest")
@@ -43,17 +43,28 @@ class SendTroops(EffectBody):
             raise ValueError("name either the state under `to`, or the event of the crisis under `of`")
         if listed(self.sender) == [self.to]:
             raise ValueError(f"{self.to} cannot send troops to itself: name another state, or use `enlist`")
-        if self.troops == 0.0 or ((share := share_in(self.troops)) is not None and not 0.0 < share <= 1.0):
-            raise ValueError("`troops` must be above 0 and at most 100% of the sender's forces: change it, or omit it")
+        for state, troops in self.contingents().items():
+            if state not in listed(self.sender):
+                raise ValueError(f"{state} under `troops` is no sender: add it to `from`, or remove it")
+            if troops == 0.0 or ((share := share_in(troops)) is not None and not 0.0 < share <= 1.0):
+                raise ValueError("`troops` must be above 0 and at most 100% of the sender's forces: change it, or omit it")
         return self
+
+    def contingents(self) -> dict[str, float | str]:
+        """Return the troops of the senders for which they are given."""
+        if isinstance(self.troops, dict):
+            return self.troops
+        return {} if self.troops is None else dict.fromkeys(listed(self.sender), self.troops)
 
     def encode(self, encoder: Encoder) -> None:
         """Emit two rows for each sender. The host itself, which a group may include, sends nothing."""
         host, event = encoder.state(self.to, "to"), encoder.event(self.of, "of") if self.of else -1
         named = zip(listed(self.sender), encoder.states(self.sender, "from"), strict=True)
-        senders, share = {name: state for name, state in named if state not in (-1, host)}, share_in(self.troops)
+        senders = {name: state for name, state in named if state not in (-1, host)}
         for name, sender in senders.items():
-            troops = self.troops if share is None else f"{share:.12f} * active_military({name})"
+            troops = self.contingents().get(name)
+            if (share := share_in(troops)) is not None:
+                troops = f"{share:.12f} * active_military({name})"
             amount = -1.0 / len(senders) if troops is None else encoder.amount(troops, "troops", 0.0, MOST_TROOPS)
             encoder.add(self.op, sender, host, -1, amount, self.days or 0)
             encoder.add(opcodes.MORE, event, int(self.side == "challenger"), CAVEATS.index(self.caveat))
