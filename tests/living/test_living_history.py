@@ -177,9 +177,9 @@ def test_only_a_lasting_shift_of_dependence_survives_the_new_year(lasting, kept)
     assert shifted - dependence("") == pytest.approx([kept, 0.0])
 
 
-def test_only_affinity_and_dependence_have_a_lasting_shift():
-    with pytest.raises(ScenarioError, match="only a shift of affinity or dependence can be lasting"):
-        variant(on("2001-01-01", "shift: {stability: KGZ, by: 0.1, lasting: true}"))
+def test_only_a_quantity_with_a_baseline_has_a_lasting_shift():
+    with pytest.raises(ScenarioError, match="have a baseline that a change can move"):
+        variant(on("2001-01-01", "shift: {legitimacy: KGZ, by: 0.1, lasting: true}"))
 
 
 def test_a_world_without_a_reference_runs_free():

@@ -42,6 +42,7 @@ from sim.lint.passes.place_names import unknown_dated_places
 from sim.lint.passes.presumptions import cards_with_empty_claims, undeclared_presumptions
 from sim.lint.passes.reference import history_free_by_default, reference_that_does_not_fit
 from sim.lint.passes.rulings import rulings_without_effect
+from sim.lint.passes.scripted_ends import ends_without_consequence
 from sim.lint.passes.seizures import seizures_without_crisis
 from sim.lint.passes.stray_keys import keys_without_effect
 from sim.lint.passes.texts import answers_that_read_the_same, texts_without_words, threads_of_nothing, unknown_placeholders
@@ -58,6 +59,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     effects_ruled_out,
     crises_that_cannot_begin,
     presumed_outcomes,
+    ends_without_consequence,
     seizures_without_crisis,
     unguarded_leaders,
     undeclared_presumptions,

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from sim.scenario.models.battlefields import attacker_of
+from sim.scenario.models.effects.crises import War
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.history_entries import ExplainsEntry, ReferenceEntry
 from sim.scenario.models.schema import EventEntry, Scenario
@@ -43,13 +44,15 @@ def is_known(scenario: Scenario, key: str, subject: str | tuple[str, str]) -> bo
 
 
 def risk_of(scenario: Scenario, event: EventEntry) -> Risk | None:
-    """Return the risk of an event from its `risk`, its crisis or its change of leader; None if they name none."""
+    """Return the risk of an event from its `risk`, its crisis, its change of leader or its war; None if they name none."""
     if event.risk is not None:
         kind, target, by = history.RISKS.index(event.risk.kind), event.risk.target, event.risk.by
     elif event.crisis is not None and event.crisis.kind in RISK_OF_CRISIS:
         kind, target, by = RISK_OF_CRISIS[event.crisis.kind], event.crisis.target, attacker_of(scenario, event.crisis)
     elif (change := leader_change(event)) is not None:
         kind, target, by = history.FALL if change.how == "ousted" else history.SUCCESSION, change.state, None
+    elif war := next((body for effect in event.do if isinstance(body := effect.body(), War)), None):
+        kind, target, by = history.WAR, war.on, war.as_crisis().aggressor
     else:
         return None
     if target not in scenario.states or (by is not None and by not in scenario.states):
