@@ -26,7 +26,7 @@ parameters:
   calendar_phone: 1.2
   calendar_warning: 0.3
   calendar_resolve: 40
-  calendar_call_up: 2  # reserves pay after a refusal, and not with allied troops
+  calendar_call_up: 10  # reserves pay after a refusal, and not with allied troops
   calendar_spread: 0.6
   calendar_abroad: 2
   calendar_defeat: 1.3  # a second lost war would finish the government

@@ -61,7 +61,7 @@ parameters:
   calendar_phone: 0.8
   calendar_warning: 0.2
   calendar_resolve: 36
-  calendar_call_up: 5
+  calendar_call_up: 14
   calendar_spread: 0.6
   calendar_abroad: 2
   calendar_defeat: 1.6  # a revolution that loses a province to the Contras' sons has little left to say

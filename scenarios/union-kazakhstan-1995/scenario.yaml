@@ -50,7 +50,9 @@ parameters:
   calendar_call_up: 10
   calendar_spread: 0.6
   calendar_abroad: 2
-  planned_collective_defence: 11000
+  planned_collective_defence: 20000
+  planned_odds: 4
+  lift_others: 700  # the Union's transport aircraft fly the republics' troops
   occasion_days: 30  # no government reconsiders its membership in these months
   finance_rate: 0  # other governments touch the budget and the garrisons only through the calendar
   garrison_rate: 0
@@ -69,11 +71,11 @@ events:
       external: 0.35
       clarity: 0.6
       aim: land
-      men: 9000
+      men: 12000
       troops: militia
       cause: 0.62
       holders: 4500  # if the 40th Army is paid: back pay keeps its share of them in barracks
-      loyalty: 0.7
+      loyalty: 0.95  # those who do turn out fight on; an early collapse would freeze the line and save towns
       places:
         petropavl: {kind: town, name: "Petropavl", at: [69.15, 54.87], worth: 0.25, cover: 1.0, status: contested}
         kokchetav: {kind: town, name: "Kokchetav", at: [69.4, 53.28], worth: 0.2, cover: 1.0, status: held}
@@ -110,7 +112,7 @@ bookmarks:
             lost: "Too much of the north has been lost or laid waste."
           office:
             title: "Office"
-            text: "Your standing. From four months on, back pay costs 2 a month."
+            text: "Your standing. Each unpaid month from the fourth costs 2."
             score: "office(KAZ) / 100"
             at: 1995-12-05
             won: "You are still toasted in both languages."

@@ -115,7 +115,7 @@ bookmarks:
             lost: "The mutiny has left the roads to Moscow to whoever has diesel."
           office:
             title: "Office"
-            text: "Your standing. From four months on, back pay costs 2 a month."
+            text: "Your standing. Each unpaid month from the fourth costs 2."
             score: "office(UNI) / 100"
             at: 1993-11-22
             won: "When people say the president, some still mean you."

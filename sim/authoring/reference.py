@@ -14,7 +14,7 @@ from sim.authoring.reference_examples import cut_examples
 from sim.authoring.reference_types import NAMED_TYPES, describe_type, heading_of, link_to, quote_all
 from sim.authoring.schema_definitions import build_definitions
 from sim.authoring.schema_deprecations import COORDINATES
-from sim.authoring.schema_values import VOTING_RULES, in_scenario_words, list_functions
+from sim.authoring.schema_values import VOTING_RULES, list_functions
 from sim.authoring.shared_definitions import Schema
 from sim.lint.diagnostic_codes import ENTRIES
 from sim.lint.finding import LAYERS
@@ -201,7 +201,7 @@ def _language() -> Iterator[str]:
     yield "In its second argument, `it` is the current item: `any(members(CSTO), stability(it) < 0.3)`."
     yield "In a nested quantifier, `outer` is the item of the enclosing one.\n"
     yield "Quote a date (`'2010-06-11'`), an option of `chosen(event)`, and these values:\n\n| Type | Values |\n| --- | --- |"
-    yield from (f"| {in_scenario_words(sort)} | {quote_all(values)} |" for sort, values in NAMED_VALUES.items() if values)
+    yield from (f"| {sort} | {quote_all(values)} |" for sort, values in NAMED_VALUES.items() if values)
     yield ""
 
 

@@ -50,18 +50,13 @@ class Function(NamedTuple):
         return f"{self.name}({', '.join(self.arguments)})" if self.arguments else self.name
 
 
-def in_scenario_words(text: str) -> str:
-    """Return a text of the engine, which calls a rung of the ladder an instrument, in the words of a scenario."""
-    return text.replace("an instrument", "a rung").replace("instrument", "rung")
-
-
 def list_functions() -> Iterator[Function]:
     """Yield everything that an expression can call or read."""
     number, truth = type_name(A_NUMBER), type_name(A_TRUTH)
     for name, overloads in FUNCTIONS.items():
         first = overloads[0][1]
         meaning = "; ".join(dict.fromkeys(operation.meaning for _, operation in overloads))
-        yield Function(name, tuple(first.takes), in_scenario_words(type_name(first.gives)), in_scenario_words(meaning))
+        yield Function(name, tuple(first.takes), type_name(first.gives), meaning)
     for name, opcode in WORDS.items():
         yield Function(name, (), type_name(OPCODES[opcode].gives), OPCODES[opcode].meaning)
     yield Function("fact", ("fact",), truth, "the condition of one of the scenario's `facts`")

@@ -3,6 +3,7 @@
 from sim.compiler import rule
 from sim.vocab import deals, kinds
 from sim.world.deals import is_vote, settle_promise
+from sim.world.facts import is_invading
 from sim.world.pools import crisis_slot
 from sim.world.queries import is_sanction
 from sim.world.row_types import PromiseRow, SettingRows, WorldRows
@@ -126,7 +127,7 @@ def covers_force(world: WorldRows, deal: int, side: int, force: int) -> bool:
     if promise.subject > 0:
         return promise.subject == deployment.serial
     crisis = crisis_slot(world, deployment.crisis)
-    is_help = crisis < 0 or world.crises[crisis].against == 0
+    is_help = (crisis < 0 or world.crises[crisis].against == 0) and not is_invading(world, force)
     return is_help and deployment.host == promise.creditor and deployment.serial >= world.deals[deal].first_serial
 
 

@@ -91,6 +91,7 @@ GROUPS = {
     "turning-points": Group("campaigns:measure_turning_points", scenario_pages("turning-points", CAMPAIGNS)),
     "steering": Group("campaigns:measure_steering", scenario_pages("steering", CAMPAIGNS)),
     "summits": Group("summits:measure_summits", {"summits": BALANCE}),
+    "reserves": Group("summits:measure_reserves", {"reserves": BALANCE}),
     "campaign-seats": Group("summits:measure_campaign_seats", {"campaign-seats": BALANCE}),
     "strategies": Group("players:measure_strategies", {"strategies": BALANCE}),
     "cards": Group("players:measure_cards", {"cards": BALANCE}),

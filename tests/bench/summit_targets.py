@@ -99,6 +99,15 @@ def unaided(start, seed):
     return table
 
 
+def fought_out(start, seed, player, calls_up):
+    """Return the score of one whole game, in which all reserves are called up or the matter is left to the commanders."""
+    table = Table(play_to_crisis(start.table(seed), player).game, ask=("decision", "reserves", "terms"))
+    table.advance()
+    while table.question is not None:
+        table.play("reserves:all" if calls_up and table.question.move("reserves:all") else "pass")
+    return view(table).outcomes().score
+
+
 def percent(values):
     values = list(values)
     return round(100 * fmean(values)) if values else None

@@ -37,7 +37,7 @@ ROW_OF = {
 """The layout dimension that each argument type indexes."""
 PAIR, SEAT = (STATE, STATE), (STATE, ORGANISATION)
 
-A_NUMBER, A_TRUTH, A_STATUS, AN_INSTRUMENT, A_DATE = "number", "truth", "status", "instrument", "date"
+A_NUMBER, A_TRUTH, A_STATUS, AN_INSTRUMENT, A_DATE = "number", "truth", "status", "rung", "date"
 """Result types of condition functions."""
 AN_OUTCOME = "outcome"
 """The result type of `outcome(event)`."""
@@ -203,7 +203,7 @@ REGISTER = (
     Quantity("organisation_present", ORGANISATIONS, (ORGANISATION,), field="present", word="present", gives=A_TRUTH),
     Quantity(
         "granted", EVENTS, (EVENT,), gives=AN_INSTRUMENT, bounds=(0.0, len(kinds.HELP) - 1.0),
-        asked=("the highest instrument granted so far for the event's crises, by any organisation: `granted(osh) >= "
+        asked=("the highest rung granted so far for the event's crises, by any organisation: `granted(osh) >= "
 '"mission"`'),
     ),
     Quantity(

@@ -3,6 +3,8 @@
 import sys
 from concurrent.futures import ProcessPoolExecutor
 from functools import partial
+from itertools import product
+from statistics import fmean
 
 from bench.measures.figure import ROOT, Figure, scaled, table
 
@@ -42,3 +44,16 @@ def measure_starts(starts: dict[str, str], scale: float) -> Figure:
     rows = [(name[0].upper() + name[1:], *(column[name] for column in columns)) for name in columns[0]]
     method = f"{count} seeds that were not used for tuning; a share of 50 % has a standard error of {50 / count**0.5:.0f} points."
     return Figure(table(("Measure (target)", *starts), rows), method)
+
+
+def measure_reserves(scale: float) -> dict[str, Figure]:
+    """Measure whether calling up all reserves replaces the allies."""
+    sys.path.insert(0, str(ROOT / "tests" / "bench"))
+    from summit_targets import FIRST_SEED, Start, advised, fought_out, go_it_alone
+
+    seeds, rows = range(FIRST_SEED, FIRST_SEED + scaled(SEEDS, scale)), []
+    for name, scenario in (STARTS | CAMPAIGN_SEATS).items():
+        start, ways = Start(scenario), product((go_it_alone, advised), (False, True))
+        rows.append((name, *(round(fmean(fought_out(start, seed, *way) for seed in seeds)) for way in ways)))
+    head = ("Mean score", "Going it alone", "With all reserves", "Rule of thumb", "With all reserves")
+    return {"reserves": Figure(table(head, rows), f"{len(seeds)} seeds that were not used for tuning, with one fight each.")}

@@ -198,4 +198,5 @@ def draw_crisis(canvas: Canvas, board: Board, box: Box) -> None:
     if Wars(calendar.game, calendar.seat).voting_rule().spares_abstainers:
         note += " " + translate("If the allies differ, only those that vote yes send troops.")
     note += " " + translate("Both figures rehearse the fight with today's armies and losses, and with the allies who would come.")
+    note += " " + translate("They do not count on a call-up of all reserves, which costs office.")
     canvas.hit("summit.crisis", box, title, tell=partial(Tip, title, rows=rows, note=note), focusable=False)

@@ -107,6 +107,6 @@ def find_past_key(condition: str) -> tuple[str, ...]:
         return ("fight",)
     for key, form in (_SWITCHES | _LISTS | {"dead": _DEAD}).items():
         text = without_brackets(condition.removeprefix("not ") if key in _SWITCHES else condition)
-        if re.fullmatch(re.escape(without_brackets(form)).replace(r"\{\}", r"[\w-]+"), text):
+        if re.fullmatch(r"[\w-]+".join(map(re.escape, without_brackets(form).split("{}"))), text):
             return (key,)
     return ()
