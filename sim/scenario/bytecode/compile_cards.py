@@ -94,7 +94,8 @@ class Deck:
     def bind(self, whom: str) -> None:
         """Let `me`, `whom`, `alliance` and `leader` stand for their ids."""
         scenario = self.scenario
-        leader = scenario.organisations[scenario.focus].leading or self.state
+        focus = scenario.organisations.get(scenario.focus)  # an unknown one is reported with the other references
+        leader = (focus.leading if focus else None) or self.state
         states = {ME: self.state, LEADER: leader} | ({WHOM: whom} if whom else {})
         self.lookup.aliases = {("state", word): state for word, state in states.items() if word not in scenario.states}
         if ALLIANCE not in scenario.organisations:

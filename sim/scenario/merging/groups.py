@@ -40,7 +40,7 @@ class GroupExpander:
     def __init__(self, written: MergedSource) -> None:
         self.written = written
         self.faults: list[Diagnostic] = []
-        self.states = list(written.data.get("states") or {})
+        self.states = list(as_mapping(written.data.get("states")))
         self.groups = self.members_of_groups()
 
     def fault(self, key: str, path: KeyPath, message: str, suggestion: str | None = None, at_key: bool = False) -> None:
@@ -60,7 +60,7 @@ class GroupExpander:
     def states_in(self, listed: dict[str, Any], name: str, way: tuple[str, ...]) -> Iterator[str]:
         """Yield the states of a group recursively. `way` is the chain of enclosing groups, used to detect cycles."""
         entries = listed[name]
-        if not isinstance(entries, list):
+        if not isinstance(entries, list) or any(isinstance(one, dict | list) for one in entries):
             self.fault("wrong-type", ("groups", name), f"{name}: a group is a list of states, such as [KAZ, KGZ]")
             return
         for index, one in enumerate(entries):

@@ -104,7 +104,7 @@ class ShorthandExpander(GroupExpander):
     def whom(self, whom: Any, path: KeyPath) -> list[str]:
         """Return the states that `for` selects: a group, a list, or all potential members of an organisation."""
         if isinstance(whom, list):
-            listed = [state for one in whom for state in self.groups.get(one, [one])]
+            listed = [state for one in map(str, whom) for state in self.groups.get(one, [one])]
             for one in listed:
                 if one not in self.states:
                     message = f"there is no state or group {quote(one)}"
