@@ -89,6 +89,11 @@ CASES = (
         + "map: {shown_as: {ALF: [RU-ROS]}}\n"),
     ("land-of-two", MINIMAL + "map: {shown_as: {BET: [RU-ROS], GAM: [RU-STA, RU-ROS]}}\n"),
     ("unknown-place-name", MINIMAL + "map: {place_names: {Nowhere: {2000: Somewhere}}}\n"),
+    (
+        "end-without-consequence",
+        MINIMAL + "  isle: {at: 2001-01-01, crisis: {kind: aggression, target: ALF, by: GAM, until: 2001-02-01,\n"
+        "    ends: territory_lost, places: {isle: {kind: town, piece: MDA}}}}\n",
+    ),
     ("shift-of-nothing", changed("by: -0.05}\n  invasion", "by: 0}\n  invasion")),
     ("amends-nothing", changed("do:\n      - leader:", AMENDED)),
     ("default-given", MINIMAL + "parameters: {vote_solidarity: %s}\n"),
