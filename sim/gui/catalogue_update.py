@@ -5,6 +5,7 @@ import json
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
+from babel import localedata
 from babel.messages.catalog import Catalog
 from babel.messages.pofile import read_po, write_po
 
@@ -173,7 +174,8 @@ def find_untranslated(path: Path, messages: Catalog) -> list[str]:
 
 def update_catalogue(path: Path, messages: Catalog) -> None:
     """Give a catalogue the current messages. Obsolete translations stay at its end, and return if they are used again."""
-    catalogue = read_po(decode_po(path.read_bytes()).splitlines(), abort_invalid=True)
+    locale = path.stem if localedata.exists(path.stem) else None  # supplies the plural rule unless the header has one
+    catalogue = read_po(decode_po(path.read_bytes()).splitlines(), locale=locale, abort_invalid=True)
     for message in catalogue.obsolete.values():
         if any(message.string or ()) and catalogue.get(message.id, message.context) is None:
             catalogue[message.id] = message
