@@ -45,7 +45,6 @@ nav:
       - how-to/write-a-calendar.md
       - how-to/make-a-mod.md
       - how-to/translate-a-scenario.md
-      - how-to/add-a-language.md
       - how-to/debug-a-scenario.md
       - how-to/article.md
       - how-to/screenshots.md
