@@ -1,6 +1,6 @@
 #!/bin/sh
 # Would the alliance have acted in Osh in June 2010, had it decided by ballot? A complete study: comparison, robustness, page, archive.
-# Needs article4 on the path, with its figures: pip install 'article4[figures]'.
+# Needs article4 on the path, with its figures: pip install ".[figures]" in a clone.
 # Usage: june-2010.sh [FOLDER] [RUNS]
 set -eu
 out=${1:-june-2010}
