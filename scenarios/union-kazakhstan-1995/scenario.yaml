@@ -75,7 +75,7 @@ events:
       troops: militia
       cause: 0.62
       holders: 4500  # if the 40th Army is paid: back pay keeps its share of them in barracks
-      loyalty: 0.95  # those who do turn out fight on; an early collapse would freeze the line and save towns
+      loyalty: 0.95  # those who do turn out fight on
       places:
         petropavl: {kind: town, name: "Petropavl", at: [69.15, 54.87], worth: 0.25, cover: 1.0, status: contested}
         kokchetav: {kind: town, name: "Kokchetav", at: [69.4, 53.28], worth: 0.2, cover: 1.0, status: held}

@@ -28,6 +28,7 @@ from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
 from sim.world.rng import uniform_for_key
+from sim.world.row_types import SettingRows, WorldRows
 
 DRAW_TALKS, DRAW_HOME, DRAW_BROKEN = 48, 49, 52
 """RNG indices, within a turn, for talks, voluntary withdrawal and the defeat of rebels."""
@@ -114,6 +115,25 @@ def ended_by_others(world, theatre):
 
 
 @rule
+def outcome_of_rout(world: WorldRows, setting: SettingRows, theatre: int) -> int:
+    """Return the outcome of a fight for land in which the holder is beaten, or `RUNNING`.
+
+    A holder that cedes nothing cannot stop an advance by ceasing to fight. Otherwise an early collapse would save its towns.
+    """
+    contest = world.theatres[theatre]
+    if is_border_village(world, theatre):
+        return words.RUNNING
+    if contest.taken > 0.0 and signs(world, setting, theatre):
+        return words.TERRITORY_LOST
+    holder, challenger = world.theatre_sides[theatre, words.HOLDER], world.theatre_sides[theatre, words.CHALLENGER]
+    has_stalled = contest.turn >= words.WEEKLY and contest.quiet >= STALEMATE
+    is_regrouping = challenger.power > holder.power + holder.allied and not has_stalled
+    if contest.taken < ALL * contest.wanted and (is_regrouping or is_advancing(world, theatre)):
+        return words.RUNNING
+    return words.FROZEN_LINE if contest.taken > 0.0 else words.SETTLED
+
+
+@rule
 def outcome_of_exhaustion(world, setting, theatre):
     """Return the outcome if a side has run out of will, troops or prospects, else `RUNNING`."""
     contest, holder, challenger = world.theatres[theatre], world.theatre_sides[theatre, 0], world.theatre_sides[theatre, 1]
@@ -134,11 +154,7 @@ def outcome_of_exhaustion(world, setting, theatre):
             return words.SETTLED  # limited demands are met; the government stays
         if contest.aim == words.POWER or contest.aim == words.PROTEST:
             return words.GOVERNMENT_FALLEN
-        if contest.taken <= 0.0 or contest.aim != words.LAND:
-            return words.SETTLED
-        if is_border_village(world, theatre):
-            return words.RUNNING
-        return words.TERRITORY_LOST if signs(world, setting, theatre) else words.FROZEN_LINE
+        return outcome_of_rout(world, setting, theatre) if contest.aim == words.LAND else words.SETTLED
     return words.RUNNING
 
 
