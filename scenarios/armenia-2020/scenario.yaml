@@ -109,23 +109,23 @@ endings:
   own-hands:
     title: "With Our Own Hands"
     if: 'security(ARM) >= 50 and granted(armenia_sept_2022) < "peacekeepers"'
-    text: "The border has held, and no ally stood on it. Nobody in Yerevan expects that to work twice."
-    narrative: "Armenia held its border without allied troops."
+    text: "The attack fell short, and no ally helped to stop it. Nobody in Yerevan expects that to work twice."
+    narrative: "Armenia withstood the attack without allied troops."
   oath-covers-syunik:
     title: "The Oath Covers Syunik"
     if: "security(ARM) >= 50 and office(ARM) >= 50 and independence(ARM) >= 50"
-    text: "The border has held. You are still in office, and Armenia still signs for itself."
-    narrative: "The border held, and Armenia kept both its government and its independence."
+    text: "The attack fell short. You are still in office, and Armenia still signs for itself."
+    narrative: "The attack fell short, and Armenia kept both its government and its independence."
   protectorate:
     title: "A Well-Guarded Province"
     if: "security(ARM) >= 50 and independence(ARM) < 50"
-    text: "The border has held. Those who guard it do not take their orders from Yerevan."
-    narrative: "Armenia held its border, at the cost of much of its independence."
+    text: "The attack fell short. Those who guard the border do not take their orders from Yerevan."
+    narrative: "Armenia withstood the attack, at the cost of much of its independence."
   thankless:
     title: "A Thankless Victory"
     if: "security(ARM) >= 50"
-    text: "The border has held. The square remembers only what you gave away for it."
-    narrative: "The border held, but Armenians remembered only what their government had given away for it."
+    text: "The attack fell short. The square remembers only what you gave away for it."
+    narrative: "The attack fell short, but Armenians remembered only what their government had given away for it."
   too-late:
     title: "Too Little, Too Late"
     if: 'granted(armenia_sept_2022) >= "peacekeepers"'

@@ -95,8 +95,8 @@ endings:
   they-came:
     title: "This Time They Came"
     if: 'security(KGZ) >= 50 and granted(batken_2000) >= "peacekeepers"'
-    text: "The council voted troops, and Batken has held."
-    narrative: "The council voted troops for Kyrgyzstan, which held Batken."
+    text: "The council voted troops, and the raid fell short."
+    narrative: "The council voted troops for Kyrgyzstan, which withstood the raid."
   too-late:
     title: "Too Little, Too Late"
     if: 'granted(batken_2000) >= "peacekeepers"'

@@ -145,7 +145,7 @@ calendar:
     one-army:
       title: "One army, under the council"
       narrative: "to put one army under the council"
-      text: "Only the Kremlin would keep a veto"
+      text: "Only the Kremlin could veto troops alone"
       acts: [2, 3]
       ease: 1.0
       dissent: 1

@@ -9,9 +9,7 @@ from sim.scenario.models.schema import Scenario
 from sim.vocab import kinds
 from sim.vocab.events import EVENTS
 
-HAPPENED, CHOSEN, MESSAGE, OPENED = (
-    EVENTS[kind].name for kind in (kinds.E_HAPPENED, kinds.E_CHOSEN, kinds.E_MESSAGE, kinds.E_CRISIS_OPENED)
-)
+HAPPENED, CHOSEN, OPENED = (EVENTS[kind].name for kind in (kinds.E_HAPPENED, kinds.E_CHOSEN, kinds.E_CRISIS_OPENED))
 TOLD_ELSEWHERE = frozenset({"message", "choice", "exercise", "poll"})
 """An event with one of these effects is reported by the effect's own line, under that line's notification policy."""
 

@@ -1,18 +1,15 @@
 """State shared by a game's screens: the current player, open panels, selections and game speed."""
 
-from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from sim.game.auto_speed import is_quiet
 from sim.game.session import AN_ANSWER, AN_EVENT, AT_THE_DAY, Game
-from sim.game.storage.autosaves import Moment
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, VOTE, WAR_KINDS, Turn
 from sim.game.turns.schedule import Schedule, turn_of
 from sim.game.view.calendar import DECISIONS as CALENDAR_DECISIONS
 from sim.gui.date_format import translate_refusal
 from sim.gui.i18n import translate
-from sim.gui.notifications import NotificationState
-from sim.gui.save_slots import Autosave, autosaved
+from sim.gui.view_saving import SavingState
 from sim.orders.order import Order
 from sim.report.events import ChronicleEvent
 from sim.report.ruling_view import RulingView
@@ -38,8 +35,8 @@ NO_LIFT = "lift awaited"
 """The kind of event by which troops are found to have no ships."""
 
 
-class View(NotificationState):
-    """Extends `NotificationState` with the open panels and dialogs and with control of the clock."""
+class View(SavingState):
+    """Extends `SavingState` with the open panels and dialogs and with control of the clock."""
 
     SHOWS = frozenset(
         ("seat", "panel", "shown", "count", "dialog", "hidden", "handing", "changed_at", "game", "beside")
@@ -71,10 +68,6 @@ class View(NotificationState):
         self.changed_at = 0.0
         self.wish = ""
         self.handing: str | None = None
-        self.saved_month = 0
-        self.saving: Autosave | None = None
-        """The autosave being written in the background."""
-        self.settled: set[Any] = set()
         self.wish_centre: str | None = None
         self.asked_card = ""
         """The card that presents a pending decision, until it is answered or dismissed."""
@@ -293,16 +286,6 @@ class View(NotificationState):
             self.paused = True
             self.open("convoys")
 
-    def autosave_monthly(self) -> None:
-        """Autosave on the first of every sixth month."""
-        today = self.game.today
-        month = today.year * 12 + today.month
-        if self.seat and self.saved_month and month - self.saved_month >= 6:
-            self.wait_for_autosave()
-            self.saving = Autosave(self.game)
-            self.saved_month = month
-        self.saved_month = self.saved_month or month
-
     def call_vote(self, serial: int) -> None:
         """Advance to the vote on a motion and show the count. Stops earlier if a player has a decision to make."""
         deadline = self.seen.council.pending()[serial].deadline.toordinal()
@@ -346,33 +329,6 @@ class View(NotificationState):
             self.present(turn_of(min(waiting, key=lambda one: (one.deadline, one.kind == VOTE))))
         else:
             self.tell(translate("No decision is waiting for you."))
-
-    def quick_save(self) -> None:
-        """Start a quick save in the background."""
-        self.save_in_background(lambda moment: autosaved(moment, quick=True), translate("Saved."))
-
-    def save_in_background(self, write: Callable[[Moment], str], success: str) -> None:
-        """Save the game as it is now without holding up the window. See `Autosave` for the arguments."""
-        self.wait_for_autosave()
-        self.saving = Autosave(self.game, write, success)
-
-    def wait_for_autosave(self, patient: bool = True) -> None:
-        """Wait for the background autosave and report any error. If not `patient`, return at once while it is still running."""
-        if self.saving is None or not (patient or self.saving.is_done):
-            return
-        self.saving.thread.join()
-        if self.saving.fault:
-            self.tell(self.saving.fault, "refusal")
-        elif self.saving.success:
-            self.tell(self.saving.success)
-        self.saving = None
-
-    def autosave(self) -> None:
-        """Write an additional autosave. A failure such as a full disk is reported and loses nothing."""
-        self.wait_for_autosave()
-        fault = autosaved(self.game)
-        if fault:
-            self.tell(fault, "refusal")
 
     def visit(self, day: int) -> None:
         """Rewind to an earlier day of this branch."""

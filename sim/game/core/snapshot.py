@@ -9,7 +9,7 @@ from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.world.buffer import StateBuffer
-from sim.world.layout import World
+from sim.world.layout import Setting, World
 
 
 class Snapshot:
@@ -84,6 +84,24 @@ class Snapshot:
         others = np.count_nonzero(troops) - 1
         return self.names.text("states", int(troops.argmax())) + (f" +{others}" if others > 0 else "")
 
+    def crisis_countries(self, setting: Setting) -> dict[int, str]:
+        """Map the serial of each open crisis to the state in which it is fought, as `occupation.country_of` has it."""
+        countries = {}
+        for row in self.world.crises[self.open_rows("crises")]:
+            named = int(setting.grounds["country"][row["ground"]]) if row["ground"] >= 0 else 0
+            countries[int(row["serial"])] = self.names.states[named - 1 if named else row["target"]]
+        return countries
+
+    def assigned_units(self) -> np.ndarray:
+        """Return for each unit whether an existing state has assigned it to the organisation in focus today."""
+        rows = self.world.units
+        has_owner = (rows["owner"] >= 0) & (self.world.states["present"][rows["owner"]] == 1)
+        return has_owner & (rows["organisation"] == self.focus) & (rows["since"] <= self.day) & (rows["until"] > self.day)
+
+    def is_disarmed(self, state: int) -> bool:
+        """Return whether the state with this index has no army to field, as under occupation."""
+        return bool(self.world.states["occupied"][state] or self.world.states["active_military"][state] <= 0.0)
+
     def units_away(self) -> dict[int, int]:
         """Map the index of each deployed unit of the organisation in focus to the index of its deployment.
 
@@ -91,7 +109,7 @@ class Snapshot:
         of force.
         """
         rows, found = self.world.units, dict[int, int]()
-        here = (rows["organisation"] == self.focus) & (rows["since"] <= self.day) & (rows["until"] > self.day)
+        here = self.assigned_units()
         for force in self.open_rows("deployments"):
             if self.world.deployments["organisation"][force] < 0:  # an expedition takes none of them
                 continue

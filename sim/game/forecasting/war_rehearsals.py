@@ -13,7 +13,7 @@ from sim.engine.calendar_forecasts import force_votes
 from sim.engine.day import AT_AN_ERROR, OF_NOBODY, simulate_until
 from sim.game.core.forks import fork_with_orders, give_order
 from sim.game.forecasting.crisis_rehearsals import FIRST_SEED
-from sim.game.forecasting.hidden_information import MaskedWorld
+from sim.game.forecasting.hidden_information import MaskedWorld, fork_without_script
 from sim.orders.order import Order
 from sim.orders.order_log import Desk, Orders
 from sim.orders.troop_orders import theatre_of
@@ -90,6 +90,16 @@ def rehearse_war(masked: MaskedWorld, names: Names, crisis: int, plans: Sequence
             )
         rows.append(ends)
     return [WarEnds(*columns) for columns in np.array(rows, dtype=float).transpose(1, 2, 0)]
+
+
+def troops_before_turn(space: StateBuffer, setting: Setting, slot: int) -> np.ndarray:
+    """Return the formations of a theatre after today's orders and the known rules of its fight, but before any fighting."""
+    fork, known = fork_without_script(space, setting)
+    now, tomorrow = fork.world.now, space.world.now["day"].item(0) + 1
+    now["seed"], now["chronicle_drained"], now["rulings_drained"] = FIRST_SEED, now["chronicle_written"], now["rulings_written"]
+    fork.world.theatres["next_turn"][slot] = tomorrow
+    simulate_until(fork.world, known, tomorrow, OF_NOBODY)
+    return fork.world.formations[slot].copy()
 
 
 def _simulate(space: StateBuffer, setting: Setting, desk: Desk, crisis: int, slot: int, plan: WarPlan) -> None:

@@ -204,6 +204,8 @@ def describe_matter(seen: Calendar) -> Description:
     else:
         open_asks = {subject for _, subject in seen.orders().values()}
         lines = [translate("You may make one visit, and then your rival moves. If you pass, you stay at home.", language)]
+        if (abroad := seen.entry.abroad) is not None and (reason := seen.why_not_abroad()):
+            lines.append(f"{seen.say(abroad.title)}: {translate(reason, language)}")
         lines += [f'{_name(seen, ask.entry.holder)}: "{seen.say(ask.entry.text)}"' for ask in seen.asks() if ask.id in open_asks]
     if courted := seen.courted():
         name = _name(seen, courted)

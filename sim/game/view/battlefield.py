@@ -8,6 +8,7 @@ import numpy as np
 
 from sim.game.battles.battle import MATTERS, battle_of, commands_today
 from sim.game.battles.outlook import Outlook
+from sim.game.forecasting.war_rehearsals import troops_before_turn
 from sim.game.session import Game
 from sim.game.view.stakes import TITLES
 from sim.orders.order import Order
@@ -143,6 +144,16 @@ class Battlefield:
         holder, challenger = (side._replace(will=0.0, reserve=0.0) for side in seen.sides)
         return seen._replace(sides=(holder, challenger), formations=(), next_turn=0)
 
+    @cached_property
+    def joining(self) -> tuple[float, float]:
+        """The troops, allies apart, that are about to join the seat's side and the enemy's. The enemy's orders are unknown."""
+        battle, today = self.battle, int(self._world.now["day"][0])
+        after = troops_before_turn(battle.space, battle.setting, battle.slot)
+        is_enemy = after["side"] == 1 - battle.side
+        counted = self._troops["men"] * (is_enemy | (self._troops["arrives"] <= today))
+        more = np.maximum(0.0, after["men"] - counted) * (after["guest"] == 0)
+        return float(more[~is_enemy].sum()), float(more[is_enemy].sum())
+
     @property
     def summary(self) -> Message:
         """Who fights whom, with what troops, and the dead so far."""
@@ -152,6 +163,9 @@ class Battlefield:
         if self.faces_crowd:
             sentence = Message("Against you: {}, about {:,.0f} people. Your side has {:,.0f}. Dead so far: {:,.0f}.")
         sentences = [sentence.fill(self.theatre.sides[1 - self.battle.side].name, round(enemy, -1), round(own, -1), self.dead)]
+        ours, theirs = (round(men, -1) for men in self.joining)
+        sentences += [Message("{:,.0f} more are joining you.", ours)] if ours else []
+        sentences += [Message("{:,.0f} are joining the enemy.", theirs)] if theirs else []
         forces = self._world.deployments
         is_coming = (forces["crisis"] == self.battle.serial) & np.isin(forces["stage"], (kinds.MOBILISING, kinds.MOVING))
         is_coming &= forces["organisation"] >= 0

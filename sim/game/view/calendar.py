@@ -24,6 +24,7 @@ from sim.orders.dispatch import OpenDecision
 from sim.orders.initiatives import OPTIONS
 from sim.orders.order import Order
 from sim.scenario.models.calendars import AllyEntry, BillEntry, CalendarEntry, PlotEntry
+from sim.utils.messages import Message
 from sim.vocab import calendars, kinds, law
 from sim.vocab.events import EVENTS
 from sim.world.buffer import StateBuffer
@@ -125,6 +126,17 @@ class Calendar(Subject):
         """Return the plot that will succeed at the next summit unless the motion against it passes, or None."""
         motion = self.game.space.world.calendar["plot"].item(0)
         return [*self.entry.motions.values()][motion].plot if motion >= 0 else None
+
+    def why_not_abroad(self) -> str:
+        """Say why a visit cannot go to the outside power. Return "" if it can, or if the calendar has none."""
+        world, outsider = self.game.space.world, self.game.setting.calendar_plan["outsider"].item(0)
+        if outsider >= 0 and not world.states["present"][outsider]:
+            return Message("There is no such state today.")
+        if not world.calendar["has_flown"].item(0):
+            return ""
+        if sum(step.kind == "summit" and not step.is_past for step in self.steps()) > 1:
+            return Message("You have been there. The next invitation comes after the summit.")
+        return Message("You have been there. No other invitation comes before the crisis.")
 
     def uncalled_since(self, day: date) -> list[AskView]:
         """Return the owed pledges that had an occasion between a day and today, on which they were not called."""

@@ -95,6 +95,16 @@ class BudgetReading(NamedTuple):
         return self.income - self.outlays
 
     @property
+    def unpaid(self) -> float:
+        """The contributions that are not withheld, but which the contributors' own budgets cannot pay."""
+        return self.revenue + sum(one.contribution * (1.0 - one.withheld) for one in self.shares) - self.income
+
+    @property
+    def other_outlays(self) -> float:
+        """The outlays beside garrisons and transfers: `spending`, and contributions to other budgets."""
+        return self.outlays - self.payroll - sum(one.transfer for one in self.shares)
+
+    @property
     def months_of_cash(self) -> int | None:
         """The months that can still be paid in full, or None if there is no deficit."""
         return int(self.cash / -self.balance) if self.balance <= -0.5 else None

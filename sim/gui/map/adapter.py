@@ -73,15 +73,17 @@ def marks(
     placed: frozenset[str] = frozenset(),
     sites: Mapping[str, Place] = MappingProxyType({}),
     landless: frozenset[str] = frozenset(),
+    countries: Mapping[int, str] = MappingProxyType({}),
 ) -> Marks:
     """Return the map markers. `capitals` maps a state to (name, location); `placed` is the result of `with_places`.
 
     `sites` has the coordinates of the bases for which the scenario gives any. The capitals of `landless` governments,
-    which are those of other states, are not marked.
+    which are those of other states, are not marked. A crisis is marked in its target, unless `countries`
+    (`Snapshot.crisis_countries`) names another state.
     """
     names, world = snapshot.names, snapshot.world
     present = [state for place, state in enumerate(names.states) if world.states["present"][place]]
-    crises = tuple(_crises(snapshot, territory, capitals, placed))
+    crises = tuple(_crises(snapshot, territory, capitals, placed, countries))
     scenes = {one.id: one.at for one in crises}
     return Marks(
         capitals=tuple(Capital(state, *capitals[state]) for state in present if state in capitals and state not in landless),
@@ -119,13 +121,12 @@ def _bases(snapshot: Snapshot, territory: Territory, capitals: dict, sites: Mapp
 
 def _forces(snapshot: Snapshot, capitals: dict):
     """Yield the forces that each state has assigned to the organisation in focus."""
-    units, day, names = snapshot.world.units, snapshot.day, snapshot.names
-    here = (units["organisation"] == snapshot.focus) & (units["since"] <= day) & (units["until"] >= day) & (units["owner"] >= 0)
+    units, here, names = snapshot.world.units, snapshot.assigned_units(), snapshot.names
     away = set(snapshot.units_away())
     for owner in np.unique(units["owner"][here]):
         state, rows = names.states[int(owner)], units[here & (units["owner"] == owner)]
         people = float(rows["personnel"].sum())
-        if state in capitals and people > 0 and snapshot.world.states["present"][int(owner)]:
+        if state in capitals and people > 0 and not snapshot.is_disarmed(int(owner)):
             ready = float((rows["personnel"] * rows["readiness"]).sum()) / people
             yield ForceMarker(
                 state,
@@ -188,14 +189,15 @@ def _progress(row, arrives: int, day: int) -> float:
     return float(np.clip((day - begins) / max(1, ends - begins), 0.02, 0.98))
 
 
-def _crises(snapshot: Snapshot, territory: Territory, capitals: dict, placed: frozenset[str]):
+def _crises(snapshot: Snapshot, territory: Territory, capitals: dict, placed: frozenset[str], countries: Mapping[int, str]):
     """Yield the open crises, each at a distinct location in the affected territory."""
     names, crises = snapshot.names, snapshot.world.crises
     owners = territory.for_markers(snapshot)
     taken: list[Place] = []
     for row in crises[crises["stage"] == kinds.CRISIS_OPEN]:
         target = names.states[int(row["target"])]
-        if target not in capitals:
+        country = countries.get(int(row["serial"]), target)
+        if country not in capitals:
             continue
         kind = kinds.CRISIS_KINDS[int(row["kind"])]
         event = int(row["event"])
@@ -204,10 +206,10 @@ def _crises(snapshot: Snapshot, territory: Territory, capitals: dict, placed: fr
         other = names.states[int(row["aggressor"])] if row["aggressor"] >= 0 and row["kind"] in FIGHTS else ""
         has_places = row["theatre"] >= 0 and (names.events[event] in placed if event >= 0 else not other)
         fought = scene_of_the_fight(snapshot.world.theatre_places[int(row["theatre"])]) if has_places else None
-        land, near = crisis_location(
-            owners, title, target, other, capitals[target][1], bool(row["treaty_territory"]), fought, territory.regions
-        )
-        at = spot_in(owners, land, near, (*taken, capitals[target][1]), territory.regions)
+        capital, is_inside = capitals[country][1], country != target or bool(row["treaty_territory"])
+        enemy = target if other == country else other
+        land, near = crisis_location(owners, title, country, enemy, capital, is_inside, fought, territory.regions)
+        at = spot_in(owners, land, near, (*taken, capital), territory.regions)
         taken.append(at)
         yield CrisisMarker(str(int(row["serial"])), words, at, float(row["intensity"]), kind)
 

@@ -5,6 +5,7 @@ supports hover, clicks and keyboard focus, and appears in the frame's text dump.
 """
 
 from functools import partial
+from itertools import dropwhile
 
 import numpy as np
 import pygame
@@ -16,6 +17,7 @@ from sim.gui.kit.painter import Note
 from sim.gui.map import arcs, lane_drawing, marker_drawing
 from sim.gui.map.base_layer import BaseLayer
 from sim.gui.map.camera import Camera
+from sim.gui.map.camera_control import ID
 from sim.gui.map.garrison_markers import draw_garrisons
 from sim.gui.map.lettering import MAIN
 from sim.gui.map.marker_data import Marks
@@ -24,8 +26,6 @@ from sim.gui.map.protocols import Viewport
 from sim.gui.map.render import Scene
 
 GOLD = (240, 200, 96)
-LEGIBLE = 0.5
-"""Fraction of a name that must be visible for it to be drawn. A lone T at the edge does not identify Thailand."""
 CROWDED = 0.75
 """Below this fraction of the scale at which labels were placed, they would overlap, so they are hidden until placed again."""
 
@@ -44,10 +44,20 @@ class Overlay:
         self.mark = ""
         self.clicked = False
         self.outline: tuple[tuple, list] = ((), [])
+        self.ends: list[tuple[str, pygame.FRect]] = []
+        """The first and the last letter of each country name in view, with its state."""
+        self.covered: frozenset[str] = frozenset()
+        """The states whose names are left out, because a name without one of its ends reads as another word."""
+
+    def find_covered(self, ui: Ui) -> None:
+        """Find the names of which a marker or a panel covered an end in the last frame. Dialogs do not count."""
+        later = [*dropwhile(lambda target: target.id != ID, ui.seen)]
+        above = [pygame.FRect(target.box) for target in later[1:] if target.level == later[0].level]
+        self.covered = frozenset(state for state, letter in self.ends if letter.collidelist(above) >= 0)
 
     def draw(self, ui: Ui, box: Box, marks: Marks) -> str:
         """Draw everything; returns the mark under the pointer as `kind:id`."""
-        self.taken, self.chips, self.mark = [], [], ""
+        self.taken, self.chips, self.ends, self.mark = [], [], [], ""
         if self.view.drawn is None:
             # cards cover the lower part
             ui.middle_text(box._replace(h=box.h * 0.56), translate("drawing the map …"), 15, ui.colours.second)
@@ -132,15 +142,18 @@ class Overlay:
             x, y = camera.to_screen(label.x, label.y)
             left, top = box.x + x / s - label.wide / 2, box.y + y / s - label.high / 2
             area = Box(left, top, label.wide, label.high)
-            seen = area.common(box)
-            if seen.h <= 0 or seen.w < LEGIBLE * area.w:
+            if not pygame.FRect(box).contains(area):
                 continue
             if self.view.written and not self.free(area):
                 continue
             x, y = (area.x + area.w / 2) * s - image.get_width() / 2, (area.y + area.h / 2) * s - image.get_height() / 2
-            ui.blit(image, (round(x), round(y)), 0)
-            ui.notes.append(Note("", "text", area, label.text))
-            self.take(area)
+            half = label.size / 2
+            for start in (area.x + 2, area.right - 2 - half):
+                self.ends.append((label.state, pygame.FRect(start, area.centre[1] - half / 2, half, half)))
+            if label.state not in self.covered:
+                ui.blit(image, (round(x), round(y)), 0)
+                ui.notes.append(Note("", "text", area, label.text))
+            self.take(area)  # even if it is left out, or the markers would move and uncover it
             value = marks.values.get(label.state)
             if value:
                 self._value(ui, area, value)

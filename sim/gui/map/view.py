@@ -24,6 +24,7 @@ from sim.gui.map.image_scaling import stretch
 from sim.gui.map.labels import Label, ReservedArea, place_labels
 from sim.gui.map.lettering import lettered
 from sim.gui.map.marker_data import CoveredArea, Marks
+from sim.gui.map.marker_drawing import BESIDE
 from sim.gui.map.projections import Projection, place_on
 from sim.gui.map.render import NOWHERE, Picture, Scene
 from sim.gui.map.worker import Worker
@@ -135,7 +136,8 @@ class MapView(Steering):
         if self.flight is not None or (id(self.drawn), is_moving) != self.painted_as:
             self.painted_as = (id(self.drawn), is_moving)
             ui.layers.take_turn()  # the whole map is repainted in this frame
-        key = (self.camera, id(self.drawn), id(self.shown_marks), self.written, is_moving)
+        self.layer.find_covered(ui)
+        key = (self.camera, id(self.drawn), id(self.shown_marks), self.written, self.layer.covered, is_moving)
         self.layer.clicked = False
         ui.layers.retain(ID, box, key, lambda: self._draw_all(ui, box, marks, MOVING_GRAIN if is_moving else GRAIN))
         self.layer.pulses(ui, box, marks)
@@ -200,6 +202,8 @@ class MapView(Steering):
         signs += [(one.at, (-12, -12, 12, 12)) for one in marks.bases]
         signs += [(one.at, (-36, -46, 36, -12)) for one in marks.forces]
         signs += [(one.at, (-16, -16, 16, 14)) for one in marks.crises]
+        across, down = BESIDE[0]
+        signs += [(one.at, (across - 12, down - 11, across + 150, down + 11)) for one in marks.missions]
         signs += [(one.at, (one.area.x, one.area.y, one.area.right, one.area.bottom)) for one in self.written]
         return tuple(ReservedArea(*place_on(self.kind, at), *sides) for at, sides in signs)
 

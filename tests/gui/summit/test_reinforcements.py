@@ -20,3 +20,13 @@ def test_the_front_tells_who_has_joined_each_side():
     assert describe_troops(field.reinforcements) == "+300 for your side, +1,400 for the enemy"
     assert field.summary.startswith("Against you: rebels backed by Nicoya")
     assert len(set(scenes_of(field.theatre))) == len(field.locations)
+
+
+def test_the_summary_counts_those_who_join_today():
+    table = Table.start("nicaragua-2012", "NIC", "before-the-rains", 101, ("decision",))
+    while table.question.answers[-1].category != "appeal":
+        table.play("pass")
+    game, crisis = table.game, Calendar(table.game, "NIC").crisis()
+    assert "300 more are joining you. 1,400 are joining the enemy." in Fights(game, "NIC").battlefield(crisis).summary
+    assert game.give(Fights(game, "NIC").battlefield(crisis).battle.order("reinforce", 200.0)) is None
+    assert "500 more are joining you." in Fights(game, "NIC").battlefield(crisis).summary

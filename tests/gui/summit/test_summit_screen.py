@@ -200,3 +200,16 @@ def test_a_panel_that_was_opened_from_the_calendar_closes_to_it(begin):
     stage.step(count=2)
     stage.key("escape")
     assert view.panel == CALENDAR
+
+
+def test_a_visit_says_why_it_cannot_go_abroad_and_its_footer_holds_many_pledges(begin, monkeypatch):
+    stage = begin(reduced_motion=True)
+    asks = stage.app.top.view.seen.calendar.asks()
+    monkeypatch.setattr("sim.game.view.calendar.Calendar.uncalled_since", lambda self, day: asks)
+    stage.click("summit.answer.visit:abroad")
+    stage.key("return")
+    stage.key("return")
+    assert run_to_decision(stage) == "visit" and stage.ui.place_of("summit.answer.visit:abroad") is None
+    assert says(stage, "Fly to Washington You have been there. The next invitation comes after the summit.")
+    assert says(stage, f"Pledges not called this time: {len(asks)}.")
+    assert not [note.text for note in stage.ui.notes if note.state == CUT]

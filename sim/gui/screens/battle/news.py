@@ -61,15 +61,17 @@ def draw_news(ui: Ui, news: News, free: Box) -> bool:
     c = ui.colours
     hue = getattr(c, news.colour)
     wide = min(WIDEST, free.w - 16)
-    high = 52 + ui.paragraph_height(wide - 84, news.text, 15)
+    size = ui.fitting(news.title, 21, wide - 112, "bold", 15)
+    lines = ui.lines_of(news.title, wide - 112, size, "bold")
+    top = 20 + 20 * len(lines)
+    high = top + 12 + ui.paragraph_height(wide - 84, news.text, 15)
     box = Box(free.x + (free.w - wide) / 2, free.y, wide, high)
     ui.panel(box, 9, 255, hue)
     ui.block("operations.news", box)
     ui.circle(box.x + 34, box.y + 34, 20, mix_colours(c.panel, hue, 0.3))
     ui.circle(box.x + 34, box.y + 34, 20, hue, 2.0)
     ui.icon(news.icon, box.x + 34, box.y + 34, 21, c.text, centre=True)
-    ui.text(
-        box.x + 66, box.y + 9, news.title, ui.fitting(news.title, 21, wide - 112, "bold", 15), c.text, "bold", most=wide - 112
-    )
-    ui.paragraph(Box(box.x + 66, box.y + 40, wide - 84, high - 40), news.text, 15, c.text)
+    for number, line in enumerate(lines):
+        ui.text(box.x + 66, box.y + 9 + 20 * number, line, size, c.text, "bold", most=wide - 112)
+    ui.paragraph(Box(box.x + 66, box.y + top, wide - 84, high - top), news.text, 15, c.text)
     return button(ui, "operations.news.close", Box(box.right - 38, box.y + 8, 28, 28), icon="x", quiet=True)

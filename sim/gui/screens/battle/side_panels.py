@@ -62,8 +62,11 @@ def places_panel(ui: Ui, front: BattleView, box: Box) -> None:
     called = front.theatre.title or translate("The fight")
     if ui.text_width(called.upper(), 13, "bold") + 0.8 * len(called) <= wide - 22:
         ui.text(x + 22, box.y + 11, called.upper(), 13, c.second, "bold", spacing=0.8)
-    else:  # shrink a long name instead of truncating it
-        ui.text(x + 22, box.y + 11, called, ui.fitting(called, 13, wide - 22, "bold", 11), c.second, "bold", most=wide - 22)
+    else:
+        lines = ui.lines_within(2 if low else 3, called, wide - 22, 13, "bold")
+        for number, line in enumerate(lines):
+            ui.text(x + 22, box.y + 11 + 16 * number, line, 13, c.second, "bold", most=wide - 22)
+        box = box._replace(y=box.y + 16 * (len(lines) - 1), h=box.h - 16 * (len(lines) - 1))
     ours = sum(front.status(place) == words.HELD for place in battle.places)
     title = translate_plural("{n} place of {all} is yours", "{n} places of {all} are yours", ours, all=len(battle.places))
     ui.text(x, box.y + 34, title, 17 if not low else 15, c.text, "bold", most=wide)

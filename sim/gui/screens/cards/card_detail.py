@@ -8,7 +8,7 @@ from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.hand import DealtCard, Offer
 from sim.game.view.cards import Outlook, describe_cost_if_left, describe_outcomes
 from sim.game.view.seat import SeatView
-from sim.gui.date_format import format_day, translate_refusal
+from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.illustration_choice import in_climate, scene_of
 from sim.gui.kit.boxes import Box
@@ -336,13 +336,8 @@ class EventCard:
 
     def give(self, ui: Ui, card: DealtCard) -> None:
         """Give the chosen answer."""
-        offer = card.offers[self.chosen]
-        refusal = self.cabinet.take(card.name, offer.name)
-        if refusal is not None:
-            self.view.tell(translate_refusal(refusal.text), "refusal")
-            return
-        self.card = ""
-        self.view.changed_at = self.view.app.now  # `screens.hearing` plays the sound for the answer
+        if self.view.answer_card(card.name, card.offers[self.chosen].name):
+            self.card = ""
 
 
 def picture_box(card: DealtCard, box: Box) -> Box:

@@ -195,9 +195,10 @@ class MapLayer:
             marks = view.read(
                 ("marks", self.mode, palette, chosen, language),
                 lambda: adapter.marks(
-                    view.snapshot, self.territory, reading, self.capitals, chosen, self.placed, self.sites, self.landless
+                    view.snapshot, self.territory, reading, self.capitals, chosen, self.placed, self.sites, self.landless,
+                    view.snapshot.crisis_countries(view.game.setting),
                 ),
-            )
+            )  # fmt: skip
             marks = view.read(("sea lanes", id(marks)), partial(with_sea_lanes, marks, view.seen.convoys))
             if MODES[self.mode].key == "forces":
                 marks = replace(marks, garrisons=tuple(garrison_markers(view.seen.finances, self.capitals)))

@@ -168,14 +168,14 @@ def crisis_row(view: View, place: int) -> Row:
     row = view.snapshot.world.crises[place]
     title, intensity, serial = view.crisis_title(place), float(row["intensity"]), int(row["serial"])
     kind = kinds.CRISIS_KINDS[int(row["kind"])]
-    target = view.code(int(row["target"]))
+    country = view.read("crisis countries", lambda: view.snapshot.crisis_countries(view.game.setting))[serial]
 
     def draw(ui: Ui, box: Box, hit: Hit) -> None:
         c, colour = ui.colours, severity(ui, intensity)
         triangle(ui, box.x + 16, box.y + 15, 9, colour)
         ui.text(box.x + 32, box.y + 1, title, 14, c.text, "medium", most=box.w - 70)
         ui.icon(CRISIS_ICONS.get(kind, "flame"), box.x + 32, box.y + 21, 12, c.third)
-        ui.text(box.x + 48, box.y + 18, f"{translate_term(kind)} · {view.state_name(target)}", 13, c.second, most=box.w - 112)
+        ui.text(box.x + 48, box.y + 18, f"{translate_term(kind)} · {view.state_name(country)}", 13, c.second, most=box.w - 112)
         ui.text(box.right - 8, box.y + 1, f"{100 * intensity:.0f}", 14, colour, "bold", "right")
         bar(ui, Box(box.right - 58, box.y + 26, 50, 4), intensity, colour)
 
@@ -257,8 +257,7 @@ def units(view: View, lines_of: Callable[[str], list[str]]) -> list[Row]:
 
     `lines_of` wraps a name to the available width.
     """
-    rows, day = view.snapshot.world.units, view.snapshot.day
-    here = (rows["organisation"] == view.snapshot.focus) & (rows["since"] <= day) & (rows["until"] >= day) & (rows["owner"] >= 0)
+    rows, here = view.snapshot.world.units, view.snapshot.assigned_units()
     places, away = [int(place) for place in np.flatnonzero(here)], units_away(view)
     places.sort(key=lambda p: (view.code(int(rows["owner"][p])) != view.seat, p not in away, -float(rows["readiness"][p])))
     found = [unit_row(view, place, lines_of) for place in places[:UNITS_SHOWN]]
@@ -280,6 +279,8 @@ def unit_state(view: View, place: int) -> tuple[str, str]:
         if stage == kinds.IN_PLACE and arrives > view.game.day:  # other contingents came sooner
             stage = kinds.MOVING
         return STAGE_ICONS[stage], f"{translate(STAGE_WORDS[stage])} · {view.state_name(host)}"
+    if view.snapshot.is_disarmed(int(view.snapshot.world.units["owner"][place])):
+        return "x", translate("disarmed")
     ready = float(view.snapshot.world.units["readiness"][place])
     return ("circle-check", translate("ready")) if ready >= READY else ("wrench", translate("refitting"))
 
@@ -297,7 +298,7 @@ def unit_row(view: View, place: int, lines_of: Callable[[str], list[str]]) -> Ro
     row = view.snapshot.world.units[place]
     owner, name = view.code(int(row["owner"])), view.game.names.text("units", place)
     name = sentence_case(name)
-    ready, lines = float(row["readiness"]), lines_of(name)
+    ready, lines = 0.0 if view.snapshot.is_disarmed(int(row["owner"])) else float(row["readiness"]), lines_of(name)
     icon, words = unit_state(view, place)
     is_away = place in units_away(view)
 

@@ -63,8 +63,8 @@ def draw_totals(ui: Ui, view: View, budget: BudgetReading, box: Box) -> None:
     ]
     uses = [
         TipRow(translate("garrisons"), millions(budget.payroll)),
-        TipRow(translate("transfers"), millions(budget.outlays - budget.payroll - budget.spending)),
-        TipRow(translate("other spending"), millions(budget.spending)),
+        TipRow(translate("transfers"), millions(budget.outlays - budget.payroll - budget.other_outlays)),
+        TipRow(translate("other spending"), millions(budget.other_outlays)),
     ]
     held = translate("Held by: {state}. Everything that it buys is paid from this cash.", state=view.state_name(budget.holder))
     short = translate("When the cash runs out, garrisons and transfers get the same share, and the last garrisons go unpaid.")
@@ -183,7 +183,7 @@ def garrison_tip(view: View, garrison: GarrisonReading) -> Tip:
 
 
 def draw_shares(ui: Ui, view: View, flow: Flow, budget: BudgetReading, selection: Selection | None) -> None:
-    """Draw the table of the states that pay into a budget or receive from it."""
+    """Draw the table of the states that pay into a budget or receive from it, and its other income and outlays."""
     c = ui.colours
     columns = (
         (translate("$ m a month"), 32, False), (translate("Pays"), 19, True), (translate("Receives"), 19, True),
@@ -204,6 +204,15 @@ def draw_shares(ui: Ui, view: View, flow: Flow, budget: BudgetReading, selection
         colour = c.danger if one.support < 40 else c.gold if one.support < 55 else c.good
         bar(ui, Box(support.x, support.y + 6, support.w - 28, 6), one.support / 100, colour)
         write(ui, support, f"{one.support:.0f}", colour, True, "bold")
+    rest = (
+        (translate("own revenue"), budget.revenue, 1), (translate("unpaid"), -budget.unpaid, 1),
+        (translate("garrisons"), budget.payroll, 2), (translate("other spending"), budget.other_outlays, 2),
+    )  # fmt: skip
+    for label, amount, column in rest:  # so that the columns add up to the totals
+        if round(amount):
+            cells = cells_of(flow.take(ROW - 4), shares)
+            write(ui, cells[0]._replace(w=cells[0].w + 20), sentence_case(label), c.second)
+            write(ui, cells[column], format_number(amount), c.text, True)
     flow.y += 8
 
 

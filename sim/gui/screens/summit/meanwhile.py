@@ -12,6 +12,8 @@ from sim.gui.view_state import View
 
 NOTABLE_DRIFT = 0.04
 """The change of a chance from which it is mentioned."""
+NAMED = 2
+"""The most pledges whose titles fit in the footer beside other news."""
 COOLING_WORDS = {
     "patrons_pull": "The leading power pulls less", "anticipation": "The leading power pulls less",
     "overstretch": "Has a war of its own", "reciprocity": "Was refused help itself", "opinion": "Opinion at home has turned",
@@ -84,5 +86,8 @@ def list_news(view: View, board: Board, last: LastSeen) -> Iterator[str]:
             yield translate("{state} begins a boycott.", state=view.state_name(state))
         elif state in now.odds and state not in before.odds:
             yield translate("{state} takes its seat.", state=view.state_name(state))
-    if titles := [calendar.say(ask.entry.title) for ask in calendar.uncalled_since(last.day) if ask not in (board.call or ())]:
+    titles = [calendar.say(ask.entry.title) for ask in calendar.uncalled_since(last.day) if ask not in (board.call or ())]
+    if len(titles) > NAMED:
+        yield translate("Pledges not called this time: {n}.", n=len(titles))
+    elif titles:
         yield translate("Not called this time: {asks}.", asks=" · ".join(titles))

@@ -3,7 +3,7 @@
 from sim.game.cards.hand import DealtCard
 from sim.game.view.calendar import Answer, AskView
 from sim.gui.date_format import format_day, format_with_pattern, short_day
-from sim.gui.i18n import translate
+from sim.gui.i18n import translate, translate_term
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.summit.agenda import describe_agenda, plot_tile, pose_summit
 from sim.gui.screens.summit.board import Board
@@ -94,6 +94,8 @@ def pose_visit(view: View, board: Board, member: str, selected: Answer | None) -
         figures = [ruling_figure(board, abroad), (gain, translate("Independence").lower())]
         jealousy = describe_jealousy(view, board)
         tiles.append(Tile(calendar.say(entry.title), calendar.say(entry.text), figures, abroad.id, jealousy, weight=1.2))
+    elif stay is not None and (entry := calendar.entry.abroad) is not None:
+        tiles.append(Tile(calendar.say(entry.title), translate_term(calendar.why_not_abroad()), weight=1.2, hue="third"))
     if stay is not None:
         words = translate("You pledge nothing, and lose the visit.")
         tiles.append(

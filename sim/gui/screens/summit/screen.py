@@ -282,7 +282,7 @@ class SummitScreen:
         refusals = [one.text for one in view.messages if one.kind == "refusal"]
         has_convoys, has_ledger = bool(view.seen.convoys.sender), view.seen.finances.exists
         left = side.right + 200 + 92 * (has_convoys + has_ledger)
-        note = Box(left, main.y, main.x - left - 16, main.h + 8)
+        note = Box(left, main.y - 5, main.x - left - 16, main.h + 7)
         blocking = translate("On the ruling: {rule}", rule=rule) if (rule := describe_blocking(view, board.rule)) else ""
         words, ink = question.rule or blocking, c.second
         is_fresh = board.kind and self.report is None and not self.selected
@@ -291,6 +291,8 @@ class SummitScreen:
         elif is_fresh and self.last_seen is not None and (news := " ".join(list_news(view, board, self.last_seen))):
             words, ink = news, c.gold
         canvas.paragraph(note, words, 15, ink)
+        if words:  # a scenario's titles can be of any length
+            canvas.hit("summit.note", note, "", tell=partial(Tip, "", note=words), focusable=False)
         is_unanswered = self.report is None and bool(board.kind) and board.answer(self.selected) is None
         reason = translate("Choose an answer first: click it, or use the arrow keys.") if is_unanswered else ""
         if canvas.button("summit.confirm", main, question.button, is_main=True, reason=reason):
