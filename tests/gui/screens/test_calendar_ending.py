@@ -202,7 +202,8 @@ def test_a_fall_in_the_crisis_costs_office_and_nothing_else():
     game.pass_time(answers=False)
     depose(game)
     stage, outcomes = shown(game), Calendar(game, SEAT).outcomes()
-    assert stage.has("Your government fell in the crisis") and stage.note("ending.office").text == "Office: 0"
+    assert "Your government fell in the crisis" in " ".join(stage.ui.texts())  # wherever the line breaks
+    assert stage.note("ending.office").text == "Office: 0"
     assert stage.app.top.review.yours.score == pytest.approx(outcomes.score) and min(outcomes.security, outcomes.independence) > 0
 
 
