@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from sim.authoring.shared_definitions import Schema
 from sim.scenario.bytecode.expression_functions import FUNCTIONS, QUANTIFIERS, WORDS, signature
-from sim.scenario.bytecode.expressions import type_name
+from sim.scenario.bytecode.expression_steps import type_name
 from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.models.charters import NAMED_RULES
 from sim.scenario.reader.discovery import shipped

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.reader.document import KeyPath
 from sim.script import opcodes
+from sim.world.tables.quantities import A_TRUTH
 
 
 class CompilationAborted(Exception):
@@ -56,3 +57,13 @@ class InstructionBuilder:
     def fill(self, hole: int, op: int, register: int) -> None:
         """Patch a reserved row with a jump over all rows emitted since."""
         self.rows[hole] = Instruction(op, len(self.rows) - hole - 1, 0, register)
+
+
+def type_name(sort: str | None) -> str:
+    """Return the name under which an expression type is shown to authors."""
+    return "boolean" if sort == A_TRUTH else str(sort)
+
+
+def with_article(sort: str | None) -> str:
+    """Prefix a type name with "a" or "an"."""
+    return f"an {sort}" if str(sort)[0] in "aeio" else f"a {type_name(sort)}"

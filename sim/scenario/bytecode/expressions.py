@@ -8,33 +8,29 @@ errors in a text are reported together, each with its column.
 
 import ast
 import math
-from datetime import date
 
+from sim.scenario.bytecode.expression_comparisons import COMPARISONS, Comparisons
 from sim.scenario.bytecode.expression_functions import (
     FUNCTIONS,
-    NAMED_VALUES,
     OF_TWO,
     QUANTIFIER_SIGNATURES,
     QUANTIFIERS,
-    UNORDERED,
     WORDS,
     conversion,
     signature,
 )
 from sim.scenario.bytecode.expression_history import compile_history_call
-from sim.scenario.bytecode.expression_parser import DAY, NAME, NUMBER, TEXT, TOO_DEEP, ExpressionSyntaxError, parsed
+from sim.scenario.bytecode.expression_parser import NAME, NUMBER, TEXT, TOO_DEEP, ExpressionSyntaxError, parsed
 from sim.scenario.bytecode.expression_quantifiers import Quantifiers
-from sim.scenario.bytecode.expression_steps import CompilationAborted, ExpressionType
+from sim.scenario.bytecode.expression_steps import CompilationAborted, ExpressionType, type_name, with_article
 from sim.scenario.errors import did_you_mean, nearest, quote
 from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.models.encoder import ENDING, FACT, Instruction, Lookup
-from sim.scenario.models.rungs import shorten
-from sim.scenario.models.suggestions import remedy_for_day
 from sim.scenario.reader.document import KeyPath
 from sim.script import opcodes
 from sim.script.opcodes import OPCODES, REGISTERS, Operation
 from sim.vocab.cards import ME
-from sim.world.tables.quantities import A_DATE, A_NUMBER, A_TRUTH, FLAG, VARIABLE
+from sim.world.tables.quantities import A_NUMBER, A_TRUTH, FLAG, VARIABLE
 
 MAX_DEPTH = 100
 """Maximum nesting depth."""
@@ -62,14 +58,6 @@ SAID_OTHERWISE = {
     "option": "write chosen(EVENT) == 'OPTION'",
 }
 """Names that authors commonly try in conditions, with the suggestion for each."""
-COMPARISONS: dict[type[ast.cmpop], int] = {
-    ast.Eq: opcodes.EQUAL,
-    ast.NotEq: opcodes.UNEQUAL,
-    ast.Lt: opcodes.LESS,
-    ast.LtE: opcodes.AT_MOST,
-    ast.Gt: opcodes.GREATER,
-    ast.GtE: opcodes.AT_LEAST,
-}
 
 
 def compile_condition(text: str, lookup: Lookup, path: KeyPath, wanted: tuple[str, ...] = (A_TRUTH,)) -> list[Instruction]:
@@ -85,7 +73,7 @@ def compile_condition(text: str, lookup: Lookup, path: KeyPath, wanted: tuple[st
         if term.sort not in (None, *wanted):
             hint = f"compare it, as in `{text.strip()} > 0.5`" if wanted == (A_TRUTH,) and term.sort == A_NUMBER else None
             needed = " or ".join(map(type_name, wanted))
-            compiler.tell("wrong-sort", tree, f"a {needed} is needed here, and this is {_a(term.sort)}", hint)
+            compiler.tell("wrong-sort", tree, f"a {needed} is needed here, and this is {with_article(term.sort)}", hint)
     except ExpressionSyntaxError as found:
         compiler.tell(found.key, found.offset, found.message, found.suggestion)
     except CompilationAborted:
@@ -107,7 +95,7 @@ def is_condition(text: str, lookup: Lookup) -> bool:
     return not quiet.missteps
 
 
-class _Compiler(Quantifiers):
+class _Compiler(Quantifiers, Comparisons):
     """Compiles one expression to instruction rows."""
 
     def term(self, node: ast.expr, register: int, depth: int) -> ExpressionType:
@@ -144,7 +132,7 @@ class _Compiler(Quantifiers):
         """Compile a node that must have the type `sort`."""
         found = self.term(node, register, depth + 1)
         if found.sort not in (None, sort):
-            message = f"{quote(self.source(node))} is {_a(found.sort)}, and {_a(sort)} is needed here"
+            message = f"{quote(self.source(node))} is {with_article(found.sort)}, and {with_article(sort)} is needed here"
             self.tell("wrong-sort", node, message, conversion(found.sort, sort, self.source(node)))
 
     def constant(self, node: ast.Constant, register: int) -> ExpressionType:
@@ -313,7 +301,7 @@ class _Compiler(Quantifiers):
         for index, (argument, name) in enumerate(zip(node.args, given, strict=True)):
             sorts = tuple(dict.fromkeys(way.takes[index] for _, way in ways))
             if not NAME.fullmatch(name):
-                needed = " or ".join(map(_a, sorts))
+                needed = " or ".join(map(with_article, sorts))
                 bare = name.strip("'\"")
                 known = any(self.lookup.number(sort, bare) >= 0 for sort in sorts)
                 hint = f"write {bare} without quotes" if known else None
@@ -341,7 +329,9 @@ class _Compiler(Quantifiers):
         if sort is None:
             return ExpressionType(None)
         if sort not in (A_NUMBER, A_TRUTH):
-            return self.tell("wrong-sort", node.orelse, f"`if` chooses between numbers or conditions, and this is {_a(sort)}")
+            return self.tell(
+                "wrong-sort", node.orelse, f"`if` chooses between numbers or conditions, and this is {with_article(sort)}"
+            )
         self.need(A_TRUTH, node.test, register + 1, depth)
         jump = self.hole()
         self.need(sort, node.body, register, depth)
@@ -359,112 +349,3 @@ class _Compiler(Quantifiers):
         if not isinstance(node.op, ast.UAdd):
             self.rows.append(Instruction(opcodes.NEGATION if sort == A_TRUTH else opcodes.NEGATE, c=register))
         return ExpressionType(sort)
-
-    def comparison(self, node: ast.Compare, register: int, depth: int) -> ExpressionType:
-        """Compile a comparison, or a chain such as `0.2 < stability(KGZ) <= 0.5`, which holds if every link does."""
-        operands = [node.left, *node.comparators]
-        jumps = []
-        for index, op in enumerate(node.ops):
-            if index > 0:
-                jumps.append(len(self.rows))
-                self.rows.append(Instruction(opcodes.SKIP_IF_FALSE, c=register))
-            self.link(operands[index], COMPARISONS[type(op)], operands[index + 1], register, depth)
-        for jump in jumps:
-            self.rows[jump] = Instruction(opcodes.SKIP_IF_FALSE, len(self.rows) - jump - 1, 0, register)
-        return ExpressionType(A_TRUTH)
-
-    def link(self, left: ast.expr, op: int, right: ast.expr, register: int, depth: int) -> None:
-        """Compile one comparison of two values of the same type."""
-        if self.is_bare_value(left, right) or self.is_bare_value(right, left):
-            return
-        first = self.term(left, register, depth + 1)
-        begin = len(self.rows)
-        second = self.term(right, register + 1, depth + 1)
-        if first.literal is not None and second.sort in NAMED_VALUES:
-            self.rows.insert(begin, Instruction(opcodes.NUMBER, c=register, x=self.named(left, first, second.sort)))
-        elif second.literal is not None and first.sort in NAMED_VALUES:
-            self.rows.append(Instruction(opcodes.NUMBER, c=register + 1, x=self.named(right, second, first.sort)))
-        elif second.literal is not None and self.is_choice(left):
-            self.rows.append(Instruction(opcodes.NUMBER, c=register + 1, x=self.option(left, right, second.literal)))
-        elif first.literal is not None and self.is_choice(right):
-            self.rows.insert(begin, Instruction(opcodes.NUMBER, c=register, x=self.option(right, left, first.literal)))
-        elif first.sort is not None and second.sort is not None:
-            self.check_sorts(left, first, second)
-        for sort, plural in UNORDERED.items():
-            if sort in (first.sort, second.sort) and op not in (opcodes.EQUAL, opcodes.UNEQUAL):
-                self.tell("wrong-sort", left, f"{plural} have no order: compare them with == or !=")
-        self.rows.append(Instruction(op, c=register))
-
-    def is_bare_value(self, node: ast.expr, other: ast.expr) -> bool:
-        """Report a status, instrument or option written without quotes, and return whether there was one."""
-        if not isinstance(node, ast.Name) or not isinstance(other, ast.Call):
-            return False
-        function, word = self.source(other.func), self.source(node)
-        sort = FUNCTIONS[function][0][1].gives if function in FUNCTIONS else None
-        options = self.lookup.options(self.source(other.args[0])) if self.is_choice(other) else ()
-        if word not in (*NAMED_VALUES.get(str(sort), ()), *options):
-            return False
-        self.tell("condition-syntax", node, f"{quote(word)} is a literal value, not a name", f"write '{word}' in quotes")
-        return True
-
-    def is_choice(self, node: ast.expr) -> bool:
-        """Return whether a node is `chosen(event)`, whose options are compared by name."""
-        return isinstance(node, ast.Call) and self.source(node.func) == "chosen" and len(node.args) == 1
-
-    def option(self, node: ast.expr, at: ast.expr, name: str) -> float:
-        """Return the one-based number of an option of the event in a `chosen(event)` node, or 0 after an error."""
-        assert isinstance(node, ast.Call)
-        event = self.source(node.args[0])
-        options = self.lookup.options(event)
-        if name in options:
-            return 1.0 + options.index(name)
-        if not options and getattr(self.lookup.scenario.events.get(event), "when", None) == "false":
-            return -1.0  # the placeholder of a removed event, in which no option is ever chosen
-        if self.lookup.number("event", event) >= 0:
-            hint = did_you_mean(name, options) or (f"one of {', '.join(options)}" if options else None)
-            self.tell("unknown-name", at, f"the choice of {event} has no option {quote(name)}", hint)
-        return 0.0
-
-    def check_sorts(self, left: ast.expr, first: ExpressionType, second: ExpressionType) -> None:
-        """Report an error unless both values are numbers or named values of the same type."""
-        if "text" in (first.sort, second.sort):
-            other = second.sort if first.sort == "text" else first.sort
-            message = f"{_a(other)} cannot be compared with a text; only status(...), granted(...), chosen(...) and today can"
-            said = str(first.literal if first.sort == "text" else second.literal).casefold()
-            hint = f"remove the comparison: {('not ' if said in ('false', 'no') else '')}{self.source(left)}"
-            self.tell("wrong-sort", left, message, hint if other == A_TRUTH and said in ("true", "yes", "false", "no") else None)
-        elif first.sort != second.sort:
-            self.tell("wrong-sort", left, f"{_a(first.sort)} cannot be compared with {_a(second.sort)}")
-        elif first.sort == A_TRUTH:
-            self.tell("wrong-sort", left, "a true or false value needs no comparison: write it alone, or with `not` before it")
-
-    def named(self, node: ast.expr, term: ExpressionType, sort: str | None) -> float:
-        """Convert a string literal to the number of a status, an instrument or a date."""
-        if sort == A_DATE:
-            return self.day(node, str(term.literal))
-        values = NAMED_VALUES[str(sort)]
-        if shorten(term.literal) not in values:
-            hint = did_you_mean(term.literal, values) or f"one of {', '.join(values)}"
-            self.tell("unknown-name", node, f"there is no {sort} {quote(term.literal)}", hint)
-            return 0.0
-        return float(values.index(shorten(term.literal)))
-
-    def day(self, node: ast.expr, text: str) -> float:
-        """Convert a date literal to an ordinal, or report an error and return 0."""
-        try:
-            if DAY.fullmatch(text):
-                return float(date.fromisoformat(text).toordinal())
-        except ValueError:
-            pass
-        self.tell("bad-date", node, f"{quote(text)} is not a valid date, such as '2010-06-11'", remedy_for_day(text))
-        return 0.0
-
-
-def type_name(sort: str | None) -> str:
-    """Return the name under which an expression type is shown to authors."""
-    return "boolean" if sort == A_TRUTH else str(sort)
-
-
-def _a(sort: str | None) -> str:
-    """Prefix a type name with "a" or "an"."""
-    return f"an {sort}" if str(sort)[0] in "aeio" else f"a {type_name(sort)}"

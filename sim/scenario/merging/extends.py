@@ -5,23 +5,23 @@ merge by id, key by key; a time series, text or list is replaced as a whole. Eac
 where a value came from and what it overrode.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
+from sim.scenario.errors import Diagnostic, ScenarioError, quote
+from sim.scenario.merging.cuts import TAKEN_OUT, Cut, cut_entries, path_of
 from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_difference, fit_to_span, mark_differences
-from sim.scenario.merging.inherited_states import fit_to_own_states, successions_of
-from sim.scenario.merging.released_keys import has_path, load_released_keys
-from sim.scenario.merging.removals import drop_dependents, drop_endings_about, events_outside, with_followers
+from sim.scenario.merging.inherited_states import successions_of
+from sim.scenario.merging.removals import drop_dependents, events_outside, with_followers
 from sim.scenario.merging.retired_entries import Repairs, ignore_entries, stand_in_for_retired, undo_changes_to_retired
 from sim.scenario.migration.retired import retired_key_warnings
 from sim.scenario.migration.upgrade_keys import upgrade_source
 from sim.scenario.models.translations import find_texts
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.catalogues import Catalogue, catalogues_of
-from sim.scenario.reader.discovery import MAIN_FILE, find_parent, shipped_id, unknown
+from sim.scenario.reader.discovery import find_parent, shipped_id, unknown
 from sim.scenario.reader.document import FileDocument, KeyPath
 from sim.scenario.reader.merged_source import (
     MAX_NODES_IN_ALL,
@@ -33,22 +33,13 @@ from sim.scenario.reader.merged_source import (
     read_scenario_text,
 )
 from sim.scenario.reader.text_places import add_translations
-from sim.utils.deprecation import warn_deprecated
 
 MAX_LAYERS = 20
 """Maximum number of files in an `extends` chain, not counting their includes."""
-TAKEN_OUT = ("remove", "replace")
 FAULTS_ON_LOADING = 3
 """Maximum number of warnings about one catalogue's entries that every command prints."""
 OLD_FORMATS = (1,)
 """Formats with the older charters, whose text is upgraded in memory when they are read."""
-
-
-class Cut(NamedTuple):
-    """An entry deleted from the parents: its path, and its position under `remove` or `replace`."""
-
-    path: KeyPath
-    by: KeyPath
 
 
 class Layer(NamedTuple):
@@ -205,7 +196,8 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     differs = first_difference(base, own, taken, str(base.value(("span", "from"))))
     placeholders = set(base.never)
     own.warnings += tuple(stand_in_for_retired(base, own, (layer.written for layer in layers), repairs.retired))
-    cuts = _cut(own, base, layers, shipped, repairs)
+    deleted = [cut for layer in layers if layer.shipped_parents for cut in layer.cuts]
+    cuts = cut_entries(own, base, deleted, shipped, repairs)
     if ("events",) in taken:
         _without_game(base, own)
     elif "record" not in base.data and base.data.get("bookmarks"):
@@ -320,115 +312,3 @@ def _refuse_too_large(own: MergedSource, layers: tuple[Layer, ...]) -> None:
     if sum(len(document.places) for document in documents.values()) > MAX_NODES_IN_ALL:
         message = f"including what it extends, the scenario has more than {MAX_NODES_IN_ALL} keys and values"
         raise ScenarioError([own.fault("too-many-nodes", ("extends",), message)])
-
-
-# ------------------------------------------------------------------------------------------------------ remove and replace
-
-
-def _cut(
-    own: MergedSource, base: MergedSource, layers: tuple[Layer, ...], shipped: list[str], repairs: Repairs
-) -> tuple[Cut, ...]:
-    """Delete removed and replaced entries from the parents.
-
-    Raises:
-        ScenarioError: For each that does not exist, unless one of the `shipped` parents had it in an earlier release.
-    """
-    cuts: list[Cut] = []
-    deleted = [cut for layer in layers if layer.shipped_parents for cut in layer.cuts]
-    faults: list[Diagnostic] = []
-    parties = _parties(base)
-    for key in TAKEN_OUT:
-        listed = own.data.get(key)
-        for index, text in enumerate(listed if isinstance(listed, list) else ()):
-            if not isinstance(text, str):
-                continue
-            cut = Cut(_current_path(base, text), (key, index))
-            is_default = cut.path != path_of(text) and not _has(base, cut.path) and _has(base, cut.path[:2])
-            if is_default or (key == "replace" and _is_within(cut.path, repairs.left_out)):
-                continue
-            fault = _cut_fault(own, base, cut, text)
-            if fault is None:
-                cuts.append(cut)
-                base.drop(cut.path)
-            elif _has_vanished(base, cut.path, shipped) and not _is_within(cut.path, [one.path for one in (*deleted, *cuts)]):
-                message = f"there is no {quote(text)} to {key}: the scenario that this one extends no longer has it"
-                own.warnings += (own.fault("retired-entry", cut.by, message, f"delete it from `{key}`", severity="warning"),)
-            else:
-                faults.append(fault)
-    if faults:
-        raise ScenarioError(faults)
-    drop_endings_about(base, own, parties - _parties(base))
-    fit_to_own_states(base, own, parties - _parties(base))
-    return tuple(cuts)
-
-
-def _current_path(base: MergedSource, text: str) -> KeyPath:
-    """Parse the path of an entry to delete. One of an older format is translated, with a warning."""
-    if _has(base, path_of(text)):
-        return path_of(text)
-    from sim.scenario.migration.old_paths import upgrade_path  # slow to import, and rarely needed
-
-    if (current := upgrade_path(text)) != text:
-        warn_deprecated(f"`{text}`", f"use `{current}`")
-    return path_of(current)
-
-
-def _has_vanished(base: MergedSource, path: KeyPath, shipped: list[str]) -> bool:
-    """Return whether the parents lack a path that one of the `shipped` ones had in an earlier release."""
-    return not _has(base, path) and any(has_path(load_released_keys(parent), path) for parent in shipped)
-
-
-def _is_within(path: KeyPath, entries: Iterable[KeyPath]) -> bool:
-    """Return whether a path is that of one of some entries, or lies below it."""
-    return any(path[: len(entry)] == entry for entry in entries)
-
-
-def _parties(source: MergedSource) -> set[str]:
-    """Return the ids of the states and organisations."""
-    sections = (source.data.get(key) for key in ("states", "organisations"))
-    return {name for section in sections if isinstance(section, dict) for name in section}
-
-
-def path_of(text: str) -> KeyPath:
-    """Parse a dotted path, such as `events.osh-2010.when`."""
-    return tuple(text.split("."))
-
-
-def _cut_fault(own: MergedSource, base: MergedSource, cut: Cut, text: str) -> Diagnostic | None:
-    """Return the error if an entry to delete does not exist or conflicts with the file's own data; otherwise None."""
-    verb = str(cut.by[0])
-    depth = next((depth for depth in range(len(cut.path)) if not _has(base, cut.path[: depth + 1])), None)
-    if depth is not None:
-        above = cut.path[:depth]
-        known = base.value(above) if above else base.data
-        where = base.where(above) if above else _files(base)
-        message = f"there is no {quote(text)} to {verb}: looked for it in {where}"
-        hint = _full_path(base, cut.path) or (did_you_mean(cut.path[depth], known) if isinstance(known, dict) else None)
-        return own.fault(f"empty-{'removal' if verb == 'remove' else 'replacement'}", cut.by, message, hint)
-    if verb == "remove" and _has(own, cut.path):
-        message = f"{quote(text)} is removed here and given in {own.where(cut.path)}"
-        return own.fault("removed-and-given", cut.by, message, "to replace the inherited entry, list it under `replace`")
-    if verb == "replace" and not _has(own, cut.path):
-        return own.fault(
-            "empty-replacement", cut.by, f"no replacement is given for {quote(text)}", "define it, or list it under `remove`"
-        )
-    return None
-
-
-def _full_path(base: MergedSource, path: KeyPath) -> str | None:
-    """Return the full path of an entry that was named without its section."""
-    found = [section for section, entries in base.data.items() if isinstance(entries, dict) and path[0] in entries]
-    return f"write {'.'.join(map(str, (found[0], *path)))}" if found else None
-
-
-def _has(written: MergedSource, path: KeyPath) -> bool:
-    """Return whether the key at a path exists, even with the value null."""
-    holder = written.value(path[:-1]) if len(path) > 1 else written.data
-    return isinstance(holder, dict) and path[-1] in holder
-
-
-def _files(written: MergedSource) -> str:
-    """Format the names of a scenario's main files."""
-    files = dict.fromkeys(document.place(()).file for document, _ in written.origins.values())
-    mains = [file for file in files if Path(file).name == MAIN_FILE]
-    return ", ".join(mains or files)

@@ -12,7 +12,8 @@ import yaml
 from yaml import events
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
-from sim.scenario.merging.extends import Layer, path_of, read_with_parents, translate_texts
+from sim.scenario.merging.cuts import path_of
+from sim.scenario.merging.extends import Layer, read_with_parents, translate_texts
 from sim.scenario.merging.reference_owner import mark_free_history, settle_reference
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import read_without_vanished

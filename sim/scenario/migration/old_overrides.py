@@ -4,11 +4,12 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+from sim.scenario.migration.charter_text import MOVED, flow
 from sim.scenario.migration.format1_law import full, written
 from sim.scenario.migration.format1_schema import charter_errors
 from sim.scenario.migration.old_paths import split_charter_path
 from sim.scenario.migration.rewriting import Files
-from sim.scenario.migration.upgrade_law import MOVED, changed, flow, is_old, old_law, settings_of
+from sim.scenario.migration.upgrade_law import changed, is_old, old_law, settings_of
 from sim.scenario.migration.upgrade_paths import in_words, laid
 from sim.scenario.reader.document import Document
 from sim.scenario.reader.merged_source import MergedSource

@@ -1,7 +1,8 @@
 """Translate a path into a scenario from an older format, for the options and keys that take a path without a value."""
 
+from sim.scenario.migration.charter_text import MOVED
 from sim.scenario.migration.format1_law import OLD_KEYS
-from sim.scenario.migration.upgrade_law import CHANGES, MOVED
+from sim.scenario.migration.upgrade_law import CHANGES
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.renamed_keys import rename_path
 

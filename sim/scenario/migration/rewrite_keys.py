@@ -7,9 +7,8 @@ from typing import Any
 
 import yaml
 
-from sim.scenario.migration.rewriting import Edit
+from sim.scenario.migration.rewriting import Edit, end_of
 from sim.scenario.migration.upgrade_keys import Inherited, KeyChange, find_changes, find_guard_changes, find_old_paths
-from sim.scenario.migration.upgrade_law import end_of
 from sim.scenario.models.objectives import DIFFICULTIES
 from sim.scenario.models.rungs import WRITTEN
 from sim.scenario.reader.document import KeyPath

@@ -1,9 +1,11 @@
 """In-place text edits that preserve the rest of a file byte for byte."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, NamedTuple
+
+import yaml
 
 from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation
 from sim.scenario.reader.document import Document
@@ -43,3 +45,22 @@ def with_edits(text: str, edits: Iterable[Edit]) -> str:
     for begin, old, new in sorted(edits, reverse=True):
         text = text[:begin] + new + text[begin + len(old) :]
     return text
+
+
+def nodes(node: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, ...], yaml.Node]]:
+    """Yield every node of a file with its path."""
+    yield path, node
+    if isinstance(node, yaml.MappingNode):
+        for key, value in node.value:
+            yield from nodes(value, (*path, key.value))
+    elif isinstance(node, yaml.SequenceNode):
+        for index, value in enumerate(node.value):
+            yield from nodes(value, (*path, index))
+
+
+def end_of(node: yaml.Node) -> int:
+    """Return the end offset of a node; a block ends with its last item."""
+    if isinstance(node, yaml.CollectionNode) and not node.flow_style and node.value:
+        last = node.value[-1]
+        return end_of(last[1] if isinstance(last, tuple) else last)
+    return int(node.end_mark.index)

@@ -12,9 +12,10 @@ from typing import Any
 import yaml
 
 from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation
+from sim.scenario.migration.charter_text import MOVED, flow
 from sim.scenario.migration.format1_law import OLD_KEYS, VOTE, full, in_a_word, written
-from sim.scenario.migration.rewriting import Edit, Files
-from sim.scenario.migration.upgrade_law import CHANGES, MOVED, OldLaw, end_of, flow, is_old, nodes, restated
+from sim.scenario.migration.rewriting import Edit, Files, end_of, nodes
+from sim.scenario.migration.upgrade_law import CHANGES, OldLaw, is_old, restated
 from sim.utils.fast_yaml import LOADER
 
 PLAIN = re.compile(r"[\w.=/-]+")
