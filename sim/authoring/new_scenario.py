@@ -13,12 +13,11 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sim.scenario.errors import ID_RULE, Diagnostic, ScenarioError, quote
 from sim.scenario.reader.discovery import MAIN_FILE, SCHEMA_FILE, find, path_named, scenario_folder
+from sim.scenario.reader.document import IDENTIFIER
 from sim.utils.atomic_files import copy_atomically, write_atomically
 
 if TYPE_CHECKING:
     from sim.scenario.models.schema import Scenario
-
-_ID = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,63}")
 
 
 class CreatedScenario(NamedTuple):
@@ -92,7 +91,7 @@ def _schema() -> str:
 def _new_folder(name: str, folder: Path) -> Path:
     """Return the path of a new scenario. Raises ScenarioError if its last part is not a valid id or it already exists."""
     last = Path(name).name or name
-    if not _ID.fullmatch(last):
+    if not IDENTIFIER.fullmatch(last):
         raise ScenarioError([Diagnostic("error", "bad-id", None, f"{quote(last)} is not a valid id", ID_RULE)])
     target = folder / name
     if target.exists():

@@ -5,7 +5,6 @@ other consistency checks wait until the structure is valid, because a structural
 """
 
 import os
-import re
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -42,7 +41,7 @@ from sim.scenario.models.schema import Scenario, Span
 from sim.scenario.reader.attachments import BORDERS, PUBLISHED_MAP
 from sim.scenario.reader.cache import made_once, read
 from sim.scenario.reader.discovery import find
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import IDENTIFIER, KeyPath
 from sim.scenario.reader.formats import FORMATS_WITH_OLD_KEYS
 from sim.scenario.reader.installed import installed
 from sim.scenario.reader.merged_source import MergedSource, merge_documents, with_files
@@ -165,7 +164,7 @@ def load_extension(name_or_path: str, file: Path, title: str, overrides: Iterabl
         if key in document.data:
             message = f"this file is merged over {name_or_path}, so it cannot use `{key}`"
             raise ScenarioError([document.fault("nested-include", (key,), message, "remove the key", at_key=True)])
-    name = file.stem if re.fullmatch(r"[A-Za-z][A-Za-z0-9_-]{0,63}", file.stem) else "extension"
+    name = file.stem if IDENTIFIER.fullmatch(file.stem) else "extension"
     defaults = {"format": FORMATS_WITH_OLD_KEYS[-1], "id": name, "title": {"en": title}}  # which reads old and new keys
 
     def read_merged(context: ReadContext) -> Resolved:

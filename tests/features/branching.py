@@ -17,7 +17,6 @@ from sim.scenario.evaluate import Expression
 from sim.scenario.load import load
 from sim.scenario.models.charter_clauses import clauses_of
 from sim.scenario.models.charters import Charter
-from sim.vocab import kinds
 from sim.world.law import NUMBER, set_clause
 from sim.world.layout import Setting, World
 from sim.world.tables.polity import CHARTERS
@@ -183,6 +182,3 @@ def share(outcomes) -> float:
 def mean(values) -> float:
     """The mean of numbers."""
     return float(np.mean(list(values)))
-
-
-FORCE = kinds.RAPID_REACTION_FORCE

@@ -249,14 +249,3 @@ def both(*edits: Edit) -> Edit:
             one(world, setting)
 
     return edit
-
-
-def share(outcomes: Iterable[bool]) -> float:
-    """The share of outcomes that are true."""
-    found = [bool(one) for one in outcomes]
-    return sum(found) / len(found)
-
-
-def mean(values: Iterable[float]) -> float:
-    """The mean of numbers."""
-    return float(np.mean(list(values)))

@@ -2,7 +2,8 @@
 
 import pytest
 from bench.measures.guarantees import GUARANTEES, build_guarantee, count_responses
-from features.rows import day, event, lives, share, state
+from features.branching import share
+from features.rows import day, event, lives, state
 
 from sim.engine.run import Run
 from sim.vocab import kinds

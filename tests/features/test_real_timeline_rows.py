@@ -10,6 +10,7 @@ from collections import Counter
 
 import numpy as np
 import pytest
+from features.branching import mean, share
 from features.rows import (
     CSTO,
     PAIRED_SEEDS,
@@ -25,11 +26,9 @@ from features.rows import (
     event,
     law,
     lives,
-    mean,
     names,
     organisation,
     parameters,
-    share,
     start,
     state,
     trunk,

@@ -5,7 +5,8 @@ from functools import cache
 from typing import NamedTuple
 
 import numpy as np
-from features.rows import day, mean
+from features.branching import mean
+from features.rows import day
 
 from sim.charter.treaty_01_no_force_no_alliances import other_alliances_refusal
 from sim.compiler import call

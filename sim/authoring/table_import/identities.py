@@ -9,6 +9,7 @@ from sim.authoring.table_import.columns import DateColumns, ascii_id, rows_text,
 from sim.authoring.table_import.headings import BEGINS, CODES, ENDS, NAMES, PLACE
 from sim.authoring.table_import.layouts import Layout
 from sim.scenario.errors import ID_RULE, did_you_mean
+from sim.scenario.reader.document import IDENTIFIER
 from sim.utils.countries.country_names import is_not_a_state, state_named
 from sim.utils.countries.known_states import Period, known_states, name_in
 from sim.utils.tables.cells import is_nothing
@@ -106,7 +107,7 @@ def _identify(
 
 def _valid_id(table: Table, row: Row, column: str, id: str) -> str:
     """Return a custom id. Raises TableError if it is not valid."""
-    if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_-]{0,63}", id):
+    if not IDENTIFIER.fullmatch(id):
         raise table.error(row, column, f"{quoted(row.cells[column])} is not a valid id", ID_RULE)
     return id
 

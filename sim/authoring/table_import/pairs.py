@@ -19,6 +19,7 @@ from sim.authoring.table_import.lifetimes import AROUND, overlaps, read_periods
 from sim.authoring.table_import.notes import Notes
 from sim.authoring.table_import.series import at, series_of
 from sim.authoring.table_import.states import States
+from sim.scenario.merging.groups import TURNED
 from sim.utils.tables.table import Row, Table
 
 SIDES = (
@@ -51,13 +52,6 @@ HEADINGS = (
     *(name for sides in SIDES for name in sides), *CONTIGUITY, *YEAR, *BEGINS, *ENDS,
     *(name for one in QUANTITIES.values() for name in one.headings),
 )  # fmt: skip
-BACK = {
-    "dependence": "dependence_back",
-    "dependence_back": "dependence",
-    "grievance": "grievance_back",
-    "grievance_back": "grievance",
-}
-"""The name of each directed quantity when the pair is reversed."""
 MILLION = 1e6
 ROOM = 90_000
 """Budget of keys and values for the pairs file, well within the YAML reader's node limit."""
@@ -159,7 +153,7 @@ def _courses(
             for name, whose in (("dependence", first), ("dependence_back", second)):
                 row_values.setdefault(name, round(min(1.0, trade / at(entries[whose]["gdp"], year)), 3))
         for name, value in row_values.items():
-            key = "affinity" if name == "agreement" else name if forth else BACK.get(name, name)
+            key = "affinity" if name == "agreement" else name if forth else TURNED.get(name, name)
             earlier = pair.setdefault(key, {}).setdefault(year, [])
             if earlier and earlier[-1] != value:
                 table.note("several rows give different values for the same pair and year; their mean was used")

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
-from sim.scenario.merging.removals import names_in
+from sim.scenario.merging.removals import mapping_entries, names_in
 from sim.scenario.models.card_logic.card_conditions import ANSWERED
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
@@ -39,22 +39,24 @@ SHOWN = 4
 
 def game_entries(data: dict[str, Any]) -> Iterator[tuple[str, KeyPath, dict[str, Any]]]:
     """Yield the kind, path and data of every bookmark, seat, goal and card."""
-    for name, bookmark in _entries(data.get("bookmarks")):
+    for name, bookmark in mapping_entries(data.get("bookmarks")):
         yield BOOKMARK, ("bookmarks", name), bookmark
-        for state, seat in _entries(bookmark.get("seats")):
+        for state, seat in mapping_entries(bookmark.get("seats")):
             yield SEAT, ("bookmarks", name, "seats", state), seat
-            for aim, goal in _entries(seat.get("goals")):
+            for aim, goal in mapping_entries(seat.get("goals")):
                 yield GOAL, ("bookmarks", name, "seats", state, "goals", aim), goal
-    for name, card in _entries(data.get("cards")):
+    for name, card in mapping_entries(data.get("cards")):
         yield CARD, ("cards", name), card
 
 
 def changes_of_nothing(base: MergedSource, own: MergedSource) -> dict[KeyPath, Diagnostic]:
     """Return an error for each partial entry of `own` that the parents in `base` lack, by path."""
     faults: dict[KeyPath, Diagnostic] = {}
-    cards = _entries(own.data.get("cards"))
+    cards = mapping_entries(own.data.get("cards"))
     answers = [
-        (ANSWER, ("cards", name, "answers", key), one) for name, card in cards for key, one in _entries(card.get("answers"))
+        (ANSWER, ("cards", name, "answers", key), one)
+        for name, card in cards
+        for key, one in mapping_entries(card.get("answers"))
     ]
     for kind, path, entry in (*game_entries(own.data), *answers):
         siblings = base.value(path[:-1]) or {}
@@ -122,7 +124,7 @@ def fit_to_span(base: MergedSource, own: MergedSource, lost_events: set[str]) ->
 def mark_differences(base: MergedSource, own: MergedSource, since: str | None) -> None:
     """Record in each later bookmark with an inherited story that history differs since a day, which the start screen tells."""
     marked = []
-    for name, bookmark in _entries(base.data.get("bookmarks")):
+    for name, bookmark in mapping_entries(base.data.get("bookmarks")):
         if own.value(("bookmarks", name, "briefing")) is not None:
             if own.value(("bookmarks", name, "differs_since")) is None:
                 bookmark.pop("differs_since", None)
@@ -170,7 +172,7 @@ def _orphans(base: MergedSource, own: MergedSource) -> Iterator[tuple[KeyPath, s
 
     A card that has lost only some of its bookmarks or seats keeps the others.
     """
-    bookmarks, cards, states = ({name for name, _ in _entries(base.data.get(key))} for key in (*GAME, "states"))
+    bookmarks, cards, states = ({name for name, _ in mapping_entries(base.data.get(key))} for key in (*GAME, "states"))
     for kind, path, entry in game_entries(base.data):
         if kind == CARD:
             _narrow(entry, own.value(path) or {}, bookmarks, states)
@@ -204,10 +206,6 @@ def _awaited(card: dict[str, Any]) -> set[str]:
     answered = past.get("answered") if isinstance(past, dict) else None
     awaited = {other for other, _ in ANSWERED.findall(str(card.get("if")))} | {*(answered if isinstance(answered, dict) else ())}
     return awaited | ({str(follows.get("card"))} if isinstance(follows, dict) else set())
-
-
-def _entries(section: Any) -> list[tuple[str, dict[str, Any]]]:
-    return [(name, body) for name, body in section.items() if isinstance(body, dict)] if isinstance(section, dict) else []
 
 
 def _listed(kind: str, ids: list[str]) -> str:

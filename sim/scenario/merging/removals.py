@@ -69,7 +69,7 @@ def drop_dependents(base: MergedSource, own: MergedSource, gone: Iterable[str]) 
 def drop_endings_about(base: MergedSource, own: MergedSource, gone: Iterable[str]) -> None:
     """Drop the inherited endings whose conditions name a state or an organisation that no longer exists."""
     lost = {name for name in gone if all(own.value((section, name)) is None for section in ("states", "organisations"))}
-    for name, body in _entries(base.data.get("endings")):
+    for name, body in mapping_entries(base.data.get("endings")):
         if own.value(("endings", name)) is None and lost.intersection(re.findall(r"[\w-]+", str(body.get("if")))):
             base.drop(("endings", name))
 
@@ -77,19 +77,19 @@ def drop_endings_about(base: MergedSource, own: MergedSource, gone: Iterable[str
 def _questions(base: MergedSource) -> Iterator[tuple[KeyPath, dict[str, Any]]]:
     """Yield the measures, expectations, endings, indicators, risks to office and objectives with their paths."""
     for section in ("measures", "expect", "endings", "indicators", "office_risks"):
-        for name, body in _entries(base.data.get(section)):
+        for name, body in mapping_entries(base.data.get(section)):
             yield (section, name), body
-    for state, entry in _entries(base.data.get("states")):
-        for name, body in _entries(entry.get("goals")):
+    for state, entry in mapping_entries(base.data.get("states")):
+        for name, body in mapping_entries(entry.get("goals")):
             yield ("states", state, "goals", name), body
 
 
 def _inherited_events(base: MergedSource, own: MergedSource) -> Iterator[tuple[str, dict[str, Any]]]:
     """Return the inherited events that the extending file does not override."""
-    return ((name, body) for name, body in _entries(base.data.get("events")) if own.value(("events", name)) is None)
+    return ((name, body) for name, body in mapping_entries(base.data.get("events")) if own.value(("events", name)) is None)
 
 
-def _entries(section: Any) -> list[tuple[str, dict[str, Any]]]:
+def mapping_entries(section: Any) -> list[tuple[str, dict[str, Any]]]:
     """Return the entries of a section that are mappings."""
     return [(name, body) for name, body in section.items() if isinstance(body, dict)] if isinstance(section, dict) else []
 

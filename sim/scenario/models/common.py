@@ -23,11 +23,12 @@ from pydantic import (
 from pydantic_core import PydanticCustomError
 
 from sim.scenario.errors import did_you_mean, quote
+from sim.scenario.reader.document import IDENTIFIER
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.vocab import kinds, law
 
 Identifier = Annotated[
-    str, Field(pattern=r"^[A-Za-z][A-Za-z0-9_-]{0,63}$", description="letters, digits, `_` and `-`; begins with a letter")
+    str, Field(pattern=f"^{IDENTIFIER.pattern}$", description="letters, digits, `_` and `-`; begins with a letter")
 ]
 Share = Annotated[float, Field(ge=0.0, le=1.0)]
 Signed = Annotated[float, Field(ge=-1.0, le=1.0)]
@@ -191,7 +192,7 @@ Called = Annotated[
 """A name: a text, or texts keyed by the year or date from which each applies."""
 
 
-def _since_ever(written: Any) -> Any:
+def expand_undated(written: Any) -> Any:
     """Expand a plain string to a dated mapping that has always applied."""
     return {"0001": written} if isinstance(written, str) else written
 
@@ -210,7 +211,7 @@ Cited = Annotated[
     dict[Moment, Annotated[str, Field(min_length=1, max_length=80)]],
     Field(min_length=1),
     AfterValidator(_one_a_day),
-    BeforeValidator(_since_ever, json_schema_input_type=str | dict[Moment, str]),
+    BeforeValidator(expand_undated, json_schema_input_type=str | dict[Moment, str]),
 ]
 """The citation of an article: a text, or texts keyed by the year or date from which each applies."""
 

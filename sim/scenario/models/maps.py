@@ -5,7 +5,7 @@ from typing import Annotated, Any, Literal, NamedTuple
 
 from pydantic import BeforeValidator, Field, model_validator
 
-from sim.scenario.models.common import Called, Day, Identifier, Moment, Strict, Text, first_day_of
+from sim.scenario.models.common import Called, Day, Identifier, Moment, Strict, Text, expand_undated, first_day_of
 from sim.scenario.models.crises import Located
 from sim.scenario.models.pictures import LongText
 
@@ -13,15 +13,12 @@ Projection = Literal["albers", "natural_earth", "equirectangular"]
 CONIC = ("albers",)
 
 
-def _dated(written: Any) -> Any:
-    """Expand a single id to a dated mapping that has always applied."""
-    return {"0001": written} if isinstance(written, str) else written
-
-
 Owner = Annotated[
     dict[Moment, Identifier | None],
     Field(min_length=1),
-    BeforeValidator(_dated, json_schema_input_type=Identifier | Annotated[dict[Moment, Identifier | None], Field(min_length=1)]),
+    BeforeValidator(
+        expand_undated, json_schema_input_type=Identifier | Annotated[dict[Moment, Identifier | None], Field(min_length=1)]
+    ),
 ]
 """A state, or states keyed by the year or date from which each is the owner. Null means unowned."""
 

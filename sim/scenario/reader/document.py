@@ -1,6 +1,7 @@
 """Parsed file data with the source location of every value, for use in diagnostics."""
 
 import marshal
+import re
 from array import array
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -10,6 +11,8 @@ from typing import Any, Literal, NamedTuple
 from sim.scenario.errors import Diagnostic, SourceLocation, lines_of
 
 KeyPath = tuple[str | int, ...]
+IDENTIFIER = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,63}")
+"""The id of a scenario or of one of its entries."""
 
 
 @dataclass(frozen=True)

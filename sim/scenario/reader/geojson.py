@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from sim.scenario.errors import ID_RULE, Diagnostic, ScenarioError, Source, SourceLocation, quote
-from sim.scenario.reader.document import Document
+from sim.scenario.reader.document import IDENTIFIER, Document
 from sim.scenario.reader.text_files import FORBIDDEN, MAX_FAULTS, bytes_of, decoded
 
 TURN, POLE = 360, 90
@@ -25,7 +25,6 @@ MANY_COUNTRIES = 20
 """A file with this many country codes as ids is taken as a published map."""
 PART = 50_000
 """Long embedded values are split into parts of this many characters, to stay below the YAML reader's limit for one value."""
-_ID = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,63}")
 _FEATURES = re.compile(r'"features"\s*:\s*\[')
 _BETWEEN = re.compile(r"[\s,]*")
 
@@ -128,7 +127,7 @@ def _texts(properties: dict[str, Any]) -> tuple[tuple[str, str], ...]:
 
 def _id(properties: dict[str, Any]) -> str | None:
     id = properties.get("id")
-    return id if isinstance(id, str) and _ID.fullmatch(id) else None
+    return id if isinstance(id, str) and IDENTIFIER.fullmatch(id) else None
 
 
 def _is_drawn(properties: dict[str, Any]) -> bool:

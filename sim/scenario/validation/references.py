@@ -4,13 +4,12 @@ The check runs on the raw data instead of the validated scenario, so that misspe
 References in effects and conditions are checked when those are compiled.
 """
 
-import re
 from collections.abc import Collection, Iterable, Iterator
 from typing import Any
 
 from sim.scenario.errors import Diagnostic, declare_or_use, did_you_mean, quote
 from sim.scenario.models.suggestions import id_called
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import IDENTIFIER, KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.pair_keys import split_pair
 from sim.scenario.validation.pydantic_errors import dotted
@@ -88,7 +87,6 @@ SINGULAR = {
     "states": "state", "organisations": "organisation", "events": "event", "measures": "measure", "flags": "flag",
     "variables": "variable", "bookmarks": "bookmark", "stocks": "stock",
 }  # fmt: skip
-_ID = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,63}")
 Ways = dict[tuple[str, ...], list[tuple[KeyPath, Any]]]
 """A cache of the matches of each pattern prefix; the empty pattern matches the root. Many patterns share a costly prefix."""
 
@@ -102,7 +100,7 @@ def reference_errors(written: MergedSource) -> list[Diagnostic]:
             continue
         known = {name for section in sections for name in _section(written, section)}
         for path, name in _named(ways, pattern):
-            if isinstance(name, str) and name not in known and _ID.fullmatch(name):
+            if isinstance(name, str) and name not in known and IDENTIFIER.fullmatch(name):
                 faults.append(_unknown(written, path, name, sections, pattern[-1] == KEY))
     if _is_sound(written, "states"):
         faults += pair_errors(written)
@@ -118,7 +116,7 @@ def place_errors(written: MergedSource, ways: Ways) -> list[Diagnostic]:
     for where in PASTS:
         for key in ("fallen", "stands"):
             for path, name in _named(ways, (*where, "past", key, ANY)):
-                if isinstance(name, str) and _ID.fullmatch(name) and name not in known:
+                if isinstance(name, str) and IDENTIFIER.fullmatch(name) and name not in known:
                     message = f"{dotted(path)}: no crisis is fought over a place {quote(name)}"
                     faults.append(written.fault("unknown-place", path, message, did_you_mean(name, known)))
     return faults
