@@ -250,7 +250,6 @@ calendar:
       taken: "The junta sends the Politburo Costa Rican coffee"
     manchuria:
       holder: SIB
-      thing: battalion
       title: "Your best battalion, for Manchuria"
       narrative: "to send a battalion to Manchuria"
       text: >-

@@ -53,6 +53,8 @@ class Gathered(NamedTuple):
     """The path of every string that is empty or only whitespace."""
     changes: Mappings
     """The mappings under a `set` or `shift` key."""
+    effects: Mappings
+    """The items of every `do` list."""
 
     def add(self, way: list[str | int], entries: Iterable[tuple[Any, Any]]) -> None:
         """Collect recursively from the entries of the mapping or list at the path `way`."""
@@ -69,6 +71,8 @@ class Gathered(NamedTuple):
                 way.append(key)
                 if key in ("set", "shift"):
                     self.changes.append((tuple(way), child))
+                elif type(key) is int and way[-2] == "do":
+                    self.effects.append((tuple(way), child))
                 self.add(way, child.items())
                 way.pop()
             elif sort is list:
@@ -171,7 +175,7 @@ class LintContext:
     @cached_property
     def gathered(self) -> Gathered:
         """The values that the passes need from all the data."""
-        found = Gathered([], [], [], [])
+        found = Gathered([], [], [], [], [])
         found.add([], self.written.data.items())
         return found
 

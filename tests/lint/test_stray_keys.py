@@ -17,6 +17,9 @@ bookmarks:
   start: {day: 2000-01-01, until: 2001-01-01, title: T, line: L, story: S, %s seats: {BET: {line: L, %s
     aims: {calm: {title: Calm, day: 2000-09-01, level: threat, at_most: 56, won: W, lost: L}}}}}
 """
+EFFECT = "events: {e: {at: 2001-12-01, do: [{%s}]}}"
+GARRISON = "garrisons: {g: {name: G, location: BET, commander: ALF, troops: 100, %s}}"
+BUDGET = "budgets: {b: {name: B, payer: ALF, %s}}"
 
 
 def faults(*changes):
@@ -37,11 +40,27 @@ def faults(*changes):
     ("dissent", "organisations: {FOCUS: {charter: {dissent: 1, votes: {use_of_force: unanimity}}}}", None),
     ("treasury", BOOKMARK % ("", "treasury: 20,"), None),
     ("share", BOOKMARK % ("more: false, more_share: 0.5,", ""), None),
-], ids=range(8))  # fmt: skip
+    ("recovery", EFFECT % "leader_exit: {state: BET, how: died, recovery: 0.1}",
+     EFFECT % "leader_exit: {state: BET, how: died, recovery: 0.1, vacancy: 9}"),
+    ("seats", EFFECT % "dissolve: {state: GAM, seats: false}", EFFECT % "dissolve: {state: GAM, seats: false, heir: BET}"),
+    ("deduction", GARRISON % "deduction: 2", BUDGET % "contributions: {BET: 3}"),
+    ("may_hand_over", BUDGET % "may_hand_over: year > 2000", GARRISON % "pay: 1"),
+    ("resentment", "{states: {ALF: {lift: 3}}, supplies: {s: {name: S, from: ALF, lift: 1, resentment: 0.1}}}", None),
+], ids=range(13))  # fmt: skip
 def test_a_key_without_effect_gets_one_finding_and_its_remedy_none(key, change, remedy):
     (fault,) = faults(change)
     assert fault.key == "stray-key" and fault.path[-1].endswith(key) and "remove it" in fault.suggestion
     assert remedy is None or not faults(change, remedy)
+
+
+def test_a_calendar_is_told_of_a_misspelt_thing_and_of_lines_that_are_never_said():
+    asks = "{water: {thing: reservoir}, camps: {thing: reservoir}, election: {thing: resevoir}, karabakh: {holder: KAZ}}"
+    calendar = f"{{asks: {asks}, allies: {{ARM: {{friend: Thank you.}}, KAZ: {{friend: Thank you.}}}}}}"
+    findings = report_text(f"format: 4\nid: mod\ntitle: Mod\nextends: kyrgyzstan-2000\ncalendar: {calendar}", "mod.yaml").findings
+    assert {one.fault.path[2:]: one.fault.suggestion for one in findings if one.fault.key == "stray-key"} == {
+        ("election", "thing"): 'did you mean "reservoir"?',
+        ("ARM", "friend"): "remove it, or add an ask with `holder: ARM`",
+    }
 
 
 def test_living_history_of_an_older_format_is_told_that_it_runs_free():

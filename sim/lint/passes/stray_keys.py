@@ -4,13 +4,16 @@ Only what the scenario itself writes is reported: a variant may switch off what 
 keys that contradict another key of their own entry.
 """
 
+from collections import Counter
 from collections.abc import Iterable, Iterator
+from itertools import chain
 from typing import NamedTuple
 
 from pydantic import BaseModel
 
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN
+from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.merging.reference_owner import is_measured_by_default
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.document import KeyPath
@@ -25,6 +28,11 @@ RETIRED_OF_A_SEAT = {
 }
 ORDER_FIELDS = {"value": ("pay", "press", "budget", "contribute"), "whom": ("pay", "press", "mediate")}
 """The kinds of order that read each field."""
+EFFECT_FIELDS = (
+    ("leader_exit", "recovery", "vacancy", "this effect brings no successor"),
+    ("dissolve", "seats", "heir", "the state has no heir"),
+)
+"""An effect, a field, the field without which that one is not read, and the reason."""
 
 
 class Stray(NamedTuple):
@@ -41,7 +49,8 @@ def keys_without_effect(view: LintContext) -> None:
     own_files = {document.place(()).file for document, _ in own.origins.values()} | {"--set"}
     history = _of_living_history(scenario) if scenario.history == "living" else _of_scripted_history(view)
     first: dict[str, KeyPath] = {}
-    for path, reason, remedy in (*history, *_of_organisations(view), *_of_the_game(scenario)):
+    sections = _of_organisations(view), _of_the_game(scenario), _of_the_calendar(scenario), _of_resources(scenario)
+    for path, reason, remedy in chain(history, *sections, _of_effects(view)):
         if path[2:3] == ("government",) and _is_used_by_the_script(view, str(path[-1])):
             continue
         if view.written.value(path) is not None and view.written.origin(path)[0].place(()).file in own_files:
@@ -128,3 +137,45 @@ def _of_the_game(scenario: Scenario) -> Iterator[Stray]:
             if (order := answer.order) is not None:
                 unused = [field for field, kinds in ORDER_FIELDS.items() if order.kind not in kinds]
                 yield from _given(order, (*path, "answers", key, "order"), unused, f"an order to {order.kind} does not read it")
+
+
+def _of_the_calendar(scenario: Scenario) -> Iterator[Stray]:
+    """Only a pledge makes a member hopeful, a friend or betrayed, and a `thing` only sets asks against each other."""
+    if (calendar := scenario.calendar) is None:
+        return
+    holders = {ask.holder for ask in calendar.asks.values()}
+    for state, ally in calendar.allies.items():
+        if state not in holders:
+            reason, remedy = f"{state} asks for no pledge", f"{REMOVE}, or add an ask with `holder: {state}`"
+            yield from _given(ally, ("calendar", "allies", state), ["hopeful", "friend", "betrayed"], reason, remedy)
+    things = Counter(ask.thing for ask in calendar.asks.values() if ask.thing)
+    for name, ask in calendar.asks.items():
+        if ask.thing and things[ask.thing] == 1:
+            meant = did_you_mean(ask.thing, [thing for thing in things if thing != ask.thing])
+            remedy = meant or f"{REMOVE}, or give a competing ask the same `thing`"
+            yield Stray(("calendar", "asks", name, "thing"), f"no other ask is for {quote(ask.thing)}", remedy)
+
+
+def _of_resources(scenario: Scenario) -> Iterator[Stray]:
+    """A garrison belongs to the budget of its first payer for good, so no later effect gives these keys a use."""
+    for name, line in scenario.supplies.items():
+        if not line.assignable:
+            reason, remedy = "the sender cannot withhold lift from the line", f"{REMOVE}, or make the line `assignable`"
+            yield from _given(line, ("supplies", name), ["resentment"], reason, remedy)
+    payers = {name: garrison.payer or garrison.commander for name, garrison in scenario.garrisons.items()}
+    holders = {budget.payer for budget in scenario.budgets.values()}
+    for name, payer in payers.items():
+        if payer not in holders:
+            reason, remedy = f"its first payer, {payer}, holds no budget", f"{REMOVE}, or add a budget with `payer: {payer}`"
+            yield from _given(scenario.garrisons[name], ("garrisons", name), ["deduction"], reason, remedy)
+    for name, budget in scenario.budgets.items():
+        if budget.payer not in payers.values():
+            yield from _given(budget, ("budgets", name), ["may_hand_over"], f"{budget.payer} pays no garrison on the first day")
+
+
+def _of_effects(view: LintContext) -> Iterator[Stray]:
+    """Effects are read as written, which covers events, choices, cards and asks alike."""
+    for path, effect in view.gathered.effects:
+        for key, field, needed, reason in EFFECT_FIELDS:
+            if isinstance(body := effect.get(key), dict) and field in body and body.get(needed) is None:
+                yield Stray((*path, key, field), reason, f"{REMOVE}, or add `{needed}`")
