@@ -15,6 +15,7 @@ from sim.scenario.merging.groups import STATE_LISTS
 from sim.scenario.models.common import Identifier, Quantity, Series, Text
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import EFFECTS, EffectBody, EffectEntry
+from sim.scenario.models.effects.operands import COMPUTED
 from sim.scenario.models.rungs import shorten
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.triggers import HookName
@@ -111,7 +112,13 @@ def _describe_keys(model: type[BaseModel], properties: dict[str, Schema]) -> Non
 
 
 def _accept_expression(node: Schema) -> Schema:
-    ways = [refer("Expression") if way == STRING else map_children(way, _accept_expression) for way in alternatives(node)]
+    """Offer the functions of expressions for a string. That of an amount keeps its pattern."""
+    ways = []
+    for way in alternatives(node):
+        if COMPUTED.pattern in way.get("pattern", ""):
+            ways.append(refer("Expression") | {"pattern": way["pattern"]})
+        else:
+            ways.append(refer("Expression") if way == STRING else map_children(way, _accept_expression))
     return with_alternatives(node, ways)
 
 

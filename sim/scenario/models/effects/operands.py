@@ -8,7 +8,8 @@ from pydantic import AfterValidator, Discriminator, Field, Tag
 from sim.scenario.models.common import Identifier, Positive, Share, Signed
 
 _PERCENTAGE = re.compile(r"\s*([+-]?(?:[0-9]{1,9}(?:\.[0-9]+)?|\.[0-9]+))\s*%\s*")
-_COMPUTED = re.compile(r"[(*/%<>=]|\s[+-]\s|\b(?:year|month|today)\b")
+COMPUTED = re.compile(r"[(*/%<>=]|\s[+-]\s|\b(?:year|month|today)\b")
+"""What tells an expression from a mistyped number, for the loader and the JSON Schema alike."""
 
 
 def share_in(amount: object) -> float | None:
@@ -19,7 +20,7 @@ def share_in(amount: object) -> float | None:
 
 def is_expression(value: object) -> bool:
     """Return whether a value is meant to be computed. Other text, such as `much` or `1,000`, is reported as a wrong number."""
-    return isinstance(value, str) and _COMPUTED.search(value) is not None
+    return isinstance(value, str) and COMPUTED.search(value) is not None
 
 
 def _amount_sort(value: Any) -> str:
@@ -39,7 +40,7 @@ def _distinct(states: list[str]) -> list[str]:
 
 EXPRESSION = Tag("an expression")
 """Marks the text of an amount, which messages call an expression."""
-_Expression = Annotated[str, EXPRESSION]
+_Expression = Annotated[str, Field(json_schema_extra={"pattern": COMPUTED.pattern}), EXPRESSION]
 _NUMBER, _BY_TYPE = Tag("a number"), Discriminator(_amount_sort)
 Amount = Annotated[Annotated[float, _NUMBER] | _Expression, _BY_TYPE]
 """A number, or an expression that is evaluated when the effect is applied. Likewise the others, with their ranges."""

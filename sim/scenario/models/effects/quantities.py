@@ -8,7 +8,7 @@ from pydantic_core import PydanticKnownError
 
 from sim.scenario.models.common import Identifier, day_or_word, unknown_word
 from sim.scenario.models.effects.base import EffectBody, Encoder
-from sim.scenario.models.effects.operands import EXPRESSION, Amount, is_expression, share_in
+from sim.scenario.models.effects.operands import COMPUTED, EXPRESSION, Amount, is_expression, share_in
 from sim.scenario.models.effects.wording import EffectDescription, Reader, amount_of
 from sim.scenario.models.encoder import Instruction, ScriptError
 from sim.script import opcodes
@@ -171,6 +171,10 @@ class Shift(_OfNumbers):  # type: ignore[valid-type, misc]
         encoder.add(op, first, second, number, amount, self.moves_baseline())
 
 
+_VALUE_PATTERN = f"{COMPUTED.pattern}|^({'|'.join(REGIMES[1:])})$|^[0-9]{{4}}-"
+"""The texts that an editor accepts under `to`: an expression, a regime or a date."""
+
+
 class Set(_OfAnything):  # type: ignore[valid-type, misc]
     """Sets a quantity to a value, or a flag to true or false."""
 
@@ -178,7 +182,7 @@ class Set(_OfAnything):  # type: ignore[valid-type, misc]
     example = "set: {flag: manas, to: true}"
     op = opcodes.SET
     describe = staticmethod(describe_quantity)
-    to: bool | float | Annotated[str, EXPRESSION] = Field(
+    to: bool | float | Annotated[str, Field(json_schema_extra={"pattern": _VALUE_PATTERN}), EXPRESSION] = Field(
         description="a number or an expression; true, false or a condition; a regime; or a date"
     )
 
