@@ -979,7 +979,7 @@ events:
         sotk: {kind: villages, name: Sotk, at: [45.9, 40.2], worth: 0.3, status: held, inhabitants: 1000}
     source: >-
       decisions.yaml armenia_sept_2022: in the night to 13 September; two days of fighting, then occupation; the border was never
-      delimited. Fixed, so that the appeal is put in every run that comes so far
+      delimited
 
   yerevan_declaration_2022:
     title: "A declaration that names no attacker is put before the council at Yerevan"

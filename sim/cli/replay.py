@@ -82,7 +82,7 @@ def print_decisions(save: Path, as_json: bool) -> int:
         write_json(rows, 2)
         return DONE
     TableOutput().table(
-        ("day", "after", "decision", "answer", "aims", "outcome"),
+        ("day", "after", "decision", "answer", "goals", "outcome"),
         [(row["day"], f"{row['seconds']:.0f} s", row["decision"], row["answer"], row["aims"], row["changed"]) for row in rows],
         right=(1,),
     )  # fmt: skip

@@ -38,6 +38,7 @@ def faults(*changes):
     ("weight", "organisations: {FOCUS: {members: {ALF: {weight: 5}}}}",
      "events: {e: {at: 2001-01-01, do: [{amend: {organisation: FOCUS, set: {votes: {aid: {rule: 2/3, weighted: true}}}}}]}}"),
     ("dissent", "organisations: {FOCUS: {charter: {dissent: 1, votes: {use_of_force: unanimity}}}}", None),
+    ("may", "organisations: {FOCUS: {charter: {organs: {chair: {months: 12, may: [propose]}}}}}", None),
     ("treasury", BOOKMARK % ("", "treasury: 20,"), None),
     ("share", BOOKMARK % ("more: false, more_share: 0.5,", ""), None),
     ("recovery", EFFECT % "leader_exit: {state: BET, how: died, recovery: 0.1}",

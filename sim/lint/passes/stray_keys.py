@@ -111,6 +111,8 @@ def _of_organisations(view: LintContext) -> Iterator[Stray]:
         if charter.dissent and not is_consensus and not _is_amended(view, name, "votes"):
             yield Stray((*path, "charter", "dissent"), f"{name} does not decide on force by consensus")
         for organ, entry in charter.organs.items():
+            if "propose" in entry.may:
+                yield Stray((*path, "charter", "organs", organ, "may", entry.may.index("propose")), "only members table motions")
             if entry.seats is None:
                 yield from _given(entry, (*path, "charter", "organs", organ), ["always"], "an organ without `seats` is an office")
 

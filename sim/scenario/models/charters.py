@@ -152,7 +152,9 @@ class Organ(Strict):
     always: list[Literal["chair"]] | Literal["great_powers"] = Field(default_factory=list, description="permanent members")
     months: Annotated[float, Field(ge=0, le=1200)] = Field(0.0, description="how long members serve before they rotate")
     held_by: Identifier | None = Field(None, description="the state that holds the office permanently")
-    may: list[Measure | Literal["propose"]] = Field(default_factory=list, description="what it may do on its own initiative")
+    may: list[Measure | Literal["propose"]] = Field(
+        default_factory=list, description="what it may do on its own initiative; `propose` has no effect"
+    )
 
 
 class Term(Strict):
