@@ -4,12 +4,14 @@ import pytest
 from script_world import BASE
 from watched_run import WatchedRun, event
 
+from sim.compiler import call
 from sim.game.core.snapshot import Snapshot
 from sim.scenario.atlas import shipped_atlas
 from sim.scenario.build import build
 from sim.scenario.land_claims import LandClaims
 from sim.scenario.load import load_text
-from sim.vocab import kinds, theatre
+from sim.vocab import deals, kinds, theatre
+from sim.world.promises import covers_force
 
 RISING = "  rising: {at: 2000-01-31, crisis: {kind: insurgency, target: FEN, intensity: 0.8, men: 15000, holders: 30000}}\n"
 STATION = event("{send_troops: {from: [ARD, BOR], to: FEN, troops: 1000}}")
@@ -128,3 +130,13 @@ def test_the_chronicle_says_when_losses_end_an_expedition():
     events = RISING.replace("men:", "until: 2008-06-01, men:") + event("{send_troops: {from: BOR, to: FEN, troops: 500}}")
     run = WatchedRun(events + "parameters: {patience: 0.01}\n").through("2008-01-01")
     assert "Borland will bear no more losses" in run.chronicle()
+
+
+@pytest.mark.parametrize(("side", "is_kept"), [("holder", True), ("challenger", False)])
+def test_only_troops_on_the_creditors_side_keep_a_promise_of_troops(side, is_kept):
+    sends = event(f"{{send_troops: {{from: ARD, to: FEN, side: {side}}}}}")
+    world = WatchedRun(RISING.replace("men:", "until: 2001-06-01, men:") + sends).through("2000-02-05").run.space.world
+    force = int((world.deployments["organisation"] < 0).argmax())
+    promise = world.promises[0, 0]
+    promise.term, promise.subject, promise.creditor = deals.TROOPS, 0, world.deployments[force].host
+    assert call(covers_force, world, 0, 0, force) == is_kept
