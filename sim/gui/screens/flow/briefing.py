@@ -17,7 +17,7 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button
 from sim.gui.place_names import localised_name
 from sim.gui.screens.common.card_text import story_text
-from sim.gui.screens.flow.featured_starts import TUTORIAL, FeaturedStart
+from sim.gui.screens.flow.featured_starts import TUTORIAL, FeaturedStart, world_title
 from sim.gui.screens.flow.fitted_text import draw_fitted
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.page_zoom import zoom_of
@@ -79,6 +79,9 @@ class Briefing(Loading):
             self.draw_rule(ui, *rule, part)
         self.draw_score(ui, Box(page.x, rules.bottom + 12 * k, wide, 96 * k))
         back, *_, begin = Box(page.x, page.bottom - 50 * k, wide, 50 * k).columns(4, GAP)
+        if self.start.campaign and (credit := localised_name(world_title(self.start.campaign).credit)):
+            between = Box(back.right + GAP, back.y, begin.x - back.right - 2 * GAP, back.h)
+            draw_fitted(ui, between, credit, 13 * k, ui.colours.third)
         if button(ui, "briefing.back", back, translate("Back"), "arrow-left", size=17 * k) or ui.take("escape"):
             self.app.pop()
         if button(ui, "briefing.begin", begin, translate("Begin"), "play", primary=True, default=True, size=19 * k):

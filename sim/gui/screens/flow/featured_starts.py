@@ -20,11 +20,12 @@ SECTIONS = ("title", "summary", "bookmarks", "calendar", "endings", "states")
 
 
 class WorldTitle(NamedTuple):
-    """A shipped scenario's id, with its title and summary as written and translated."""
+    """A shipped scenario's id, with its title, summary and credit as written and translated."""
 
     id: str
     title: Any
     summary: Any
+    credit: Any = ""
 
 
 class FeaturedStart(NamedTuple):
@@ -63,9 +64,9 @@ def _has_calendar(id: str) -> bool:
 
 @cache
 def world_title(id: str) -> WorldTitle:
-    """Return the title and summary of a shipped scenario. Raises ScenarioError if its file cannot be read."""
-    data = _read(id, ("title", "summary"))
-    return WorldTitle(id, data.get("title", id), data.get("summary"))
+    """Return the title, summary and credit of a shipped scenario. Raises ScenarioError if its file cannot be read."""
+    data = _read(id, ("title", "summary", "credit"))
+    return WorldTitle(id, data.get("title", id), data.get("summary"), data.get("credit", ""))
 
 
 def _start_of(id: str) -> FeaturedStart | None:
