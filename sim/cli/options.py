@@ -2,6 +2,7 @@
 
 import enum
 from pathlib import Path
+from threading import Thread
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -86,6 +87,7 @@ def with_own_agents(start: "Start", agents: list[str] | None) -> "Start":
 
 def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncertain: str | None, quiet: bool) -> "Start":
     """Return a scenario's initial state, printing its warnings unless quiet."""
+    preload_rules()
     from sim.scenario.build import build
     from sim.scenario.load import load_for_runs
 
@@ -93,6 +95,16 @@ def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncert
     for warning in () if quiet else loaded.warnings:
         print_notice(warning.render())
     return build(loaded, crises=crises.value, uncertain=uncertainty(uncertain))
+
+
+def preload_rules() -> None:
+    """Load the compiled model in a thread. At a first start, that takes as long as the imports and the scenario together."""
+    from sim.compiler.decorators import PLAIN, USUAL
+
+    if not (PLAIN or USUAL):
+        from sim.compiler.program import load_linked_program
+
+        Thread(target=load_linked_program, name="preload").start()
 
 
 def first_day(start: "Start", seed: int, quiet: bool) -> "Run":

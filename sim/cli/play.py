@@ -6,7 +6,7 @@ from typing import Annotated
 import typer
 
 from sim.cli.common import DONE, FAULT, USAGE
-from sim.cli.options import parse_size
+from sim.cli.options import parse_size, preload_rules
 from sim.cli.output import print_notice
 
 
@@ -22,6 +22,7 @@ def command(
     size: Annotated[str, typer.Option("--size", help="Size of the window in pixels, WIDTHxHEIGHT.")] = "1600x900",
 ) -> int:
     """Play, watch or replay a scenario in a window."""
+    preload_rules()
     from sim.game.storage.saves import ENDING
     from sim.gui.app import App, NoDisplayError
 

@@ -6,7 +6,7 @@ from typing import Annotated
 import typer
 
 from sim.cli.common import DONE, FAULT, USAGE
-from sim.cli.options import ScenarioArgument, SeedOption, compile_first, parse_size
+from sim.cli.options import ScenarioArgument, SeedOption, compile_first, parse_size, preload_rules
 from sim.cli.output import print_notice, show
 
 
@@ -29,6 +29,7 @@ def command(
     text: Annotated[bool, typer.Option("--text", help="Print the screen's text instead.")] = False,
 ) -> int:
     """Render a game screen on a given date, from a saved game or from a new game without orders."""
+    preload_rules()
     from sim.gui.app import NoDisplayError
     from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen
 

@@ -1,5 +1,5 @@
 """Decorators for compiled functions, and `call` to invoke one from Python. Importing this package does not load numba."""
 
-from sim.compiler.decorators import PLAIN, call, entry, rarely_called, rule
+from sim.compiler.decorators import PLAIN, always_inlined, call, entry, rarely_called, rule
 
-__all__ = ["PLAIN", "call", "entry", "rule", "rarely_called"]
+__all__ = ["PLAIN", "always_inlined", "call", "entry", "rule", "rarely_called"]

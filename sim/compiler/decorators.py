@@ -1,4 +1,4 @@
-"""The `rule`, `entry` and `rarely_called` decorators for compiled functions, and `call` to invoke one from Python.
+"""The decorators for compiled functions, and `call` to invoke one from Python.
 
 The same source runs compiled or as plain Python (`NUMBA_DISABLE_JIT=1`), with byte-identical results. Plain mode allows debugging
 and coverage measurement. Decorating a function only registers it. The compiler is imported on demand, which is rare because
@@ -85,6 +85,13 @@ def rarely_called(a_rule: Function) -> Function:
     """
     if isinstance(a_rule, Rule):
         a_rule.is_seldom = True
+    return a_rule
+
+
+def always_inlined(a_rule: Function) -> Function:
+    """Mark a compiled function to be inlined whatever its size. Use it only where a profile shows that the call is dear."""
+    if isinstance(a_rule, Rule):
+        a_rule.is_inlined = True
     return a_rule
 
 

@@ -3,7 +3,10 @@
 import ctypes
 import functools
 import hashlib
+import os
 import sys
+import threading
+from collections.abc import Collection
 
 from llvmlite import binding
 
@@ -29,7 +32,7 @@ def processor() -> str:
     return hashlib.sha256("\0".join(parts).encode()).hexdigest()[:16]
 
 
-def target(any_processor: bool = False) -> binding.TargetMachine:
+def target(any_processor: bool = False, is_optimised: bool = True) -> binding.TargetMachine:
     """Return an LLVM target machine for this CPU, or for any CPU of its architecture."""
     start()
     kind = binding.Target.from_triple(binding.get_process_triple())
@@ -37,14 +40,15 @@ def target(any_processor: bool = False) -> binding.TargetMachine:
         cpu="" if any_processor else binding.get_host_cpu_name(),
         features="" if any_processor else binding.get_host_cpu_features().flatten(),
         reloc="static" if kind.name.startswith("x86") else "default",  # JIT loading on x86 requires static relocation
+        opt=2 if is_optimised else 0,
         codemodel="jitdefault",
         jit=True,
     )
 
 
-def translated(bitcode: bytes, any_processor: bool = False) -> bytes:
+def translated(bitcode: bytes, any_processor: bool = False, is_optimised: bool = True) -> bytes:
     """Compile bitcode from any 64-bit machine to an object file for this CPU, or for any CPU of its architecture."""
-    machine = target(any_processor)
+    machine = target(any_processor, is_optimised)
     module = binding.parse_bitcode(bitcode)
     module.triple = binding.get_process_triple()
     module.data_layout = str(machine.target_data)
@@ -75,7 +79,7 @@ def joined(modules: list[bytes]) -> binding.ModuleRef:
     return both
 
 
-def linked(modules: list[bytes], called_by_python: set[str], apart: set[str]) -> bytes:
+def linked(modules: list[bytes], called_by_python: set[str], apart: set[str], inlined: Collection[str] = ()) -> bytes:
     """Link bitcode modules into one program, optimise it for a generic CPU, and return its bitcode.
 
     Optimisation level 1 plus one extra pass runs as fast as level 2 and takes half the time. Targeting a specific CPU gains
@@ -84,6 +88,7 @@ def linked(modules: list[bytes], called_by_python: set[str], apart: set[str]) ->
     Args:
         called_by_python: Symbols to export. All others become internal, so the optimiser may specialise or remove them.
         apart: Symbols of rarely called functions, which are not inlined.
+        inlined: Symbols of functions that are inlined whatever their size.
     """
     program = joined(modules)
     for function in program.functions:
@@ -92,6 +97,8 @@ def linked(modules: list[bytes], called_by_python: set[str], apart: set[str]) ->
             if function.name in apart:
                 function.add_function_attribute("noinline")
                 function.add_function_attribute("cold")
+            elif function.name in inlined:
+                function.add_function_attribute("alwaysinline")
     options = binding.create_pipeline_tuning_options(speed_level=1)
     options.loop_vectorization = options.loop_interleaving = False  # the model's loops branch on each row
     builder = binding.create_pass_builder(_for_passes(), options)
@@ -126,3 +133,26 @@ class Memory:
         if not found:
             raise KeyError(symbol)
         return int(found)
+
+
+def translate_for_parent() -> None:
+    """Read a line with a length, then that much bitcode, and write the SHA-256 of its object code, then the code.
+
+    The process ends as soon as its input is closed, which happens however its parent ends.
+    """
+
+    def end_with_parent() -> None:
+        sys.stdin.buffer.read()
+        os._exit(1)
+
+    bitcode = sys.stdin.buffer.read(int(sys.stdin.buffer.readline()))
+    start()  # first, because on Windows loading a library can wait for a pending read of the input
+    threading.Thread(target=end_with_parent, daemon=True).start()
+    object_code = translated(bitcode)
+    sys.stdout.buffer.write(hashlib.sha256(object_code).digest() + object_code)
+    sys.stdout.buffer.flush()
+    os._exit(0)
+
+
+if __name__ == "__main__":  # the child process of `sim.compiler.machine_code`
+    translate_for_parent()

@@ -23,17 +23,13 @@ from sim.compiler import llvm
 from sim.compiler.ffi import CallWrapper, can_pass
 from sim.compiler.ir_builder import form, reached
 from sim.compiler.ir_cache import Form, checks_indices
+from sim.compiler.machine_code import MachineCode
 from sim.compiler.registry import RULES, Rule
-from sim.compiler.sources import rules_digest, source_bytes_digest
-from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
-from sim.utils.file_locks import file_build_lock
+from sim.compiler.sources import SHIPPED, rules_digest, source_bytes_digest
+from sim.utils.cache_dirs import read_checksummed, usable_folder, write_checksummed
 
-SHIPPED = Path(__file__).with_name("rules.program")
-"""Path of the linked program shipped with the package."""
 ASKED = "asked.program"
 """File name, in the same folder, of the program with the functions that only tests call."""
-PROGRAMS_KEPT = 12
-"""Maximum number of linked programs and their object files in the cache folder."""
 PROMOTIONS = {"b1": ("i8", "f8"), "i8": ("u8", "f8")}
 """The other parameter kinds that take each kind of argument.
 
@@ -82,19 +78,9 @@ class Whole:
             self._variants.setdefault(rule, []).append((tuple(kinds), returns, symbol))
 
     @functools.cached_property
-    def _memory(self) -> llvm.Memory:
-        """The loaded machine code, generated for this CPU or read from the cache."""
-        # Keyed by the bitcode, not the source digest: the same sources can be linked with different exports.
-        path = usable_folder("programs") / f"{hashlib.sha256(self._program.bitcode).hexdigest()[:32]}-{llvm.processor()}"
-        with file_build_lock(path):
-            code = read_checksummed(path)
-            if code is None:
-                code = llvm.translated(self._program.bitcode)
-                write_checksummed(path, code)
-                prune_oldest(path.parent, PROGRAMS_KEPT)
-        memory = llvm.Memory()
-        memory.load(code)
-        return memory
+    def code(self) -> MachineCode:
+        """The loaded machine code."""
+        return MachineCode(self._program.bitcode, [symbol for *_, symbol in self._program.doors], forget_wrappers)
 
     def wrapper(self, rule: Rule, arguments: tuple[str, ...]) -> CallWrapper | None:
         """Return a call wrapper for the variant that needs the fewest promotions, or None if none takes the arguments."""
@@ -102,7 +88,7 @@ class Whole:
         if not usable:
             return None
         kinds, returns, symbol = min(usable, key=lambda variant: sum(map(str.__ne__, variant[0], arguments)))
-        return CallWrapper(rule.key, self._memory.address(symbol), kinds, returns)
+        return CallWrapper(rule.key, self.code.addresses[symbol], kinds, returns)
 
 
 def accepts(parameters: tuple[str, ...], arguments: tuple[str, ...]) -> bool:
@@ -224,7 +210,8 @@ def _symbols(pieces: list[Form], asked: Collection[str]) -> set[str]:
 
 def _linked(pieces: list[Form], called: set[str], apart: set[str]) -> Program:
     """Link `pieces` into a program that exports the symbols in `called` and does not inline those in `apart`."""
-    bitcode = llvm.linked([piece.bitcode for piece in pieces], called, apart)
+    inlined = {piece.symbol for piece in pieces if RULES[piece.rule].is_inlined}
+    bitcode = llvm.linked([piece.bitcode for piece in pieces], called, apart, inlined)
     doors = [[piece.rule, [*piece.arguments], piece.returns, piece.symbol] for piece in pieces if piece.symbol in called]
     return Program(rules_digest(), source_bytes_digest(), binding.llvm_version_info[0], doors, bitcode)
 
@@ -233,6 +220,25 @@ def use_linked_program() -> None:
     """Look for the linked program again and use it from now on, replacing any separately compiled functions."""
     with LOCK:
         linked_program.cache_clear()
+        forget_wrappers()
+
+
+def load_linked_program() -> MachineCode | None:
+    """Load the linked program's machine code ahead of the first call. Return it, or None if there is no usable program."""
+    with LOCK:
+        program = linked_program()
+        return None if program is None else program.code
+
+
+def wait_for_optimised_code() -> None:
+    """Wait until the linked program runs at full speed. Only a benchmark needs to."""
+    if (code := load_linked_program()) is not None:
+        code.wait()
+
+
+def forget_wrappers() -> None:
+    """Make every later call look its function up again."""
+    with LOCK:
         call_wrapper.cache_clear()
-        for rule in RULES.values():
+        for rule in [*RULES.values()]:  # another thread may be importing rules
             rule.__dict__.pop("compiled", None)

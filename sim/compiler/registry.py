@@ -13,6 +13,8 @@ class Rule:
 
     is_seldom = False
     """True if the function must not be inlined (see `rarely_called`)."""
+    is_inlined = False
+    """True if the function must be inlined (see `always_inlined`)."""
 
     def __init__(self, function: Callable) -> None:
         """Register a function without compiling it."""

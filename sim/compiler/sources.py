@@ -10,6 +10,8 @@ from pathlib import Path
 from sim.utils.cache_dirs import read_checksummed, usable_folder, write_checksummed
 
 PACKAGE = Path(__file__).resolve().parent.parent
+SHIPPED = Path(__file__).with_name("rules.program")
+"""Path of the linked program shipped with the package. Its first line is JSON, and has the digests of its sources."""
 RULE_FLOORS = (
     "compiler", "vocab", "world", "charter", "dynamics", "judgement", "script", "theatre", "living", "bargaining", "summits",
 )  # fmt: skip
@@ -44,8 +46,12 @@ def source_bytes_digest() -> str:
 def rules_digest() -> str:
     """Return the SHA-256 of the sources' syntax trees. It is the same on every machine and Python version.
 
-    Parsing all sources takes a third of a second, so each file's digest is cached under the hash of its bytes.
+    Parsing all sources takes a second. So unedited sources take the digest of the shipped program, and otherwise each file's
+    digest is cached under the hash of its bytes.
     """
+    shipped = json.loads((read_checksummed(SHIPPED) or b"{}").partition(b"\n")[0])
+    if shipped.get("letters") == source_bytes_digest():
+        return shipped["rules"]
     notes = usable_folder("digests") / "meanings"
     known: dict[str, str] = json.loads(read_checksummed(notes) or b"{}")
     digest, found = hashlib.sha256(), {}

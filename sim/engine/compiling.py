@@ -101,9 +101,10 @@ def compile_rules(on_progress: Callable[[int, int], None] | None = None) -> bool
         return False
     from sim.compiler import ir_cache, program
     from sim.utils.cache_dirs import write_checksummed
+    from sim.utils.file_locks import file_build_lock
 
     path = program.path_here()
-    with program.file_build_lock(path):
+    with file_build_lock(path):
         if program.read_program(path) is None:
             with ir_cache.reporting_progress(on_progress, len(RULES)):
                 write_checksummed(path, compiled_program().packed())

@@ -62,4 +62,5 @@ def test_no_command_move_panel_or_step_of_the_tutorial_needs_the_compiler(tmp_pa
     used = json.loads((tmp_path / "used.json").read_text())
     unused = {name: wanted - set(used[name]) for name, wanted in EVERYTHING.items()}
     assert unused == {name: set() for name in EVERYTHING}, "add these to first_use.py"
-    assert len([path for path in (cache / "programs").iterdir() if not path.suffix]) == 1, "a second program was translated"
+    translated = {path.stem for path in (cache / "programs").iterdir() if path.suffix in ("", ".unoptimised")}
+    assert len(translated) == 1, "a second program was translated"

@@ -20,6 +20,7 @@ from bench.measures.voters import AskedEverything, ListeningVoter, Voter
 
 from sim.batch.thread_pool import ChunkQueue, WorkerPool
 from sim.batch.worker import LocalWorker, load_rules
+from sim.compiler.program import wait_for_optimised_code
 from sim.engine.compiling import compile_rules
 from sim.engine.run import Run
 from sim.experiments.agents import with_agents
@@ -146,6 +147,7 @@ def time_forecast(rounds: int) -> float:
 def measure_speed(scale: float) -> dict[str, Figure]:
     """Time single runs of the real timeline, and whole batches."""
     compile_rules()
+    wait_for_optimised_code()
     start, rounds, runs = build(load("real-timeline")), scaled(5, scale, least=3), scaled(10_000, scale)
     load_rules(start)
     seconds = time_runs(start, scale, rounds)
