@@ -164,9 +164,12 @@ def cheapest_vote(
             continue
         price = prices.reluctance(world, setting, proposal.organisation, seller, term=term, subject=proposal.serial)
         price += prices.leverage(world, setting, seller, term, proposal.serial) - prices.relations(world, setting, seller, buyer)
-        price, gain = max(0.0, price), campaign_gain(world, setting, motion, seller, term)
+        price = max(0.0, price)
+        if price >= WITHIN_REACH * p.deal_most_worth:
+            continue
+        gain = campaign_gain(world, setting, motion, seller, term)
         gain *= prices.compliance(world, setting, motion, buyer, seller, term=term, worth=price + p.deal_margin)
-        if price < WITHIN_REACH * p.deal_most_worth and gain > best * (price + p.deal_margin):
+        if gain > best * (price + p.deal_margin):
             found, best, best_gain, best_price = seller, ratio(gain, price + p.deal_margin), gain, price
     return found, best_gain, best_price
 

@@ -63,11 +63,15 @@ def chance_if(world: WorldRows, setting: SettingRows, motion: int, voter: int, c
 @rule
 def swing(world: WorldRows, setting: SettingRows, motion: int, voter: int, term: int) -> float:
     """Return how much a promised yes or no raises the probability of that outcome. Requires `poll`."""
-    with_yes, with_no = chance_if(world, setting, motion, voter, kinds.YES), chance_if(world, setting, motion, voter, kinds.NO)
-    present = UNDECIDED * with_yes + (1.0 - UNDECIDED) * with_no
+    is_yes = term == deals.YES
+    promised = chance_if(world, setting, motion, voter, kinds.YES if is_yes else kinds.NO)
     if world.states[voter].played == 0:
         present = chance_of_adoption(world, setting, motion)
-    return max(0.0, with_yes - present if term == deals.YES else present - with_no)
+    else:
+        opposite = chance_if(world, setting, motion, voter, kinds.NO if is_yes else kinds.YES)
+        with_yes, with_no = (promised, opposite) if is_yes else (opposite, promised)
+        present = UNDECIDED * with_yes + (1.0 - UNDECIDED) * with_no
+    return max(0.0, promised - present if is_yes else present - promised)
 
 
 @rule

@@ -20,8 +20,10 @@ def embitter(world, setting, crisis):
     """Apply a week of interstate war: raise the victim's grievance and lower the pair's affinity."""
     p = setting.parameters[0]
     pair = world.pairs[crisis.target, crisis.aggressor]
+    is_registered = pair.grievance != 0.0
     pair.grievance = share(pair.grievance + p.wound_grievance * crisis.intensity)
-    register_for_decay(world, crisis.target, crisis.aggressor)
+    if not is_registered:
+        register_for_decay(world, crisis.target, crisis.aggressor)
     move_affinity(world, crisis.target, crisis.aggressor, -p.wound_affinity * crisis.intensity)
 
 

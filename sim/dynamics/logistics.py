@@ -99,7 +99,9 @@ def receive(world: WorldRows, setting: SettingRows, force: int) -> None:
     deployment = world.deployments[force]
     today = world.now[0].day
     for state in range(world.states.shape[0]):
-        troops = troops_arriving(world, setting, force, state) if world.contingents[force, state].answer == 1 else 0.0
+        contingent = world.contingents[force, state]
+        is_due = (contingent.arrives == today or contingent.complete == today) and contingent.answer == 1
+        troops = troops_arriving(world, setting, force, state) if is_due else 0.0
         if troops > 0.0:
             log_contingent(world, force, state, kinds.E_ARRIVED, troops)
     if deployment.stage == kinds.MOVING and deployment.arrives <= today:

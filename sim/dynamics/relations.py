@@ -85,13 +85,10 @@ def patron_of(world, organisation, state):
     yardstick = world.states[leading].gdp if leading >= 0 else world.states[state].gdp
     patron, pull = -1, 0.0
     for other in range(world.states.shape[0]):
-        affinity = world.pairs[state, other].affinity
-        if affinity <= pull or other == state:
-            continue
         if world.states[other].present == 1 and not is_member(world, organisation, other):
             weight = ratio(world.states[other].gdp, world.states[other].gdp + yardstick)
-            if affinity * weight > pull:
-                patron, pull = other, affinity * weight
+            attraction = world.pairs[state, other].affinity * (0.0 if other == state else weight)
+            patron, pull = other if attraction > pull else patron, max(pull, attraction)
     return patron, pull
 
 

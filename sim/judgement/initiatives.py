@@ -174,8 +174,8 @@ def work_on_motion(world, setting, motion, sponsor):
     for state in range(world.states.shape[0]):
         if is_member(world, proposal.organisation, state):
             utility = weigh(world, setting, motion, state, 0.0 if state == leading else lead)
-            if state != sponsor and logistic(utility) < doubt:
-                voter, doubt, worth = state, logistic(utility), utility
+            if state != sponsor and world.votes[motion, state].probability < doubt:
+                voter, doubt, worth = state, world.votes[motion, state].probability, utility
     if voter < 0:
         return
     if is_hopeless(world, setting, motion):

@@ -1,6 +1,6 @@
 """Whether a state stays, leaves, freezes its membership, returns or joins. Dependence retains members; grievance repels them."""
 
-from sim.compiler import entry, rule
+from sim.compiler import always_inlined, entry, rule
 from sim.judgement.terms import is_war, outside_fear
 from sim.vocab import deals, kinds, questions
 from sim.vocab.arithmetic import clamp, exp, hazard_probability, log, logistic
@@ -135,6 +135,7 @@ def begin(world, setting):
     world.now[0].highest_application = highest_apply_rate(setting) * MONTH
 
 
+@always_inlined
 @rule
 def may_apply(world, setting, organisation, state):
     """Return True if a state might apply: it is neither neutral nor unfriendly, and the organisation is open.

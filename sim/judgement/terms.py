@@ -81,8 +81,8 @@ def outside_fear(world, organisation, state):
     """Return the greatest threat that a state perceives from any non-member, from 0 to 1."""
     worst = 0.0
     for other in range(world.states.shape[0]):
-        if world.pairs[state, other].threat > worst and other != state and not is_member(world, organisation, other):
-            worst = world.pairs[state, other].threat
+        if not is_member(world, organisation, other):
+            worst = max(worst, world.pairs[state, other].threat * (0.0 if other == state else 1.0))
     return worst
 
 

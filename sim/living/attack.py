@@ -3,7 +3,7 @@
 There are three questions: whether force is used, and if so whether there are deaths and whether it is a war.
 """
 
-from sim.compiler import rule
+from sim.compiler import always_inlined, rarely_called, rule
 from sim.living import coefficients
 from sim.living.deterrence import allies_strength, belief_in_help, chance_from_any_ally, imagine_usual_attack
 from sim.living.governments import has_conflict
@@ -95,68 +95,62 @@ def deterrence_term(p: ParameterRow, allies_share: float, belief: float) -> floa
 
 
 @rule
-def measure_of(situation: SituationRow, setting: SettingRows, motive: int) -> float:
-    """Return the quantity that a motive's fitted weight multiplies."""
-    if motive == history.REACH:
-        return situation.land_border
-    if motive == history.RANK:
-        return situation.great_powers
-    if motive == history.ENMITY:
-        return situation.rivals
-    if motive == history.STAKES:
-        return situation.disputed
-    if motive == history.PROSPECTS:
-        return situation.power_share
-    if motive == history.FEUD:
-        return counted_feud(setting.parameters[0], situation.heat)
-    if motive == history.PEACE:
-        return log(1.0 + situation.peace_years)
-    if motive == history.RESTRAINT:
-        return situation.democracy
-    if motive == history.SPILLOVER:
-        return situation.own_conflict
-    return situation.turmoil if motive == history.OPENING else 1.0
+def fitted_weight(question: int, motive: int) -> float:
+    """Return a motive's fitted weight in a question."""
+    return coefficients.ATTACK_WEIGHTS[(question - history.FORCE) * coefficients.MOTIVES + motive]
 
 
+@always_inlined
+@rule
+def motives_of(situation: SituationRow, setting: SettingRows, question: int) -> tuple[float, ...]:
+    """Return what each motive, from `HABIT` on, adds to the log-odds of `FORCE`, or of `CLASH` or `WAR` given it."""
+    p, is_current = setting.parameters[0], setting.history[0].is_outdated == 0
+    reach = fitted_weight(question, history.REACH) * situation.land_border
+    stakes = fitted_weight(question, history.STAKES) * situation.disputed
+    prospects = fitted_weight(question, history.PROSPECTS) * situation.power_share
+    feud, peace = fitted_weight(question, history.FEUD), fitted_weight(question, history.PEACE)
+    deterrence, estranged = 0.0, 0.0
+    if question == history.FORCE:
+        reach += coefficients.SEA_REACH * situation.sea_border
+        stakes += stakes_term(p, situation.gravity, situation.tension, situation.power_share if is_current else 1.0)
+        if is_current:
+            weakness = share(1.0 - situation.power_share / coefficients.HOPELESS_SHARE)
+            prospects += coefficients.HOPELESS * situation.land_border * weakness
+        estranged = p.estrangement_force
+    elif question == history.WAR:
+        stakes += p.war_dispute * situation.gravity
+        deterrence, estranged = deterrence_term(p, situation.allies_share, situation.belief), p.estrangement_war
+    return (
+        fitted_weight(question, history.HABIT),
+        reach,
+        fitted_weight(question, history.RANK) * situation.great_powers,
+        fitted_weight(question, history.ENMITY) * situation.rivals,
+        stakes,
+        prospects,
+        feud * counted_feud(p, situation.heat) if feud != 0.0 else 0.0,
+        peace * log(1.0 + situation.peace_years) if peace != 0.0 else 0.0,
+        fitted_weight(question, history.RESTRAINT) * situation.democracy,
+        fitted_weight(question, history.SPILLOVER) * situation.own_conflict,
+        fitted_weight(question, history.OPENING) * situation.turmoil,
+        deterrence,
+        estranged * situation.estrangement,
+    )
+
+
+@rarely_called
 @rule
 def motive_of(situation: SituationRow, setting: SettingRows, question: int, motive: int) -> float:
-    """Return what a motive adds to the log-odds of a question: `FORCE`, or `CLASH` or `WAR` given force."""
-    p, is_current = setting.parameters[0], setting.history[0].is_outdated == 0
-    if motive == history.ESTRANGEMENT:
-        weight = p.estrangement_force if question == history.FORCE else p.estrangement_war if question == history.WAR else 0.0
-        return weight * situation.estrangement
-    weight = coefficients.ATTACK_WEIGHTS[(question - history.FORCE) * coefficients.MOTIVES + motive]
-    term = 0.0 if weight == 0.0 else weight * measure_of(situation, setting, motive)
-    if question == history.FORCE and motive == history.REACH:
-        return term + coefficients.SEA_REACH * situation.sea_border
-    if question == history.FORCE and motive == history.PROSPECTS and is_current:
-        weakness = share(1.0 - situation.power_share / coefficients.HOPELESS_SHARE)
-        return term + coefficients.HOPELESS * situation.land_border * weakness
-    if question == history.FORCE and motive == history.STAKES:
-        return term + stakes_term(p, situation.gravity, situation.tension, situation.power_share if is_current else 1.0)
-    if question == history.WAR and motive == history.STAKES:
-        return term + p.war_dispute * situation.gravity
-    if question == history.WAR and motive == history.DETERRENCE:
-        return deterrence_term(p, situation.allies_share, situation.belief)
-    return term
+    """Return one of `motives_of`."""
+    return motives_of(situation, setting, question)[motive]
 
 
-ADJUSTED = (history.REACH, history.PROSPECTS, history.STAKES, history.DETERRENCE, history.ESTRANGEMENT)
-"""The motives to which `motive_of` adds more than their fitted term."""
-COUNTED = tuple(
-    sum(1 << one for one in range(history.ESTRANGEMENT + 1) if one in ADJUSTED or coefficients.ATTACK_WEIGHTS[row + one] != 0.0)
-    for row in range(0, len(coefficients.ATTACK_WEIGHTS), coefficients.MOTIVES)
-)
-"""For each question, a bit for each motive that can be other than 0. Skipping the rest saves a call each."""
-
-
+@always_inlined
 @rule
 def answer_to(situation: SituationRow, setting: SettingRows, question: int) -> float:
     """Return the probability of yes to a question: `FORCE`, or `CLASH` or `WAR` given force."""
     total = 0.0
-    for motive in range(history.ESTRANGEMENT + 1):
-        if (COUNTED[question - history.FORCE] >> motive) & 1 == 1:
-            total += motive_of(situation, setting, question, motive)
+    for term in motives_of(situation, setting, question):
+        total += term
     return logistic(total)
 
 

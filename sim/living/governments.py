@@ -1,6 +1,6 @@
 """The yearly chances that a government falls, faces a rising or a coup, or changes its leader."""
 
-from sim.compiler import rule
+from sim.compiler import always_inlined, rule
 from sim.living import coefficients
 from sim.vocab import history, kinds
 from sim.vocab.arithmetic import clamp, exp, log, logistic, ratio, share
@@ -47,27 +47,25 @@ def log_income(state: StateRow, government: GovernmentRow, year: int) -> float:
     return log(government.income if government.income > 0.0 else income_of(state, price_level(year)))
 
 
+@always_inlined
 @rule
-def home_term(state: StateRow, government: GovernmentRow, risk: int, cause: int, year: int, conflict: float) -> float:
-    """Return what a fitted cause (`history.HOME_CAUSES`) adds to the log-odds of a `FALL`, `RISING` or `COUP`."""
+def home_terms(state: StateRow, government: GovernmentRow, risk: int, year: int, conflict: float) -> tuple[float, ...]:
+    """Return what each fitted cause, from `OF_REGIME` to `OF_PRECEDENT`, adds to the log-odds of a `FALL`, `RISING` or `COUP`."""
     row = (risk - history.FALL) * coefficients.COLUMNS
-    if cause == history.OF_REGIME:
-        return coefficients.HOME_WEIGHTS[row + max(history.DEMOCRACY, government.regime)]
-    if cause == history.OF_HALF_DEMOCRACY:
-        halfway = (2.0 * state.democracy) * (2.0 * (1.0 - state.democracy))  # 1 at an index of one half
-        return coefficients.HOME_WEIGHTS[row + coefficients.HALF_DEMOCRACY] * halfway
-    if cause == history.OF_POVERTY:
-        income = log_income(state, government, year) - coefficients.USUAL_LOG_INCOME
-        return coefficients.HOME_WEIGHTS[row + coefficients.INCOME] * income
-    if cause == history.OF_RECESSION:
-        growth = clamp(government.growth / coefficients.GROWTH_SCALE, -1.0, 1.0)
-        return coefficients.HOME_WEIGHTS[row + coefficients.GROWTH] * growth
-    if cause == history.OF_CONFLICT:
-        return coefficients.HOME_WEIGHTS[row + coefficients.CONFLICT] * conflict
+    halfway = (2.0 * state.democracy) * (2.0 * (1.0 - state.democracy))  # 1 at an index of one half
+    income = log_income(state, government, year) - coefficients.USUAL_LOG_INCOME
+    growth = clamp(government.growth / coefficients.GROWTH_SCALE, -1.0, 1.0)
     heat = government.fall_heat
     if risk != history.FALL:
         heat = government.rising_heat if risk == history.RISING else government.coup_heat
-    return coefficients.HOME_WEIGHTS[row + coefficients.HEAT] * log(1.0 + heat) if heat > 0.0 else 0.0
+    return (
+        coefficients.HOME_WEIGHTS[row + max(history.DEMOCRACY, government.regime)],
+        coefficients.HOME_WEIGHTS[row + coefficients.HALF_DEMOCRACY] * halfway,
+        coefficients.HOME_WEIGHTS[row + coefficients.INCOME] * income,
+        coefficients.HOME_WEIGHTS[row + coefficients.GROWTH] * growth,
+        coefficients.HOME_WEIGHTS[row + coefficients.CONFLICT] * conflict,
+        coefficients.HOME_WEIGHTS[row + coefficients.HEAT] * log(1.0 + heat) if heat > 0.0 else 0.0,
+    )
 
 
 @rule
@@ -78,8 +76,8 @@ def home_log_odds(state: StateRow, government: GovernmentRow, risk: int, year: i
     """
     row = (risk - history.FALL) * coefficients.COLUMNS
     total = coefficients.HOME_WEIGHTS[row + coefficients.CONSTANT]
-    for cause in range(history.OF_REGIME, history.OF_PRECEDENT + 1):
-        total += home_term(state, government, risk, cause=cause, year=year, conflict=conflict)
+    for term in home_terms(state, government, risk, year, conflict):
+        total += term
     population = log(1.0 + state.population) - coefficients.USUAL_LOG_POPULATION
     total += coefficients.HOME_WEIGHTS[row + coefficients.POPULATION] * population
     if year >= coefficients.COLD_WAR_OVER:
@@ -128,7 +126,7 @@ def strongest_cause(world: WorldRows, setting: SettingRows, state: int, risk: in
         if cause > history.OF_PRECEDENT:
             term = discontent(world, setting, state) if cause == history.OF_DISCONTENT else disorder(world, setting, state)
         else:
-            term = home_term(record, government, risk, cause=cause, year=year, conflict=conflict)
+            term = home_terms(record, government, risk, year, conflict)[cause - history.OF_REGIME]
         if cause == history.OF_HALF_DEMOCRACY:
             term -= USUAL_HALF_DEMOCRACY
         if term > most:

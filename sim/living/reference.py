@@ -53,13 +53,11 @@ def forgiven(difference: float, margin: float) -> float:
 
 
 @rule
-def assumed_log_odds(p: ParameterRow, inputs: ReferenceInputRow, estranged: float, question: int) -> float:
-    """Return the terms of an attack's log-odds (`FORCE`, or `WAR` given force) that depend on parameters."""
-    if question == history.WAR:
-        deterrence = deterrence_term(p, inputs.allies_share, inputs.belief)
-        return p.estrangement_war * estranged + p.war_dispute * inputs.gravity + deterrence
-    feud = coefficients.ATTACK_WEIGHTS[history.FEUD] * counted_feud(p, inputs.heat)
-    return p.estrangement_force * estranged + stakes_term(p, inputs.gravity, inputs.tension, inputs.power_share) + feud
+def assumed_log_odds(p: ParameterRow, inputs: ReferenceInputRow, estranged: float, feud: float) -> tuple[float, float]:
+    """Return the terms of the log-odds of force, and of war given force, that depend on parameters. See `counted_feud`."""
+    force = p.estrangement_force * estranged + stakes_term(p, inputs.gravity, inputs.tension, inputs.power_share)
+    war = p.estrangement_war * estranged + p.war_dispute * inputs.gravity + deterrence_term(p, inputs.allies_share, inputs.belief)
+    return force + coefficients.ATTACK_WEIGHTS[history.FEUD] * feud, war
 
 
 @rule
@@ -73,8 +71,10 @@ def adjust_attack(
     p, measured = setting.parameters[0], setting.parameters[MEASURED]
     before, after = recorded_estrangement(measured, measured, inputs), recorded_estrangement(p, measured, inputs)
     after += side * forgiven(side * (world.situation[0].estrangement - after), p.estrangement_margin * after)
-    to_force = assumed_log_odds(p, inputs, after, history.FORCE) - assumed_log_odds(measured, inputs, before, history.FORCE)
-    to_war = assumed_log_odds(p, inputs, after, history.WAR) - assumed_log_odds(measured, inputs, before, history.WAR)
+    feud = counted_feud(measured, inputs.heat)
+    then = assumed_log_odds(measured, inputs, before, feud)
+    now = assumed_log_odds(p, inputs, after, feud if p.feud_cap == measured.feud_cap else counted_feud(p, inputs.heat))
+    to_force, to_war = now[0] - then[0], now[1] - then[1]
     if to_force == 0.0 and to_war == 0.0:
         return force, war
     adjusted = shift_odds(force, to_force)

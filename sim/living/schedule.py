@@ -33,9 +33,11 @@ def add_opening(world: WorldRows, key: int, risk: int, first: int, second: int, 
     now = world.now[0]
     who, whom = world.states[first].number, world.states[second if second >= 0 else first].number
     draw = uniform_for_key(key, who, whom)
+    if draw >= ceiling:
+        return
     # The low digits of the number choose the day: they are independent of whether it is small.
     day = now.history_year + int(draw * LOW_DIGITS) % DAYS
-    if draw < ceiling and day >= now.day and now.openings_used < world.openings.shape[0]:
+    if day >= now.day and now.openings_used < world.openings.shape[0]:
         opening = world.openings[now.openings_used]
         opening.day, opening.risk, opening.first, opening.second, opening.draw = day, risk, first, second, draw
         now.openings_used += 1
@@ -132,6 +134,17 @@ def consider_opening(world: WorldRows, setting: SettingRows, opening: OpeningRow
 
 
 @rule
+def find_due_opening(world: WorldRows, first: int, earliest: int) -> tuple[int, int]:
+    """Return the next due row from `first` on, or the list's end, and `earliest` lowered to the days of the rows passed."""
+    now = world.now[0]
+    for row in range(first, now.openings_used):
+        if world.openings[row].day <= now.day:
+            return row, earliest
+        earliest = min(earliest, world.openings[row].day)
+    return now.openings_used, earliest
+
+
+@rule
 def weigh_due(world: WorldRows, setting: SettingRows) -> bool:
     """Begin a new year if one is due, and weigh today's openings. Return whether anything came of them."""
     now = world.now[0]
@@ -144,15 +157,12 @@ def weigh_due(world: WorldRows, setting: SettingRows) -> bool:
         draw_openings(world, setting, year)
     elif now.history_seed != now.seed:  # a forecast must not know what this year holds for the run that it was copied from
         draw_openings(world, setting, year_of(now.day))
-    due, row = NEVER, 0
+    row, due = find_due_opening(world, 0, NEVER)
     while row < now.openings_used:
-        opening = world.openings[row]
-        if opening.day <= now.day:
-            if setting.history[0].mode == history.LIVING:
-                consider_opening(world, setting, opening)
-            remove_opening(world, opening)
-        else:
-            due, row = min(due, opening.day), row + 1
+        if setting.history[0].mode == history.LIVING:
+            consider_opening(world, setting, world.openings[row])
+        remove_opening(world, world.openings[row])
+        row, due = find_due_opening(world, row, due)
     if due == NEVER:
         due = ordinal(year_of(now.day) + 1, 1, 1)
     now.history_due = due

@@ -4,7 +4,7 @@ The registers are in the world state because compiled code cannot allocate and t
 zeroed after each evaluation, so equal states have equal bytes. `and` and `or` short-circuit.
 """
 
-from sim.compiler import rule
+from sim.compiler import always_inlined, rule
 from sim.living.meters import home_meter, threat_meter, trust_meter
 from sim.script import opcodes
 from sim.script.quantities import quantity
@@ -21,7 +21,7 @@ from sim.world.law import value_of_clause
 from sim.world.pools import crisis_slot
 from sim.world.promises import owes
 from sim.world.queries import allied, at_war_with, in_force, is_member, member_count
-from sim.world.row_types import WorldRows
+from sim.world.row_types import SettingRows, WorldRows
 
 
 @rule
@@ -95,6 +95,7 @@ def combined(op, left, right):
     return 1.0 if holds else 0.0
 
 
+@always_inlined
 @rule
 def reading(world, setting, op, a, b):
     """Evaluate a function of the expression language: a registered quantity or a computed value."""
@@ -102,6 +103,21 @@ def reading(world, setting, op, a, b):
         a, b = bound_state(world, a), bound_state(world, b)
     if op <= opcodes.LAST_QUANTITY:
         return quantity(world, setting, op, a, b)
+    if op == opcodes.CRISIS_OPEN:
+        return 1.0 if open_crisis_of(world, a, 0) >= 0 else 0.0
+    if op == opcodes.DAYS_SINCE:
+        event = world.events[a]
+        return float(world.now[0].day - event.last_day) if event.fired > 0 else float(NEVER)
+    if op == opcodes.FIRED:
+        return 1.0 if world.events[a].fired > 0 else 0.0
+    if op == opcodes.IN_FORCE:
+        return 1.0 if in_force(world, a) else 0.0
+    return rarer_reading(world, setting, op, a, b)
+
+
+@rule
+def rarer_reading(world: WorldRows, setting: SettingRows, op: int, a: int, b: int) -> float:
+    """Evaluate a computed value other than those that `reading` answers itself, which scripts ask for every week."""
     if op == opcodes.TERRITORY:
         return float(1 - setting.traits[a].is_landless)
     if op == opcodes.THREAT_METER:
@@ -154,9 +170,6 @@ def answer(world, op, a, b):
         return fact(world, op, a, b)
     if op == opcodes.MEMBERS:
         return float(member_count(world, a))
-    if op == opcodes.DAYS_SINCE:
-        event = world.events[a]
-        return float(world.now[0].day - event.last_day) if event.fired > 0 else float(NEVER)
     if op == opcodes.CHOSEN:
         return float(world.events[a].chosen + 1)
     if op == opcodes.YEAR or op == opcodes.MONTH:
@@ -217,10 +230,6 @@ def holds(world, op, a, b):
     """Evaluate a boolean function of the expression language."""
     if op == opcodes.IS_MEMBER:
         return is_member(world, b, a)
-    if op == opcodes.FIRED:
-        return world.events[a].fired > 0
-    if op == opcodes.IN_FORCE:
-        return in_force(world, a)
     if op == opcodes.AT_WAR:
         return at_war_with(world, a, b) or has_joined_war(world, a, b)
     if op == opcodes.DISPUTED:
@@ -229,8 +238,6 @@ def holds(world, op, a, b):
         return owes(world, a, b, deals.NOTHING)
     if op == opcodes.ALLIED:
         return allied(world, a, b)
-    if op == opcodes.CRISIS_OPEN:
-        return open_crisis_of(world, a, 0) >= 0
     if op == opcodes.MOTION_PASSED:
         return world.summit_motions[a].passed == 1
     if opcodes.PLEDGE_OWED <= op <= opcodes.PLEDGE_BROKEN:

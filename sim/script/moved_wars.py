@@ -45,9 +45,10 @@ def reaches_threshold(world: WorldRows, setting: SettingRows, event: int) -> boo
         return False
     assess(world, setting, attacker, target, dispute)
     threshold = reference_of_recorded(world, setting, event) * draw_of(world, setting, event)
-    if setting.script[event].at > today:
+    undeterred = attack_chance(world.situation[0], setting, history.WAR)
+    if undeterred > threshold and setting.script[event].at > today:
         threshold += reference_of_attack(world, setting, attacker, target)[1]
-    if attack_chance(world.situation[0], setting, history.WAR) <= threshold:
+    if undeterred <= threshold:
         return False
     assess_allies(world, setting, attacker, target, dispute, event=event)
     return attack_chance(world.situation[0], setting, history.WAR) > threshold

@@ -6,7 +6,7 @@ from sim.living.course import has_record
 from sim.living.record import chance_of_recorded, chance_of_repeating
 from sim.script.interpreter import truth
 from sim.script.moved_wars import draw_of, is_pending, move_event, reaches_threshold
-from sim.script.opcodes import BY_DATE
+from sim.script.opcodes import BY_CONDITION, BY_DATE
 from sim.vocab import history, kinds
 from sim.vocab.calendar import is_week_start, week_of
 from sim.world.chronicle import log_event
@@ -51,10 +51,8 @@ def weigh_event(world: WorldRows, setting: SettingRows, event: int) -> None:
 @rule
 def weigh_pending_wars(world: WorldRows, setting: SettingRows) -> None:
     """Begin the first recorded war whose causes suffice today, although today is not its date."""
-    for event in range(setting.script.shape[0]):
+    for event in range(setting.script_parts[BY_CONDITION].first):
         entry = setting.script[event]
-        if entry.trigger != BY_DATE:
-            return
         if is_pending(world, setting, event) and reaches_threshold(world, setting, event):
             if truth(world, setting, entry.requires) and agents_answer(world, setting, event, 1.0) != history.NO_RISK:
                 chance_of_recorded(world, setting, event)  # logs the motives

@@ -7,7 +7,7 @@ the end of each day and fire on the next. An event is dropped if its `requires` 
 
 import numpy as np
 
-from sim.compiler import rule
+from sim.compiler import always_inlined, rule
 from sim.script.choices import is_overtaken, offer_choice, settle_choice
 from sim.script.due_days import make_due
 from sim.script.effects import apply_effects
@@ -145,6 +145,7 @@ def take_answers(world, setting):
                 take_signature(world, question)
 
 
+@always_inlined
 @rule
 def hear(world, setting):
     """Match newly logged events against hooks, and schedule the hooked events for tomorrow plus their delay."""

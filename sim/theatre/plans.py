@@ -39,7 +39,9 @@ def is_in_rear(world, theatre, index):
             for _ in range(words.PLACES):
                 if before == index:
                     return True
-                before = world.theatre_places[theatre, before].behind if before >= 0 else -1
+                if before < 0:
+                    break
+                before = world.theatre_places[theatre, before].behind
     return False
 
 
@@ -49,10 +51,9 @@ def is_open(world, theatre, side, index):
     place = world.theatre_places[theatre, index]
     if place.worth <= 0.0 or is_kept(world.theatres[theatre], place):
         return False
-    if side == words.HOLDER and is_in_rear(world, theatre, index):
-        return False
     if side == words.HOLDER:
-        return place.status < (words.CONTESTED if is_rebel_terrain(world.theatres[theatre], place) else words.HELD)
+        is_taken = place.status < (words.CONTESTED if is_rebel_terrain(world.theatres[theatre], place) else words.HELD)
+        return is_taken and not is_in_rear(world, theatre, index)
     reached = place.behind < 0 or world.theatre_places[theatre, place.behind].status < words.HELD
     return place.wanted == 1 and place.status > words.LOST and reached
 

@@ -15,6 +15,8 @@ def record_setbacks(world: WorldRows, theatre: int) -> None:
     """Record the places, land and government that the holder has lost when a theatre closes."""
     contest, holder = world.theatres[theatre], world.theatre_sides[theatre, words.HOLDER].state
     for index in range(words.PLACES):
+        if world.theatre_places[theatre, index].number == 0:
+            continue
         for location in range(world.places.shape[0]):
             if is_same_place(world, location, theatre, index):
                 world.places[location].lost = 1 if final_status(world, theatre, index) != words.HELD else 0

@@ -7,15 +7,15 @@ about one unit in the last place.
 
 import math
 
-from sim.compiler import entry, rarely_called, rule
+from sim.compiler import always_inlined, entry, rarely_called, rule
 
 LN2_HIGH = 6.93147180369123816490e-01
 LN2_LOW = 1.90821492927058770002e-10
 INVERSE_LN2 = 1.44269504088896338700e00
 SQRT_HALF = 0.7071067811865476
 LARGEST_EXPONENT = 700.0
-SHIFTED = 62
-"""Powers of two below this exponent fit an integer."""
+SHIFTED = 31
+"""Powers of two up to twice this exponent fit an integer."""
 
 
 @rule
@@ -42,15 +42,18 @@ def exp(x):
     term = term * r + 1.0
     term = term * r + 1.0
     if -SHIFTED < k < SHIFTED:  # exact, like `ldexp`, which is a slow library call
-        return term * float(1 << int(k)) if k >= 0 else term / float(1 << int(-k))
+        return term * (float(1 << (int(k) + SHIFTED)) / float(1 << SHIFTED))
     return math.ldexp(term, int(k))
 
 
+@always_inlined
 @rule
 def log(x):
     """Return the natural logarithm of x. For x <= 0 return -708.4, the value at the smallest normal number, to avoid NaN."""
     if x < 2.2250738585072014e-308:
         return -708.3964185322641
+    if x == 1.0:  # common, as one plus a count
+        return 0.0
     mantissa, exponent = math.frexp(x)
     if mantissa < SQRT_HALF:
         mantissa = mantissa * 2.0
@@ -75,10 +78,8 @@ def log(x):
 @entry
 def logistic(u: float) -> float:
     """Return 1 / (1 + e**-u), the logit choice probability for net utility u."""
-    if u >= 0.0:
-        return 1.0 / (1.0 + exp(-u))
-    e = exp(u)
-    return e / (1.0 + e)
+    e = exp(-abs(u))
+    return (1.0 if u >= 0.0 else e) / (1.0 + e)
 
 
 @rule

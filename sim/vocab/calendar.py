@@ -16,14 +16,10 @@ HIGHEST_RATE = 365.0
 @rule
 def civil(day):
     """Return the (year, month, day of the month) of a day ordinal."""
-    z = day + 305
-    era = z // 146097
-    day_of_era = z - era * 146097
-    year_of_era = (day_of_era - day_of_era // 1460 + day_of_era // 36524 - day_of_era // 146096) // 365
-    year = year_of_era + era * 400
-    day_of_year = day_of_era - (365 * year_of_era + year_of_era // 4 - year_of_era // 100)
-    shifted = (5 * day_of_year + 2) // 153
-    month_day = day_of_year - (153 * shifted + 2) // 5 + 1
+    quarters = 4 * (day + 305) + 3  # quarter days since 1 March of year 0, in which centuries and years are whole numbers
+    in_century = max(0, quarters % 146097) | 3  # `max` spares the divisions below their tests of the sign
+    year, day_of_year = 100 * (quarters // 146097) + in_century // 1461, in_century % 1461 // 4
+    shifted, month_day = (5 * day_of_year + 2) // 153, (5 * day_of_year + 2) % 153 // 5 + 1
     month = shifted + 3
     if month > 12:
         month = month - 12

@@ -105,9 +105,10 @@ def interest_in(world: WorldRows, state: int, kind: int, subject: int) -> float:
 def is_same_place(world: WorldRows, location: int, theatre: int, index: int) -> bool:
     """Return whether a location of a theatre is a named place: it has its id, or is the town at its coordinates."""
     named, site = world.places[location], world.theatre_places[theatre, index]
+    if site.number != named.number and (site.longitude != named.longitude or site.latitude != named.latitude):
+        return False
     is_town = named.is_town == 1 and words.CAPITAL <= site.kind <= words.TOWN
-    is_there = is_town and site.longitude == named.longitude and site.latitude == named.latitude
-    return site.number != 0 and (is_there or site.number == named.number)
+    return site.number != 0 and (is_town or site.number == named.number)
 
 
 @rule

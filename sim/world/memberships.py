@@ -85,9 +85,10 @@ def register_for_decay(world, first, second):
     now = world.now[0]
     if world.pairs[first, second].pressure < 0.0:
         now.pressed = 1
-    entry = now.pairs_fading
-    while entry > 0 and is_behind(world.fading[entry - 1], first, second):
-        entry -= 1
+    entry, end = 0, now.pairs_fading
+    while entry < end:
+        middle = (entry + end) // 2
+        entry, end = (entry, middle) if is_behind(world.fading[middle], first, second) else (middle + 1, end)
     is_listed = entry > 0 and world.fading[entry - 1].first == first and world.fading[entry - 1].second == second
     if is_listed or not fades(world, first, second):
         return
