@@ -50,7 +50,7 @@ RELEASED: dict[str, str] = {
     "sim.benchmark.runner": "run_benchmark",
     "sim.benchmark.suites": "SUITES",
     "sim.cli.app": "COMMANDS app",
-    "sim.compiler": "PLAIN call entry rarely_called rule seldom",
+    "sim.compiler": "PLAIN always_inlined call entry rarely_called rule seldom",
     "sim.engine.run": "AT_AN_ERROR AT_A_FAULT Drained Ruling Run TO_BE_ANSWERED drain",
     "sim.game.operations": "",
     "sim.game.order": "Order",
