@@ -164,6 +164,8 @@ def saves_checks(facts):
 
         table = Table.load(path)
         lost = missing(was, json.loads(json.dumps(reading.table_facts(table))))
+        if position := facts.get("positions", {}).get(path):
+            lost += missing(position, json.loads(json.dumps(reading.position_facts(table))))
         demand(not lost, f"{len(lost)} facts differ: {lost[0] if lost else ''}")
         for _ in range(2):
             if table.question is not None:
@@ -174,15 +176,19 @@ def saves_checks(facts):
         lost = missing(was, reading.standings(saves.load(path)))
         demand(not lost, f"{len(lost)} results differ: {lost[0] if lost else ''}")
 
-    for path, was in facts["saves"].items():
-        yield path, partial(whole, path, was)
-    for path, was in facts.get("standings", {}).items():
-        yield f"{path} keeps its goals, scores and meters", partial(keeps_standings, path, was)
-    for path, was in facts.get("tables", {}).items():
-        yield f"{path} goes on at its question", partial(at_its_question, path, was)
-    for path in facts.get("articles", ()):
-        yield f"{path}: article", partial(must, "article", path, "--out", "article.html")
-        yield f"{path}: replay", partial(must, "replay", path, "--decisions")
+    kinds = {
+        "saves": ("", whole),
+        "standings": (" keeps its goals, scores and meters", keeps_standings),
+        "tables": (" goes on at its question", at_its_question),
+    }
+    # Save by save, so that its scenario is built once.
+    for path in dict.fromkeys(path for kind in kinds for path in facts.get(kind, ())):
+        for kind, (claim, test) in kinds.items():
+            if path in facts.get(kind, ()):
+                yield f"{path}{claim}", partial(test, path, facts[kind][path])
+        if path in facts.get("articles", ()):
+            yield f"{path}: article", partial(must, "article", path, "--out", "article.html")
+            yield f"{path}: replay", partial(must, "replay", path, "--decisions")
 
 
 def settings_checks(facts):
@@ -231,7 +237,7 @@ def worlds_checks(facts):
         yield f"{path} passes `check`, and {seat} can be played", partial(is_played, path, bookmark, seat)
     for path, was in facts["worlds"].items():
         yield f"{path} runs as it is", partial(runs, path, was)
-        if not path.endswith(".article4world"):
+        if not path.endswith((".article4world", ".zip")):
             yield f"{path} runs after `upgrade`", partial(upgraded, path, was)
 
 

@@ -3,7 +3,7 @@
     python freeze.py NEW [PART ...]
 
 NEW is a folder named after the release. It already holds what a person writes: `plan.json` (the games and experiments),
-`commands.txt`, `programs/`, `agents/` and `worlds/`; copy them from the latest corpus and add what is new. PARTs: worlds saves
+`commands.txt`, `programs/`, `worlds/` and `agents/`; copy them from the latest corpus and add what is new. PARTs: worlds saves
 settings results surface commands (all by default). Finished parts are noted in `facts.partial.json`, so a run that fails can
 be continued. `facts.json` is written last, and a folder that has one is never written again.
 """
@@ -17,6 +17,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from datetime import timedelta
 from pathlib import Path
 from random import Random
@@ -31,6 +32,7 @@ from reading import cli
 
 from sim.game.session import Game
 from sim.game.storage import saves
+from sim.game.turns.baselines import judgement
 from sim.game.turns.table import Table
 from sim.seats.session import SeatSession
 
@@ -55,7 +57,13 @@ def has_a_sealed_ballot(table):
     return table.question.kind == "vote" and table.question.seat == table.game.seats.people[1]
 
 
+def stop_at(prefix: str) -> Callable[[Table], bool]:
+    """Return a stop at the first question with an answer whose id begins with `prefix`."""
+    return lambda table: table.question is not None and any(move.id.startswith(prefix) for move in table.question.answers)
+
+
 STOPS = {
+    **{step: stop_at(f"{step}:") for step in ("visit", "call", "summit", "phone", "appeal", "reserves", "terms")},
     "promise": owes_a_vote,
     "sealed ballot": has_a_sealed_ballot,
     "fight": lambda table: table.question.kind == "fight",
@@ -65,15 +73,18 @@ STOPS = {
 }
 
 
-def play(session, dice, moves, stop="", bargains=False):
-    """Play at least `moves` random answers, then go on until the stop. With `bargains`, try the likeliest offer before a vote."""
+def play(session, dice, moves, stop="", bargains=False, judges=False):
+    """Play at least `moves` answers, then go on until the stop.
+
+    They are random, or with `judges` those of the baseline `judgement`. With `bargains`, try the likeliest offer before a vote.
+    """
     table, tried = session.table, set()
     for made in range(600):
         question = table.question
         if question is None or (made >= moves and STOPS[stop](table)):
             assert question is not None or stop in ("", "end"), f"the game ended before: {stop}"
             return
-        move = dice.choice(question.answers[1:])
+        move = judgement(table) if judges else dice.choice(question.answers[1:])
         if bargains and question.kind == "vote" and (question.day, question.turn) not in tried:
             tried.add((question.day, question.turn))
             offers = [one for one in question.moves if one.category == "offer" and "acceptance" in one.numbers]
@@ -84,10 +95,13 @@ def play(session, dice, moves, stop="", bargains=False):
 
 def at_a_table(plan, path):
     options = {key: plan[key] for key in ("bookmark", "seed", "length", "overrides") if key in plan}
-    ask = (*WITHOUT_FIGHTS, "fight") if plan.get("stop") == "fight" else WITHOUT_FIGHTS
+    ask = (*WITHOUT_FIGHTS, *(["fight"] if plan.get("stop") == "fight" else ["reserves", "terms"]))
     table, dice = Table.start(plan["scenario"], plan["seats"], ask=ask, **options), Random(plan["seed"])
     session, game = SeatSession(table), table.game
-    play(session, dice, plan["moves"], plan.get("stop", ""), plan.get("bargains", False))
+    for move in plan.get("first", ()):
+        played = session.play(move)
+        assert played.is_legal, played.text
+    play(session, dice, plan["moves"], plan.get("stop", ""), plan.get("bargains", False), plan.get("judges", False))
     for number in range(plan.get("branches", 0)):
         game.rewind(game.day - (game.day - game.first_day) // 3)
         game.branch_here(f"what if {number + 1} (если)")
@@ -139,6 +153,8 @@ def saves_part(plan, facts):
         (over_json_lines if "options" in game else without_cards if "governors" in game else at_a_table)(game, path)
         if "governors" not in game:
             facts["tables"][path.as_posix()] = reading.table_facts(Table.load(path))
+            if position := reading.position_facts(Table.load(path)):
+                facts.setdefault("positions", {})[path.as_posix()] = position
         facts["saves"][path.as_posix()] = reading.game_facts(saves.load(path), reading.fuller_morning)
         facts.setdefault("standings", {})[path.as_posix()] = reading.standings(saves.load(path))
         print(path, path.stat().st_size // 1024, "kB", flush=True)
@@ -152,8 +168,10 @@ def settings_part(plan, facts):
     home, os.environ["ARTICLE4_HOME"] = os.environ["ARTICLE4_HOME"], "settings"
     assert settings.save_settings(settings.Settings(**plan["settings"]))
     facts["settings"], os.environ["ARTICLE4_HOME"] = plan["settings"], home
-    model = AllianceModel("tutorial", rng=1)
+    log = plan["orders"]
+    model = AllianceModel(log["scenario"], rng=1, policies={log["state"]: lambda model, decision: decision.options[0]})
     model.states[0].stability = 0.25
+    model.go_to(log["until"])
     Path("orders.json").write_text(model.orders.to_json(), encoding="utf-8")
 
 

@@ -54,8 +54,9 @@ def commands():
 
     from sim.cli.app import app
 
-    group, found = typer.main.get_command(app), {}
-    for name in group.commands:
+    pending, found = list(typer.main.get_command(app).commands.items()), {}
+    for name, command in pending:
+        pending += [(f"{name} {topic}", one) for topic, one in getattr(command, "commands", {}).items()]
         found[name] = [
             {
                 "flags": [*one.opts, *one.secondary_opts] if one.param_type_name == "option" else [],
@@ -63,7 +64,7 @@ def commands():
                 "many": bool(one.multiple or one.nargs == -1), "default": plain(one.default),
                 "choices": choices(one),
             }
-            for one in group.commands[name].params
+            for one in command.params
         ]  # fmt: skip
     return found
 
@@ -156,7 +157,7 @@ def fuller_vocabulary():
     from sim.benchmark.suites import SUITES
     from sim.game.turns.questions import KINDS
     from sim.scenario.bytecode.expression_functions import FUNCTIONS
-    from sim.seats import article4_v0, mcp_server
+    from sim.seats import article4_v0, mcp_server, summits_v0
 
     schema = json.loads(cli("schema")[1])
     found = vocabulary() | {"kinds of question": list(KINDS), "functions in conditions": sorted(FUNCTIONS)}
@@ -166,6 +167,8 @@ def fuller_vocabulary():
         found[f"arguments of the MCP tool {tool.name}"] = ["(the tool itself)", *tool.input_schema.get("properties", ())]
     for name in ("SEAT_FEATURES", "QUESTION_FEATURES", "MOVE_FEATURES"):  # a trained policy depends on their positions
         found[f"article4_v0.{name}"] = {word: place for place, word in enumerate(getattr(article4_v0, name))}
+    for name in ("SEAT_FEATURES", "MOVE_FEATURES"):
+        found[f"summits_v0.{name}"] = {word: place for place, word in enumerate(getattr(summits_v0, name))}
     for name, suite in SUITES.items():
         found[f"games of the suite {name}"] = {case.key: place for place, case in enumerate(suite.cases)}
     return found

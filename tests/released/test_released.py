@@ -12,12 +12,15 @@ import sim
 
 HERE = Path(__file__).parent
 RELEASES = sorted(facts.parent.name for facts in HERE.glob("*/facts.json"))
-LATEST = "7c13c6b"
+LATEST = "0.3.0"
+RECENT = ("7c13c6b", LATEST)
+"""The releases that `--extended` checks completely. The latest corpus leaves out what would only repeat the one before."""
 PARTS = ("surface", "programs", "commands", "settings", "worlds", "results", "saves")
 SAMPLE = (
     "commands ", "python ", "vocabulary ", "columns ", "settings", "orders.json", "readme.py", "mesa_model.py", "table.py",
     "read_results.py", "saves/own-world.article4", "saves/generic-goals", "saves/tutorial-finished", "worlds/my-world",
     "warsaw-pact.article4world", "results/batch", "archive.zip", "archive-sweep", ": merge",
+    "summits_env.py", "saves/own-calendar",
 )  # fmt: skip
 """Parts of the names of the checks in the default run."""
 
@@ -30,7 +33,7 @@ def run(script, *arguments):
 
 
 def test_no_corpus_is_missing():
-    assert {"ad70412", "e06bd7f", "7c13c6b"} <= set(RELEASES)
+    assert {"ad70412", "e06bd7f", *RECENT} <= set(RELEASES)
     assert all((HERE / release / "results" / "interrupted" / ".shards").is_dir() for release in RELEASES)
 
 
@@ -38,8 +41,8 @@ def test_no_corpus_is_missing():
 @pytest.mark.essential
 @pytest.mark.extended(but=[LATEST])
 def test_what_a_release_offered_or_wrote_still_works(release, pytestconfig):
-    """The default run checks the latest surface and a sample of its files. `--extended` checks them all, and samples the rest."""
-    is_complete = ("extended" if release == LATEST else "release") not in excluded_tiers(pytestconfig)
+    """The default run checks the latest surface and a sample of its files. `--extended` checks `RECENT` and samples the rest."""
+    is_complete = ("extended" if release in RECENT else "release") not in excluded_tiers(pytestconfig)
     parts = PARTS if is_complete else [*PARTS, *(f"-k{text}" for text in SAMPLE)]
     done = run("check.py", release, *parts, "-v")
     assert done.returncode == 0, done.stdout + done.stderr
