@@ -4,9 +4,11 @@ The ending needs a game with decisions in it, which a baseline player makes.
 """
 
 import argparse
+import os
 import tempfile
 from pathlib import Path
 from random import Random
+from unittest.mock import patch
 
 from PIL import Image
 
@@ -17,13 +19,14 @@ from sim.gui import screenshot
 
 FOLDER = Path(__file__).parents[1] / "pictures"
 
-KAZAKHSTAN = screenshot.ScreenshotRequest("real-timeline", 7, "2022-01-06", "KAZ")
+SIZE = (1280, 720)
+
 PICTURES = {
-    "opening": screenshot.ScreenshotRequest("real-timeline", 3, panel="opening"),
+    "opening": screenshot.ScreenshotRequest("real-timeline", 3, panel="featured"),
     "month": screenshot.ScreenshotRequest("real-timeline", 3, panel="table:six-signatures"),
-    "card": screenshot.ScreenshotRequest("real-timeline", 3, panel="card:bloody-january"),
+    "visit": screenshot.ScreenshotRequest("armenia-2020", 3, panel="calendar"),
     "operations": screenshot.ScreenshotRequest("real-timeline", 2, "2022-01-07", panel="operations:bloody-january"),
-    "council": KAZAKHSTAN._replace(panel="council"),
+    "council": screenshot.ScreenshotRequest("real-timeline", panel="council"),
     "tutorial": screenshot.ScreenshotRequest("kyrgyzstan-2000", panel="tutorial:visit"),
     "verdict": screenshot.ScreenshotRequest("real-timeline", panel="verdict"),
 }
@@ -38,16 +41,26 @@ def played() -> Game:
     return table.game
 
 
+def before_the_vote() -> Game:
+    """Return a game of Kazakhstan in January 2022, left to its ministers until the council is to vote."""
+    table = Table.start("real-timeline", "KAZ", "bloody-january", 2, ("vote",))
+    table.advance()
+    return table.game
+
+
+GAMES = {"verdict": played, "council": before_the_vote}
+
+
 def draw(name: str, file: Path) -> None:
     """Draw one picture, and pack it: 256 colours, those of flags and marks among them, halve its size."""
     wanted = PICTURES[name]
-    with tempfile.TemporaryDirectory() as folder:
-        if name == "verdict":
-            wanted = wanted._replace(save=save(played(), Path(folder) / "played.article4"))
+    with tempfile.TemporaryDirectory() as folder, patch.dict(os.environ, ARTICLE4_HOME=folder):  # the menu shows saves
+        if name in GAMES:
+            wanted = wanted._replace(save=save(GAMES[name](), Path(folder) / "played.article4"))
         app = screenshot.render_screen(wanted)
     screenshot.write(app, file)
     app.close()
-    picture = Image.open(file).convert("RGB")
+    picture = Image.open(file).convert("RGB").resize(SIZE, Image.Resampling.LANCZOS)
     colours = picture.quantize(256, method=Image.Quantize.MAXCOVERAGE)
     picture.quantize(palette=colours, dither=Image.Dither.FLOYDSTEINBERG).save(file, optimize=True)
 
