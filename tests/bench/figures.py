@@ -93,6 +93,7 @@ GROUPS = {
     "summits": Group("summits:measure_summits", {"summits": BALANCE}),
     "reserves": Group("summits:measure_reserves", {"reserves": BALANCE}),
     "campaign-seats": Group("summits:measure_campaign_seats", {"campaign-seats": BALANCE}),
+    "tutorial": Group("tutorial:measure_tutorial", scenario_pages("advice", ["kyrgyzstan-2000"])),
     "strategies": Group("players:measure_strategies", {"strategies": BALANCE}),
     "cards": Group("players:measure_cards", {"cards": BALANCE}),
     "deployment": Group("deployment:measure_deployment", {"deployment": BALANCE}),

@@ -89,9 +89,9 @@ def measure_hindcasts(scale: float) -> dict[str, Figure]:
     uncorrected, blind = (uncorrected_hindcast(runs, has_fight_inputs) for has_fight_inputs in (True, False))
 
     samples = (
-        ("post-Soviet crises, known when the weights were set", own, OWN),
         ("smaller crises of members, held out", smaller, OWN),
         ("crises of other organisations, partly fitted", others, OTHERS),
+        ("post-Soviet crises, in sample and with hindsight", own, OWN),
     )
     headline = [
         (f"{log['n']} {cases}", f"{log['value']:.2f}", *against(values, "answers", "base rate"))
@@ -100,7 +100,7 @@ def measure_hindcasts(scale: float) -> dict[str, Figure]:
     ]
     out_of_sample = [
         (QUESTIONS[key], f"{log['n']} {cases}", score(log), *against_both(values, key))
-        for cases, values, name in samples[1:]
+        for cases, values, name in samples[:2]
         for key in ("answers", "appeals")
         for log in [log_of(values, key, name)]
     ]

@@ -14,7 +14,7 @@ from sim.engine.run import Run
 from sim.living.consequences import DEADLY
 from sim.scenario.build import build
 from sim.scenario.load import load
-from sim.vocab import kinds
+from sim.vocab import kinds, theatre
 
 SIX = ("RUS", "BLR", "ARM", "KAZ", "KGZ", "TJK")
 TWELVE = (*SIX, "UKR", "MDA", "GEO", "AZE", "TKM", "UZB")
@@ -38,10 +38,17 @@ def recorded_events(runs: int) -> Figure:
     dated = {name: event.at for name, event in scenario.events.items() if name in scenario.reference.events}
     least = min(happened[start.names.event(name)] for name, day in dated.items() if day is None or day <= scenario.span.last)
     text = (
-        f"In the unchanged real timeline, each conditioned event happens in at least {percent(least / runs)} of the runs, "
+        f"In the unchanged real timeline, the rarest conditioned event happens in {percent(least / runs)} of the runs, "
         f"and a run adds {added / runs:.2f} generated crises."
     )
     return Figure(text, f"{runs} runs.")
+
+
+def count_coups(rows):
+    """Return the number of coup attempts in a chronicle, and of those that succeed. In a coup's crisis the junta governs."""
+    seizures = rows["subject"][(rows["kind"] == kinds.E_CRISIS_OPENED) & (rows["detail"] == kinds.COUP)]
+    falls = rows["subject"][(rows["kind"] == kinds.E_OUTCOME) & (rows["detail"] == theatre.GOVERNMENT_FALLEN)]
+    return len(seizures) + np.sum(rows["kind"] == kinds.E_COUP_FAILED), np.sum(~np.isin(seizures, falls))
 
 
 def counts(rows, names):
@@ -70,7 +77,8 @@ def regional_counts(runs: int) -> Figure:
     """Compare the counts of free runs with the intervals in `regional_counts.yaml`."""
     targets = yaml.safe_load(Path(__file__).with_name("regional_counts.yaml").read_text(encoding="utf-8"))
     start = build(load("real-timeline"), crises="drawn")
-    histories = [counts(rows, start.names) for rows in chronicles(start, runs)]
+    logs = [*chronicles(start, runs)]
+    histories, (attempts, successes) = [counts(rows, start.names) for rows in logs], np.sum([*map(count_coups, logs)], axis=0)
     rows, verdicts = [], []
     for key, target in targets.items():
         groups = [(TWELVE, target["total"]), *([(SIX, target["six_members"])] if "six_members" in target else [])]
@@ -83,6 +91,7 @@ def regional_counts(runs: int) -> Figure:
                 rows.append((target["label"], f"{sums.mean():.1f}", f"{low} to {high}", percent(within)))
     head = ("Event", "Mean of the runs", "Interval of the expected count", "Runs within the interval of one history")
     met = f"Of {len(verdicts)} targets for the region, the six members and single states, {sum(verdicts)} are met."
+    met += f" Of {attempts:,} coup attempts in all states, {percent(successes / max(1, attempts))} succeed."
     return Figure(f"{table(head, rows)}\n{met}", f"{runs} runs with `--crises drawn`.")
 
 

@@ -24,7 +24,7 @@ PRESSES = 60
 """More than the tutorial needs; a control that does nothing would use them up."""
 FRAMES = 600
 """Frames of 0.25 s that may pass without a control to press: more than the longest wait takes."""
-NEW_SEED = "if the rules have changed, run tests/bench/bench_tutorial.py, and choose a typical `tutorial.SEED`"
+NEW_SEED = "if the rules have changed, run `tests/bench/figures.py tutorial`, and choose a typical `tutorial.SEED`"
 
 
 @pytest.fixture(autouse=True)

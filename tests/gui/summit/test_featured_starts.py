@@ -57,6 +57,7 @@ def test_no_text_is_cut(monkeypatch, language):
             assert not cut_texts(stage)
         stage.click(f"opening.start.{start.world.id}" + (".play" if language == "en" else ""))  # the button, or its card
         assert stage.has(localised_name(start.crisis.title)) and not cut_texts(stage)
+        assert ("CC BY-SA" in " ".join(stage.ui.texts())) == (start.campaign == "siberia")
         stage.key("escape")
         if start.campaign:
             stage.key("escape")
