@@ -66,13 +66,14 @@ class WorldAccess(Model):
         place = None if state is None else self.one("states", state).index
         return open_decisions(self.space, self.names, place)
 
-    def decide(self, decision: OpenDecision, option: str, value: float = 0.0) -> None:
+    def decide(self, decision: OpenDecision, option: str, value: float = 0.0, whom: str | None = None) -> None:
         """Answer an open decision on behalf of its state.
 
         Args:
             decision: A decision from `open_decisions`, or the one passed to a policy.
             option: One of `decision.options`.
             value: The amount, for options that take one; see `order`.
+            whom: The id of the ally, for a pledge or a telephone call.
 
         Raises:
             OrderRefused: The option is not available, or the order is refused.
@@ -83,7 +84,7 @@ class WorldAccess(Model):
                 Refusal(None, f"{option!r} is not available to {decision.state} in this decision; choose from {lawful}")
             )
         organisation = None if decision.organisation is None else str(decision.organisation)
-        refusal = self.order(str(decision.state), decision.kind, decision.subject, option, value, organisation=organisation)
+        refusal = self.order(str(decision.state), decision.kind, decision.subject, option, value, whom, organisation)
         if refusal is not None:
             raise OrderRefused(refusal)
 

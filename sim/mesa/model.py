@@ -313,16 +313,16 @@ class AllianceModel(WorldAccess, ParameterAttributes):
             self._take()
 
     def _consult(self) -> None:
-        """Call the policies for the decisions due today."""
-        rows = self.space.world.decisions
-        due = (rows["serial"] > 0) & (rows["option"] < 0) & (rows["deadline"] <= self.day)
-        for row in np.flatnonzero(due):
-            policy = self._policies.get(int(rows["state"][row]))
-            if policy is not None and rows["option"][row] < 0:
-                decision = decision_from_row(self.space, int(row), self.names)
-                chosen = policy(self, decision)
-                if chosen is not None:
-                    self.decide(decision, chosen)
+        """Call the policies for the decisions due today, also for those that an answer opens."""
+        rows, asked = self.space.world.decisions, 0
+        while (due := (rows["serial"] > asked) & (rows["option"] < 0) & (rows["deadline"] <= self.day)).any():
+            asked = rows["serial"][due].max()
+            for row in np.flatnonzero(due):
+                policy = self._policies.get(int(rows["state"][row]))
+                if policy is not None and rows["option"][row] < 0 and 0 < rows["serial"][row] <= asked:
+                    decision = decision_from_row(self.space, int(row), self.names)
+                    if (chosen := policy(self, decision)) is not None:
+                        self.decide(decision, chosen)
 
     def _before_offer(self, order: tuple[Any, ...]) -> Refusal | None:
         if self._consultation is None:

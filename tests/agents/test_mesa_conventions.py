@@ -279,3 +279,15 @@ def test_rulings_have_named_values_and_keep_their_rows(start):
     assert (ruling.organisation, ruling.target) == (model.names.organisations[row.organisation], model.names.states[row.target])
     assert len(ruling.voted("yes")) == row.yes and len(votes) == len(model.states)
     assert ruling.verdict.startswith("adopted") and ruling.reason is None and ruling.article in repr(ruling)
+
+
+def test_a_policy_can_name_an_ally_and_is_asked_for_each_telephone_call():
+    allies = ["RUS", "KAZ"]
+
+    def telephone(model, decision):
+        if decision.kind == "phone":
+            model.decide(decision, "dial", whom=allies.pop())
+
+    model = AllianceModel("armenia-2020", rng=1, policies={"ARM": telephone})
+    model.go_to("2022-10-01")
+    assert not allies
