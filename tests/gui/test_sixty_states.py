@@ -51,6 +51,8 @@ def test_map_outliner_and_ledger_hold_sixty_states(stage):
         stage.key(key)
         seen |= {note.text for note in ui.notes if note.id.startswith("ledger.states.") and "head" not in note.id}
     assert {f"State {number}" for number in range(STATES)} <= seen
+    stage.key("l")  # the ledger would cover the land that the next test clicks
+    stage.step(count=3)
 
 
 def test_a_pointed_and_a_clicked_land_of_sixty(stage):

@@ -187,7 +187,8 @@ def test_a_window_of_any_size_shows_a_part_of_a_layout_that_fits():
 def test_every_screen_can_be_drawn_at_any_size(panel, size):
     day = "2022-01-06" if panel == "operations" or panel not in CARDS else None
     name = f"{panel}:bloody-january" if panel in CARDS else panel
-    app = render_screen(ScreenshotRequest("real-timeline", 7, day, "KAZ", name, size))
+    scenario, name = ("kazakhstan-2021", panel) if panel == "calendar" else ("real-timeline", name)
+    app = render_screen(ScreenshotRequest(scenario, 7, day, "KAZ", name, size))
     assert app.surface.get_size() == size and app.ui.texts()
     app.close()
 

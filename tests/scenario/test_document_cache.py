@@ -135,7 +135,8 @@ def test_of_a_sound_world_no_included_file_is_unpacked_beyond_what_is_merged(cac
     checked = report("real-timeline")
     included = [document for (name, _), document in kept._memory.items() if name in checked.files and "scenario.yaml" not in name]
     assert checked.findings == () and included
-    assert not any(part in vars(document) for document in included for part in ("data", "lines"))
+    unpacked = [document.name for document in included if {"data", "lines"} & vars(document).keys()]
+    assert unpacked == [document.name for document in included if b"article4: ignore[" in document.content], "with a finding"
 
 
 def test_check_sees_an_edit_and_repeats_its_findings(cache, tmp_path, monkeypatch, capsys):
