@@ -123,7 +123,10 @@ def test_the_window_shows_them_as_written(played, monkeypatch):
     shutil.copy(save, save_folder())
     app = App((1280, 720), headless=True, settings=Settings(language=language, reduced_motion=True))
     try:
-        screen = GameScreen(app, Table.load(save).game)
+        game = Table.load(save).game
+        if game.out_of_office is not None:  # the screen of its downfall would hide every panel
+            game.out_of_office.follow()
+        screen = GameScreen(app, game)
         app.push(screen)
         settle_questions(app, screen)
         view, shown = screen.view, []

@@ -119,6 +119,7 @@ def test_the_digest_of_the_rules_follows_what_they_say(tmp_path, monkeypatch):
     package.mkdir()
     monkeypatch.setattr(sources, "PACKAGE", package)
     monkeypatch.setattr(sources, "rule_sources", lambda: [package / "a.py", package / "b.py"])
+    monkeypatch.setattr(sources, "source_bytes_digest", sources.source_bytes_digest.__wrapped__)
     (package / "b.py").write_text("X = 1\n")
 
     def digest(text):
