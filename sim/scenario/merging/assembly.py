@@ -9,7 +9,7 @@ from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES, is_by_language
 from sim.scenario.reader.merged_source import MergedSource
 from sim.utils.placeholders import fill_placeholders
-from sim.utils.translation import get_language
+from sim.utils.translation import get_language, names_in
 
 PROSE = ("title", "plain_title", "narrative", "text", "note", "source", "briefing", "summary", "credit")
 """Keys that hold display text, in which only `{it}` is substituted (by a name) and a bare "it" is left alone."""
@@ -125,8 +125,10 @@ class LayerMerger:
         value = self.words[word]
         name = as_mapping(as_mapping(self.written.data.get("states")).get(value) if isinstance(value, str) else None).get("name")
         if isinstance(name, dict) and name:
-            return str(name.get(language) or name.get("en") or next(iter(name.values())))
-        return str(name or value)
+            if name.get(language):
+                return str(name[language])
+            name = name.get("en") or next(iter(name.values()))
+        return names_in(language).get(str(name), str(name)) if name else str(value)
 
 
 def as_mapping(node: Any) -> dict[str, Any]:
