@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 
+from sim.game.cards import dealing
 from sim.game.cards.cabinet import Cabinet
 from sim.game.session import Game
 from sim.game.turns.baselines import RandomPlayer, autopilot, judgement, printed_worth
@@ -70,3 +71,9 @@ def played(cabinet: Cabinet, _habit: object = None) -> None:
     while moves := [*card_moves(Cards(cabinet.game, cabinet.state))]:
         best = max(moves, key=partial(printed_worth, cabinet.game, cabinet.state))
         assert best.make() is None, best.id
+
+
+def called_up(cabinet: Cabinet, _habit: object = None) -> None:
+    """Like `played`, for the cards that come up by themselves today."""
+    while (name := dealing.called(cabinet)) and cabinet.put(name):
+        played(cabinet)

@@ -124,7 +124,7 @@ def test_a_path_needs_most_of_the_examined_pairs():
         ("karabakh-settled-1997", ("event", "karabakh_2020"), 0, r"Added .*peace.* > Motive of Azerbaijan .*: stakes -\d.*"),
         ("karabakh-settled-1997", ("event", "karabakh_2023"), 0, r".* > Does not happen: War .* > Its condition outcome.*"),
         ("no-maidan-2014", ("event", "poroshenko_2014"), 0, r"Cancelled: .* > Ukraine leaves .*has not fallen > .*on_course.*"),
-        ("nato-georgia-armenia", ("membership", "GEO", "NATO", "joins", "2005"), 1, r"Added .*NATO asks Georgia"),
+        ("nato-georgia-armenia", ("membership", "GEO", "NATO", "joins", "2005"), 1, r"Added .*NATO asks Georgia to join"),
         ("ballot-2010", ("help", "CSTO", "troops", "event", "kyrgyz_june_2010"), 1, r"Added .*ballot.* > .*peacekeepers.*"),
         ("ballot-2010", ("help", "CSTO", "a mission", "event", "armenia_sept_2022"), 1, r"Added .*ballot.* > .*voting rule.*"),
     ],

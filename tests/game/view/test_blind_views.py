@@ -2,7 +2,7 @@
 
 import inspect
 import itertools
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import date
 from functools import cached_property
 from random import Random
@@ -84,7 +84,7 @@ def plain(value):
         return value.tolist()
     if isinstance(value, Mapping):
         return [[plain(key), plain(one)] for key, one in value.items()]
-    if isinstance(value, list | tuple):
+    if isinstance(value, list | tuple | Iterator):
         return [plain(one) for one in value]
     return plain(vars(value)) if hasattr(value, "__dataclass_fields__") else value
 
