@@ -38,7 +38,6 @@ def faults(*changes):
     ("weight", "organisations: {FOCUS: {members: {ALF: {weight: 5}}}}",
      "events: {e: {at: 2001-01-01, do: [{amend: {organisation: FOCUS, set: {votes: {aid: {rule: 2/3, weighted: true}}}}}]}}"),
     ("dissent", "organisations: {FOCUS: {charter: {dissent: 1, votes: {use_of_force: unanimity}}}}", None),
-    ("may", "organisations: {FOCUS: {charter: {organs: {chair: {months: 12, may: [propose]}}}}}", None),
     ("treasury", BOOKMARK % ("", "treasury: 20,"), None),
     ("share", BOOKMARK % ("more: false, more_share: 0.5,", ""), None),
     ("recovery", EFFECT % "leader_exit: {state: BET, how: died, recovery: 0.1}",
@@ -52,6 +51,11 @@ def test_a_key_without_effect_gets_one_finding_and_its_remedy_none(key, change, 
     (fault,) = faults(change)
     assert fault.key == "stray-key" and fault.path[-1].endswith(key) and "remove it" in fault.suggestion
     assert remedy is None or not faults(change, remedy)
+
+
+def test_an_organ_cannot_table_motions():
+    (fault,) = faults("organisations: {FOCUS: {charter: {organs: {chair: {months: 12, may: [statement, propose]}}}}}")
+    assert (fault.key, fault.path[-2:]) == ("stray-key", ("may", 1))
 
 
 def test_a_calendar_is_told_of_a_misspelt_thing_and_of_lines_that_are_never_said():
