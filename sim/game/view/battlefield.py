@@ -179,8 +179,9 @@ class Battlefield:
         for event in game.events:
             if event.kind != happened or not opened <= event.day <= today:
                 continue
-            entry, title = game.scenario.events.get(names.events[event.subject]), names.title(event.subject)
-            for body in (effect.body() for effect in unconditional(entry.do)) if entry is not None and title else ():
+            title = names.title(event.subject)  # an internal event has neither a title nor an id
+            entry = game.scenario.events.get(names.events[event.subject]) if title else None
+            for body in (effect.body() for effect in unconditional(entry.do)) if entry is not None else ():
                 if isinstance(body, Enlist) and not isinstance(body.men, str) and names.event(body.of) == self._theatre["event"]:
                     found.append(Reinforcement(event.day, title, body.men, (body.side == "challenger") == self.is_challenger))
         return tuple(found)

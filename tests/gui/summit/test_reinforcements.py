@@ -1,6 +1,7 @@
 """The front of a featured seat names its enemy, and tells which events have brought troops."""
 
 from sim.game.turns.table import Table
+from sim.game.view.battlefield import Battlefield
 from sim.game.view.calendar import Calendar
 from sim.game.view.fights import Fights
 from sim.gui.screens.war.places import scenes_of
@@ -20,6 +21,11 @@ def test_the_front_tells_who_has_joined_each_side():
     assert describe_troops(field.reinforcements) == "+300 for your side, +1,400 for the enemy"
     assert field.summary.startswith("Against you: rebels backed by Nicoya")
     assert len(set(scenes_of(field.theatre))) == len(field.locations)
+
+    # An internal event, such as the end of a temporary effect, has an index beyond the scenario's events.
+    game = table.game
+    game.events[0] = game.events[-1]._replace(kind="event happened", subject=len(game.names.events))
+    assert Battlefield.reinforcements.func(field) == field.reinforcements
 
 
 def test_the_summary_counts_those_who_join_today():
