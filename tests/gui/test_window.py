@@ -1,5 +1,6 @@
 """A real window: menu, save and load, a card and a fight with mouse and keys, as a player would."""
 
+import re
 import time
 
 import pytest
@@ -9,6 +10,8 @@ pytestmark = pytest.mark.needs("Xvfb", "xdotool")
 
 TO_GO_ON = ("#council.call [", "#count.", "#event.give [", "#aftermath.on [")
 """Widgets that Enter presses, whichever of them a January brings."""
+LATER_MONTH = re.compile(r"month (?!1 )\d+ of 24")
+"""A February without cards can pass between two readings of the screen."""
 
 
 @pytest.fixture
@@ -36,25 +39,30 @@ def test_menu_save_and_load_in_a_real_window(player, tmp_path):
     player.wait("#tutorial.next [")
 
 
+@pytest.mark.extended
 def test_the_first_month_in_a_real_window(player):
     """From the first screen to the second month: a day, a card, an answer."""
     player.wait("#opening.free [")
     player.click("opening.free", until="Begin as ")
     player.click("opening.mark.bloody-january", until="Begin as Kazakhstan")
-    player.key("Return", until="#table.start [")
+    player.click("opening.options", until="#opening.seed [")
+    player.click("opening.seed")
+    player.key("5")  # with this seed the council votes
+    player.click("options.done")
+    player.click("opening.begin", until="#table.start [")
     player.click("table.card.0", until="#event.give [")
     player.click("event.answer.1")
     player.click("event.give", until="#table.start [")
     player.click("table.start")  # the crisis can cover the top bar before the screen is read again
     until = time.monotonic() + PATIENCE
-    while " February 2022" not in (said := player.screen()):
+    while not LATER_MONTH.search(said := player.screen()):
         assert time.monotonic() < until, said[:4000]
         if "#war.confirm [" in said:
             player.key("1")
             player.key("Return")
         elif "#table.start [" in said:
             player.key("Return")
-        elif "#downfall.follow [" in said:  # the seed is random, and under some the government falls
+        elif "#downfall.follow [" in said:  # a change of the rules may make the government fall
             player.click("downfall.follow")
         elif "choose an answer first" in said:
             player.key("1")

@@ -17,8 +17,8 @@ from pathlib import Path
 import pytest
 
 SIZE = (1280, 800)
-PATIENCE = 600.0
-"""Seconds for the slowest step on a loaded machine."""
+PATIENCE = 300.0
+"""Seconds for the slowest step on a loaded machine. Less than a test's time limit, so that a failure shows the screen."""
 TRIES = 4
 """How often a key or a click that was lost on a loaded machine is given again within that time."""
 
@@ -74,16 +74,25 @@ class Player:
                 return
         raise Unseen(f"{words!r} never came up:\n{self.screen()[:4000]}")
 
+    def centre_of(self, id: str, seconds: float) -> tuple[int, int]:
+        """Wait for a widget, and return its centre in pixels."""
+        said = self.wait(f"#{id} [", seconds)
+        scale = float(re.search(r"^scale ([\d.]+)", said, re.M).group(1))
+        x, y, w, h = map(float, re.search(rf"^#{re.escape(id)} \[(-?\d+),(-?\d+) (\d+)x(\d+)\]", said, re.M).groups())
+        return int((x + w / 2) * scale), int((y + h / 2) * scale)
+
     def click(self, id: str, until: str = "", seconds: float = PATIENCE) -> None:
         """Click on a widget, again where the screen does not come to say `until`."""
         if until:
             self.until(until, lambda: self.click(id, seconds=PATIENCE / TRIES))
             return
-        self.wait(f"#{id} [", seconds)
-        scale = float(re.search(r"^scale ([\d.]+)", self.screen(), re.M).group(1))
-        x, y, w, h = map(float, re.search(rf"^#{re.escape(id)} \[(-?\d+),(-?\d+) (\d+)x(\d+)\]", self.screen(), re.M).groups())
-        self.tool("mousemove", int((x + w / 2) * scale), int((y + h / 2) * scale))
-        time.sleep(0.6)  # what has come up by itself hears nothing in its first half second
+        spot = None
+        for _ in range(TRIES):  # follow a widget that is still sliding into place
+            before, spot = spot, self.centre_of(id, seconds)
+            if spot == before:
+                break
+            self.tool("mousemove", *spot)
+            time.sleep(0.6)  # what has come up by itself hears nothing in its first half second
         self.tool("mousedown", 1)
         time.sleep(0.15)
         self.tool("mouseup", 1)
