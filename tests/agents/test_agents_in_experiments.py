@@ -174,6 +174,7 @@ def test_a_sweep_varies_the_parameters_under_the_agents(tmp_path):
 
 
 @pytest.mark.usefixtures("shared_pool")
+@pytest.mark.extended
 def test_a_hindcast_compares_the_agents_with_the_built_in_judgement(capsys):
     class Remembering(State):
         """Changes nothing, but fails unless it has heard of the past."""
@@ -244,6 +245,7 @@ def test_the_forms_of_agents():
 
 
 @pytest.mark.parametrize("name", ["grudge", "free_rider", "learner"])
+@pytest.mark.extended
 def test_the_manual_shows_each_example_as_it_is(name):
     source = (EXAMPLES / f"{name}.py").read_text()
     assert len(source.splitlines()) < 40 and source in (DOCS / "how-to" / "write-agents.md").read_text(encoding="utf-8")

@@ -37,6 +37,7 @@ def address(tmp_path):
 
 
 @pytest.mark.needs("chromium")
+@pytest.mark.extended
 def test_steps_sliders_and_agents_change_the_run(address, tmp_path):
     browser = find_program("chromium")
     expect.set_options(timeout=PATIENCE * 1000)

@@ -106,6 +106,7 @@ def test_bad_input_gets_one_message(arguments, code, words, capsys):
 
 @pytest.mark.parametrize(("colours", "width"), [(LIGHT, 1280), (DARK, 500)])
 @pytest.mark.needs("chromium")
+@pytest.mark.extended
 def test_the_page_loads_nothing_fits_the_window_and_is_accessible(tmp_path, colours, width):
     browser = find_program("chromium")
     assert main(["article", "siberia", "--seed", "3", "--out", "page.html"]) == 0

@@ -90,6 +90,7 @@ def test_the_shipped_schema_is_current():
 
 
 @pytest.mark.parametrize("path", shipped_files(), ids=lambda path: str(path.relative_to(SCENARIOS)))
+@pytest.mark.extended
 def test_every_shipped_file_names_the_schema_and_keeps_to_it(path):
     first = path.read_text(encoding="utf-8").splitlines()[0]
     assert first.startswith(HEADER), f"{path} begins with {first!r}"

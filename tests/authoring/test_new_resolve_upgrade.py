@@ -207,6 +207,7 @@ def test_there_is_a_step_from_each_older_format_and_new_names_exist():
         assert name in names, pattern
 
 
+@pytest.mark.extended
 def test_the_shipped_worlds_are_of_the_present_format():
     assert [upgraded(name) for name in shipped()] == [[] for _ in shipped()]
 

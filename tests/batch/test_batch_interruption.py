@@ -91,6 +91,7 @@ def duration(tmp_path_factory):
 
 
 @pytest.mark.parametrize("turn", range(MOMENTS))
+@pytest.mark.extended
 def test_an_interrupt_at_any_moment(tmp_path, reference, duration, turn):
     """From the first import to the last file."""
     process = begin("batch", MINIMAL, *OPTIONS, "--out", tmp_path)

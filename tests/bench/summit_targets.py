@@ -6,11 +6,16 @@ games of the planner, each of which takes a few seconds.
 """
 
 import argparse
+import sys
+from pathlib import Path
 from random import Random
 from statistics import fmean
 
 import numpy as np
-from summit_players import SIMPLE, advised, exploit, go_it_alone, idle, planner, recipe
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+
+from bench.summit_players import SIMPLE, advised, exploit, go_it_alone, idle, planner, recipe
 
 from sim.engine.day import OF_NOBODY, simulate_until
 from sim.game.ai.calendar_planner import Aim

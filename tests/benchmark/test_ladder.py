@@ -22,6 +22,7 @@ def lead(better: str, worse: str, games: int) -> Estimate:
     return Estimate.of([score(better, game) - score(worse, game) for game in range(games)])
 
 
+@pytest.mark.extended
 def test_the_menus_first_start_is_not_won_by_idling():
     """The bound allows for the sample: the mean must not lie clearly above half of the points."""
     games = [game for game, case in enumerate(CASES) if case.scenario == featured_starts()[0].world.id][:12]
@@ -29,6 +30,7 @@ def test_the_menus_first_start_is_not_won_by_idling():
     assert idle.mean - idle.margin <= 50 and idle.mean < 55
 
 
+@pytest.mark.extended
 def test_judgement_beats_passing():
     assert lead("judgement", "autopilot", 24).mean > 0
 

@@ -62,6 +62,7 @@ def goals_won(seat: str, seed: int) -> set[str]:
 @pytest.mark.parametrize(
     ("seat", "least"), [*((seat, 1) for seat in HARDEST), *(pytest.param(seat, 4, marks=pytest.mark.release) for seat in PLANS)]
 )
+@pytest.mark.extended
 def test_a_plan_wins_its_two_goals_in_enough_of_twelve_games(seat: str, least: int) -> None:
     wins = (seed for seed in range(1, 13) if goals_won(seat, seed).issuperset(PLANS[seat][1].split()))
     assert len(list(islice(wins, least))) == least

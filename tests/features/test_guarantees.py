@@ -13,12 +13,14 @@ UKRAINE, GEORGIA, SIBERIA = GUARANTEES[1:]
 
 
 @pytest.mark.parametrize("guarantee", [UKRAINE, GEORGIA, SIBERIA], ids=["Ukraine", "Georgia", "Siberia"])
+@pytest.mark.extended
 def test_an_invaded_member_appeals_and_often_gets_troops(guarantee):
     shares = count_responses(guarantee, 100)
     assert shares.attacked >= 0.15 and shares.appealed >= 0.85
     assert shares.granted >= 0.5 and shares.arrived > 0.5 * shares.granted
 
 
+@pytest.mark.extended
 def test_crimea_is_seized_almost_without_a_shot_and_annexed_on_its_day():
     seized = [life for life in lives(40) if life.world.events["fired"][event("crimea_2014")]]
     assert len(seized) > 30

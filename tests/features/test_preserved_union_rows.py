@@ -183,6 +183,7 @@ def test_an_option_that_is_not_available_is_not_blamed_on_a_treaty() -> None:
 
 
 @pytest.mark.parametrize("seat", ["UNI", "RUS", "KAZ", "UZB", "UKR", "ARM"])
+@pytest.mark.extended
 def test_a_seat_is_busy_for_33_years_mostly_with_its_own_cards_and_they_are_true(seat: str) -> None:
     table = Table.start(UNION, seat, bookmark=BOOKMARK, seed=3, length="evening", ask=("hand", "card", "decision", "vote"))
     table.play_out(judgement)

@@ -84,6 +84,7 @@ def test_r1_six_sign_in_1992_and_three_accede() -> None:
     assert all(acceded[name] > 0.6 * len(lives()) for name in LATE), acceded
 
 
+@pytest.mark.extended
 def test_r1_each_member_decides_whether_to_renew_in_1999() -> None:
     kept, asked = Counter(), 0
     for life in lives():

@@ -108,6 +108,7 @@ def test_the_clock_of_the_day_moves_nothing_in_play(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize("panel", ["", *sorted(PANELS), "council"])
+@pytest.mark.extended
 def test_in_the_smallest_window_every_panel_can_be_read_and_closed(panel, tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     stage = stage_on("2022-01-06", size=(800, 600))

@@ -45,6 +45,7 @@ def field(player: Player) -> str:
     return found.group(1) if found else ""
 
 
+@pytest.mark.extended
 def test_shortcuts_work_and_are_shown_and_every_letter_is_written(player):
     player.wait("#top.pause [")
     for layout, (letter, label, beside) in LAYOUTS.items():
@@ -60,6 +61,7 @@ def test_shortcuts_work_and_are_shown_and_every_letter_is_written(player):
         player.key("Escape")
 
 
+@pytest.mark.extended
 def test_held_keys_repeat_in_full_screen_and_the_option_does_not_stay(player, tmp_path):
     player.wait("#top.pause [")
     player.key(str(F), until="#log.search [")

@@ -74,6 +74,7 @@ def random_event(chance: random.Random, stage: Stage) -> pygame.event.Event:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.extended
 def test_inputs_at_random_break_nothing_and_play_back(seed, tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     for way_out in ("home", "replace", "leave"):  # by keyboard it finds every door: those of the game are locked

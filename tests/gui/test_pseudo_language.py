@@ -22,6 +22,7 @@ KEPT = {"Article", "Space", "Enter", "Esc", "Shift", "Tab", "Ctrl", "Backspace"}
 
 
 @pytest.mark.parametrize("extent", ["short", pytest.param("wide", marks=pytest.mark.release)])
+@pytest.mark.extended
 def test_no_english_word_is_left(extent, tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_TEXTS", str(tmp_path))
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path / "home"))

@@ -35,6 +35,7 @@ def stage(tmp_path_factory):
     stage.app.close()
 
 
+@pytest.mark.extended
 def test_map_outliner_and_ledger_hold_sixty_states(stage):
     screen, ui = stage.app.top, stage.ui
     owners = set(screen.ground.map.drawn.picture.ground.owners)

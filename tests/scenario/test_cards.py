@@ -111,6 +111,7 @@ EITHER = {"глава", "староста", "судья", "коллега", "с�
 """Russian words that look like a woman's and are anybody's."""
 
 
+@pytest.mark.extended
 def test_a_face_fits_its_caption_in_both_languages():
     wrong = []
     for name, card in cards().items():

@@ -31,6 +31,7 @@ def cache(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: path.name)
+@pytest.mark.extended
 def test_a_kept_file_is_what_the_reader_gives(path, cache):
     anew = read_anew(path)
     assert kept.read(path) == anew

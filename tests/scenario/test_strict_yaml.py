@@ -254,6 +254,7 @@ def test_there_are_shipped_files():
 
 
 @pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.name)
+@pytest.mark.extended
 def test_every_value_of_a_shipped_file_stands_where_its_place_says(path):
     document = read(path)
     scalars = list(scalars_with_paths(document.data))

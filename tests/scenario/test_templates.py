@@ -133,8 +133,8 @@ def test_a_name_is_filled_in_as_the_language_of_its_text_has_it():
     events = load_text(text).scenario.events
     assert events["rain-VAL"].title == {"en": "Rain on Valden", "ru": "Дождь: Вальден"}
     assert events["rain-COS"].title == {"en": "Rain on Costerra", "ru": "Дождь: Костерра"}
-    untranslated = load_text(text.replace("{en: Valden, ru: Вальден}", "Cuba")).scenario.events
-    assert untranslated["rain-VAL"].title == {"en": "Rain on Cuba", "ru": "Дождь: Куба"}
+    untranslated = load_text(text.replace("{en: Valden, ru: Вальден}", "Georgia")).scenario.events
+    assert untranslated["rain-VAL"].title == {"en": "Rain on Georgia", "ru": "Дождь: Грузия"}
 
 
 def test_who_extends_it_may_change_what_comes_out(tmp_path):

@@ -132,6 +132,7 @@ def test_no_released_scenario_is_dropped():
 
 
 @pytest.mark.skipif("dev" in sim.__version__, reason="the record is written for releases")
+@pytest.mark.extended
 def test_a_release_has_recorded_its_keys():
     for name in discovery.shipped():
         missing = [*list_missing_paths(collect_keys(name), load_released_keys(name))]

@@ -182,6 +182,7 @@ def test_an_mcp_client_plays_a_whole_game_with_a_deal(tmp_path):
     assert [message["text"] for message in game.notes["seats"]["messages"]] == ["Nobody reads this."]
 
 
+@pytest.mark.extended
 def test_mcp_answers_a_line_that_is_not_json_and_saves_at_a_signal(tmp_path):
     hello = {"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}}
     calls = [{"name": "start", "arguments": {}}, {"name": "play", "arguments": {"move": APPEAL}}]

@@ -72,6 +72,7 @@ def test_without_a_link_the_baseline_still_repeats_the_record():
     assert sum(run.space.world.events["fired"][start.names.event("crimea_2014")] for run in runs) >= 3
 
 
+@pytest.mark.extended
 def test_a_deterred_attack_names_deterrence_and_how_to_sweep_it(tmp_path):
     (tmp_path / "majority.yaml").write_text(MAJORITY, encoding="utf-8")
     options = {"runs": 40, "seeds_parted": 3, "as_recorded_until": "2022-01-01", "outcomes": "armenia_sept_2022"}

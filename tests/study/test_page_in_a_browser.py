@@ -34,6 +34,7 @@ window.onload = () => axe.run(document).then(found => {
 
 
 @pytest.mark.parametrize(("part", "colours"), [("", LIGHT), ("one", LIGHT), ("one", DARK)])
+@pytest.mark.extended
 def test_no_error_no_request_and_nothing_in_the_way_of_a_reader(folder, tmp_path, part, colours):  # noqa: F811
     check_in_a_browser(folder / part, tmp_path, colours)
 

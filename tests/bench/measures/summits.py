@@ -1,12 +1,13 @@
 """The targets of the featured starts, from `summit_targets.py`."""
 
-import sys
 from concurrent.futures import ProcessPoolExecutor
 from functools import partial
 from itertools import product
 from statistics import fmean
 
-from bench.measures.figure import ROOT, Figure, scaled, table
+from bench.measures.figure import Figure, scaled, table
+from bench.summit_players import advised, go_it_alone
+from bench.summit_targets import FIRST_SEED, Start, fought_out, measure
 
 STARTS = {"Armenia": "armenia-2020", "Kazakhstan": "kazakhstan-2021", "Russia": "russia-2020"}
 CAMPAIGN_SEATS = {
@@ -20,9 +21,6 @@ SEEDS = 60
 
 def measure_start(count: int, scenario: str) -> dict[str, object]:
     """Return the figures of one start by name."""
-    sys.path.insert(0, str(ROOT / "tests" / "bench"))
-    from summit_targets import FIRST_SEED, Start, measure
-
     return dict(measure(Start(scenario), range(FIRST_SEED, FIRST_SEED + count), is_quick=False))
 
 
@@ -48,9 +46,6 @@ def measure_starts(starts: dict[str, str], scale: float) -> Figure:
 
 def measure_reserves(scale: float) -> dict[str, Figure]:
     """Measure whether calling up all reserves replaces the allies."""
-    sys.path.insert(0, str(ROOT / "tests" / "bench"))
-    from summit_targets import FIRST_SEED, Start, advised, fought_out, go_it_alone
-
     seeds, rows = range(FIRST_SEED, FIRST_SEED + scaled(SEEDS, scale)), []
     for name, scenario in (STARTS | CAMPAIGN_SEATS).items():
         start, ways = Start(scenario), product((go_it_alone, advised), (False, True))

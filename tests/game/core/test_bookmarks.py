@@ -12,6 +12,7 @@ A_YEAR = 365
 
 
 @pytest.mark.parametrize("world", [world for world in MULTI_FILE_SCENARIOS if world not in ("real-timeline", "present")])
+@pytest.mark.extended
 def test_a_world_without_a_record_has_lived_by_its_governments_judgement(world):
     bookmarks = load(world).scenario.bookmarks
     if not bookmarks:

@@ -34,6 +34,7 @@ def defeats(scenario: str, bookmark: str, seat: str, answer: int) -> list[str]:
 
 
 @pytest.mark.parametrize(("scenario", "bookmark", "seat", "refused", "unasked"), STARTS)
+@pytest.mark.extended
 def test_a_refusal_and_no_appeal_have_their_own_endings(scenario, bookmark, seat, refused, unasked):
     assert set(defeats(scenario, bookmark, seat, 0)) == {refused}
     assert set(defeats(scenario, bookmark, seat, -1)) == {unasked}

@@ -106,6 +106,7 @@ def test_who_leaves_it_to_the_staff_is_not_asked_again(fight):
     assert any(entry["by"] == "policy" and entry["kind"] == "command" for entry in view.game.course.entries)
 
 
+@pytest.mark.extended
 def test_two_people_lead_their_sides_of_the_same_turn():
     game = Game.start("real-timeline", 1, {"ARM": "person", "AZE": "person"})
     game.advance(date(2020, 9, 29), answers=False)

@@ -101,6 +101,7 @@ def expected_score(seed: int, choose_by: Callable) -> float:
     return values[move]
 
 
+@pytest.mark.extended
 def test_the_advice_beats_the_opposite_advice():
     assert all(expected_score(seed, max) > expected_score(seed, min) + 5 for seed in (2000, 2001))
 
