@@ -172,7 +172,7 @@ def month_box(table: TableControls, ui: Ui, box: Box) -> None:
         done = ledger.is_dealt and all(name in ledger.settled for name in ledger.hand)  # nothing is left to do
         if button(ui, "table.start", start, words, "play", action="", reason=why, primary=done, size=16):
             table.start_month()
-        ui.text(start.right - 10, start.bottom - 19, ui.hint("pause"), 12, c. if done else c.third, "medium", "right")
+        ui.text(start.right - 10, start.bottom - 19, ui.hint("pause"), 12, c.dark if done else c.third, "medium", "right")
 
 
 def meanings(ui: Ui, meters: tuple[str, ...], box: Box, has_calendar: bool) -> float:
