@@ -5,7 +5,6 @@ import re
 from pathlib import Path
 
 import pytest
-from gate.cases import INDEPENDENT_SCENARIOS
 
 from sim.cli import main
 from sim.lint.check import report
@@ -165,7 +164,6 @@ def test_every_sort_of_the_meaning_layer_that_lint_reports_is_shown_by_a_case():
 
 @pytest.mark.essential
 @pytest.mark.parametrize("name", [*shipped(), *sorted((ROOT / "tests/worlds").glob("*.yaml"))], ids=lambda name: Path(name).name)
-@pytest.mark.extended(but=INDEPENDENT_SCENARIOS)
 def test_a_clean_world_has_no_findings_and_the_shipped_ones_neither(name):
     found = report(name)
     assert [one.render() for one in found.findings] == []

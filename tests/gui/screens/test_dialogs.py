@@ -110,7 +110,7 @@ def test_every_scripted_choice_is_read_with_its_words_and_what_it_does(world):
 
 
 @pytest.mark.parametrize("world", MULTI_FILE_SCENARIOS)
-@pytest.mark.release(but=["nato", "armenia-2020", "union-presidency-1993"])
+@pytest.mark.extended(but=["nato", "armenia-2020", "union-presidency-1993"])
 def test_no_dialog_shows_a_placeholder_or_an_id(world):
     scenario = start_of(world, (), "scripted", False).scenario
     focus = scenario.organisations[scenario.focus]
