@@ -88,7 +88,7 @@ def test_the_list_marks_figures_of_another_version(monkeypatch, capsys):
 
 def test_the_message_gives_the_measured_time_of_a_full_compilation(blocks):
     (table,) = [body for name, _, body in blocks if name == "compiling"]
-    measured = float(re.search(rf"(?m)^\| {FULL}.* (\d+) \|$", table)[1])
+    measured = float(re.search(rf"(?m)^\| {FULL}[^|]*\| ([\d.]+) \|", table)[1])
     assert 2 / 3 <= ABOUT_SECONDS / measured <= 1.5, f"set ABOUT_SECONDS in sim/engine/compiling.py to about {measured:.0f}"
 
 

@@ -23,10 +23,8 @@ if TYPE_CHECKING:
     from sim.compiler.program import Program
 
 ABOUT_SECONDS = 120
-"""Approximate CPU time of a full compilation. A test compares it with the measurement on the manual's page on performance."""
-NOTICE = (
-    f"the rules were edited since they were compiled: compiling what is new (all of them take about {ABOUT_SECONDS} CPU seconds)"
-)
+"""Approximate elapsed time of a full compilation on two cores. A test compares it with the manual's page on performance."""
+NOTICE = f"the rules were edited since they were compiled: compiling what is new (all of them take about {ABOUT_SECONDS} seconds)"
 FEW = 8
 """With at most this many uncompiled phases of the day, one process is faster than starting workers."""
 MOST_PARTS = 4
