@@ -9,11 +9,13 @@ from sim.game.core.failure import Failure
 from sim.game.turns import descriptions
 from sim.game.turns.baselines import best_offers
 from sim.game.turns.council_descriptions import describe_visits
+from sim.game.turns.finance_moves import explain_refused_move
 from sim.game.turns.questions import FORECASTS, PASS, VOTE, Description, IllegalMove, Move, Question
 from sim.game.turns.saved_schedule import read_note
 from sim.game.turns.table import Table
 from sim.game.view.calendar import Calendar
 from sim.game.view.council import Council
+from sim.game.view.finances import Finances
 from sim.game.view.law import Law
 from sim.scenario.errors import quote
 from sim.seats import briefing, explanation
@@ -193,7 +195,7 @@ class SeatSession:
             )
         record, id = self.record.seats[who], move.strip() if self.mask is None else self.mask.unmask(move.strip())
         if id is None or question.move(id) is None:
-            return self._reject(question, move)
+            return self._reject(question, move, id)
         try:
             self._make(record, id)
         except IllegalMove as refused:  # the move was listed, so this is not the player's mistake
@@ -329,19 +331,19 @@ class SeatSession:
         self.table.play(id)
         record.read, record.illegal_in_a_row = record.shown or record.read, 0
 
-    def _reject(self, question: Question, move: str) -> Played:
-        """Count an illegal move, and pass if it is the second in a row."""
+    def _reject(self, question: Question, move: str, id: str | None) -> Played:
+        """Count an illegal move, and pass if it is the second in a row. `id` is the move with its real names, if it has any."""
         record = self.record.seats[question.seat]
         record.counts.illegal += 1
         record.illegal_in_a_row += 1
+        refusal, language = explain_refused_move(Finances(self.game, question.seat), id), self.language
+        why = self._text(translate_message(refusal, language)) if refusal else translate("it is not a legal move", language)
         if record.illegal_in_a_row < STRIKES:
-            reason = translate(
-                "it is not a legal move. Nothing has changed, but another illegal move will count as a pass", self.language
-            )
+            reason = translate("{why}. Nothing has changed, but another illegal move will count as a pass", language, why=why)
             return self._not_played(question.seat, move, reason, [one.id for one in short_list(self.table, question)])
         self._make(record, PASS)
         record.counts.forced_passes += 1
-        reason = translate("it is not a legal move. That was the second in a row, so you have passed", self.language)
+        reason = translate("{why}. That was the second in a row, so you have passed", language, why=why)
         return self._not_played(question.seat, move, reason, ())._replace(has_passed=True)
 
     def _not_played(self, seat: str, move: str, reason: str, legal: Iterable[str]) -> Played:

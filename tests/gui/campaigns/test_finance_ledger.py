@@ -11,6 +11,7 @@ from sim.game.turns.table import IllegalMove, Table
 from sim.game.view.finances import Finances
 from sim.gui.map.garrison_markers import garrison_markers
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.seats import SeatSession
 
 
 @pytest.fixture(autouse=True)
@@ -42,6 +43,11 @@ def test_a_program_is_told_that_it_does_not_command_a_garrison():
     with pytest.raises(IllegalMove, match="does not command the garrison"):
         table.play("garrison:reduce:steppe-army")
     assert table.question.facts["ledger"] == before
+    assert "does not command the garrison" in SeatSession(table).play("garrison:reduce:steppe-army").text
+    masked = SeatSession(table, names="masked")
+    assert "not a legal move" in masked.play("finance:cut_transfer:union:UZB").text, "a real name is not confirmed"
+    second = masked.play(masked.mask.move_id("finance:cut_transfer:union:UZB"))
+    assert second.has_passed and "does not hold the budget" in second.text
 
 
 def test_the_ledger_previews_an_order_and_gives_it():
