@@ -72,8 +72,7 @@ def _reported(examined: ExaminedScenario, trial: DynamicCheckOptions | None) -> 
     layers = looked_at(examined, trial)
     notes = examined.written.notes if examined.written else ()
     if examined.loaded is not None and trial is not None:
-        findings += _lived(examined.loaded, trial)
-        played, sample = _play_seats(examined.loaded, examined.layers[-1], trial)
+        played, sample = _play_seats(examined.loaded, examined.layers[-1], trial, _lived(examined.loaded, trial))
         dead = {one.fault.path[:2] for one in findings if one.fault.key == "card-never-dealt"}
         findings += [one for one in played if one.fault.path[:2] not in dead]
         notes += tuple(sample)
@@ -102,17 +101,20 @@ def _lived(loaded: LoadedScenario, trial: DynamicCheckOptions) -> list[Finding]:
         return [broken("dynamic layer", error)]
 
 
-def _play_seats(loaded: LoadedScenario, top: Layer, trial: DynamicCheckOptions) -> tuple[list[Finding], list[str]]:
-    """Return the findings and notes from games with the cards and goals that the layer `top` writes."""
+def _play_seats(
+    loaded: LoadedScenario, top: Layer, trial: DynamicCheckOptions, from_runs: list[Finding]
+) -> tuple[list[Finding], list[str]]:
+    """Play the cards and goals that the layer `top` writes. Return the findings that hold after runs and games, and notes."""
     from sim.scenario.build import build  # deferred, as above
 
     if trial.play_seats is None or not loaded.scenario.bookmarks:
-        return [], []
+        return from_runs, []
     view = LintContext(loaded.scenario, loaded.written, overrides=loaded.overrides, own=top.written)
+    view.findings += from_runs
     try:
         notes = trial.play_seats(view, build(loaded), trial)
     except Exception as error:
-        return [broken("play of the seats", error)], []
+        return [*from_runs, broken("play of the seats", error)], []
     return view.findings, notes
 
 

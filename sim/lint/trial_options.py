@@ -17,5 +17,5 @@ class DynamicCheckOptions:
     seed: int = 1
     progress: Callable[[int, int], None] = lambda _done, _of: None
     play_seats: "Callable[[LintContext, Start, DynamicCheckOptions], list[str]] | None" = None
-    """Plays games, adds their findings and returns notes: `sim.game.review.playtest.play_seats`, which is in a higher layer."""
+    """Plays games, revises the findings and returns notes: `sim.game.review.playtest.play_seats`, in a higher layer."""
     seat_progress: Callable[[int, int], None] = lambda _done, _of: None

@@ -63,6 +63,8 @@ class ObservedSchedule(Schedule):
 def play_seats(view: LintContext, start: Start, trial: DynamicCheckOptions) -> list[str]:
     """Play the seats for which a scenario itself writes cards or goals, and add the findings to `view`.
 
+    Runs deal no cards, so their findings on an event that never fired are removed from `view` if a game fires it.
+
     Returns:
         A note on the sample, or none if there was nothing to play.
     """
@@ -92,13 +94,15 @@ def describe_sample(seats: list[SeatSample]) -> str:
 
 
 class Playtest:
-    """The cards that have not come yet, and the results of each seat's goals."""
+    """The cards and events that have not come yet, and the results of each seat's goals."""
 
     def __init__(self, view: LintContext, start: Start) -> None:
         """Select the cards and goals that the scenario writes or changes."""
         self.view, self.start = view, start
         cards = view.scenario.cards
         self.unseen = {name: CardWatch(name, card) for name, card in cards.items() if self._is_own(("cards", name))}
+        self.own_cards = [cards[name] for name in self.unseen]
+        self.unfired = {str(one.about[1]) for one in view.findings if one.fault.key in ("never-fires", "never-decided")}
         self.seats: list[SeatSample] = []
         for key, bookmark in view.scenario.bookmarks.items():
             asked = (state for card in cards.values() for state in card.seats if card.is_for(key, state))
@@ -113,12 +117,18 @@ class Playtest:
     def _list_unseen(self, seat: SeatSample) -> list[CardWatch]:
         return [watch for watch in self.unseen.values() if watch.card.is_for(seat.bookmark, seat.state)]
 
+    def _awaits_event(self, seat: SeatSample) -> bool:
+        """Return whether a seat has cards that might yet cause one of the scenario's own events."""
+        has_cards = any(card.is_for(seat.bookmark, seat.state) for card in self.own_cards)
+        return has_cards and any(self._is_own(("events", name)) for name in self.unfired)
+
     def is_undecided(self, seat: SeatSample) -> bool:
         """Return whether another game could remove a finding about a seat."""
-        return bool(self._list_unseen(seat)) or any(len(set(results)) < 2 for results in seat.results.values())
+        has_constant_goal = any(len(set(results)) < 2 for results in seat.results.values())
+        return has_constant_goal or bool(self._list_unseen(seat)) or self._awaits_event(seat)
 
     def play(self, seat: SeatSample, kind: str, seed: int) -> bool:
-        """Play a campaign for as long as a card may still come or a goal is open. Report a failure, and return False for it."""
+        """Play a campaign while a card or an event may come or a goal is open. Report a failure, and return False for it."""
         path: KeyPath = ("bookmarks", seat.bookmark)
         setup = Setup(self.view.named, seed, {seat.state: PERSON}, bookmark=seat.bookmark, length=CAMPAIGN)
         try:
@@ -128,7 +138,8 @@ class Playtest:
             self.view.tell("run-failed", path, f"a game cannot start: {error}", hint, confidence=CERTAIN, at_key=True)
             return False
         cabinet, table, player = game.cabinets[seat.state], Table(game), PLAYERS[kind](seed)
-        table.schedule = ObservedSchedule(table.schedule, lambda: self._observe(seat, cabinet))
+        replayed = game.space.world.events["fired"].tolist()  # the history before the bookmark was not played
+        table.schedule = ObservedSchedule(table.schedule, lambda: self._observe(seat, cabinet, replayed))
         try:
             while table.advance() is not None and self._is_worth_playing(seat, game):
                 table.play(player(table))
@@ -138,7 +149,7 @@ class Playtest:
             message = f"a game as {seat.state} failed (seed {seed}, {kind} player): {SimulationError(game.failure)}"
             self.view.tell("run-failed", path, message, confidence=CERTAIN, severity="error", at_key=True)
             return False
-        self._observe(seat, cabinet)
+        self._observe(seat, cabinet, replayed)
         seat.games[kind] += 1
         seat.days += game.day - game.first_day
         goals = {goal.name: goal.holds if goal.is_open else goal.is_won for goal in game.goals(seat.state)}  # as in the score
@@ -146,7 +157,13 @@ class Playtest:
             results.append(goals.get(name, False))
         return True
 
-    def _observe(self, seat: SeatSample, cabinet: Cabinet) -> None:
+    def _observe(self, seat: SeatSample, cabinet: Cabinet, replayed: list[int]) -> None:
+        fired = cabinet.game.space.world.events["fired"]
+        for name in tuple(self.unfired):
+            index = self.view.names.event(name)
+            if fired[index] > replayed[index]:
+                self.unfired.remove(name)
+                self.view.findings[:] = [one for one in self.view.findings if one.fault.path[:2] != ("events", name)]
         for watch in self._list_unseen(seat):
             if watch.name in cabinet.card_log.dealt:
                 del self.unseen[watch.name]
@@ -156,7 +173,8 @@ class Playtest:
     def _is_worth_playing(self, seat: SeatSample, game: Game) -> bool:
         if any(game.today <= (watch.card.comes or watch.card.until or date.max) for watch in self._list_unseen(seat)):
             return True
-        return not seat.results.keys() <= {goal.name for goal in game.goals(seat.state) if not goal.is_open}
+        settled = {goal.name for goal in game.goals(seat.state) if not goal.is_open}
+        return not seat.results.keys() <= settled or self._awaits_event(seat)
 
     def report(self) -> None:
         """Add the findings. Those that follow from another card are folded into its finding."""

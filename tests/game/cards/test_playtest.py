@@ -1,5 +1,8 @@
 """`check --runs` plays the seats, and reports cards that never come and goals that nothing decides."""
 
+import json
+from pathlib import Path
+
 from game.cards.card_world import card, write_world
 
 from sim.cli.check import trial_of
@@ -34,3 +37,17 @@ def test_each_finding_has_its_reason_and_sample(tmp_path):
     assert "played 4 games" in notes[-1]
     (tmp_path / "child.yaml").write_text("format: 4\nid: child\ntitle: Child\nextends: world.yaml\n", encoding="utf-8")
     assert play(tmp_path / "child.yaml") == ({}, ()), "inherited cards and goals are not played"
+
+
+def test_an_event_that_only_a_card_causes_is_not_reported(tmp_path):
+    path = Path(write_world(tmp_path, {"square": card(rate=1, once=False, cooldown=1)}))
+    world, do = json.loads(path.read_text()), [{"message": {"text": "News."}}]
+    world["bookmarks"]["start"]["seats"]["BET"]["goals"]["g0"]["at"] = "2000-02-02"
+    world["events"] |= {
+        "talks": {"when": "flag(talked)", "do": do},
+        "accord": {"after": "talks", "delay": 20, "do": do},
+        "blocked": {"after": "talks", "if": "ended(ALF)", "do": do},
+    }
+    path.write_text(json.dumps(world, indent=1))
+    found = report(path, (), trial_of(4, 1, quiet=True)).findings
+    assert {one.fault.path[1] for one in found if one.fault.key == "never-fires"} & {*world["events"]} == {"blocked"}
