@@ -22,6 +22,7 @@ def command(
     as_json: JsonOption = False,
 ) -> int:
     """Print a scenario merged with its parents as YAML or, with --why, each step that led to a value."""
+    from sim.scenario.archive_paths import replace_cache_paths
     from sim.scenario.merging.resolve import resolve
 
     resolved = resolve(scenario, tuple(overrides or ()))
@@ -44,7 +45,7 @@ def command(
         show(path)
         for step in steps:
             mark = "->" if step.stands else "  "
-            show(f" {mark} {step.where}: {step.what}{shown(step.value)}")
+            show(f" {mark} {replace_cache_paths(step.where)}: {step.what}{shown(step.value)}")
         if not any(step.stands for step in steps):
             show("    no value is set there now")
     return DONE

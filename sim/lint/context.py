@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any, Literal, NamedTuple
 
 from sim.lint.finding import LIKELY, Finding
+from sim.scenario.archive_paths import find_archive
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.load import ExaminedScenario, LoadedScenario
 from sim.scenario.merging.extends import folders_of
@@ -127,9 +128,9 @@ class LintContext:
 
     @property
     def named(self) -> str:
-        """The scenario's name in a command: its id if it is shipped, otherwise its folder or file."""
+        """The scenario's name in a command: its id if it is shipped, otherwise its archive, folder or file."""
         file = Path(self.written.where(()).rpartition(" line ")[0])
-        path = file.parent if file.name == MAIN_FILE else file
+        path = find_archive(file) or (file.parent if file.name == MAIN_FILE else file)
         return path.name if path.resolve().parent == scenario_folder().resolve() else str(path)
 
     def command(self, name: str, event: str, seed: int) -> str:

@@ -19,6 +19,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Literal, NamedTuple
 
+from sim.scenario.archive_paths import replace_cache_paths
 from sim.scenario.synonyms import meant_word
 from sim.utils.escaping import for_terminal
 
@@ -66,18 +67,18 @@ class Diagnostic:
         the terminal.
         """
         sure = f" ({confidence})" if confidence else ""
-        lines = [f"{self._address()}{self.severity}{sure}: {_shown(self.message)} [{self.key}]"]
+        lines = [f"{self._address()}{self.severity}{sure}: {_shown(replace_cache_paths(self.message))} [{self.key}]"]
         if self.place is not None and self.source_line is not None:
             lines += _excerpt(self.source_line, self.place.column)
         if self.suggestion is not None:
-            lines.append(f"  {_shown(self.suggestion)}")
+            lines.append(f"  {_shown(replace_cache_paths(self.suggestion))}")
         return "\n".join(lines)
 
     def _address(self) -> str:
         """Return `file:line:column: `, or "" if there is no location."""
         if self.place is None:
             return ""
-        return f"{_shown(self.place.file)}:{self.place.line}:{self.place.column}: "
+        return f"{_shown(replace_cache_paths(self.place.file))}:{self.place.line}:{self.place.column}: "
 
 
 class ScenarioError(Exception):

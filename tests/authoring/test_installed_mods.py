@@ -104,3 +104,17 @@ def test_the_users_folder_is_where_sdl_keeps_preferences(tmp_path, monkeypatch):
     monkeypatch.delenv("ARTICLE4_HOME")
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
     assert user_folder() == Path(pygame.system.get_pref_path("article4", "article4"))
+
+
+def test_messages_name_the_archive_instead_of_the_cache(capsys):
+    child = {"scenario.yaml": DRY + "events: {flood: {hazard: 0.000001, do: [{message: {text: Rain.}}]}}\n"}
+    install({"v.zip": {"v.yaml": VALLEY}, "copy.zip": child, "../dry.zip": child})
+    install({"../bad.zip": {"scenario.yaml": VALLEY + "include: [more.yaml]\n", "more.yaml": "variables: {rain: 8}\n"}})
+    for command, expected in {
+        "check dry.zip --runs 1": "article4 explain dry.zip flood",
+        "show scenario dry.zip --why variables.rain": f"{Path('v.zip', 'v.yaml')} line 5",
+        "run bad.zip": f"{Path('bad.zip', 'more.yaml')}:1:",
+    }.items():
+        main(command.split())
+        printed = "".join(capsys.readouterr())
+        assert expected in " ".join(printed.split()) and "worlds" not in printed

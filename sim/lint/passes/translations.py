@@ -10,7 +10,7 @@ from sim.scenario.models.translations import find_texts
 from sim.scenario.reader.catalogues import context_of
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.text_places import TextPlace
-from sim.utils.cache_dirs import usable_folder
+from sim.scenario.reader.zip_archive import is_packed
 
 MOST = 0.5
 """Minimum share of texts in a language for the scenario to count as translated into it."""
@@ -54,7 +54,7 @@ def missing_translations(view: LintContext) -> None:
             if lacking and count >= MOST * (count + len(lacking)):
                 message = f"this text has no `{language}`, and most texts have it"
                 hint = f"`article4 translate {language} {view.named}` adds it to the catalogue"
-                if Path(view.named).is_relative_to(usable_folder("worlds")):  # an edit of that copy would be lost
+                if is_packed(Path(view.named)):
                     hint = f"unzip the scenario; `article4 translate {language} FOLDER` then adds it to the catalogue"
                 _tell(view, "missing-translation", lacking, message, hint if language in catalogued else None, LIKELY)
 

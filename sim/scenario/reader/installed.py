@@ -78,7 +78,7 @@ def installed() -> list[Installed]:
 
 @lru_cache(maxsize=512)
 def _id_of(file: Path, _version: tuple[int, int, int]) -> str | None:
-    main = unpacked(file) if is_packed(file) else file
+    main = unpacked(file, register=False) if is_packed(file) else file
     id = written_id(main) or _value(main, "id")
     return id if isinstance(id, str) else None
 

@@ -11,6 +11,7 @@ from contextlib import suppress
 from pathlib import Path, PurePosixPath
 from shutil import rmtree
 
+from sim.scenario.archive_paths import register_archive
 from sim.scenario.errors import Diagnostic, ScenarioError, quote
 from sim.scenario.reader.main_files import MAIN_FILE as MAIN_FILE
 from sim.scenario.reader.main_files import main_files
@@ -47,8 +48,11 @@ def is_packed(path: Path) -> bool:
         return False
 
 
-def unpacked(path: Path) -> Path:
-    """Unpack a scenario into the cache and return its main file. Raises ScenarioError for an invalid archive."""
+def unpacked(path: Path, *, register: bool = True) -> Path:
+    """Unpack a scenario into the cache and return its main file. Raises ScenarioError for an invalid archive.
+
+    With `register`, messages name its files by this archive. Copies of an archive share one folder.
+    """
     if path.stat().st_size > LARGEST:
         raise _refused(path, f"has more than {LARGEST // 10**6} MB", "if you trust it, unzip it and use the folder")
     try:
@@ -81,6 +85,8 @@ def unpacked(path: Path) -> Path:
         raise _refused(path, f"contains no {MAIN_FILE}", "article4 pack SCENARIO creates such a file")
     if len(mains) > 1:
         raise _refused(path, f"contains {len(mains)} scenarios", "unzip it, and use them one by one")
+    if register:
+        register_archive(folder, path)
     return mains[0]
 
 

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 
+from sim.scenario.archive_paths import replace_cache_paths
 from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.load import LoadedScenario
 from sim.scenario.models.schema import Scenario
@@ -55,7 +56,8 @@ def with_current_reference(loaded: LoadedScenario, build: Builder) -> LoadedScen
     if written is not None:
         if (warning := staleness_of(loaded, build)) is None:
             return loaded
-        warn_about_input(f"{loaded.written.where(('reference',))}: {warning.message}; {warning.suggestion}")
+        place = replace_cache_paths(loaded.written.where(("reference",)))
+        warn_about_input(f"{place}: {warning.message}; {warning.suggestion}")
     from sim.scenario.reference.cache import cached_reference  # deferred: it imports the engine
 
     unchanged = loaded.load_unchanged(())
