@@ -15,6 +15,9 @@ from typing import NoReturn, TextIO
 
 from sim.utils.exit_codes import INTERRUPTED
 
+NEW_OBJECTS = 100_000
+"""The number of new objects that triggers a garbage collection."""
+
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run a command line and return its exit code.
@@ -23,6 +26,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
     """
     if arguments is None:
         signal.signal(signal.SIGINT, _interrupted)
+        # Nearly all that a start creates stays alive, and the default of 700 has it scanned for garbage again and again.
+        gc.set_threshold(NEW_OBJECTS)
         # Pydantic would otherwise scan every installed package for plugins.
         os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")
         # The matrices are small, so extra OpenBLAS threads would only busy-wait.

@@ -115,9 +115,9 @@ def check_and_print(
 
 def examined(name: str, overrides: list[str], trial: "DynamicCheckOptions | None", as_json: bool) -> CheckResult:
     """Check one scenario."""
-    from sim.lint.check import report
+    from sim.lint.report_cache import cached_report
 
-    found = report(name, overrides, trial)
+    found = cached_report(name, overrides, trial)
     texts = [line_of(finding.as_values(name)) if as_json else finding.render() for finding in found.findings]
     return CheckResult(texts, found.errors, found.warnings, list(found.layers), list(found.files), found.notes)
 

@@ -88,13 +88,9 @@ def with_own_agents(start: "Start", agents: list[str] | None) -> "Start":
 def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncertain: str | None, quiet: bool) -> "Start":
     """Return a scenario's initial state, printing its warnings unless quiet."""
     preload_rules()
-    from sim.scenario.build import build
-    from sim.scenario.load import load_for_runs
+    from sim.scenario.start_cache import start_for_runs
 
-    loaded = load_for_runs(scenario, tuple(overrides or ()))
-    for warning in () if quiet else loaded.warnings:
-        print_notice(warning.render())
-    return build(loaded, crises=crises.value, uncertain=uncertainty(uncertain))
+    return start_for_runs(scenario, overrides or (), crises.value, uncertainty(uncertain), quiet)
 
 
 def preload_rules() -> None:

@@ -25,8 +25,8 @@ from sim.experiments.processes import local_processes
 from sim.hindcast.questions import RECORD, history_with, read_occasions, record_beside, record_of
 from sim.history.recorded_decisions import ANSWERS, Occasion, RecordError, crises_of
 from sim.history.replay_record import HistoryReplay, last_recorded_day, recorded_options, replay_until
-from sim.scenario.build import Start
 from sim.scenario.load import LoadedScenario, load_for_runs
+from sim.scenario.start import Start
 from sim.utils.input_warnings import InputWarning, warn_about_input
 
 

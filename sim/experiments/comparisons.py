@@ -15,7 +15,7 @@ from sim.experiments.batches import PlannedBatch, connected, plan, run_batch, ru
 from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions, OptionError, RunOptions, check_range
 from sim.presentation.tables import Block, as_markdown
-from sim.scenario.build import Start
+from sim.scenario.start import Start
 from sim.study.commands import LETTERS, MOST_PARTINGS, PARTINGS, unique_names
 from sim.study.comparison.batches import ComparedBatches
 from sim.study.comparison.explanation import explain_comparison

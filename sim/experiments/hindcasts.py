@@ -12,7 +12,7 @@ from sim.hindcast.questions import Question, history_with
 from sim.hindcast.runner import Hindcast, hindcast
 from sim.hindcast.training import training_origins
 from sim.history.recorded_decisions import Occasion
-from sim.scenario.build import Start
+from sim.scenario.start import Start
 
 
 def run_hindcast(

@@ -20,8 +20,8 @@ from sim.experiments.batches import PlannedBatch, plan_again, run_batch
 from sim.experiments.comparisons import ComparisonResult, finish_comparison
 from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions, OptionError, share_of, usable_cores
-from sim.scenario.build import Start
 from sim.scenario.reader.discovery import MAIN_FILE
+from sim.scenario.start import Start
 from sim.study import sweep
 from sim.study.sweep_findings import SweepFindings, analyse_sweep, read_sweep_metadata
 from sim.utils.atomic_files import copy_atomically, write_atomically

@@ -7,7 +7,7 @@ from sim.batch.request import Request
 from sim.experiments.batches import PlannedBatch, plan, simulate_range, with_record
 from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions, OptionError, RunOptions, recorded_until
-from sim.scenario.build import Start
+from sim.scenario.start import Start
 
 
 class ComparedScenario(NamedTuple):

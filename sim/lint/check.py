@@ -2,10 +2,9 @@
 
 import os
 from collections.abc import Iterable
-from typing import NamedTuple
 
 from sim.lint.context import LintContext
-from sim.lint.finding import LAYERS, Finding, folded
+from sim.lint.finding import LAYERS, Finding, Report, folded
 from sim.lint.ignore import apply_ignores, ignores_in
 from sim.lint.passes.registry import broken, run_passes
 from sim.lint.trial_options import DynamicCheckOptions
@@ -20,26 +19,6 @@ OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused")
 
 OF_A_SPAN = ("event-cannot-fire", "condition-always-true", "goal-never-holds", "card-never-dealt")
 """Findings on inherited conditions that a narrower span can cause."""
-
-
-class Report(NamedTuple):
-    """The findings, the layers that were checked and the files that were read. A failed layer prevents the later ones."""
-
-    findings: tuple[Finding, ...]
-    layers: tuple[str, ...]
-    files: tuple[str, ...]
-    notes: tuple[str, ...] = ()
-    """What became of inherited bookmarks and cards that do not fit, and which games were played. These are not problems."""
-
-    @property
-    def errors(self) -> int:
-        """The number of errors."""
-        return sum(finding.fault.severity == "error" for finding in self.findings)
-
-    @property
-    def warnings(self) -> int:
-        """The number of warnings."""
-        return len(self.findings) - self.errors
 
 
 def report(

@@ -16,11 +16,11 @@ from sim.judgement.appeal import judge_appeal
 from sim.judgement.membership import judge_invitation
 from sim.report.motions_of_events import effects_of
 from sim.report.sentences import line as chronicle_line
-from sim.scenario.build import Start
 from sim.scenario.evaluate import Expression
 from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.choices import Choice
 from sim.scenario.models.effects.organisations import Found, Propose
+from sim.scenario.start import Start
 from sim.script.effects_organisations import why_not_taken_up
 from sim.script.interpreter import open_crisis_of
 from sim.vocab import kinds, law

@@ -6,7 +6,7 @@ likely and possible problems and folds consequences into their root cause.
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from sim.lint.diagnostic_codes import layer_of, link_to
 from sim.scenario.errors import Diagnostic
@@ -71,6 +71,26 @@ class Finding:
             "follows": list(self.follows),
             "guide": self.guide,
         }
+
+
+class Report(NamedTuple):
+    """The findings, the layers that were checked and the files that were read. A failed layer prevents the later ones."""
+
+    findings: tuple[Finding, ...]
+    layers: tuple[str, ...]
+    files: tuple[str, ...]
+    notes: tuple[str, ...] = ()
+    """What became of inherited bookmarks and cards that do not fit, and which games were played. These are not problems."""
+
+    @property
+    def errors(self) -> int:
+        """The number of errors."""
+        return sum(finding.fault.severity == "error" for finding in self.findings)
+
+    @property
+    def warnings(self) -> int:
+        """The number of warnings."""
+        return len(self.findings) - self.errors
 
 
 def folded(findings: Iterable[Finding]) -> list[Finding]:

@@ -9,9 +9,9 @@ from sim.engine.run import Run
 from sim.lint.event_responses import membership_inputs
 from sim.report.motions_of_events import effects_of
 from sim.report.sentences import line as chronicle_line
-from sim.scenario.build import Start
 from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.seats import Invite
+from sim.scenario.start import Start
 from sim.vocab import kinds
 from sim.vocab.number_format import percent
 

@@ -14,10 +14,10 @@ from typing import NamedTuple
 from sim.compiler import call
 from sim.engine.run import Run
 from sim.lint.context import conditions_of
-from sim.scenario.build import Start
 from sim.scenario.errors import ScenarioError
 from sim.scenario.evaluate import Expression
 from sim.scenario.models.schema import EventEntry
+from sim.scenario.start import Start
 from sim.script.effects_crises import has_its_crisis
 from sim.script.hooks import matches_hook
 from sim.vocab import kinds

@@ -8,12 +8,12 @@ from sim.compiler import call
 from sim.judgement.terms import can_block
 from sim.orders.citations import citation
 from sim.report.names import UNSET_VALUES, describe_clause, display_name, sentence_case
-from sim.scenario.build import Start
 from sim.scenario.build_law import law_of
 from sim.scenario.models.amendments import charter_on
 from sim.scenario.models.charters import AGAINST_A_GOVERNMENT
 from sim.scenario.models.name_index import ITS_OWN_RULES, Names
 from sim.scenario.models.schema import Scenario
+from sim.scenario.start import Start
 from sim.utils.messages import Message, join_messages, list_messages, translatable
 from sim.utils.translation import translate, translate_message
 from sim.vocab import kinds, law

@@ -5,12 +5,12 @@ from collections.abc import Iterator
 import numpy as np
 
 from sim.engine.run import Ruling
-from sim.scenario.build import Start
 from sim.scenario.models.effects.base import EffectBody
 from sim.scenario.models.effects.choices import Choice
 from sim.scenario.models.effects.clauses import ProposeClause
 from sim.scenario.models.effects.diplomacy import Recognition
 from sim.scenario.models.effects.organisations import Propose, ProposeAmendment
+from sim.scenario.start import Start
 from sim.vocab import kinds
 
 

@@ -15,8 +15,8 @@ from sim.report.matters import Matter
 from sim.report.names import sentence_case
 from sim.report.script import WITHOUT_FIGHT
 from sim.report.year_summary import Routine, summarise_year
-from sim.scenario.build import Start
 from sim.scenario.models.name_index import Names
+from sim.scenario.start import Start
 from sim.utils.messages import Message, translatable
 from sim.utils.translation import translate
 from sim.vocab import deals, kinds, theatre

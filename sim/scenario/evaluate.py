@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.scenario.build import Start
 from sim.scenario.bytecode.compile_script import to_diagnostic
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.errors import ScenarioError
@@ -13,6 +12,7 @@ from sim.scenario.models.encoder import Instruction, Lookup
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.readings import readings_of
 from sim.scenario.models.schema import Scenario
+from sim.scenario.start import Start
 from sim.script.opcodes import A_NUMBER, A_TRUTH, END, HOME_METER, THREAT_METER, TRUST_METER
 from sim.script.readings import readings_now, value_now
 from sim.vocab.readings import FIRST, NOT_YET

@@ -8,7 +8,7 @@ import os
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import cache, partial
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -39,16 +39,18 @@ from sim.scenario.models.common import Text
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario, Span
 from sim.scenario.reader.attachments import BORDERS, PUBLISHED_MAP
-from sim.scenario.reader.cache import made_once, read
+from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import find
-from sim.scenario.reader.document import IDENTIFIER, KeyPath
+from sim.scenario.reader.document import IDENTIFIER, FileDocument, KeyPath, Places
 from sim.scenario.reader.formats import FORMATS_WITH_OLD_KEYS
 from sim.scenario.reader.installed import installed
 from sim.scenario.reader.merged_source import MergedSource, merge_documents, with_files
+from sim.scenario.result_cache import cached_result
 from sim.scenario.validation.error_grouping import group_diagnostics
 from sim.scenario.validation.risks import is_kept_current
 from sim.utils.alphabet import ALPHABET
 from sim.utils.gc_control import gc_paused
+from sim.utils.plain_data import Adapter
 
 
 @dataclass(frozen=True)
@@ -183,18 +185,31 @@ def examine(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = (),
     """
     try:
         file, changes = find(name_or_path), tuple(overrides)
-        written, layers = read_with_parents(file)
-        ALPHABET.add_font_folders(folders_of(layers))
-        documents = (document for layer in layers for document, _ in layer.written.origins.values())
-        is_own = "cards" in layers[-1].written.data or any(change.startswith("cards") for change in changes)
-        if not (is_played or is_own or has_hidden_events(written)):
-            written.drop(("cards",))
-        # A picture or borders that cannot be used leave an error but no document.
-        unusable = tuple(fault for layer in layers for fault in layer.written.warnings)
-        key = (file, changes, "cards" in written.data, unusable, *(layer.catalogues for layer in layers))
-        return made_once(key, documents, lambda: _examine_mod(written, layers, file, changes, partial(read_with_parents, file)))
+        is_played = is_played or not _has_parents(file)  # one cached result then serves games and runs
+        examine_now = partial(_examine_file, file, changes, is_played)
+        examined = cached_result(file, ("examine", changes, is_played), examine_now, _is_valid, _ADAPTERS)
     except ScenarioError as error:
         return ExaminedScenario(error.faults)
+    ALPHABET.add_font_folders(folders_of(examined.layers))
+    return examined
+
+
+def _has_parents(file: Path) -> bool:
+    data = read(file).data
+    return isinstance(data, dict) and "extends" in data
+
+
+def _is_valid(examined: ExaminedScenario) -> bool:
+    return examined.loaded is not None
+
+
+def _examine_file(file: Path, overrides: tuple[str, ...], is_played: bool) -> ExaminedScenario:
+    """Examine a scenario without the cache. Raises ScenarioError if its files cannot be read or merged."""
+    written, layers = read_with_parents(file)
+    is_own = "cards" in layers[-1].written.data or any(override.startswith("cards") for override in overrides)
+    if not (is_played or is_own or has_hidden_events(written)):
+        written.drop(("cards",))
+    return _examine_mod(written, layers, file, overrides, partial(read_with_parents, file))
 
 
 @gc_paused()
@@ -243,8 +258,33 @@ def _examined(
         is_own = any(path == ("reference",) for _, path in applied) or written.value(("span", "from")) != first_day
         # Overrides are a what-if, unless they ask for a record of their own or begin history on another day.
         parents, kept = ((), overrides) if is_own else (layers[owner:-1], ())
-        loaded = replace(loaded, load_unchanged=cache(partial(_load_unchanged, loaded, parents, read_again, kept)))
+        loaded = replace(loaded, load_unchanged=_UnchangedLoader(loaded, parents, kept, read_again))
     return ExaminedScenario(told, written, found.scenario, loaded, layers)
+
+
+class _UnchangedLoader:
+    """Calls `_load_unchanged` once for each set of overrides. Without `read_again`, the scenario's main file is read."""
+
+    def __init__(
+        self, loaded: LoadedScenario, parents: tuple[Layer, ...], kept: tuple[str, ...], read_again: Reader | None = None
+    ) -> None:
+        self.arguments = (loaded, parents, kept)
+        self._read_again = read_again or partial(read_with_parents, Path(str(loaded.file)))
+        self._results: dict[tuple[str, ...], LoadedScenario] = {}
+
+    def __call__(self, more: tuple[str, ...]) -> LoadedScenario:
+        if more not in self._results:
+            loaded, parents, kept = self.arguments
+            self._results[more] = _load_unchanged(loaded, parents, self._read_again, kept, more)
+        return self._results[more]
+
+
+_ADAPTERS = {
+    _UnchangedLoader: Adapter(lambda loader: loader.arguments, _UnchangedLoader),
+    FileDocument: Adapter(lambda document: (document.name,), read),
+    Places: Adapter(lambda places: (places.name, places.packed, places.of_keys), Places),
+}
+"""How the cache stores the parts of an examined scenario that are not data."""
 
 
 def _load_unchanged(

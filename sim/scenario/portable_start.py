@@ -9,8 +9,8 @@ from typing import Any
 
 import numpy as np
 
-from sim.scenario.build import AgentSource, Start
 from sim.scenario.models.name_index import Names
+from sim.scenario.start import AgentSource, Start
 from sim.world.buffer import BufferLayout, StateBuffer, laid, over, plan, read_only
 from sim.world.layout import Setting
 from sim.world.parameters import SETTING

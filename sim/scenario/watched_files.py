@@ -1,5 +1,6 @@
 """Detect changes to the files that a scenario depends on, including files that are missing or invalid."""
 
+import marshal
 import stat
 from collections.abc import Iterable
 from contextlib import suppress
@@ -24,11 +25,31 @@ class WatchedFiles:
         self._stamps: dict[Path, Stamp] = {}
         self._followed: dict[Path, Path] = {}
         """The main files by their real paths."""
+        self.parents: list[tuple[str, str]] = []
+        """Each name under `extends`, with the main file that has it."""
         for name in filter(can_be_a_name, scenarios):
             self._add(Path(name), Path(name, MAIN_FILE))
             with suppress(ScenarioError):
                 self._add(path_named(name))
                 self._follow(find(name))
+
+    @classmethod
+    def of_main_file(cls, main: Path) -> "WatchedFiles":
+        """Return the snapshot of the scenario with this main file."""
+        watched = cls(())
+        with suppress(ScenarioError):
+            watched._follow(main)
+        return watched
+
+    @property
+    def paths(self) -> list[Path]:
+        """All files, whether or not they exist."""
+        return list(self._stamps)
+
+    @property
+    def mains(self) -> list[Path]:
+        """The main files of the scenarios and their parents."""
+        return list(self._followed.values())
 
     @property
     def existing(self) -> list[Path]:
@@ -37,7 +58,7 @@ class WatchedFiles:
 
     def have_changed(self) -> bool:
         """Return whether a file was changed, created or deleted since the snapshot."""
-        is_added = any(file not in self._stamps for main in self._followed.values() for file in _found_beside(main))
+        is_added = any(file not in self._stamps for main in self._followed.values() for file in files_beside(main))
         return is_added or any(_stamp(path) != stamp for path, stamp in self._stamps.items())
 
     def _add(self, *paths: Path) -> None:
@@ -50,7 +71,7 @@ class WatchedFiles:
         if main.resolve() in self._followed:
             return
         self._followed[main.resolve()] = main
-        self._add(*_found_beside(main))
+        self._add(*files_beside(main))
         data = read(main).data
         if not isinstance(data, dict):
             return
@@ -58,9 +79,11 @@ class WatchedFiles:
         self._add(*included)
         for file in (main, *filter(self._stamps.get, included)):
             with suppress(ScenarioError):
-                if isinstance(part := read(file).data, dict):
+                # A copy of the data, because the document would hold on to its own.
+                if (texts := read(file).texts) and isinstance(part := marshal.loads(texts), dict):
                     self._add(*attached_files(part, main.parent))
         for name in _names(data.get("extends")):
+            self.parents.append((name, str(main)))
             self._add(*(main.parent / f"{name}{ending}" for ending in ("", f"/{MAIN_FILE}", *ENDINGS)))
             with suppress(ScenarioError):
                 if parent := find_parent(name, main):
@@ -68,7 +91,7 @@ class WatchedFiles:
                     self._add(*({path_named(name)} & {*installed_paths()}))  # an archive, which an update replaces
 
 
-def _found_beside(main: Path) -> list[Path]:
+def files_beside(main: Path) -> list[Path]:
     """Return the files that a scenario uses without naming them."""
     return [*catalogue_files(main), *font_paths(main.parent)]
 

@@ -8,6 +8,8 @@ from contextlib import contextmanager
 from copy import copy
 from typing import Any
 
+from sim.utils.input_warnings import record_warning
+
 _warned: set[str] = set()
 _reporters: list[Callable[[str], None]] = []
 
@@ -19,6 +21,7 @@ def warn_deprecated(old: str, advice: str) -> None:
         old: The form as the user wrote it.
         advice: What to do instead, such as "use `Charter.days`".
     """
+    record_warning(old, advice)
     if old in _warned:
         return
     message = f"{old} is deprecated: {advice}"

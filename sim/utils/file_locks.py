@@ -6,8 +6,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from filelock import FileLock
-
 if sys.platform == "win32":
     import msvcrt
 
@@ -38,6 +36,8 @@ def file_build_lock(path: Path) -> Iterator[None]:
 
     On a file system without locks, each process does the work itself.
     """
+    from filelock import FileLock  # deferred: most commands find everything built
+
     lock = FileLock(path.with_name(f".{path.name}.lock"))
     # Without flock, filelock waits for the lock file to disappear, and machines that have flock never remove it.
     if supports_locks(path.parent):

@@ -3,7 +3,10 @@
 import warnings
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 from typing import Any
+
+_records: ContextVar[tuple[list[tuple[str, ...]], ...]] = ContextVar("records", default=())
 
 
 class InputWarning(UserWarning):
@@ -12,7 +15,25 @@ class InputWarning(UserWarning):
 
 def warn_about_input(message: str) -> None:
     """Issue an `InputWarning`."""
+    record_warning(message)
     warnings.warn(message, InputWarning, stacklevel=2)
+
+
+def record_warning(*arguments: str) -> None:
+    """Add the arguments of `warn_about_input` or `warn_deprecated` to the lists of `recording_warnings`."""
+    for record in _records.get():
+        record.append(arguments)
+
+
+@contextmanager
+def recording_warnings() -> Iterator[list[tuple[str, ...]]]:
+    """Collect this thread's warnings, so that a cached result can repeat them. They are issued as usual."""
+    record: list[tuple[str, ...]] = []
+    token = _records.set((*_records.get(), record))
+    try:
+        yield record
+    finally:
+        _records.reset(token)
 
 
 @contextmanager

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from functools import lru_cache
 from pathlib import Path, PureWindowsPath
 from typing import Any, NamedTuple
 
@@ -162,10 +161,4 @@ def _picture(file: Path, content: bytes, use: pictures.Use) -> tuple[list[str], 
         uri = pictures.embedded(rasterised(content) if file.suffix.lower() == ".svg" else content, use)
     except pictures.InvalidPicture as error:
         raise UnusableFile("bad-picture", f"{file.name}: {error.args[0]}", error.args[1]) from None
-    return in_parts(uri), _document(str(file), hash(uri))
-
-
-@lru_cache(maxsize=256)
-def _document(name: str, version: int) -> Document:
-    """Return the document for one version of a picture file. Its identity keys the cache of loaded scenarios."""
-    return Document(version, {(): SourceLocation(name, 1, 1)}, ("",), {})
+    return in_parts(uri), Document(None, {(): SourceLocation(str(file), 1, 1)}, ("",), {})

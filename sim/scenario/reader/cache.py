@@ -1,4 +1,4 @@
-"""A cache of parsed files and of the scenarios built from them, keyed by the digest of the file content.
+"""A cache of parsed files, keyed by the digest of the file content.
 
 Parsing 5,000 lines of YAML strictly takes longer than all checks together, and a scenario also reads the files of its
 parents. The cache stores plain data with source locations, never code. Files with errors are not cached. Each cache file
@@ -10,18 +10,15 @@ import marshal
 import os
 import sys
 from collections import OrderedDict
-from collections.abc import Callable, Hashable, Iterable
+from collections.abc import Callable
 from pathlib import Path
 from threading import Lock
-from typing import Any, TypeVar
 
 from sim.scenario.reader import document, strict_yaml, text_files, yaml_scalars, yaml_syntax, yaml_tree
 from sim.scenario.reader.document import Document, FileDocument, PackedDocument
 from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.reader.text_files import bytes_of, decoded
 from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
-
-World = TypeVar("World")
 
 FOLDER = "documents"
 WORTH_KEEPING = 4_000
@@ -30,14 +27,11 @@ KEPT_FILES = 500
 """Maximum number of files in the disk cache (about 30 MB), oldest evicted first. The shipped scenarios need over 100."""
 KEPT_NODES = 120_000
 """Maximum number of keys and values cached in memory."""
-KEPT_WORLDS = 4
-"""Maximum number of scenarios cached in memory, at about 13 MB each."""
 _READ_BY = (document, strict_yaml, text_files, yaml_scalars, yaml_syntax, yaml_tree)
 _SOURCES = b"".join(Path(str(file)).read_bytes() for file in (__file__, *(part.__file__ for part in _READ_BY)))
 """The source code of the parser and cache. It is part of the key, so different versions do not share entries."""
 _READER = hashlib.sha256(_SOURCES + f"{sys.version_info[:2]}{marshal.version}{sys.byteorder}".encode()).digest()
 _memory: OrderedDict[tuple[str, bytes], Document] = OrderedDict()
-_worlds: OrderedDict[tuple[Hashable, frozenset[int]], tuple[tuple[Document, ...], Any]] = OrderedDict()
 _turn = Lock()
 """Guards the in-memory cache, because scenarios are loaded from several threads."""
 
@@ -83,28 +77,10 @@ def _remember(key: tuple[str, bytes], document: Document) -> None:
             nodes -= len(gone.places)
 
 
-def made_once(key: Hashable, documents: Iterable[Document], make: Callable[[], World]) -> World:
-    """Return the result of `make` for documents from `read`, cached while none of their files changes."""
-    sources = tuple(documents)
-    known = (key, frozenset(map(id, sources)))
-    with _turn:
-        if known in _worlds:
-            _worlds.move_to_end(known)
-            return _worlds[known][1]
-    made = make()
-    with _turn:
-        # Store the documents with the result, so that their ids cannot be reused while the entry exists.
-        _worlds[known] = (sources, made)
-        while len(_worlds) > KEPT_WORLDS:
-            _worlds.popitem(last=False)
-    return made
-
-
 def forget() -> None:
     """Clear the in-memory cache."""
     with _turn:
         _memory.clear()
-        _worlds.clear()
 
 
 def stored_on_disk(source: bytes, parse: Callable[[], bytes]) -> bytes:

@@ -27,7 +27,7 @@ from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.flow.tutorial import resume_tutorial
 from sim.scenario.errors import ScenarioError
 from sim.scenario.models.bookmarks import BookmarkEntry
-from sim.scenario.reader.cache import forget
+from sim.scenario.result_cache import forget
 
 if TYPE_CHECKING:
     from sim.gui.app import App

@@ -100,6 +100,7 @@ def _wrapped(body: type[EffectBody]) -> Any:
     fields: Any = {body.key: (body, ...)}
     name = f"{body.__name__}Effect"
     model = create_model(name, __base__=EffectEntry, __doc__=body.__doc__, **fields)
+    globals()[name] = model  # where a cached scenario finds the class
     return Annotated[model, Tag(f"effect {body.key}")]
 
 

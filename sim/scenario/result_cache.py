@@ -1,0 +1,198 @@
+"""Cache what is derived from a scenario's files, in memory and on disk, so that an unchanged scenario is checked once.
+
+An entry is named by the program, the scenario's main file and the arguments. It lists the files on which it depends, and is used
+only while their digest is the same. It holds plain data and the warnings that were issued. Losing it only costs time.
+"""
+
+import hashlib
+import marshal
+import os
+import sys
+from collections import OrderedDict
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
+from functools import cache
+from pathlib import Path
+from threading import Lock
+from types import MappingProxyType
+from typing import Any, NamedTuple, TypeVar
+
+from sim.scenario.archive_paths import replace_cache_paths
+from sim.scenario.errors import ScenarioError
+from sim.scenario.reader import cache as document_cache
+from sim.scenario.reader.discovery import MAIN_FILE, find_parent, shipped
+from sim.scenario.watched_files import WatchedFiles, files_beside
+from sim.utils.asset_paths import asset_folder
+from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
+from sim.utils.deprecation import warn_deprecated
+from sim.utils.font_files import MAX_BYTES
+from sim.utils.input_warnings import recording_warnings, warn_about_input
+from sim.utils.plain_data import Adapter, from_plain_data, to_plain_data
+from sim.utils.translation import text_folders
+
+Result = TypeVar("Result")
+
+FOLDER = "scenarios"
+ON_DISK, IN_MEMORY = 40, 6
+"""How many results are cached. One of the real timeline takes 5 MB on disk and 13 MB in memory."""
+WRITES_PER_PROCESS = 8
+"""A process that derives more results, such as a sweep, would only push the useful ones off the disk."""
+PACKAGE = Path(__file__).parents[1]
+
+
+class Sources(NamedTuple):
+    """What a result depends on besides the program."""
+
+    files: list[str]
+    """The files that the scenario reads, or would read if they existed."""
+    mains: list[str]
+    """The main files of the scenario and its parents."""
+    parents: list[tuple[str, str]]
+    """Each name under `extends`, with the main file that has it."""
+
+    def digest(self) -> bytes:
+        """Return the digest of the files as they are now, and of what the parents' names mean now."""
+        files = list(self.files)
+        for main in map(Path, self.mains):
+            not_included = sorted(main.parent.glob("*.yaml")) if main.name == MAIN_FILE else []  # `check` reports them
+            files += map(str, (*files_beside(main), *not_included))
+        for name, main in self.parents:
+            with suppress(ScenarioError):
+                files.append(str(find_parent(name, Path(main))))
+        places = [(replace_cache_paths(file), os.path.realpath(file)) for file in files]
+        digest = hashlib.sha256(ascii(places).encode())
+        for file in dict.fromkeys(files):
+            digest.update(_digest_of_file(file))
+        return digest.digest()
+
+
+class Entry(NamedTuple):
+    """A result with what it depends on, and the arguments of the warnings that its computation issued."""
+
+    sources: Sources
+    digest: bytes
+    warnings: list[tuple[str, ...]]
+    result: Any
+
+
+_memory: OrderedDict[tuple[str, str], Entry] = OrderedDict()
+"""By main file and key."""
+_lock = Lock()
+"""Guards `_memory`, because scenarios are loaded from several threads."""
+_written: set[str] = set()
+
+
+def cached_result(
+    main: Path,
+    arguments: tuple[object, ...],
+    compute: Callable[[], Result],
+    is_reusable: Callable[[Result], bool] = lambda result: True,
+    adapters: Mapping[type, Adapter] = MappingProxyType({}),
+) -> Result:
+    """Return what `compute` returns for a scenario, and issue the same warnings. The result is shared and must not be modified.
+
+    Args:
+        main: The scenario's main file.
+        arguments: Plain values that tell this result from all others of the scenario.
+        compute: Derives the result from nothing but the arguments, the scenario's files and the program.
+        is_reusable: Whether a result may be cached. Errors may not, because their hints depend on other files too.
+        adapters: For the result's classes that `sim.utils.plain_data` cannot store by itself.
+    """
+    names = (str(main), os.path.realpath(main), arguments)
+    key = hashlib.sha256(_program_digest(text_folders()) + ascii(names).encode()).hexdigest()
+    entry = _from_memory((str(main), key)) or _from_disk(key, adapters)
+    if entry is not None:
+        for warning in entry.warnings:
+            warn_deprecated(*warning) if len(warning) == 2 else warn_about_input(*warning)
+    else:
+        watched = WatchedFiles.of_main_file(main)
+        sources = Sources([*map(str, watched.paths)], [*map(str, watched.mains)], watched.parents)
+        digest = sources.digest()
+        with recording_warnings() as warnings:
+            entry = Entry(sources, digest, warnings, compute())
+        if not is_reusable(entry.result) or watched.have_changed() or sources.digest() != digest:
+            return entry.result
+        _write(key, entry, adapters)
+    with _lock:
+        _memory[str(main), key] = entry
+        _memory.move_to_end((str(main), key))
+        while len(_memory) > IN_MEMORY:
+            _memory.popitem(last=False)
+    return entry.result
+
+
+def forget() -> None:
+    """Clear the results and the parsed files that are cached in memory."""
+    with _lock:
+        _memory.clear()
+    document_cache.forget()
+
+
+def _from_memory(name: tuple[str, str]) -> Entry | None:
+    """Return the entry in memory if it is current."""
+    entry = _memory.get(name)
+    return entry if entry is not None and entry.sources.digest() == entry.digest else None
+
+
+def _from_disk(key: str, adapters: Mapping[type, Adapter]) -> Entry | None:
+    """Return the entry on disk if it is whole and current."""
+    content = read_checksummed(usable_folder(FOLDER) / key)
+    if content is None:
+        return None
+    stored_key, listed, digest, warnings, result = marshal.loads(content)
+    del content  # it is as large as the result
+    sources = Sources(*listed)
+    if stored_key != key or sources.digest() != digest:
+        return None
+    return Entry(sources, digest, warnings, from_plain_data(result, adapters))
+
+
+def _write(key: str, entry: Entry, adapters: Mapping[type, Adapter]) -> None:
+    """Store an entry on disk, if there is room."""
+    if key not in _written and len(_written) >= WRITES_PER_PROCESS:
+        return
+    _written.add(key)
+    path = usable_folder(FOLDER) / key
+    content = (key, tuple(entry.sources), entry.digest, entry.warnings, to_plain_data(entry.result, adapters))
+    if write_checksummed(path, marshal.dumps(content)):
+        prune_oldest(path.parent, ON_DISK)
+
+
+def _digest_of_file(file: str) -> bytes:
+    """Return the digest of a regular file, or zeros if it cannot be read. No reader accepts more than `MAX_BYTES`."""
+    with suppress(OSError):
+        if os.path.isfile(file) and os.path.getsize(file) <= MAX_BYTES:
+            return hashlib.sha256(Path(file).read_bytes()).digest()
+    return bytes(32)
+
+
+@cache
+def _program_digest(texts: tuple[Path, ...]) -> bytes:
+    """Return the digest of Python, the installed libraries, and the size and times of the program's code, data and `texts`.
+
+    It is taken once, because a process goes on with the code and data that it has read.
+    """
+    libraries = [name for folder in sys.path for name in _names_in(folder) if name.endswith((".dist-info", ".egg-info"))]
+    stamps = [*_stamps(str(PACKAGE), depth=8), *_stamps(str(asset_folder()), depth=1)]
+    stamps += [stamp for folder in texts for stamp in _stamps(str(folder), depth=0)]
+    return hashlib.sha256(ascii((sys.version, sorted(set(libraries)), shipped(), sorted(stamps))).encode()).digest()
+
+
+def _names_in(folder: str) -> list[str]:
+    try:
+        return os.listdir(folder)
+    except OSError:
+        return []
+
+
+def _stamps(folder: str, depth: int) -> Iterator[tuple[str, int, int, int]]:
+    """Yield the path, size and times of each file in a folder, and in its folders to a depth."""
+    with suppress(OSError), os.scandir(folder) as entries:
+        for entry in entries:
+            if entry.name.endswith(".program"):  # compiled rules, whose time every start renews
+                continue
+            if entry.is_file():
+                status = entry.stat()
+                yield entry.path, status.st_size, status.st_mtime_ns, status.st_ctime_ns
+            elif depth and entry.name not in ("__pycache__", "_shipped"):
+                yield from _stamps(entry.path, depth - 1)
