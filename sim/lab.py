@@ -43,6 +43,7 @@ from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 from sim.study import forecast as forecasts
+from sim.utils.input_files import protecting_inputs
 from sim.utils.input_warnings import InputWarning
 
 World = str | os.PathLike[str]
@@ -101,6 +102,7 @@ def run(
     )
 
 
+@protecting_inputs()
 def batch(
     world: World,
     runs: int = 1000,
@@ -158,6 +160,7 @@ def batch(
     return Results(folder, owner)
 
 
+@protecting_inputs()
 def compare(
     first: World,
     *others: World,
@@ -209,6 +212,7 @@ def compare(
     return None if result is None else comparison_of(result, owner)
 
 
+@protecting_inputs()
 def sweep(
     worlds: World | Sequence[World],
     vary: Texts = (),
@@ -262,6 +266,7 @@ def sweep(
     return None if findings is None else swept_of(findings)
 
 
+@protecting_inputs()
 def merge(folder: World, *, out: World | None = None, world: World | None = None) -> Results | Comparison | Swept:
     """Merge the partitions in `folder` into `out`, by default the same folder, and return what the whole call would have.
 
@@ -274,6 +279,7 @@ def merge(folder: World, *, out: World | None = None, world: World | None = None
     return comparison_of(merged) if isinstance(merged, ComparisonResult) else swept_of(merged)
 
 
+@protecting_inputs()
 def report(
     folder: World,
     *,
@@ -289,6 +295,7 @@ def report(
     return write_report(Path(folder), _path(out), Display().note, tables=_path(tables), figures=_path(figures), rows=_path(rows))
 
 
+@protecting_inputs()
 def pack(folder: World, *, out: World | None = None, worlds: Mapping[str, World] | None = None) -> Path:
     """Write the replication archive of a result folder to `out`, by default FOLDER.zip, and return its path.
 

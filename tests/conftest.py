@@ -58,9 +58,10 @@ def pytest_collection_finish():
 
     Also exclude the collected tests from garbage collection, since they last for the whole session.
     """
-    from sim.scenario.reader import cache as scenario_cache
+    from sim.scenario import result_cache
+    from sim.scenario.reader import cache as document_cache
 
-    scenario_cache.KEPT_WORLDS, scenario_cache.KEPT_NODES = 40, 400_000
+    result_cache.IN_MEMORY, document_cache.KEPT_NODES = 60, 400_000
     gc.collect()
     gc.freeze()
 
@@ -74,13 +75,10 @@ def is_project_file(name: str) -> bool:
 
 def evict_temporary_scenarios():
     """Evict the scenarios that a test wrote, which would otherwise push the shipped ones out of the cache."""
-    scenario_cache = sys.modules.get("sim.scenario.reader.cache")
-    if scenario_cache is None:
-        return
-    with scenario_cache._turn:
-        own = {id(scenario_cache._memory.pop(key)) for key in [*scenario_cache._memory] if not is_project_file(key[0])}
-        for key in [key for key in scenario_cache._worlds if own & key[1]]:
-            del scenario_cache._worlds[key]
+    for module in ("sim.scenario.reader.cache", "sim.scenario.result_cache"):
+        memory = getattr(sys.modules.get(module), "_memory", {})
+        for key in [key for key in [*memory] if not is_project_file(key[0])]:
+            memory.pop(key, None)
 
 
 def pytest_runtest_logfinish():

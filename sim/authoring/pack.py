@@ -16,6 +16,7 @@ from sim.scenario.reader.zip_archive import DEEPEST, ENDING, LARGEST, MOST
 from sim.utils.archives import add, is_litter
 from sim.utils.atomic_files import rewrite_file
 from sim.utils.font_files import FOLDER, read_fonts
+from sim.utils.input_files import note_input
 
 
 class PackedWorld(NamedTuple):
@@ -96,6 +97,7 @@ def pack_world(world: str, out: Path | None) -> PackedWorld:
     content = io.BytesIO()
     with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, path in sorted(files.items()):
+            note_input(path)
             add(archive, name, path.read_bytes())
     rewrite_file(target, content.getvalue())
     return PackedWorld(target, scenario.title.get("en", scenario.id), tuple(sorted(files)))

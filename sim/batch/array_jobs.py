@@ -9,9 +9,11 @@ from typing import Any
 from sim.batch.earlier_results import assemble_stored, valid_shards
 from sim.batch.errors import BatchError
 from sim.batch.files import write_error_message
-from sim.batch.layout import FILES, REQUEST, SHARDS
+from sim.batch.layout import REQUEST, SHARDS
 from sim.batch.metadata_reader import check_format, damaged, is_request
 from sim.batch.request import differences, without_display_text
+from sim.batch.result_folders.claims import claim_folder
+from sim.batch.result_folders.kinds import BATCH
 
 SHARE = re.compile(r"shard-([0-9]+)-of-([0-9]+)")
 
@@ -70,7 +72,8 @@ def merge_stored(shares: Sequence[Path], target: Path) -> dict[str, Any]:
     finished = valid_shards(shares, request)
     if not finished:
         raise BatchError(f"{shares[0].parent} holds no finished run: run the partitions again")
-    if any((target / name).exists() for name in (*FILES, f"{SHARDS}/{REQUEST}")):
+    claim_folder(target, BATCH, None)
+    if BATCH.read_marker(target) is not None:
         raise BatchError(f"{target} holds results already: choose another folder (--out)")
     try:
         target.mkdir(parents=True, exist_ok=True)

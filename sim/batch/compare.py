@@ -11,17 +11,18 @@ from typing import Any, NamedTuple
 import numpy as np
 import polars as pl
 
-from sim.batch.earlier_results import move_files, new_subfolder
 from sim.batch.errors import BatchError
 from sim.batch.files import write_error_message
 from sim.batch.intervals import paired_difference, paired_shares
-from sim.batch.layout import FINDINGS, REPORT
+from sim.batch.layout import FINDINGS
 from sim.batch.measures import COLUMN, ENDING
 from sim.batch.metadata_reader import check_format, damaged, read_run_metadata, read_summary, rules_label
 from sim.batch.parameter_uncertainty import uncertainty_range
 from sim.batch.parquet import column_names, read_table
 from sim.batch.render import comparison_blocks
 from sim.batch.request import FORMAT, json_text, sampled_inputs
+from sim.batch.result_folders.claims import derived_files, move_to_earlier_results
+from sim.batch.result_folders.kinds import COMPARISON
 from sim.presentation.tables import as_markdown
 from sim.utils.atomic_files import write_atomically
 
@@ -111,8 +112,7 @@ def _keep_earlier(out: Path, comparison: Mapping[str, Any]) -> None:
         return  # none, or a damaged one
     check_format(before, out)
     if rules != set(comparison["rules"].values()):
-        names = (CONSEQUENCES_DATA, STORIES_DATA, STORIES_TABLES, REPORT, COMPARISON_TABLES, COMPARISON_DATA)
-        move_files(out, new_subfolder(out), names)
+        move_to_earlier_results(out, [*derived_files(out), *COMPARISON.names_in(out)])
 
 
 def _against(first: Path, second: Path, names: tuple[str, str], derived: DerivedOutcomes) -> dict[str, Any]:

@@ -4,7 +4,6 @@ Runs of different rules are never pooled. A finished result moves to a subfolder
 interrupted batch are assembled there into a complete result. Nothing is simulated, and nothing is read from today's scenario.
 """
 
-import itertools
 import threading
 from collections.abc import Iterable, Mapping, Sequence
 from functools import reduce
@@ -18,11 +17,12 @@ from sim.batch import shards
 from sim.batch.agent_records import agent_options
 from sim.batch.assembly import sink_table, write_frame, write_run_metadata, write_summary, years_table
 from sim.batch.data_dictionary import DEALS, Column
-from sim.batch.layout import CARD, EARLIER, FILES, LABELS, REPORT, REQUEST, SCENARIO_COPY, SHARDS, YEARS
+from sim.batch.layout import CARD, EARLIER, FILES, LABELS, REQUEST, SCENARIO_COPY, SHARDS, YEARS
 from sim.batch.measures import COLUMN, MeasureSpec
 from sim.batch.metadata_reader import is_request, read_json
 from sim.batch.parquet import column_names
 from sim.batch.request import FORMAT, fingerprint, released_fingerprints, sampled_inputs, without_display_text
+from sim.batch.result_folders.claims import derived_files, move_files, move_to_earlier_results, new_subfolder
 from sim.batch.shards import Shard
 from sim.batch.summary import SummaryAccumulator
 from sim.batch.tables import names_of
@@ -31,8 +31,6 @@ from sim.scenario.reader.discovery import find_shipped
 from sim.utils.atomic_files import copy_atomically
 
 Data = Mapping[str, Any]
-MARKERS = (CARD, "comparison.json", "sweep.json")
-"""The files that mark a batch, a comparison and a sweep."""
 PROGRAM = ("format", "article4", "versions", "luck", "rules")
 """The fields of a request that describe the installation and not the command."""
 
@@ -58,30 +56,12 @@ def _command(request: Data) -> tuple[Any, ...]:
     return request["scenario"]["id"], sampled_inputs(request), agent_options(request), *options
 
 
-def new_subfolder(folder: Path) -> Path:
-    """Create and return the first numbered subfolder of `earlier-results` that holds no complete result.
-
-    A file of `MARKERS` is written or moved last, so an interrupted move continues into the same subfolder.
-    """
-    candidates = (folder / EARLIER / str(number) for number in itertools.count(1))
-    target = next(path for path in candidates if not any((path / marker).exists() for marker in MARKERS))
-    target.mkdir(parents=True, exist_ok=True)
-    return target
-
-
 def moved_notice(folder: Path, target: Path) -> str:
     """Return the message for a user whose earlier results were set aside."""
     return (
         f"{folder} held runs of another version of Article 4, its libraries, the scenario or your agents. "
         f"They are kept as separate results in {target}; all runs are simulated again."
     )
-
-
-def move_files(folder: Path, target: Path, names: Iterable[str]) -> None:
-    """Move those of the named files and subfolders that exist, in the given order. Raises OSError."""
-    for name in names:
-        if (folder / name).exists():
-            (folder / name).replace(target / name)
 
 
 def set_aside(folder: Path, before: Data) -> Path | None:
@@ -98,9 +78,8 @@ def set_aside(folder: Path, before: Data) -> Path | None:
         OSError: A file cannot be read or written.
     """
     if (folder / CARD).exists():
-        target = new_subfolder(folder)
-        move_files(folder, target, [*(name for name in FILES if name != CARD), REPORT, REQUEST, SCENARIO_COPY, CARD])
-        return target
+        files = (name for name in FILES if name != CARD)
+        return move_to_earlier_results(folder, [*files, *derived_files(folder), REQUEST, SCENARIO_COPY, CARD])
     finished = valid_shards([folder], before)
     if rest := [shard.path.name for shard in shards.find_shards(folder / SHARDS) if shard not in finished]:
         # Not deleted: the version that wrote them may still read them, and they cannot be simulated again here.

@@ -25,10 +25,12 @@ from sim.batch.layout import CARD, FILES, FINDINGS, LABELS, REQUEST, SHARDS, SUM
 from sim.batch.lock import Lock
 from sim.batch.parquet import read_table
 from sim.batch.request import FORMAT, Request, differences, fingerprint, json_text, without_display_text
-from sim.batch.scenario_copy import remove_copy, write_copy
+from sim.batch.result_folders.claims import claim_folder
+from sim.batch.result_folders.kinds import BATCH
+from sim.batch.scenario_copy import remove_results, write_copy
 from sim.batch.shards import Shard
 from sim.batch.tables import names_of
-from sim.utils.atomic_files import TEMPORARY, write_atomically
+from sim.utils.atomic_files import remove_temporaries, write_atomically
 
 
 class Folder:
@@ -78,6 +80,7 @@ class Folder:
         """
         if self.path.exists() and not self.path.is_dir():
             raise BatchError(f"{self.path} is a file: choose a folder for the results (--out)")
+        claim_folder(self.path, BATCH, replace)
         try:
             self._shards_folder.mkdir(parents=True, exist_ok=True)
             self._lock = Lock(self._shards_folder / "lock")
@@ -123,16 +126,17 @@ class Folder:
             self.earlier = set_aside(self.path, before)
         elif before is not None and not replace:
             raise BatchError(self._refusal(before))
-        for name in (*reversed(FILES), f"{SHARDS}/{LABELS}", f"{SHARDS}/{REQUEST}"):
-            (self.path / name).unlink(missing_ok=True)
+        names = (*reversed(FILES), f"{SHARDS}/{LABELS}", f"{SHARDS}/{REQUEST}")
         if before is not None:
-            remove_copy(self.path)
+            remove_results(self.path, names)
+        for name in names:  # those of this request, if they are damaged
+            (self.path / name).unlink(missing_ok=True)
         for shard in shards.find_shards(self._shards_folder):
             shard.path.unlink()
         write_atomically(self._shards_folder / REQUEST, json_text(self.asked).encode())
 
     def _request_there(self) -> dict[str, Any] | None:
-        """Return the stored request, finished or not; {} if the files are of unknown origin; None if there are none."""
+        """Return the stored request, finished or not; {} if it is damaged; None if there are none."""
         under_way = _read_json(self._shards_folder / REQUEST)
         if under_way is not None:
             return under_way
@@ -140,7 +144,7 @@ class Folder:
         if card is not None:
             # If this request's own result files are damaged or missing, it may redo them like an unfinished batch.
             return _request_of(card) if self._is_other(card) else None
-        return {} if any((self.path / name).exists() for name in FILES) else None
+        return None
 
     def _is_other(self, card: Mapping[str, Any]) -> bool:
         """Return whether run metadata belongs to a different request. A library upgrade alone does not invalidate results."""
@@ -163,8 +167,8 @@ class Folder:
 
     def _find_shards(self) -> None:
         """Collect the valid shards. Delete the invalid ones and any temporary files left by an earlier batch."""
-        for left_over in [*self._shards_folder.glob(f"*{TEMPORARY}"), *self.path.glob(f"*{TEMPORARY}")]:
-            left_over.unlink(missing_ok=True)
+        remove_temporaries(self._shards_folder, ["*"])
+        remove_temporaries(self.path, FILES)
         next_run = 0
         for shard in shards.find_shards(self._shards_folder):
             is_in_turn = next_run <= shard.first <= shard.last < self._request.runs

@@ -1,14 +1,16 @@
 """The copy of its scenario that a result folder holds, so that it does not depend on files that change later."""
 
 import shutil
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from sim.batch.layout import SCENARIO_COPY
+from sim.batch.result_folders.claims import set_aside_derived
 from sim.scenario.build import with_reference
 from sim.scenario.load import LoadedScenario
 from sim.scenario.merging.resolve import Resolved
 from sim.utils.atomic_files import write_atomically
+from sim.utils.input_files import is_input, require_not_input
 
 GAME_ONLY = ("cards", "record")
 """Sections that no batch reads. Bookmarks are kept, because their goals are part of the built scenario and its digest."""
@@ -30,10 +32,20 @@ def write_copy(folder: Path, files: Mapping[str, bytes]) -> None:
     for name, content in files.items():
         path = folder / SCENARIO_COPY / name
         path.parent.mkdir(parents=True, exist_ok=True)
-        write_atomically(path, content)
+        if not is_input(path):  # the same results are resumed from their own copy
+            write_atomically(path, content)
 
 
-def remove_copy(folder: Path) -> None:
-    """Remove the scenario copy of results that are being replaced. Raises OSError."""
+def remove_results(folder: Path, names: Sequence[str]) -> None:
+    """Delete results that are being replaced, in this order, with their scenario copy. Set aside what was derived from them.
+
+    Raises:
+        OSError: A file cannot be deleted. If one is an input of the running command, none has been.
+    """
+    for name in (*names, SCENARIO_COPY):
+        require_not_input(folder / name)
+    set_aside_derived(folder)
+    for name in names:
+        (folder / name).unlink(missing_ok=True)
     if (folder / SCENARIO_COPY).is_dir():
         shutil.rmtree(folder / SCENARIO_COPY)

@@ -10,12 +10,17 @@ from pathlib import Path
 from filelock import FileLock, Timeout
 from pydantic import TypeAdapter, ValidationError
 
+from sim.batch.errors import BatchError
+from sim.batch.layout import EARLIER
+from sim.batch.result_folders.claims import claim_folder
+from sim.batch.result_folders.kinds import BENCHMARK
 from sim.benchmark.errors import BenchmarkError
 from sim.benchmark.suites import Case
 from sim.game.storage.saves import ENDING
 from sim.utils.atomic_files import write_atomically
 from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
 from sim.utils.file_locks import supports_locks
+from sim.utils.input_files import require_not_input
 
 HEADER, GAMES, SUMMARY, SAVES, LOCK = "benchmark.json", "games.jsonl", "summary.json", "saves", ".lock"
 FORMAT = 1
@@ -120,8 +125,14 @@ class ResultFolder:
         Raises:
             BenchmarkError: The folder is in use, or holds other files or results of other settings.
         """
+        try:
+            if BENCHMARK.read_marker(path) is not None or not (path / HEADER).exists() or fresh:  # `read` explains damage
+                claim_folder(path, BENCHMARK, fresh)
+        except BatchError as error:
+            raise BenchmarkError(str(error)) from None
+        require_not_input(path / HEADER)
         path.mkdir(parents=True, exist_ok=True)
-        if not (path / HEADER).exists() and any(not one.name.startswith((".", HEADER)) for one in path.iterdir()):
+        if not (path / HEADER).exists() and any(not one.name.startswith((".", HEADER, EARLIER)) for one in path.iterdir()):
             raise BenchmarkError(f"{path} holds files but no {HEADER}; choose an empty folder with --out")
         lock = FileLock(path / LOCK, timeout=0)
         try:

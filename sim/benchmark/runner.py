@@ -12,6 +12,7 @@ from typing import Any
 from loky import BrokenProcessPool, ProcessPoolExecutor
 
 from sim import __version__
+from sim.batch.result_folders.kinds import note_results_as_input
 from sim.benchmark.agents import BASELINES, USUAL_BASELINES, Agent
 from sim.benchmark.digests import rules_digest, scenario_digest
 from sim.benchmark.errors import AgentError, BenchmarkError
@@ -109,6 +110,7 @@ def _games_in(path: Path, header: Header, cases: list[Case]) -> dict[str, GameRe
     if not path.is_dir():
         raise BenchmarkError(f"cannot compare with {path}: name one of {', '.join(BASELINES)} or a result folder")
     other = ResultFolder.read(path)
+    note_results_as_input(path)
     if differences := header.differences(other.header):
         raise BenchmarkError(f"cannot compare with {path}, which has {differences}; measure that agent again")
     if not any(case.key in other.games for case in cases):

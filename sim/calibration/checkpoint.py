@@ -10,12 +10,16 @@ from pathlib import Path
 import numpy as np
 
 from sim.batch.errors import BatchError
+from sim.batch.result_folders.claims import claim_folder, move_to_earlier_results
+from sim.batch.result_folders.kinds import CALIBRATION
 from sim.calibration.fit_target import Subject
 from sim.compiler.sources import rules_digest
 from sim.hindcast.conditional_forecasts import Progress
 from sim.utils.atomic_files import write_atomically
+from sim.utils.input_files import is_input
+from sim.utils.input_warnings import warn_about_input
 
-CARD = "calibration.json"
+CARD = CALIBRATION.marker
 STRIDE = 4
 """Number of points simulated between saves."""
 
@@ -38,13 +42,14 @@ class CalibrationStore:
     def __init__(
         self, folder: Path, subjects: Sequence[Subject], parameters: np.ndarray, options: CalibrationOptions, fresh: bool
     ) -> None:
-        """Open or create the folder. Raises BatchError if it holds a different calibration, unless `fresh` discards that."""
+        """Open or create the folder. Raises BatchError if it holds a different calibration, unless `fresh` sets that aside."""
         worlds = hashlib.sha256(parameters.tobytes())
         for world in (world for subject in subjects for world in subject.worlds()):
             worlds.update(world.data)
         questions = sum(len(subject.trials) for subject in subjects)
         asked = {"points": options.points, "runs": options.runs, "seed": options.seed}
         card = json.dumps({**asked, "rules": rules_digest(), "questions": questions, "worlds": worlds.hexdigest()}, indent=1)
+        claim_folder(folder, CALIBRATION, fresh)
         folder.mkdir(parents=True, exist_ok=True)
         path = folder / CARD
         if path.exists() and path.read_text(encoding="utf-8") != card:
@@ -52,8 +57,8 @@ class CalibrationStore:
                 raise BatchError(
                     f"{folder} holds a calibration of another model version, scenario or options: use --fresh, or another --out"
                 )
-            for old in folder.glob("*.npy"):
-                old.unlink()
+            names = [name for name in CALIBRATION.names_in(folder) if not is_input(folder / name)]  # weights may be included
+            warn_about_input(f"{folder} held another calibration. It is now in {move_to_earlier_results(folder, names)}.")
         write_atomically(path, card.encode())
         self._folder, self._options = folder, options
 

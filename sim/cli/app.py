@@ -20,6 +20,7 @@ from sim.cli.layout.help_pages import HELP, command_page, page, usage_of
 from sim.cli.old_forms import modernise
 from sim.cli.output import page_width, print_notice, show
 from sim.utils.deprecation import report_deprecations
+from sim.utils.input_files import protecting_inputs
 
 PROGRAM = "article4"
 
@@ -88,6 +89,8 @@ LISTED = tuple(entry for group in GROUPS.values() for one in group for entry in 
 """What the manual describes."""
 COMMANDS: tuple[CommandEntry, ...] = (*LISTED, *ALIASES)
 """Every command that has a module. The name of a topic of `show` has two words."""
+IN_PLACE = ("upgrade", "translate", "play", "seat")
+"""The commands that may replace a file that they read: a scenario, a catalogue, or a save at the player's wish."""
 WIDEST_HELP = 80
 VERSION = ("--version", "Print the version and exit.")
 
@@ -129,7 +132,7 @@ def _built(entry: CommandEntry) -> Any:
                 formatter.write(f"\n{entry.help}\n")
 
     alone = typer.Typer(add_completion=False, pretty_exceptions_enable=False, rich_markup_mode=None)
-    alone.command(entry.name, cls=Command)(telling(function))
+    alone.command(entry.name, cls=Command)(telling(function if entry.name in IN_PLACE else protecting_inputs()(function)))
     return typer.main.get_command(alone)
 
 

@@ -10,6 +10,7 @@ from sim.cli.common import DONE, FAULT
 from sim.cli.options import Crises, SetOption, beginning, compile_first
 from sim.cli.output import print_notice, show_line
 from sim.cli.run import check_language
+from sim.utils.input_files import OutputIsInputError
 
 
 def command(
@@ -33,8 +34,6 @@ def command(
     is_save = source.lower().endswith(saves.ENDING) or saves.info(Path(source)).fault is None
     if is_save and (seed is not None or overrides):
         raise typer.BadParameter("a saved game has its own seed and scenario; omit --seed and --set")
-    if out is not None and out.exists() and Path(source).exists() and out.samefile(source):
-        raise typer.BadParameter("the article would overwrite its source; name another file", param_hint="'--out'")
     try:
         if is_save:
             compile_first(quiet=False)
@@ -53,6 +52,8 @@ def command(
     out = out or Path(f"{name}.html")
     try:
         write_article(replace(timeline, about=about), out, language)
+    except OutputIsInputError:
+        raise
     except OSError as error:
         print_notice(f"error: the article cannot be written to {out}: {error.strerror or error}; name another file with --out")
         return FAULT

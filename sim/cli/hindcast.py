@@ -25,6 +25,7 @@ from sim.cli.options import (
 )
 from sim.cli.output import TableOutput, print_notice, show_progress, write_json
 from sim.experiments.options import ExecutionOptions, OptionError
+from sim.utils.input_files import require_not_input
 
 if TYPE_CHECKING:
     from sim.presentation.tables import Block
@@ -111,6 +112,7 @@ def command(
     start, seeds = build(world_with(scenario, events, tuple(overrides or ()))), range(seed, seed + runs)
     if alliances is not None:
         cases, beside = read_cases(alliances), alliances_beside(scenario)
+        _check_outputs(out, page)
         compile_first(quiet)
         others = forecast_alliances(cases, read_cases(beside) if beside else (), start.setting.parameters, seeds, progress)
         told = f"{runs:,} runs per case; seeds from {seed}; {date.today()}."
@@ -122,6 +124,7 @@ def command(
         origin = pinned(start, scenario, since, as_recorded, file)
         first = None if since is None else date.fromisoformat(since).toordinal()
         questions = questions_of(start, occasions, file, first)
+        _check_outputs(out, page)
         compile_first(quiet)
         way = ExecutionOptions(jobs or usable_cores(), cluster=cluster)
         found = run_hindcast(scenario, start, occasions, questions, seeds, way, origin, progress, agents)
@@ -139,6 +142,12 @@ def command(
         print_notice(f"{report}: `article4 report {shlex.quote(str(report))}` shows the forecasts")
     print_results(tables, values, as_json, out, forecasts)
     return DONE
+
+
+def _check_outputs(*outputs: Path | None) -> None:
+    """Refuse an output that is an input now, and not only after the runs."""
+    for path in filter(None, outputs):
+        require_not_input(path)
 
 
 def _command(begins: list[str], options: Mapping[str, Any], as_recorded: bool, overrides: Iterable[str]) -> str:

@@ -11,6 +11,7 @@ from sim.cli.options import Crises, QuietOption, ScenarioArgument, beginning, co
 from sim.cli.output import print_notice, write_text
 from sim.experiments.options import day_within
 from sim.utils.atomic_files import rewrite_file
+from sim.utils.input_files import is_input, protecting_inputs, require_not_input
 
 
 def command(
@@ -37,6 +38,8 @@ def command(
     latest = last_recorded_day(loaded.scenario)
     longer = [f"span.to={latest}"] if latest > loaded.scenario.span.last else []
     start = beginning(scenario, ["reference=none", *longer], Crises.scripted, None, quiet)
+    if out is not None and not _is_earlier_output(out):
+        require_not_input(out)
     compile_first(quiet)
     last = date.fromordinal(day_within(until, "--until", start)) if until else None
     try:
@@ -52,5 +55,13 @@ def command(
     else:
         first_line = out.read_bytes().partition(b"\n")[0] if out.is_file() else b""
         schema = first_line + b"\n" if first_line.startswith(b"# yaml-language-server:") else b""
-        rewrite_file(out, schema + text.encode())
+        with protecting_inputs():  # none: the output was checked above
+            rewrite_file(out, schema + text.encode())
     return DONE
+
+
+def _is_earlier_output(file: Path) -> bool:
+    """Return whether a file of the scenario holds only a reference, which is not used for measuring the new one."""
+    from sim.scenario.reader.cache import read
+
+    return is_input(file) and file.suffix in (".yaml", ".yml") and [*read(file).data] == ["reference"]

@@ -10,6 +10,8 @@ from sim.batch.compare import STORIES_DATA, STORIES_TABLES, compare_folders
 from sim.batch.layout import CARD
 from sim.batch.render import rules_warning
 from sim.batch.request import FORMAT, json_text
+from sim.batch.result_folders.claims import claim_folder, replacing_results
+from sim.batch.result_folders.kinds import COMPARISON, note_results_as_input
 from sim.experiments.agents import Agents, entries_of
 from sim.experiments.batches import PlannedBatch, connected, plan, run_batch, run_partition
 from sim.experiments.display import Display
@@ -107,6 +109,9 @@ def run_comparison(request: ComparisonRequest, out: Path, display: Display, way:
         if way.shard or request.options != RunOptions(request.options.runs, request.options.seed):
             options, folder = "--shard, --crises, --uncertain, --series and --from", next(iter(finished.values()))
             raise OptionError(f"{folder} holds finished results, to which {options} do not apply", "SCENARIO...")
+        for folder in finished.values():
+            note_results_as_input(folder)
+        claim_folder(out, COMPARISON, way.fresh)
         return finish_comparison(out, finished, {}, range(0), request.factorial, display, question)
     batches = _planned(request, display)
     starts = {name: batch.start for name, batch in batches.items()}
@@ -184,6 +189,7 @@ def run_batches(
     question: Sequence[str] = (),
 ) -> list[dict[str, Any]] | None:
     """Simulate each batch into its subfolder of `out` and return the summaries, or None for a partition."""
+    claim_folder(out, COMPARISON, way.fresh)
     with connected(way) as ready:
         if way.shard is None:
             return [run_batch(*batch, out / name, display, ready) for name, batch in batches.items()]
@@ -217,6 +223,19 @@ def finish_comparison(
         OptionError: The batches do not have one of those outcomes.
         BatchError: A batch is missing, the seeds differ, or the comparison cannot be written.
     """
+    with replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
+        return _write_comparison(out, folders, starts, seeds, factorial, display, question)
+
+
+def _write_comparison(
+    out: Path,
+    folders: dict[str, Path],
+    starts: Mapping[str, Start],
+    seeds: range,
+    factorial: bool,
+    display: Display,
+    question: Sequence[str],
+) -> ComparisonResult:
     first, *others = folders
     batches = ComparedBatches(folders, starts)
     _check_question(question, [*batches.scenarios.values()], batches.outcomes, batches.stored_outcomes)

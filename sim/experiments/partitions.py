@@ -11,10 +11,12 @@ from sim.batch.array_jobs import SHARE, find_partitions, merge_stored, missing, 
 from sim.batch.earlier_results import is_other_program
 from sim.batch.errors import BatchError
 from sim.batch.folder import Folder
-from sim.batch.layout import FILES, REQUEST, SCENARIO_COPY, SHARDS
+from sim.batch.layout import SCENARIO_COPY
 from sim.batch.metadata_reader import damaged, read_json
 from sim.batch.parquet import scan_table
 from sim.batch.request import differences, installation
+from sim.batch.result_folders.claims import claim_folder
+from sim.batch.result_folders.kinds import BATCH, COMPARISON, SWEEP
 from sim.experiments import comparisons
 from sim.experiments.batches import PlannedBatch, plan_again, run_batch
 from sim.experiments.comparisons import ComparisonResult, finish_comparison
@@ -24,7 +26,7 @@ from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.start import Start
 from sim.study import sweep
 from sim.study.sweep_findings import SweepFindings, analyse_sweep, read_sweep_metadata
-from sim.utils.atomic_files import copy_atomically, write_atomically
+from sim.utils.atomic_files import copy_atomically
 
 
 def merge(folder: Path, target: Path, world: str | None, display: Display) -> dict[str, Any] | ComparisonResult | SweepFindings:
@@ -70,6 +72,7 @@ def _merge_batch(
     same_request(shares[0], asked, request.asked())
     results = Folder(target, request)
     if results.finished() is None:
+        claim_folder(target, BATCH, None)  # so that no refusal names --fresh
         results.open(replace=False)
         try:
             results.take_over(shares)
@@ -113,6 +116,7 @@ def _merge_comparison(folder: Path, stored: Sequence[Path], target: Path, displa
     if not (names and is_named and isinstance(partings, int) and isinstance(question, list)):
         raise damaged(stored[0])
     question = [*map(str, question)]
+    claim_folder(target, COMPARISON, None)
     merged = {name: _merge_batch(folder / name, target / name, None, display, "the same command") for name in names}
     starts = {name: start for name, (_, start) in merged.items() if start is not None}
     seeds = merged[names[0]][0]["seeds"]
@@ -126,14 +130,14 @@ def _merge_sweep(folder: Path, target: Path, display: Display) -> SweepFindings:
     shares = find_partitions(folder)
     _common([share / sweep.CARD for share in shares])
     card = read_sweep_metadata(shares[0])
-    there = read_json(target / sweep.CARD)
-    if there != card and (there is not None or any((target / name).exists() for name in (*FILES, f"{SHARDS}/{REQUEST}"))):
+    claim_folder(target, SWEEP, None)
+    if read_json(target / sweep.CARD) not in (None, card):
         raise BatchError(f"{target} holds other results: choose another folder (--out)")
     if not (target / sweep.RUNS).exists():
         parts = _parts(shares, len(card["worlds"]), card["points"])
-        copy_atomically(shares[0] / SCENARIO_COPY, target / SCENARIO_COPY)
-        for name in (sweep.CARD, sweep.OPTIONS, sweep.POINTS):
-            write_atomically(target / name, (shares[0] / name).read_bytes())
+        target.mkdir(parents=True, exist_ok=True)
+        for name in (sweep.CARD, SCENARIO_COPY, sweep.OPTIONS, sweep.POINTS):
+            copy_atomically(shares[0] / name, target / name)
         sweep.join_runs(parts, target)
     display.note(f"{target}: {len(shares)} partitions merged; the folders shard-* are no longer needed")
     return analyse_sweep(target)

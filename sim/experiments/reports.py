@@ -4,6 +4,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 from sim.batch.layout import REPORT
+from sim.batch.result_folders.claims import record_exports
+from sim.batch.result_folders.kinds import note_results_as_input
 from sim.presentation.tables import as_csv, as_latex
 from sim.study.exports import file_name, with_released_headings, write_rows
 from sim.study.figures import write_figures
@@ -20,17 +22,27 @@ def write_report(
         BatchError: The folder holds no finished results, or the packages for figures are missing.
         OSError: A file cannot be written.
     """
+    note_results_as_input(folder)
     target = out or folder / REPORT
     write_atomically(target, page(folder).encode())
+    record_exports(folder, [target])
     note(f"{target}: open it in a browser")
     if tables is not None:
         tables.mkdir(parents=True, exist_ok=True)
+        files = {}
         for name, block in tables_of(folder):
             for ending, text in ((".csv", as_csv(with_released_headings(block))), (".tex", as_latex(block))):
-                write_atomically(tables / f"{name}{file_name(block)}{ending}", text.encode())
+                files[tables / f"{name}{file_name(block)}{ending}"] = text
+        for file, text in files.items():
+            write_atomically(file, text.encode())
+        record_exports(folder, files)
         note(f"{tables}: every table as CSV and LaTeX")
     if figures is not None:
-        note(f"{figures}: {len(write_figures(drawings_of(folder), figures))} charts as SVG, PDF and PNG")
+        charts = write_figures(drawings_of(folder), figures)
+        record_exports(folder, (figures / f"{name}.{ending}" for name in charts for ending in ("svg", "pdf", "png")))
+        note(f"{figures}: {len(charts)} charts as SVG, PDF and PNG")
     if rows is not None:
-        note(f"{rows}: {', '.join(write_rows(folder, rows))}")
+        names = write_rows(folder, rows)
+        record_exports(folder, (rows / name for name in names))
+        note(f"{rows}: {', '.join(names)}")
     return target

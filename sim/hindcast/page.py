@@ -7,16 +7,18 @@ from typing import Any
 from sim.batch.errors import BatchError
 from sim.batch.intervals import Estimate
 from sim.batch.request import json_text
+from sim.batch.result_folders.claims import replacing_results
+from sim.batch.result_folders.kinds import HINDCAST
 from sim.hindcast.scores import Panel, ReliabilityBin
 from sim.presentation.reliability_plot import picture
 from sim.presentation.tables import Block, as_markdown
 from sim.utils.atomic_files import rewrite_file, write_atomically
+from sim.utils.input_files import note_input
 from sim.utils.text_layout import decode, encode_like
 
 BEGIN, END = "<!-- hindcast: what follows is written by `article4 hindcast --page` -->", "<!-- hindcast: end -->"
 PICTURE = "hindcast.svg"
-KEPT = "hindcast.json"
-"""Name of the hindcast's file in a results folder."""
+KEPT = HINDCAST
 
 
 def write_page(page: Path, headline: str, blocks: Sequence[Block], panels: Sequence[Panel]) -> None:
@@ -37,6 +39,7 @@ def write_page(page: Path, headline: str, blocks: Sequence[Block], panels: Seque
     tables = as_markdown(blocks, headline).partition("\n")[2].replace("\n## ", "\n### ")
     told = f"\n\n{headline}\n\n![Reliability of the forecasts]({PICTURE})\n{tables}\n"
     rewrite_file(page, encode_like(original, f"{before}{BEGIN}{told}{END}{after}"))
+    note_input(page)  # no other output may replace it
     write_atomically(page.parent / PICTURE, picture(panels).encode())
 
 
@@ -48,7 +51,8 @@ def save_hindcast(folder: Path, command: str, headline: str, blocks: Sequence[Bl
     ]
     kept = {"command": command, "headline": headline, "panels": bands, "blocks": [block._asdict() for block in blocks]}
     folder.mkdir(parents=True, exist_ok=True)
-    write_atomically(folder / KEPT, json_text(kept).encode())
+    with replacing_results(folder, [KEPT]):
+        write_atomically(folder / KEPT, json_text(kept).encode())
 
 
 def panels_of(kept: dict[str, Any]) -> list[Panel]:

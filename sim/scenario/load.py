@@ -48,8 +48,10 @@ from sim.scenario.reader.merged_source import MergedSource, merge_documents, wit
 from sim.scenario.result_cache import cached_result
 from sim.scenario.validation.error_grouping import group_diagnostics
 from sim.scenario.validation.risks import is_kept_current
+from sim.scenario.watched_files import WatchedFiles
 from sim.utils.alphabet import ALPHABET
 from sim.utils.gc_control import gc_paused
+from sim.utils.input_files import note_input
 from sim.utils.plain_data import Adapter
 
 
@@ -160,6 +162,8 @@ def load_extension(name_or_path: str, file: Path, title: str, overrides: Iterabl
         ScenarioError: The scenario or the file is missing or invalid.
     """
     parent, document = find(name_or_path), read(file)
+    for path in (*WatchedFiles.of_main_file(parent).paths, *WatchedFiles.of_main_file(file).paths):
+        note_input(path)
     if not isinstance(document.data, dict):
         raise ScenarioError([document.fault("wrong-type", (), "the file must be a mapping", "begin it with `events:`")])
     for key in ("extends", "include"):

@@ -26,6 +26,7 @@ from sim.utils.asset_paths import asset_folder
 from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
 from sim.utils.deprecation import warn_deprecated
 from sim.utils.font_files import MAX_BYTES
+from sim.utils.input_files import note_input
 from sim.utils.input_warnings import recording_warnings, warn_about_input
 from sim.utils.plain_data import Adapter, from_plain_data, to_plain_data
 from sim.utils.translation import text_folders
@@ -113,6 +114,8 @@ def cached_result(
         if not is_reusable(entry.result) or watched.have_changed() or sources.digest() != digest:
             return entry.result
         _write(key, entry, adapters)
+    for file in entry.sources.files:
+        note_input(file)
     with _lock:
         _memory[str(main), key] = entry
         _memory.move_to_end((str(main), key))
@@ -139,12 +142,15 @@ def _from_disk(key: str, adapters: Mapping[type, Adapter]) -> Entry | None:
     content = read_checksummed(usable_folder(FOLDER) / key)
     if content is None:
         return None
-    stored_key, listed, digest, warnings, result = marshal.loads(content)
-    del content  # it is as large as the result
-    sources = Sources(*listed)
-    if stored_key != key or sources.digest() != digest:
+    try:
+        stored_key, listed, digest, warnings, result = marshal.loads(content)
+        del content  # it is as large as the result
+        sources = Sources(*listed)
+        if stored_key != key or sources.digest() != digest:
+            return None
+        return Entry(sources, digest, warnings, from_plain_data(result, adapters))
+    except (EOFError, ValueError, TypeError, ScenarioError):  # another program wrote it, or a file has just changed
         return None
-    return Entry(sources, digest, warnings, from_plain_data(result, adapters))
 
 
 def _write(key: str, entry: Entry, adapters: Mapping[type, Adapter]) -> None:
@@ -153,8 +159,11 @@ def _write(key: str, entry: Entry, adapters: Mapping[type, Adapter]) -> None:
         return
     _written.add(key)
     path = usable_folder(FOLDER) / key
-    content = (key, tuple(entry.sources), entry.digest, entry.warnings, to_plain_data(entry.result, adapters))
-    if write_checksummed(path, marshal.dumps(content)):
+    try:
+        result = to_plain_data(entry.result, adapters)
+    except (TypeError, RecursionError):  # a scenario that cannot be stored is still valid
+        return
+    if write_checksummed(path, marshal.dumps((key, tuple(entry.sources), entry.digest, entry.warnings, result))):
         prune_oldest(path.parent, ON_DISK)
 
 

@@ -22,6 +22,8 @@ from sim.batch.files import write_error_message
 from sim.batch.layout import CARD, EARLIER, SCENARIO_COPY, TIMING
 from sim.batch.metadata_reader import MAX_CARD_BYTES, check_format, has_current_rules, read_json, read_run_metadata, rules_label
 from sim.batch.request import FORMAT, json_text, sampled_inputs
+from sim.batch.result_folders.claims import record_exports
+from sim.batch.result_folders.kinds import note_results_as_input
 from sim.hindcast.questions import RECORD, read_occasions
 from sim.history.replay_record import as_recorded
 from sim.scenario.build import build
@@ -35,6 +37,7 @@ from sim.study.commands import AGAIN, command_of, comparison_commands, sweep_com
 from sim.study.sweep_findings import read_sweep_metadata
 from sim.utils.archives import UNREADABLE, UnsupportedArchive, add, add_file, content_entries, is_litter, member_chunks
 from sim.utils.atomic_files import open_atomically
+from sim.utils.input_files import note_input
 from sim.world.uncertainty import bits_of
 
 Card = Mapping[str, Any]
@@ -145,7 +148,10 @@ def pack(folder: Path, archive: Path, worlds: Mapping[str, str], record_of: Reco
     scenarios |= {name: _sweep_scenarios(folder / name, card, worlds) for name, card in sweeps.items()}
     origins = {name: origin for name, (origin, _) in scenarios.items()}
     files = sorted(path for path in folder.rglob("*") if path.is_file() and _belongs(path.relative_to(folder)))
-    files = [path for path in files if path.resolve() != archive.resolve()]
+    files = [path for path in files if path.resolve() != archive.resolve() or not zipfile.is_zipfile(path)]
+    note_results_as_input(folder)
+    for path in files:
+        note_input(path)
     check_totals(archive, len(files), sum(path.stat().st_size for path in files))
     try:
         with open_atomically(archive) as content:
@@ -159,6 +165,7 @@ def pack(folder: Path, archive: Path, worlds: Mapping[str, str], record_of: Reco
                     name = f"{RESULTS}/{path.relative_to(folder).as_posix()}"
                     add_file(target, name, path, compress=path.stat().st_size <= LARGE)
             check_entries(archive, target.infolist(), content.tell())
+        record_exports(folder, [archive])
     except OSError as error:
         raise write_error_message(archive, error) from None
     return origins

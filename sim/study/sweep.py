@@ -21,15 +21,17 @@ import polars as pl
 
 from sim import __version__
 from sim.batch.agent_records import Record, agent_options, as_field
-from sim.batch.earlier_results import is_other_program, move_files, new_subfolder
+from sim.batch.earlier_results import is_other_program
 from sim.batch.errors import BatchError, Interrupted
 from sim.batch.files import open_sink, write_error_message
-from sim.batch.layout import REPORT, SCENARIO_COPY
+from sim.batch.layout import SCENARIO_COPY
 from sim.batch.metadata_reader import check_format
 from sim.batch.parquet import scan_table
 from sim.batch.remote import Workers, call_remotely, identity
 from sim.batch.request import FORMAT, differences, json_text
-from sim.batch.scenario_copy import remove_copy, write_copy
+from sim.batch.result_folders.claims import claim_folder, derived_files, move_to_earlier_results
+from sim.batch.result_folders.kinds import SWEEP
+from sim.batch.scenario_copy import remove_results, write_copy
 from sim.compiler.sources import rules_digest
 from sim.scenario.build import Start
 from sim.study.crisis_outcomes import crisis_outcomes
@@ -146,29 +148,18 @@ class Sweep:
     def open(self, replace: bool) -> None:
         """Claim the folder. Raises BatchError if it holds other results and `replace` is False, or cannot be written."""
         card = self._plan.card()
-        try:
-            before = json.loads((self._folder / CARD).read_text(encoding="utf-8"))
-        except (FileNotFoundError, NotADirectoryError):
-            before = None
-        except ValueError:
-            before = {}
-        if isinstance(before, dict) and _is_outdated(before, card):
+        claim_folder(self._folder, SWEEP, replace)
+        before = SWEEP.read_marker(self._folder)
+        if before is not None and _is_outdated(before, card):
             self._set_aside()
-            before = None
-        is_foreign = before is None and any((self._folder / name).exists() for name in (RUNS, POINTS))
-        if is_foreign or (before is not None and before != json.loads(json_text(card))):
+        elif before is not None and before != json.loads(json_text(card)):
             if not replace:
-                check_format(before if isinstance(before, dict) else {}, self._folder)
-                lines = [] if before is None else list(differences(before, card))[:8]
-                told = ":\n" + "\n".join(f"  {line}" for line in lines) if lines else ""
-                what = "results that are not from a sweep" if is_foreign else "another sweep"
+                check_format(before, self._folder)
+                lines = "".join(f"\n  {line}" for line in list(differences(before, card))[:8])
                 remedy = "choose another folder (--out), or replace it (--fresh)"
-                raise BatchError(f"{self._folder} holds {what}{told}\n{remedy}")
-            for file in (RUNS, POINTS, SWEPT, OPTIONS, CARD):
-                (self._folder / file).unlink(missing_ok=True)
-            for piece in (self._folder / PIECES).glob("*.parquet"):
-                piece.unlink()
-            remove_copy(self._folder)
+                raise BatchError(f"{self._folder} holds another sweep{':' * bool(lines)}{lines}\n{remedy}")
+            pieces = [f"{PIECES}/{piece.name}" for piece in (self._folder / PIECES).glob("*.parquet")]
+            remove_results(self._folder, (RUNS, POINTS, SWEPT, OPTIONS, *pieces, CARD))
         try:
             self._folder.mkdir(parents=True, exist_ok=True)
             write_atomically(self._folder / CARD, json_text(card).encode())
@@ -191,8 +182,8 @@ class Sweep:
                 join_runs([scan_table(piece) for piece in pieces], self._folder)
             for piece in pieces:
                 piece.unlink()
-            self.earlier = new_subfolder(self._folder)
-            move_files(self._folder, self.earlier, (RUNS, POINTS, SWEPT, OPTIONS, REPORT, SCENARIO_COPY, CARD))
+            names = (RUNS, POINTS, SWEPT, OPTIONS, *derived_files(self._folder), SCENARIO_COPY, CARD)
+            self.earlier = move_to_earlier_results(self._folder, names)
         except OSError as error:
             raise write_error_message(self._folder, error) from None
 

@@ -11,6 +11,7 @@ from sim.batch.agent_records import stored_agents
 from sim.batch.metadata_reader import damaged, read_json
 from sim.batch.parquet import scan_table
 from sim.batch.request import FORMAT, json_text
+from sim.batch.result_folders.claims import replacing_results
 from sim.presentation.tables import Block
 from sim.study.commands import sweep_command
 from sim.study.designs import ONE_AT_A_TIME
@@ -98,7 +99,8 @@ def analyse_sweep(folder: Path) -> SweepFindings:
         **as_values(moved, between),
         "curves": [curve for one in moved for curve in _curves(plan, table, one)],
     }
-    write_atomically(folder / SWEPT, json_text(data).encode())
+    with replacing_results(folder, [SWEPT]):
+        write_atomically(folder / SWEPT, json_text(data).encode())
     return SweepFindings(folder, title, moved, between, blocks, cautions, _ranges_sentence(plan))
 
 

@@ -9,14 +9,18 @@ import os
 import shutil
 import stat
 import sys
-from collections.abc import Generator
+from collections.abc import Generator, Iterable
 from contextlib import contextmanager, suppress
 from io import FileIO
 from pathlib import Path
 from typing import BinaryIO
 
-TEMPORARY = ".part"
-"""The suffix of a file that is being written."""
+from sim.utils.input_files import require_not_input
+
+TEMPORARY = ".article4-part"
+"""The suffix of a file that is being written. Other programs use `.part`."""
+NAME_LENGTH = 50
+"""How much of its file's name a temporary file has."""
 FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
 """Error numbers that mean there is no space left."""
 KERNEL_ENOTSUPP = 524
@@ -28,7 +32,8 @@ NOT_OFFERED = (errno.EINVAL, errno.ENOSYS, errno.ENOTSUP, errno.EOPNOTSUPP, errn
 def write_atomically(path: Path, content: bytes) -> None:
     """Write a file atomically: a reader, even after a power cut, sees the old or the new one. Raises OSError naming `path`.
 
-    A file that is replaced keeps its permissions. A link is replaced, not followed; see `rewrite_file`.
+    A file that is replaced keeps its permissions. A link is replaced, not followed; see `rewrite_file`. An input of the running
+    command is never replaced; see `sim.utils.input_files`.
     """
     with open_atomically(path) as file:
         file.write(content)
@@ -37,7 +42,8 @@ def write_atomically(path: Path, content: bytes) -> None:
 @contextmanager
 def open_atomically(path: Path) -> Generator[BinaryIO]:
     """Provide a file that replaces `path` when the block ends without an error. Otherwise as `write_atomically`."""
-    part = path.with_name(path.name + TEMPORARY)
+    require_not_input(path)
+    part = _temporary_beside(path)
     try:
         with open(part, "wb") as file:
             _copy_access(path, part)
@@ -54,6 +60,18 @@ def open_atomically(path: Path) -> Generator[BinaryIO]:
     sync_folder(path.parent)
 
 
+def _temporary_beside(path: Path) -> Path:
+    """Return a hidden name that no other writer uses, and that is short enough for any file system."""
+    return path.with_name(f".{path.name[:NAME_LENGTH]}.{os.urandom(4).hex()}{TEMPORARY}")
+
+
+def remove_temporaries(folder: Path, names: Iterable[str]) -> None:
+    """Delete what a killed process has left while it wrote files with these names or patterns. Raises OSError."""
+    for name in names:
+        for path in folder.glob(f".{name[:NAME_LENGTH]}.*{TEMPORARY}"):
+            path.unlink(missing_ok=True)
+
+
 def copy_atomically(source: Path, target: Path) -> None:
     """Copy a file, or the files below a folder, replacing each atomically. Raises OSError."""
     if source.is_dir():
@@ -68,8 +86,8 @@ def copy_atomically(source: Path, target: Path) -> None:
 def rewrite_file(path: Path, content: bytes) -> None:
     """Write a file that the user named, keeping its symbolic links, hard links and permissions.
 
-    A file with several hard links cannot be replaced atomically. It is overwritten, with a `.part` copy of the old content beside
-    it until that has succeeded.
+    A file with several hard links cannot be replaced atomically. It is overwritten, with a temporary copy of the old content
+    beside it until that has succeeded.
 
     Raises:
         OSError: The file cannot be written.
@@ -77,11 +95,12 @@ def rewrite_file(path: Path, content: bytes) -> None:
     if path.exists() and not path.is_file():
         path.write_bytes(content)  # a pipe or a device such as /dev/null
         return
+    require_not_input(path)
     real = Path(os.path.realpath(path)) if path.is_symlink() else path
     if not real.exists() or real.stat().st_nlink < 2:
         write_atomically(real, content)
         return
-    backup, old = real.with_name(real.name + TEMPORARY), real.read_bytes()
+    backup, old = _temporary_beside(real), real.read_bytes()
     with open(real, "r+b", buffering=0) as file:
         with open(backup, "wb") as copy:
             _copy_access(real, backup)

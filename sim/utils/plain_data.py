@@ -123,7 +123,8 @@ def _creator_of(kind: Any, adapters: Mapping[type, Adapter]) -> Callable[[Any], 
 
     def create_model(fields: dict[str, Any]) -> Any:
         model = object.__new__(kind)
-        model.__setstate__({FIELDS_SET: fields.pop(FIELDS_SET), "__dict__": fields})
+        given = fields.pop(FIELDS_SET)
+        model.__setstate__({"__dict__": fields, FIELDS_SET: given, "__pydantic_extra__": None, "__pydantic_private__": None})
         return model
 
     def create_dataclass(fields: dict[str, Any]) -> Any:

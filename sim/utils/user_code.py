@@ -19,6 +19,8 @@ from pathlib import Path
 from types import CodeType, ModuleType
 from typing import Any
 
+from sim.utils.input_files import note_input
+
 PACKAGE = Path(__file__).resolve().parents[1]
 _loading = threading.RLock()
 """Keeps the threads of a cluster's worker from seeing a module that another is still running."""
@@ -47,6 +49,7 @@ def load_object(spec: str) -> Any:
         module = run_source(file, file.read_bytes()) if place.endswith(".py") else importlib.import_module(place)
     except (Exception, SystemExit) as error:
         raise UserCodeError(f"cannot load {spec}: {describe_error(error)}; fix it so that Python can import {place}") from error
+    note_input(getattr(module, "__file__", None) or file)
     if not hasattr(module, name):
         own = [key for key, value in vars(module).items() if getattr(value, "__module__", None) == module.__name__]
         near = get_close_matches(name, own, 1)
@@ -103,6 +106,7 @@ def sources_beside(path: Path, source: bytes, known: Mapping[str, bytes] | None 
         for name in sorted(_imported_by(waiting.pop()) - set(found)):
             file = path.with_name(f"{name}.py")
             if name in known if known is not None else file.is_file() and not _is_library(name):
+                note_input(file)
                 found[name] = known[name] if known is not None else file.read_bytes()
                 waiting.append(found[name])
     return found

@@ -91,7 +91,7 @@ def test_a_save_needs_no_scenario_file():
         (["real-timelin"], 1, "real-timeline"),
         (["small.yaml", "--out", "small.yaml/page.html"], 1, "cannot be written to"),
         (["small.yaml", "--out", "."], 1, "cannot be written to"),
-        (["small.yaml", "--out", "small.yaml"], 2, "would overwrite its source"),
+        (["small.yaml", "--out", "small.yaml"], 1, "reads this file"),
         (["damaged.article4", "--seed", "2"], 2, "its own seed"),
     ],
 )

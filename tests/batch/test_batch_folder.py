@@ -103,7 +103,7 @@ def test_a_damaged_shard_is_lived_again(tmp_path, monkeypatch, reference, damage
 
 def test_what_was_being_written_is_swept_away(tmp_path, monkeypatch, reference):
     interrupted(tmp_path, monkeypatch)
-    for name in (f"{SHARDS}/000000002-000000003.zip.part", f"{SHARDS}/runs.parquet.part", "summary.md.part"):
+    for name in (f"{SHARDS}/000000002-000000003.zip.part", f"{SHARDS}/runs.parquet.part", ".summary.md.1f.article4-part"):
         (tmp_path / name).write_bytes(b"half")
     perform(start_of(MINIMAL), tmp_path, RUNS)
     assert digests(tmp_path) == reference
@@ -135,7 +135,7 @@ def test_a_full_disk_while_assembling_loses_nothing(tmp_path, monkeypatch, refer
             perform(start_of(MINIMAL), tmp_path, RUNS)
     assert "the disk is full: cannot write" in str(told.value)
     assert f"{RUNS} of {RUNS} runs are saved; free some disk space and run the same command again to resume" in str(told.value)
-    assert not (tmp_path / CARD).exists() and not list(tmp_path.glob("*.part"))
+    assert not (tmp_path / CARD).exists() and not list(tmp_path.glob("*part"))
     perform(start_of(MINIMAL), tmp_path, RUNS)
     assert digests(tmp_path) == reference
 
@@ -198,7 +198,7 @@ def test_replacing_does_not_throw_away_what_the_same_request_has_finished(tmp_pa
 
 def test_files_of_an_unknown_batch_are_not_overwritten(tmp_path):
     (tmp_path / "runs.parquet").write_bytes(b"somebody's work")
-    with pytest.raises(BatchError, match="unknown batch"):
+    with pytest.raises(BatchError, match="unknown origin"):
         Folder(tmp_path, request_for(start_of(MINIMAL), 2)).open(replace=False)
     assert (tmp_path / "runs.parquet").read_bytes() == b"somebody's work"
 

@@ -133,7 +133,7 @@ def test_a_full_disk_while_writing_a_shard_loses_nothing(tmp_path, reference):
     assert f"of {RUNS} runs are saved; free some disk space and run the same command again to resume" in told.stderr
     assert "Traceback" not in told.stderr
     assert set((tmp_path / ".shards").glob("*.zip")) >= kept
-    assert not list((tmp_path / ".shards").glob("*.part"))
+    assert not list((tmp_path / ".shards").glob("*part"))
     finish(tmp_path, reference)
 
 

@@ -1,72 +1,75 @@
-"""Time the commands that need no compiled code. The budget for `check real-timeline` is 2 s.
+"""What short commands cost, as ratios to another version: `python tests/bench/bench_short_commands.py OTHER_PYTHON`.
 
-    python tests/bench/bench_short_commands.py [--rounds 5] [--source FOLDER]
+OTHER_PYTHON is the interpreter of an environment in which the other version is installed.
 
-The commands run in a byte-compiled copy of the source with its own cache folder: first with an empty cache, then after an edit
-of the real timeline's largest file. The minimum of all rounds is printed, because other load on the machine can only add time.
-`--source` measures another checkout.
+Each command runs as a process of its own, alternately in both versions, so that a busy machine slows them alike. `repeated` is a
+command that has run before. `edited` follows an edit of the scenario, a copy of the real timeline that extends nothing. The table
+gives the medians of the rounds: elapsed time, CPU time and peak memory. It needs a POSIX system.
 """
 
 import argparse
 import os
-import resource
 import shutil
 import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
+from statistics import median
 
 ROOT = Path(__file__).resolve().parents[2]
-COPIED = ("sim", "scenarios", "assets/map")
-COMMANDS = (
-    "check real-timeline", "check tutorial", "resolve real-timeline", "scenarios", "schema", "new mine",
-    "new mine --from real-timeline", "--help",
-)  # fmt: skip
-CASES = ("empty cache", "after an edit")
+REPEATED = (
+    "run real-timeline --seed 7",
+    "explain real-timeline kazakhstan_2022 --seed 11",
+    "check real-timeline",
+    "run siberia",
+    "run ballot-2010",
+    "run tutorial",
+)
+EDITED = ("run mine --seed 7", "check mine")
 START = "import sys; from sim.cli import main; sys.exit(main())"
 """Equivalent to the installed `article4` script."""
 
 
-def seconds(command: str, copy: Path) -> tuple[float, float]:
-    """Return the CPU time and the wall-clock time of a command."""
-    environment = {**os.environ, "PYTHONPATH": str(copy), "ARTICLE4_CACHE": str(copy / "cache")}
-    environment.pop("PYTHONDONTWRITEBYTECODE", None)
-    shutil.rmtree(copy / "mine", ignore_errors=True)
-    before, began = resource.getrusage(resource.RUSAGE_CHILDREN), time.perf_counter()
-    subprocess.run([sys.executable, "-c", START, *command.split()], cwd=copy, env=environment, capture_output=True, check=True)
-    after, ended = resource.getrusage(resource.RUSAGE_CHILDREN), time.perf_counter()
-    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime, ended - began
+def measure(python, command, folder):
+    """Return the elapsed seconds, CPU seconds and peak megabytes of a command."""
+    environment = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
+    began = time.perf_counter()
+    quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
+    process = subprocess.Popen([python, "-c", START, *command.split()], cwd=folder, env=environment, **quiet)
+    _, status, usage = os.wait4(process.pid, 0)
+    process.returncode = os.waitstatus_to_exitcode(status)
+    if process.returncode:
+        sys.exit(f"article4 {command} failed with {python}")
+    return time.perf_counter() - began, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
 
 
-def one_round(command: str, copy: Path) -> list[tuple[float, float]]:
-    """Return both times of a command for each of `CASES`."""
-    shutil.rmtree(copy / "cache", ignore_errors=True)
-    empty = seconds(command, copy)
-    largest = max((copy / "scenarios" / "real-timeline").glob("*.yaml"), key=lambda path: path.stat().st_size)
-    written = largest.read_bytes()
-    largest.write_bytes(written + b"# an edit\n")
-    edited = seconds(command, copy)
-    largest.write_bytes(written)
-    return [empty, edited]
+def compare(pythons, command, folder, rounds):
+    """Return the medians for each version. The first round fills the caches and is not counted."""
+    samples = [[] for _ in pythons]
+    for _ in range(rounds + 1):
+        for python, sample in zip(pythons, samples, strict=True):
+            if command in EDITED:
+                with (folder / "mine" / "scenario.yaml").open("a", encoding="utf-8") as file:
+                    file.write("# an edit\n")
+            sample.append(measure(python, command, folder))
+    return [[median(values) for values in zip(*sample[1:], strict=True)] for sample in samples]
 
 
-def main() -> None:
+def main():
     """Print a row for each command."""
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--source", type=Path, default=ROOT)
-    asked = parser.parse_args()
-    with tempfile.TemporaryDirectory() as folder:
-        copy = Path(folder)
-        for name in COPIED:
-            shutil.copytree(asked.source / name, copy / name, ignore=shutil.ignore_patterns("__pycache__"))
-        subprocess.run([sys.executable, "-m", "compileall", "-q", str(copy / "sim")], check=True)
-        rounds = [[one_round(command, copy) for command in COMMANDS] for _ in range(asked.rounds)]
-    print(f"{'processor time / clock in s':32}" + "".join(f"{case:>16}" for case in CASES))
-    for command, *measured in zip(COMMANDS, *rounds, strict=True):
-        least = [[min(times) for times in zip(*case, strict=True)] for case in zip(*measured, strict=True)]
-        print(f"{command:32}" + "".join(f"{processor:9.2f} /{clock:5.2f}" for processor, clock in least))
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("other_python", type=os.path.abspath)
+    parser.add_argument("--rounds", type=int, default=7)
+    options = parser.parse_args()
+    print(f"{'this version, other version, ratio':58}{'elapsed s':>20}{'CPU s':>20}{'MB':>20}")
+    with tempfile.TemporaryDirectory() as name:
+        folder = Path(name)
+        shutil.copytree(ROOT / "scenarios" / "real-timeline", folder / "mine")
+        for command in (*REPEATED, *EDITED):
+            ours, theirs = compare((sys.executable, options.other_python), command, folder, options.rounds)
+            cells = (f"{new:8.3g}{old:6.3g}{new / old:6.2f}" for new, old in zip(ours, theirs, strict=True))
+            print(f"{'edited' if command in EDITED else 'repeated':9}{command:49}{''.join(cells)}", flush=True)
 
 
 if __name__ == "__main__":

@@ -10,6 +10,7 @@ import pytest
 
 from sim.cli import main
 from sim.lint.check import report
+from sim.scenario import result_cache
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
@@ -26,7 +27,7 @@ def cache(tmp_path, monkeypatch):
     """An empty cache folder and an empty memory; what other tests have read is theirs again afterwards."""
     monkeypatch.setenv("ARTICLE4_CACHE", str(tmp_path / "cache"))
     monkeypatch.setattr(kept, "_memory", OrderedDict())
-    monkeypatch.setattr(kept, "_worlds", OrderedDict())
+    monkeypatch.setattr(result_cache, "_memory", OrderedDict())
     return tmp_path / "cache" / "documents"
 
 

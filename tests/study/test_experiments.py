@@ -117,7 +117,7 @@ def test_the_commands_work_and_refuse_in_words(tmp_path):
         (("sweep", MINIMAL, "--vary", "vote_habbit"), 2, "vote_habit"),
         (("sweep", MINIMAL), 2, "specify what to vary"),
         (("sweep", MINIMAL, *options, "--seed", 9), 1, "holds another sweep"),
-        (("sweep", MINIMAL, *options[:-1], tmp_path / "c" / "minimal"), 1, "not from a sweep"),
+        (("sweep", MINIMAL, *options[:-1], tmp_path / "c" / "minimal"), 1, "holds the results of a batch"),
         (("sweep", MINIMAL, *options, "--outcome", "members"), 2, "no outcome is called members"),
     ):
         told = command(*arguments)

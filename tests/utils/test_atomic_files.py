@@ -60,7 +60,7 @@ def test_everything_is_written_on_a_share_that_can_do_less(share, tmp_path, monk
     assert main(["batch", str(MINIMAL), "--runs", "3", "--out", str(out)]) == 0
     assert (out / "card.json").exists()
     assert ("does not support locks" in capsys.readouterr().err) == ("lock" in share)
-    assert not list(tmp_path.rglob("*.part"))
+    assert not list(tmp_path.rglob("*part"))
 
 
 @posix

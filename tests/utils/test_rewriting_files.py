@@ -75,13 +75,20 @@ def test_upgrade_keeps_permissions_and_links(tmp_path):
     assert (folder / "scenario.yaml").is_symlink() and (folder / "real.yaml").read_bytes().startswith(b"format: 4")
     assert (folder / "more.yaml").samefile(tmp_path / "twin.yaml") and (tmp_path / "twin.yaml").read_bytes() != MORE.encode()
     assert [(folder / name).stat().st_mode & 0o777 for name in ("real.yaml", "more.yaml")] == [0o600, 0o664]
-    assert not [*tmp_path.rglob("*.part")]
+    assert not [*tmp_path.rglob("*part")]
 
 
-def test_a_failed_upgrade_leaves_every_file_in_the_old_format(tmp_path, capsys):
+def test_a_failed_upgrade_leaves_every_file_in_the_old_format(tmp_path, capsys, monkeypatch):
     folder = old_scenario(tmp_path / "old")
     before = (folder / "scenario.yaml").read_bytes()
-    (folder / "more.yaml.part").mkdir()
+    replace = os.replace
+
+    def replace_unless_more(source, target):
+        if os.path.basename(target) == "more.yaml":
+            raise OSError(errno.ENOSPC, "No space left on device")
+        replace(source, target)
+
+    monkeypatch.setattr(os, "replace", replace_unless_more)
     assert main(["upgrade", str(folder)]) == 1
     assert "more.yaml" in capsys.readouterr().err
     assert (folder / "scenario.yaml").read_bytes() == before and (folder / "more.yaml").read_bytes() == MORE.encode()
@@ -107,7 +114,7 @@ def test_a_hard_linked_file_is_restored_if_the_disk_fails(tmp_path, monkeypatch)
     monkeypatch.setattr(os, "fsync", fsync)
     with pytest.raises(OSError, match="full"):
         rewrite_file(path, b"new and longer")
-    assert path.read_bytes() == b"old" and not [*tmp_path.glob("*.part")]
+    assert path.read_bytes() == b"old" and not [*tmp_path.glob("*part")]
 
 
 @posix

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from sim.utils.atomic_files import write_atomically
+from sim.utils.input_files import note_input
 
 FORMAT = 3
 MAGIC = b"article4 saved game, format "
@@ -168,6 +169,7 @@ def read_bytes(path: Path) -> bytes:
     try:
         if path.stat().st_size > LARGEST:
             raise SaveError(f"{path.name} is not a saved game of Article 4: it has more than {LARGEST >> 20} MB")
+        note_input(path)
         return path.read_bytes()
     except OSError as error:
         raise SaveError(f"cannot read {path.name}: {error.strerror or error}") from None

@@ -6,6 +6,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from sim.scenario.errors import Diagnostic, ScenarioError, Source, SourceLocation, did_you_mean
+from sim.utils.input_files import note_input
 from sim.utils.text_layout import decode, encoding_of
 
 MAX_BYTES = 4_000_000
@@ -18,6 +19,7 @@ def bytes_of(path: Path, name: str, limit: int = MAX_BYTES) -> bytes:
 
     Text that begins with a byte-order mark, as Notepad and PowerShell write it, is returned as plain UTF-8.
     """
+    note_input(path)
     try:
         status = path.stat()
         if not stat.S_ISREG(status.st_mode):

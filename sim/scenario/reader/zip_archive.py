@@ -19,6 +19,7 @@ from sim.utils.archives import UNREADABLE, UnsupportedArchive, content_entries, 
 from sim.utils.atomic_files import write_atomically
 from sim.utils.cache_dirs import usable_folder
 from sim.utils.font_files import ENDINGS as FONTS
+from sim.utils.input_files import note_input
 
 ENDING = ".article4world"
 OTHER_ARCHIVES = (".rar", ".7z", ".tar", ".gz", ".tgz", ".bz2", ".xz")
@@ -87,6 +88,7 @@ def unpacked(path: Path, *, register: bool = True) -> Path:
         raise _refused(path, f"contains {len(mains)} scenarios", "unzip it, and use them one by one")
     if register:
         register_archive(folder, path)
+        note_input(path)
     return mains[0]
 
 

@@ -13,6 +13,7 @@ from itertools import chain, islice
 from pathlib import Path
 from typing import NamedTuple
 
+from sim.utils.input_files import note_input
 from sim.utils.recognised_words import recognised
 from sim.utils.tables import workbook
 from sim.utils.tables.cells import is_error
@@ -130,6 +131,7 @@ def _content(path: Path, max_bytes: int) -> bytes:
         raise TableError(str(path), "this is a folder", "name a file, such as table.csv")
     if path.stat().st_size > max_bytes:
         raise TableError(str(path), f"the file is larger than {max_bytes // 10**6} MB", "keep the rows and columns that you need")
+    note_input(path)
     content = path.read_bytes()
     for signature, what in NOT_TABLES.items():
         if content.startswith(signature):
