@@ -1,6 +1,6 @@
 """Write or update the catalogue of a language, and move inline translations into it (`article4 translate`)."""
 
-import io
+import re
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from contextlib import suppress
@@ -12,23 +12,13 @@ from pathlib import Path
 from typing import NamedTuple
 
 import yaml
-from babel.messages.catalog import Catalog, Message
-from babel.messages.pofile import read_po, write_po
 
 from sim.authoring.inline_texts import remove_language
 from sim.scenario.errors import Diagnostic, ScenarioError, quote
 from sim.scenario.merging.extends import OLD_FORMATS, read_with_parents
 from sim.scenario.models.translations import BuiltInTexts, find_texts
 from sim.scenario.reader.cache import read
-from sim.scenario.reader.catalogues import (
-    Catalogue,
-    Key,
-    Translations,
-    catalogue_file,
-    context_of,
-    is_usable,
-    read_catalogue_file,
-)
+from sim.scenario.reader.catalogues import Catalogue, Translations, catalogue_file, context_of, is_usable, read_catalogue_file
 from sim.scenario.reader.discovery import find, path_named
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
@@ -36,13 +26,20 @@ from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.reader.text_places import TextPlace
 from sim.scenario.reader.zip_archive import is_packed
 from sim.utils.atomic_files import rewrite_file
-from sim.utils.po_files import decode_po
+from sim.utils.po_editor import PoEditor, set_translation
+from sim.utils.po_files import Key
 from sim.utils.text_layout import decode, encode_like, with_unix_line_ends
 from sim.utils.translation import ENGLISH, text_folders
 
 HEADER = """\
 # A comment gives the place of each text. Keep the words in braces, such as {whom}, as they are.
 # To translate a text differently in one place, copy its entry and give the copy that place as its msgctxt."""
+PLACE_COMMENT = re.compile(
+    r"#\. (title|summary|briefing|premise|credit|[\w-]+\.\S*\w)( \(max( \d+\))?)?"
+    r"|#\. (\(max )?\d+\)"  # the end of a line that version 0.3.0 wrapped
+    r"|#: [^:]*\.\w+"
+)
+"""The comments that each update writes again. All others are a translator's."""
 
 
 class SourceText(NamedTuple):
@@ -130,49 +127,53 @@ class _CatalogueWriter:
     def __init__(self, file: Path, language: str, project: str, parents: Sequence[Catalogue]) -> None:
         self.file, self.language = file, language
         self.inherited = Translations(parents, language).entries
-        self.catalog = Catalog(language, header_comment=HEADER, project=project, version="", fuzzy=False, charset="utf-8")
+        source = HEADER.encode() + b'\nmsgid ""\nmsgstr ""'
         if file.exists():
             existing = read_catalogue_file(file)
             if faults := [replace(fault, severity="error") for fault in existing.faults if fault.key == "bad-catalogue"]:
                 raise ScenarioError(faults)
-            self.catalog = read_po(io.StringIO(with_unix_line_ends(decode_po(existing.source))), locale=language)
-            self.catalog.charset = "utf-8"
-        earlier = (*self.catalog.obsolete.values(), *self.catalog)
-        self.messages = {(one.context or "", str(one.id)): one for one in earlier if one.id}
-        """The entries by key, including the obsolete ones, whose text may return."""
+            source = existing.source
+        self.editor = PoEditor(file, source, language, project)
 
     def write(self, texts: list[SourceText], move: bool, with_inherited: bool) -> CatalogueUpdate:
         """Write the catalogue, and then the YAML files, so that no translation is lost if a write fails."""
         texts = [text for text in texts if text.place.english]
         inline = [text for text in texts if text.path_in_file and self.language in text.place.by_language]
-        moving = [text for text in inline if move and is_usable(text.place.english, self._inline(text), self.language)]
+        moving = [text for text in inline if move and self._can_move(text)]
         self._take_over(moving)
         paths = {text.place.path for text in moving}
         listed = [text for text in texts if text.place.path in paths or self.language not in text.place.by_language]
-        content = self._content(listed, with_inherited)
+        keys = self._list_entries(listed, with_inherited)
         own = [text for text in texts if move and text.path_in_file]
         sources = {
             file: self._edit_source(file, [text for text in own if text.file == file], paths)
             for file in dict.fromkeys(text.file for text in own)
         }
         self.file.parent.mkdir(parents=True, exist_ok=True)
-        rewrite_file(self.file, content)
+        rewrite_file(self.file, self.editor.format(keys))
         for file, (source, _) in sources.items():
             original = file.read_bytes()
             if (edited := encode_like(original, source)) != original:
                 rewrite_file(file, edited)
         moved = sum(count for _, count in sources.values())
-        entries = [one for one in self.catalog if one.id]
-        untranslated, fuzzy = sum(not one.string for one in entries), sum(one.fuzzy for one in entries)
+        entries = [self.editor.entries[key] for key in keys]
+        untranslated, fuzzy = sum(not any(entry.translations) for entry in entries), sum(entry.is_fuzzy for entry in entries)
         return CatalogueUpdate(self.file, len(entries), untranslated, fuzzy, moved, len(inline) - moved)
 
     def _inline(self, text: SourceText) -> str:
         return text.place.by_language[self.language]
 
+    def _can_move(self, text: SourceText) -> bool:
+        """Return whether the game and `msgfmt` accept an inline translation. The latter compares the outer line breaks."""
+        pair = text.place.english, self._inline(text)
+        has_same_breaks = len({(part.startswith("\n"), part.endswith("\n")) for part in pair}) == 1
+        return has_same_breaks and is_usable(*pair, self.language)
+
     def _translation(self, key: Key) -> str:
-        """Return the translation that this catalogue or a parent's has for a key, or ""."""
-        if key in self.messages and self.messages[key].string:
-            return "" if self.messages[key].fuzzy else str(self.messages[key].string)
+        """Return the usable translation that this catalogue or a parent's has for a key, or ""."""
+        entry = self.editor.entries.get(key)
+        if entry and not entry.is_fuzzy and is_usable(key[1], entry.texts.get("msgstr", ""), self.language):
+            return entry.texts["msgstr"]
         return self.inherited.get(key, "")
 
     def _take_over(self, texts: list[SourceText]) -> None:
@@ -183,45 +184,38 @@ class _CatalogueWriter:
         for english, translations in by_english.items():
             general = ("", english)
             if not self._translation(general):
-                self._set(general, Counter(translation for _, translation in translations).most_common(1)[0][0])
+                most_common = Counter(translation for _, translation in translations).most_common(1)[0][0]
+                set_translation(self.editor.add(general), most_common)
             for context, translation in translations:
                 if translation != (self._translation((context, english)) or self._translation(general)):
-                    self._set((context, english), translation)
+                    set_translation(self.editor.add((context, english)), translation)
 
-    def _set(self, key: Key, translation: str) -> None:
-        message = self.messages.setdefault(key, Message(key[1], context=key[0] or None))
-        message.string = translation
-        message.flags.discard("fuzzy")
-
-    def _content(self, texts: list[SourceText], with_inherited: bool) -> bytes:
-        """Return the catalogue for some texts, in their order. Translated entries that no text uses become obsolete."""
+    def _list_entries(self, texts: list[SourceText], with_inherited: bool) -> list[Key]:
+        """Give each text an entry that names its places, and return the keys in the order of the texts."""
+        entries = self.editor.entries
         uses: dict[Key, list[SourceText]] = defaultdict(list)
         for text in texts:
-            key = (context_of(text.place.path), text.place.english)
-            key = key if key in self.messages or key in self.inherited else ("", key[1])
+            key, general = (context_of(text.place.path), text.place.english), ("", text.place.english)
+            if key not in entries and key not in self.inherited:
+                key = general
+            elif general in entries and not self._translation(key):
+                uses[general].append(text)  # it is shown until the other entry is usable
             is_open = text.path_in_file and key not in self.inherited and text.place.needs_translation(self.language)
-            if is_open or key in self.messages or (with_inherited and text.place.needs_translation(self.language)):
+            if is_open or key in entries or (with_inherited and text.place.needs_translation(self.language)):
                 uses[key].append(text)
-        unused = {key: message for key, message in self.messages.items() if key not in uses and message.string}
-        by_former_place = {comment.partition(" ")[0]: one for one in unused.values() for comment in one.auto_comments}
-        for message in [one for one in self.catalog if one.id]:
-            self.catalog.delete(message.id, message.context)
-        for (context, english), users in uses.items():
-            message = self.messages.get((context, english)) or Message(english, context=context or None)
-            former = by_former_place.get(context_of(users[0].place.path))
-            if former is not None and former.id != english and not message.string:  # the English was reworded
-                message.string, message.previous_id = former.string, [former.id]
-                message.flags.add("fuzzy")
-            message.auto_comments = [_describe_place(text.place) for text in users]
-            message.locations = [(name, 0) for name in dict.fromkeys(text.file.name for text in users)]
-            # Babel takes "5% of" for a format string, and translators' tools would then refuse the translation.
-            message.flags -= {"python-format", "python-brace-format"}
-            self.catalog[english] = message
-        self.catalog.obsolete.clear()
-        self.catalog.obsolete.update(unused.items())
-        content = io.BytesIO()
-        write_po(content, self.catalog, width=0, include_previous=True, include_lineno=False)
-        return content.getvalue().rstrip() + b"\n"
+        by_former_place = {}
+        for key, entry in entries.items():
+            if key not in uses and not entry.is_obsolete and any(entry.translations):
+                by_former_place |= {line[3:].partition(" ")[0]: entry for line in entry.comments if line.startswith("#. ")}
+            entry.comments = [line for line in entry.comments if not PLACE_COMMENT.fullmatch(line)]
+        for key, users in uses.items():
+            entry, former = self.editor.add(key), by_former_place.get(context_of(users[0].place.path))
+            if former and former.key[1] != key[1] and not any(entry.translations):  # the English was reworded
+                set_translation(entry, former.translations[0], draft_of=former.key[1])
+            files = " ".join(sorted({text.file.name for text in users}))
+            places = [*(f"#. {_describe_place(text.place)}" for text in users), f"#: {files}"]
+            entry.comments = [line for line in entry.comments if line not in places] + places
+        return list(uses)
 
     def _edit_source(self, file: Path, texts: list[SourceText], moving: set[KeyPath]) -> tuple[str, int]:
         """Return a YAML file without the translations that are moving, and their number.
@@ -248,4 +242,4 @@ class _CatalogueWriter:
 
 def _describe_place(place: TextPlace) -> str:
     """Return the comment that tells a translator where a text is shown, and how much room it has."""
-    return context_of(place.path) + (f" (max {place.limit})" if place.limit else "")
+    return " ".join(context_of(place.path).split()) + (f" (max {place.limit})" if place.limit else "")

@@ -2,12 +2,11 @@
 
 import ast
 import json
+import sys
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
-from babel import localedata
 from babel.messages.catalog import Catalog
-from babel.messages.pofile import read_po, write_po
 
 from sim.charter.articles import ARTICLES
 from sim.game.article import words
@@ -20,9 +19,9 @@ from sim.report.templates import CONTEXT, list_template_messages
 from sim.scenario.models.effects import deals, diplomacy, organisations, world
 from sim.scenario.models.name_index import ITS_OWN_RULES
 from sim.utils.asset_paths import asset
-from sim.utils.atomic_files import open_atomically
+from sim.utils.atomic_files import rewrite_file
 from sim.utils.messages import message_id
-from sim.utils.po_files import decode_po
+from sim.utils.po_editor import PoEditor, PoError
 from sim.utils.translation import NAME_CONTEXTS, read_catalogue, text_folders
 from sim.vocab import kinds, theatre
 from sim.world.parameters import PARAMETERS
@@ -173,29 +172,27 @@ def find_untranslated(path: Path, messages: Catalog) -> list[str]:
 
 
 def update_catalogue(path: Path, messages: Catalog) -> None:
-    """Give a catalogue the current messages. Obsolete translations stay at its end, and return if they are used again."""
-    locale = path.stem if localedata.exists(path.stem) else None  # supplies the plural rule unless the header has one
-    catalogue = read_po(decode_po(path.read_bytes()).splitlines(), locale=locale, abort_invalid=True)
-    for message in catalogue.obsolete.values():
-        if any(message.string or ()) and catalogue.get(message.id, message.context) is None:
-            catalogue[message.id] = message
-    catalogue.obsolete.clear()
-    own_names = [message for message in catalogue if message.context in NAME_CONTEXTS]
-    catalogue.update(messages, no_fuzzy_matching=True, update_creation_date=False)
-    for message in own_names:
-        if catalogue.obsolete.pop((str(message.id), str(message.context)), None):
-            catalogue[message.id] = message
-    for message in (*catalogue, *catalogue.obsolete.values()):
-        message.flags -= {"python-brace-format", "python-format"}  # with these, gettext's tools reject `{state:gen}`
-    catalogue.charset = "utf-8"
-    with open_atomically(path) as file:
-        write_po(file, catalogue, width=0, no_location=True, sort_output=True)
+    """Give a catalogue the current messages. Obsolete translations stay at its end, and return if they are used again.
+
+    Raises:
+        PoError: The catalogue is malformed. It is left as it is.
+    """
+    editor = PoEditor(path, path.read_bytes(), path.stem, "Article 4")
+    keys = {key for key, entry in editor.entries.items() if key[0] in NAME_CONTEXTS and not entry.is_obsolete}
+    for message in messages:
+        english, plural = (message.id, None) if isinstance(message.id, str) else message.id
+        if english:
+            keys.add(editor.add((message.context or "", english), plural).key)
+    rewrite_file(path, editor.format(sorted(keys, key=lambda key: key[::-1])))
 
 
 def main() -> None:
     """Update the catalogues in the first of `text_folders`, and list what is left to translate."""
     messages = collect_messages()
     for path in sorted(path for path in text_folders()[0].glob("*.po") if "." not in path.stem):
-        update_catalogue(path, messages)
+        try:
+            update_catalogue(path, messages)
+        except (PoError, OSError) as error:
+            sys.exit(str(error))
         missing = find_untranslated(path, messages)
         print(f"{path.name}: {len(messages)} texts, {len(missing)} to translate", *map(json.dumps, missing), sep="\n  ")

@@ -142,7 +142,7 @@ def load_catalogue(path: Path, grammar: Grammar) -> Catalogue:
         warn_about_input(f"{path}: not a usable PO file ({error}). English is shown until it is corrected and saved as UTF-8.")
         return Catalogue()
     for entry in entries:
-        key = entry.texts.get("msgctxt", ""), entry.texts.get("msgid", "")
+        key = entry.key
         if entry.texts.get("msgid") == "" and not entry.bad_line:
             continue
         if problem := find_entry_problem(entry, catalogue.plural_count, grammar):

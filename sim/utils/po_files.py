@@ -1,7 +1,7 @@
 """Split a gettext PO file into entries.
 
-Babel writes the catalogues but does not read them for display: it accepts a line whose closing quote is missing, pads or drops
-plural forms, and prints its complaints to standard output.
+The game and the catalogue updates share this reader. Babel and polib accept a line whose closing quote is missing, refuse
+`msgstr"text"`, and drop parts of obsolete entries and of the header.
 """
 
 import codecs
@@ -10,8 +10,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 LINE = re.compile(r'(msgctxt|msgid|msgid_plural|msgstr(?:\[\d+\])?)?\s*"([^"\\]*(?:\\.[^"\\]*)*)"')
-CHARSET = re.compile(rb"charset=(?!CHARSET)([\w-]+)")
+CHARSET = re.compile(rb"(?<![^\r\n])[^#\r\n]*charset=(?!CHARSET)([\w-]+)")
+FUZZY = re.compile(r"(?<![^,\s])fuzzy(?:[,\s]+|$)")
 ESCAPES = {"n": "\n", "t": "\t", "r": "\r"}
+Key = tuple[str, str]
+"""An entry's context, or "", and its English text."""
 
 
 @dataclass(slots=True)
@@ -21,9 +24,23 @@ class PoEntry:
     line: int
     texts: dict[str, str] = field(default_factory=dict)
     """The text after each keyword, such as `msgid` or `msgstr[1]`."""
-    is_fuzzy: bool = False
+    comments: list[str] = field(default_factory=list)
+    """The comment lines of every kind, including flags and previous texts."""
+    lines: list[str] = field(default_factory=list)
+    """The lines that hold the texts, without the `#~` of an obsolete entry."""
+    is_obsolete: bool = False
     bad_line: int = 0
     """The number of the first line that is not PO syntax, if any."""
+
+    @property
+    def key(self) -> Key:
+        """The context and the English text."""
+        return self.texts.get("msgctxt", ""), self.texts.get("msgid", "")
+
+    @property
+    def is_fuzzy(self) -> bool:
+        """Whether the translation awaits review."""
+        return bool(self.comments) and any(line.startswith("#,") and FUZZY.search(line) for line in self.comments)
 
     @property
     def translations(self) -> tuple[str, ...]:
@@ -48,25 +65,36 @@ def decode_po(content: bytes) -> str:
 
 def split_entries(text: str) -> Iterator[PoEntry]:
     """Yield the entries of a PO file, without the obsolete ones."""
+    return (entry for entry in split_blocks(text) if entry.lines and not entry.is_obsolete)
+
+
+def split_blocks(text: str) -> Iterator[PoEntry]:
+    """Yield all entries of a PO file. The last one has only comments if the file ends with some."""
     entry, keyword = PoEntry(0), ""
     for number, line in enumerate(map(str.strip, text.replace("\r\n", "\n").replace("\r", "\n").split("\n")), 1):
+        if is_obsolete := line[:2] == "#~":
+            line = "#" + line[2:] if line[2:3] == "|" else line[2:].lstrip()
+            if line and not entry.lines and not line.startswith(("#", "msg")):
+                line = f"# {line}"  # a note must not separate an entry from its flags
         if not line:
             continue
-        if line.startswith(("#", "msgctxt", "msgid ")) and (entry.bad_line or "msgid" in entry.texts or line[1:2] == "~"):
-            if entry.line:
-                yield entry
+        is_start = line.startswith(("#", "msgctxt", "msgid ", "msgid\t", 'msgid"'))
+        if entry.lines and (is_obsolete != entry.is_obsolete or (is_start and (entry.bad_line or "msgid" in entry.texts))):
+            yield entry
             entry, keyword = PoEntry(0), ""
         if line[0] == "#":
-            entry.is_fuzzy |= line.startswith("#,") and "fuzzy" in line
+            entry.comments.append(line)
             continue
-        entry.line = entry.line or number
+        if not entry.lines:
+            entry.line, entry.is_obsolete = number, is_obsolete
+        entry.lines.append(line)
         match = LINE.fullmatch(line)
-        if match is None or not (match[1] or keyword) or match[1] in entry.texts:
+        if match is None or not (is_start or keyword) or match[1] in entry.texts:
             entry.bad_line = entry.bad_line or number
             continue
         keyword, quoted = match[1] or keyword, match[2]
         if "\\" in quoted:
             quoted = re.sub(r"\\(.)", lambda escape: ESCAPES.get(escape[1], escape[1]), quoted)
         entry.texts[keyword] = entry.texts.get(keyword, "") + quoted
-    if entry.line:
+    if entry.lines or entry.comments:
         yield entry

@@ -222,6 +222,31 @@ def test_an_update_keeps_the_translators_work(tmp_path, capsys):
     assert load(tmp_path).scenario.events["north-end"].title["de"] == "Das Fest endet"
 
 
+def test_a_draft_stays_a_draft_while_its_text_is_away(tmp_path):
+    long_title = "The feast ends and within a year each of the guests has to decide what it meant by coming"
+    write(tmp_path, WORLD.replace("The feast ends", long_title), {long_title: "Das Fest endet"})
+    for title in (long_title, "It is over", "It goes on", "It is over"):
+        write(tmp_path, WORLD.replace("The feast ends", title), None)
+        file = update_scenario_catalogue(str(tmp_path), "de").file
+    assert f'#, fuzzy\n#| msgid "{long_title}"\nmsgid "It is over"\n' in file.read_text(encoding="utf-8")
+    assert "de" not in load(tmp_path).scenario.events["north-end"].title
+
+
+def test_the_general_entry_stays_in_use_while_that_of_the_place_is_a_draft(tmp_path):
+    write(tmp_path, catalogue=po(GERMAN) + '\n#, fuzzy\nmsgctxt "states.NRD.name"\nmsgid "Nordia"\nmsgstr "Entwurf"\n')
+    update_scenario_catalogue(str(tmp_path), "de")
+    assert load(tmp_path).scenario.states["NRD"].name["de"] == "Nordien"
+
+
+def test_moving_keeps_the_draft_that_it_replaces_and_leaves_what_msgfmt_refuses(tmp_path):
+    text = WORLD.replace("name: Nordia", "name: {en: Nordia, de: Norden}") + 'summary: {en: "Two\\n", de: Zwei}\n'
+    write(tmp_path, text, '#, fuzzy, mine\nmsgid "Nordia"\nmsgstr "Entwurf"\n')
+    update = update_scenario_catalogue(str(tmp_path), "de", move=True)
+    assert (update.moved, update.inline) == (1, 1)
+    entry = '# msgstr "Entwurf"\n#. states.NRD.name\n#: scenario.yaml\n#, mine\nmsgid "Nordia"\nmsgstr "Norden"'
+    assert entry in update.file.read_text(encoding="utf-8")
+
+
 def test_a_mod_lists_inherited_texts_on_request(tmp_path):
     write(tmp_path / "base", catalogue=None)
     mod = str(write(tmp_path, "format: 3\nid: mod\ntitle: Mod\nextends: base\n", None))

@@ -22,11 +22,10 @@ from sim.scenario.reader.text_files import FORBIDDEN, MAX_BYTES
 from sim.scenario.reader.yaml_tree import MAX_SCALAR
 from sim.utils import catalogues as entry_checks
 from sim.utils import po_files
+from sim.utils.po_files import Key
 from sim.utils.translation import ENGLISH, find_text_file, get_language, text_folders
 
 FOLDER = "translations"
-Key = tuple[str, str]
-"""An entry's context, which is "" or the path of one text, and its English text."""
 Problem = tuple[str, int, str, str, str]
 """The diagnostic code, line, English text, cause and remedy of an entry that is not used."""
 
@@ -176,7 +175,7 @@ def _parse(source: bytes, language: str) -> CatalogueContent:
         cause, remedy = "it is empty, or not a PO file", "restore it, or delete it and run `article4 translate`"
         return content._replace(problems=[("bad-catalogue", 1, "", cause, remedy)])
     for entry in entries:
-        key, translation = (entry.texts.get("msgctxt", ""), entry.texts.get("msgid", "")), entry.texts.get("msgstr", "")
+        key, translation = entry.key, entry.texts.get("msgstr", "")
         if problem := next(_find_problems(entry, language, content.translations.get(key)), None):
             content.problems.append((problem[0], entry.line, key[1], *problem[1:]))
         elif key[1] and translation.strip():
