@@ -107,7 +107,9 @@ def looked_at(examined: ExaminedScenario, trial: DynamicCheckOptions | None) -> 
 
 
 def _without_cascade(found: list[Finding], faults: list[Finding]) -> list[Finding]:
-    """Drop the findings on lines that already have an error, since they may be caused by it."""
+    """Drop the findings on lines that already have an error, or on a misread number, since they may be caused by it."""
+    misread = {finding.fault.place for finding in faults if finding.fault.key == "dotted-thousands"}
+    found = [finding for finding in found if finding.fault.place not in misread]
     errors = {(one.fault.place.file, one.fault.place.line) for one in faults if one.fault.severity == "error" and one.fault.place}
     return [one for one in found if one.fault.place is None or (one.fault.place.file, one.fault.place.line) not in errors]
 

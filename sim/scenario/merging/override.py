@@ -95,7 +95,9 @@ def _read_value(text: str, value: str) -> Document:
         document = read_text(" " * lead + value, OPTION)
     except ScenarioError as error:
         raise ScenarioError([replace(fault, source_line=text) for fault in error.faults]) from None
-    return Document(document.data, document.places, tuple(text.splitlines()), document.key_places, document.texts)
+    return Document(
+        document.data, document.places, tuple(text.splitlines()), document.key_places, document.texts, document.doubts
+    )
 
 
 def _existing_path(written: MergedSource, text: str, parts: list[str]) -> KeyPath:

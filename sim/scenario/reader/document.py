@@ -15,6 +15,18 @@ IDENTIFIER = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,63}")
 """The id of a scenario or of one of its entries."""
 
 
+class Doubt(NamedTuple):
+    """An unquoted value that its author may have meant otherwise: a number such as `40.000`, or any value before ` #word`."""
+
+    path: KeyPath
+    line: int
+    column: int
+    text: str
+    """The value as it is written."""
+    comment: str
+    """The comment, at which `line` and `column` then point. It is empty for a number."""
+
+
 @dataclass(frozen=True)
 class Document:
     """The data of a file (dicts, lists, str, int, float, bool, None) with source locations.
@@ -29,6 +41,7 @@ class Document:
     key_places: Mapping[KeyPath, SourceLocation]
     texts: bytes | None = None
     """The marshalled data with all keys as strings (`1992:` as `"1992"`), or None if two keys would collide."""
+    doubts: tuple[Doubt, ...] = ()
 
     def place(self, path: KeyPath) -> SourceLocation:
         """Return the location of the value at a path, or of its nearest existing ancestor."""
@@ -79,6 +92,8 @@ class PackedDocument(NamedTuple):
     """The line and column of every key and value in source order, as an array of type `MARK`."""
     keys: int
     """The number of marks that belong to keys."""
+    doubts: tuple[tuple[Any, ...], ...]
+    """The fields of each `Doubt`."""
 
 
 MARK = "I"
@@ -96,6 +111,7 @@ class FileDocument(Document):
         """`content` is the UTF-8 source, and `packed` is the result of parsing it."""
         places, key_places = Places(name, packed, of_keys=False), Places(name, packed, of_keys=True)
         vars(self).update(name=name, content=content, packed=packed, places=places, key_places=key_places, texts=packed.texts)
+        vars(self).update(doubts=tuple(map(Doubt._make, packed.doubts)))
 
     @cached_property
     def data(self) -> Any:  # type: ignore[override]
@@ -160,14 +176,16 @@ def _paths(node: Any, path: KeyPath, found: list[tuple[KeyPath, bool]]) -> list[
     return found
 
 
-def pack(data: Any, marks: list[int], keys: int, has_numbered_keys: bool) -> PackedDocument:
-    """Pack data with the line and column of each of its keys and values."""
+def pack(data: Any, marks: list[int], keys: int, has_numbered_keys: bool, doubts: list[tuple[int, Doubt]]) -> PackedDocument:
+    """Pack data with the line and column of each of its keys and values. Each doubt gets the path of the node with its number."""
     plain = marshal.dumps(data)
     try:
         texts = marshal.dumps(_with_text_keys(data)) if has_numbered_keys else plain
     except KeyError:
         texts = None
-    return PackedDocument(plain, texts, array(MARK, marks).tobytes(), keys)
+    paths = _paths(data, (), []) if doubts else []
+    located = tuple((paths[number][0], *doubt[1:]) for number, doubt in doubts if not paths[number][1])
+    return PackedDocument(plain, texts, array(MARK, marks).tobytes(), keys, located)
 
 
 def _with_text_keys(node: Any) -> Any:

@@ -62,7 +62,7 @@ def _composed(source: Source, events: Iterator[Any]) -> PackedDocument:
         raise ScenarioError(composer.faults)
     if data is None:
         raise ScenarioError([source.fault("empty-file", SourceLocation(source.name, 1, 1), "the file contains no data")])
-    return pack(data, composer.marks, composer.keys, composer.has_numbered_keys)
+    return pack(data, composer.marks, composer.keys, composer.has_numbered_keys, composer.doubts)
 
 
 _STRING = re.compile(r'"(?:[^"\\]|\\.)*"')

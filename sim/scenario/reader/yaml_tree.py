@@ -5,6 +5,8 @@ held on an explicit stack, and reading stops at the first event that exceeds a l
 size has been counted.
 """
 
+import re
+from bisect import bisect_left
 from collections.abc import Callable, Iterable
 from copy import deepcopy
 from dataclasses import dataclass, field
@@ -14,6 +16,7 @@ import yaml
 
 from sim.scenario.errors import Diagnostic, Source, SourceLocation, did_you_mean, quote
 from sim.scenario.reader.amount_suggestions import cut_number
+from sim.scenario.reader.document import Doubt
 from sim.scenario.reader.text_files import FORBIDDEN, MAX_FAULTS
 from sim.scenario.reader.yaml_scalars import ScalarRejection, core_value
 from sim.scenario.reader.yaml_syntax import MAX_DEPTH, TOO_DEEP, place_of, syntax_diagnostic
@@ -24,6 +27,10 @@ MAX_SCALAR = 100_000
 """Maximum characters of one scalar."""
 MAX_TEXT = 4_000_000
 """Maximum characters of all scalars, with aliases expanded."""
+_DOTTED = re.compile(r"[-+]?[1-9][0-9]{0,2}\.[0-9]{3}")
+"""A decimal that is also a number with a dot between its thousands."""
+_CUT = re.compile(r"(?: (?=#\w)| *(?:\r\n?|\n)(?P<indent> +)(?=#[0-9]))(?P<comment>[^\r\n]*)")
+"""A comment that is spaced like a word of the value before it, or that begins the next line with a number."""
 
 
 class _Absent:
@@ -69,6 +76,8 @@ class Composer:
         self.meanings: dict[str, Any] = {}
         """A cache of resolved unquoted scalars. Most are the same few keys, which then share memory."""
         self.marks: list[int] = []
+        self.doubts: list[tuple[int, Doubt]] = []
+        """The doubtful values with their node numbers, in order. Their paths are still empty."""
         self.has_numbered_keys = False
         self.documents = 0
         self.nodes = 0
@@ -130,9 +139,21 @@ class Composer:
         self.mark(event)
         self.count(1, length, event)
         value = self.scalar_value(event)
+        if not event.style and self.open[-1].key is not _AWAITED:
+            self.note_doubts(event, value)
         if event.anchor is not None:
             self.name(event, _Node(value, (self.nodes - 1, self.keys, self.text - length), (1, 0, length)))
         self.put(value, self.nodes - 1)
+
+    def note_doubts(self, event: Any, value: Any) -> None:
+        """Note an unquoted value that YAML may read otherwise than its author meant. Validation knows where that matters."""
+        if type(value) is float and _DOTTED.fullmatch(event.value):
+            self.doubts.append((self.nodes - 1, Doubt((), *self.place(event)[1:], event.value, "")))
+        end = event.end_mark
+        if cut := _CUT.match(self.source.text, end.index):
+            line, column = (end.line + 2, len(cut["indent"]) + 1) if cut["indent"] else (end.line + 1, end.column + 2)
+            if column > self.marked(self.open[-1].before[0]).column or not cut["indent"]:  # indented like more of the text
+                self.doubts.append((self.nodes - 1, Doubt((), line, column, event.value, cut["comment"].rstrip())))
 
     def scalar_value(self, event: Any) -> Any:
         """Return the value of a scalar event, or _REFUSED after reporting an error."""
@@ -190,6 +211,8 @@ class Composer:
         self.check_depth(anchored.height, event)
         self.mark(event)
         self.marks += self.marks[2 * (first + 1) : 2 * (first + nodes)]
+        begin, end = (bisect_left(self.doubts, number, key=lambda noted: noted[0]) for number in (first, first + nodes))
+        self.doubts += [(self.nodes - nodes + number - first, doubt) for number, doubt in self.doubts[begin:end]]
         self.keys += keys
         self.put_node(deepcopy(anchored.value) if anchored.height else anchored.value, self.nodes - nodes, anchored.height)
 
