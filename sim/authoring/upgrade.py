@@ -1,4 +1,4 @@
-"""Upgrade scenario files on disk, keeping their comments and layout."""
+"""Upgrade scenario files on disk, keeping their comments, anchors and layout."""
 
 import difflib
 from collections.abc import Sequence
@@ -32,7 +32,7 @@ class Upgraded(NamedTuple):
     after: str
     changes: tuple[str, ...]
     warnings: tuple[Diagnostic, ...] = ()
-    """Warnings about keys that the upgrade drops."""
+    """Warnings about keys that the upgrade drops and aliases that it writes out."""
 
     def difference(self) -> str:
         """Return the change as a unified diff."""
@@ -53,12 +53,11 @@ def upgraded(name_or_path: str) -> list[Upgraded]:
         message = f"{name_or_path} is a packed scenario, which cannot be changed in place; it loads without an upgrade"
         raise ScenarioError([Diagnostic("error", "not-a-world", None, message, "to edit it, unzip it and upgrade the folder")])
     documents = {main: document} | {path: read(path) for path in included_files(main)}
-    texts, changes = upgrade_texts(documents, parents_of(main))
-    return [
-        Upgraded(path, documents[path].content.decode(), texts[path], tuple(done), tuple(retired_key_warnings(documents[path])))
-        for path, done in changes.items()
-        if done
-    ]
+    files = []
+    for path, (text, changes, warnings) in upgrade_texts(documents, parents_of(main)).items():
+        old = documents[path]
+        files.append(Upgraded(path, old.content.decode(), text, tuple(changes), (*retired_key_warnings(old), *warnings)))
+    return files
 
 
 def written(one: Upgraded) -> None:

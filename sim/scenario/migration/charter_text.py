@@ -1,12 +1,12 @@
 """Write an upgraded charter or amendment as YAML, moving each comment with the setting that it describes."""
 
-import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 import yaml
 
-from sim.scenario.migration.rewriting import Edit, end_of
+from sim.scenario.migration.parsed_text import ParsedText, end_of, line_end, line_start
+from sim.scenario.migration.rewriting import Edit
 
 WIDTH = 130
 """Maximum width of a mapping that is written on one line."""
@@ -30,76 +30,51 @@ class Raw(str):
     """Source text that is copied verbatim."""
 
 
-def rewrite(text: str, node: yaml.MappingNode, new: Mapping[str, Any], moved: Mapping[str, tuple[str, ...]]) -> Edit:
-    """Rewrite a mapping, preserving its layout and comments."""
-    begin, end = node.start_mark.index, end_of(node)
+Notes = dict[tuple[str, ...], list[tuple[bool, str]]]
+"""By new path, the comments of a setting, each with whether it has a line of its own."""
+
+
+def rewrite(parsed: ParsedText, node: yaml.MappingNode, new: Mapping[str, Any], moved: Mapping[str, tuple[str, ...]]) -> Edit:
+    """Rewrite a mapping in its own style. In a block, each comment goes with its setting."""
+    text = parsed.text
+    begin, end = node.start_mark.index, end_of(node) if node.flow_style else line_end(text, end_of(node))
     cited = articles_in(text, node)
-    new = {"articles": cited, **new} if cited else new
+    if cited:
+        new = {"articles": Raw(text[cited.start : cited.stop].strip(" ")), **new}
     if node.flow_style:
         return Edit(begin, text[begin:end], flow(new))
-    line_end = text.find("\n", end)
-    line_end = len(text) if line_end < 0 else line_end
-    notes = dict(notes_of(text[begin:line_end], node, begin, moved))
-    return Edit(begin, text[begin:line_end], block(new, node.start_mark.column, notes).lstrip(" "))
+    comments = {offset: comment for offset, comment in parsed.comments.items() if begin <= offset < end and offset not in cited}
+    return Edit(begin, text[begin:end], block(new, node.start_mark.column, notes_of(text, node, comments, moved)).lstrip(" "))
 
 
-def articles_in(text: str, node: yaml.MappingNode) -> Raw | None:
-    """Return the source text of a charter's citations, including comments."""
-    key = next((key for key, _ in node.value if key.value == "articles"), None)
-    value = value_node(node, "articles")
-    if key is None or value is None:
-        return None
-    end = end_of(value)
-    line_end = text.find("\n", end)
-    return Raw(text[key.end_mark.index + 1 : end if node.flow_style or line_end < 0 else line_end].strip(" "))
+def articles_in(text: str, node: yaml.MappingNode) -> range:
+    """Return the offsets of a charter's citations, which are copied with their comments."""
+    for key, value in node.value:
+        if key.value == "articles":
+            end = end_of(value) if node.flow_style else line_end(text, end_of(value))
+            return range(text.index(":", key.end_mark.index) + 1, end)
+    return range(0)
 
 
-def value_node(node: yaml.MappingNode, name: str) -> yaml.Node | None:
-    """Return the value node of a key."""
-    return next((value for key, value in node.value if key.value == name), None)
-
-
-NOTE = re.compile(r"""(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^'"#]|(?<=\S)#)*?(?:^|(?<=\s))(#.*)$""")
-
-
-def notes_of(
-    text: str, node: yaml.MappingNode, offset: int, moved: Mapping[str, tuple[str, ...]], above: tuple[str, ...] = ()
-) -> Iterator[tuple[tuple[str, ...], list[tuple[bool, str]]]]:
-    """Yield the comments next to and above each key, by the key's new path."""
-    found: dict[tuple[str, ...], list[tuple[bool, str]]] = {}
+def notes_of(text: str, node: yaml.MappingNode, comments: Mapping[int, str], moved: Mapping[str, tuple[str, ...]]) -> Notes:
+    """Assign each comment to the key that it stands next to or above."""
     owners: list[tuple[int, tuple[str, ...]]] = []  # where each key begins
 
     def collect(mapping: yaml.MappingNode, above: tuple[str, ...]) -> None:
         for key, value in mapping.value:
             place = moved.get(key.value) or (*above, *MOVED.get(key.value, (key.value,)))
-            owners.append((key.start_mark.index - offset, place))
+            owners.append((key.start_mark.index, place))
             if isinstance(value, yaml.MappingNode) and not value.flow_style and key.value != "articles":
                 collect(value, place)
 
-    collect(node, above)
-    position = 0
-    for line in text.split("\n"):
-        note = NOTE.match(line)
-        if note is not None:
-            at = position + note.start(1)
-            alone = not line[: note.start(1)].strip()
-            following = [place for begin, place in owners if begin > at]
-            passed = [place for begin, place in owners if begin <= at]
-            place = following[0] if alone and following else passed[-1] if passed else above
-            if not inside_articles(text, node, at, offset):
-                found.setdefault(place, []).append((alone, note[1]))
-        position += len(line) + 1
-    yield from found.items()
-
-
-def inside_articles(text: str, node: yaml.MappingNode, at: int, offset: int) -> bool:
-    """Return whether an offset is within the citations or on their last line; those comments are copied verbatim."""
-    key = next((key for key, _ in node.value if key.value == "articles"), None)
-    value = value_node(node, "articles")
-    if key is None or value is None:
-        return False
-    line_end = text.find("\n", end_of(value) - offset)
-    return bool(key.start_mark.index - offset <= at < (len(text) if line_end < 0 else line_end))
+    collect(node, ())
+    notes: Notes = {}
+    for offset, comment in comments.items():
+        alone = not text[line_start(text, offset) : offset].strip()
+        following = [place for begin, place in owners if begin > offset]
+        passed = [place for begin, place in owners if begin <= offset]
+        notes.setdefault(following[0] if alone and following else passed[-1], []).append((alone, comment))
+    return notes
 
 
 def flow(value: Any) -> str:
@@ -117,9 +92,7 @@ def flow(value: Any) -> str:
     return f"{value:g}" if isinstance(value, float) else str(value)
 
 
-def block(
-    new: Mapping[str, Any], indent: int, notes: Mapping[tuple[str, ...], list[tuple[bool, str]]], above: tuple[str, ...] = ()
-) -> str:
+def block(new: Mapping[str, Any], indent: int, notes: Notes, above: tuple[str, ...] = ()) -> str:
     """Format a mapping with one key per line. One comment goes next to its key, and any others above it."""
     lines: list[str] = []
     blank = " " * indent
@@ -129,15 +102,16 @@ def block(
     lines += [f"{blank}{note}" for _, note in orphans]
     for key, value in new.items():
         here = (*above, key)
-        own = notes.get(here, [])
-        below = any(len(place) > len(here) and place[: len(here)] == here for place in notes)
+        below = [note for place, its in notes.items() if len(place) > len(here) and place[: len(here)] == here for note in its]
+        is_block = isinstance(value, dict) and bool(value) and (bool(below) or len(flow(value)) + indent > WIDTH)
+        own = notes.get(here, []) + ([] if is_block else below)
         beside = [note for alone, note in own if not alone]
         lines += [f"{blank}{note}" for alone, note in own if alone]
-        lines += [f"{blank}{note}" for note in beside[1:]]
+        lines += [f"{blank}{note}" for note in beside[0 if isinstance(value, Raw) else 1 :]]
         first = f"   {beside[0]}" if beside else ""
         if isinstance(value, Raw):
             lines.append(f"{blank}{key}:{'' if value[0] in chr(10) + chr(13) else ' '}{value}")
-        elif isinstance(value, dict) and value and (below or len(flow(value)) + indent > WIDTH):
+        elif is_block:
             lines += [f"{blank}{key}:{first}", block(value, indent + 2, notes, here)]
         else:
             lines.append(f"{blank}{key}: {flow(value)}{first}")

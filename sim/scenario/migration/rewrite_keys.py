@@ -7,25 +7,22 @@ from typing import Any
 
 import yaml
 
-from sim.scenario.migration.rewriting import Edit, end_of
+from sim.scenario.migration.parsed_text import ParsedText, end_of
+from sim.scenario.migration.rewriting import Edit, delete_pair, insert_pair
 from sim.scenario.migration.upgrade_keys import Inherited, KeyChange, find_changes, find_guard_changes, find_old_paths
 from sim.scenario.models.objectives import DIFFICULTIES
 from sim.scenario.models.rungs import WRITTEN
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.renamed_keys import KINDS, walk
-from sim.utils.fast_yaml import LOADER
 
 COMPARED_RUNG = re.compile(rf"""granted\([^()]*\)\s*[<>=!]+\s*\\?['"]+({"|".join(WRITTEN)})""")
 
 
 def rewrite_keys(text: str, data: Any, kind: str, is_old: bool, inherited: Inherited) -> Iterator[Edit]:
     """Yield the edits that bring a file's `text` to the current format. The other arguments are those of `find_changes`."""
-    root = yaml.compose(text, Loader=LOADER)
+    parsed = ParsedText(text)
+    root = parsed.root
     guards = list(find_guard_changes(data, kind, is_old, inherited))
-    # A value with an anchor is needed elsewhere as it is, and `past` still loads.
-    values = ((change.path, _node_at(root, (*change.path, str(change.old)))) for change in guards)
-    anchored = {path for path, node in values if "&" in text[node.start_mark.index : node.end_mark.index]}
-    guards = [change for change in guards if change.path not in anchored]
     rewritten = [_edit_guard(text, _node_at(root, change.path), change) for change in guards]
     yield from rewritten
     done = {(change.path, change.old) for change in guards}
@@ -35,20 +32,21 @@ def rewrite_keys(text: str, data: Any, kind: str, is_old: bool, inherited: Inher
     for path, old, new in find_old_paths(data, is_old) if isinstance(data, dict) else ():
         yield from _replace_in(text, _node_at(root, path), old, new)
     for found in COMPARED_RUNG.finditer(text):
-        if not any(0 <= found.start() - edit.begin < len(edit.old) for edit in rewritten):
+        is_rewritten = any(0 <= found.start() - edit.begin < len(edit.old) for edit in rewritten)
+        if not is_rewritten and not parsed.is_in_comment(found.start(1)):
             yield Edit(found.start(1), found[1], WRITTEN[found[1]])
 
 
 def _edit_guard(text: str, mapping: Any, change: KeyChange) -> Edit:
     """Replace a condition or `past` by the whole guard, or delete `past`."""
-    key, value = mapping.value[_index_of(mapping, str(change.old))]
-    begin = key.start_mark.index
-    old = text[begin : _end_of_pair(text, key, value)].rstrip()
+    index = _index_of(mapping, str(change.old))
     if change.new is None:
-        return _delete(text, begin, begin + len(old), bool(mapping.flow_style))
+        return delete_pair(text, mapping, index)
+    key, value = mapping.value[index]
+    begin = key.start_mark.index
     guard = COMPARED_RUNG.sub(lambda found: found[0].removesuffix(found[1]) + WRITTEN[found[1]], " ".join(change.value.split()))
     is_plain = not mapping.flow_style and "(" in guard and re.fullmatch(r"[\w(][^:#]*", guard)
-    return Edit(begin, old, f"if: {guard if is_plain else json.dumps(guard)}")
+    return Edit(begin, text[begin : end_of(value)], f"if: {guard if is_plain else json.dumps(guard)}")
 
 
 def _find_old_values(data: Any, kind: str) -> Iterator[KeyChange]:
@@ -73,41 +71,24 @@ def _index_of(mapping: yaml.Node, key: str | int) -> int:
 
 
 def _replace_in(text: str, node: yaml.Node, old: str, new: str) -> Iterator[Edit]:
-    """Replace a word in a scalar, keeping its quotes and its anchor."""
+    """Replace a word in a scalar, keeping its quotes."""
     if (begin := text.rfind(old, node.start_mark.index, node.end_mark.index)) >= 0:
         yield Edit(begin, old, new)
 
 
 def _edit_mapping(text: str, mapping: Any, change: KeyChange) -> Iterator[Edit]:
     if change.old is None:  # among the first keys, which say when a card is dealt
-        mark = [key for key, _ in mapping.value if key.value not in ("past", "when")][:3][-1].start_mark  # those are rewritten
-        separator = ", " if mapping.flow_style else "\n" + " " * mark.column
-        yield Edit(mark.index, "", f"{change.new}: {json.dumps(change.value)}{separator}")
+        key = [key for key, _ in mapping.value if key.value not in ("past", "when")][:3][-1]  # those are rewritten
+        yield insert_pair(mapping, key, f"{change.new}: {json.dumps(change.value)}")
         return
-    key, value = mapping.value[_index_of(mapping, change.old)]
-    begin, end = key.start_mark.index, _end_of_pair(text, key, value)
+    index = _index_of(mapping, change.old)
+    key, value = mapping.value[index]
+    begin, end = key.start_mark.index, end_of(value)
     if change.new is None:
-        yield _delete(text, begin, end, bool(mapping.flow_style))
+        yield delete_pair(text, mapping, index)
     elif change.value is None:
         yield from _replace_in(text, key, change.old, change.new)
     elif isinstance(change.value, str):
         yield from _replace_in(text, value, value.value, change.value)
     else:
         yield Edit(begin, text[begin:end], f"{change.new}: {json.dumps(change.value)}")
-
-
-def _end_of_pair(text: str, key: yaml.Node, value: yaml.Node) -> int:
-    """Return where a key's value ends. The node of an alias is that of its anchor, which stands elsewhere."""
-    alias = re.compile(r"\s*:\s*\*[\w-]+").match(text, key.end_mark.index)
-    return alias.end() if alias else end_of(value)
-
-
-def _delete(text: str, begin: int, end: int, is_flow: bool) -> Edit:
-    """Delete a key and its value with their comma or their line. A comment after them stays."""
-    before = re.search(r",\s*\Z" if is_flow else r"\n *\Z", text[max(0, begin - 200) : begin])
-    after = re.compile(r"\s*, *").match(text, end)
-    if before:
-        begin -= len(before[0])
-    elif after:
-        end = after.end()
-    return Edit(begin, text[begin:end], "")

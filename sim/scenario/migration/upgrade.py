@@ -4,14 +4,19 @@ A step edits the text of the files rather than their data, so that `article4 upg
 makes the same changes in memory, so a scenario means the same before and after it is upgraded on disk.
 """
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from sim.scenario.errors import ScenarioError
+import yaml
+
+from sim.scenario.errors import Diagnostic, ScenarioError, Source, SourceLocation
+from sim.scenario.migration.aliases import Aliases
 from sim.scenario.migration.old_paths import rename_draft_key
+from sim.scenario.migration.parsed_text import ParsedText, nodes
 from sim.scenario.migration.rewrite_keys import rewrite_keys
-from sim.scenario.migration.rewriting import Edit, Files, with_edits
+from sim.scenario.migration.rewriting import Edit, Files, apply_keeping_comments, insert_pair
 from sim.scenario.migration.upgrade_keys import Inherited, look_up_in
 from sim.scenario.migration.upgrade_law import check_charters, law_by_cases, old_law
 from sim.scenario.migration.upgrade_paths import overrides, paths_by_cases
@@ -34,38 +39,37 @@ DRAFT = 0
 """The format of files from before the first release, which declare none."""
 
 
-def upgrade_texts(
-    documents: Mapping[Path, FileDocument], parents: Sequence[Mapping[str, Any]], to: int = FORMAT
-) -> tuple[dict[Path, str], dict[Path, list[str]]]:
-    """Rewrite the files of a scenario in the current format.
+class UpgradedText(NamedTuple):
+    """The new text of a file, with Unix line ends, a description of each change, and warnings about its aliases."""
+
+    text: str
+    changes: list[str]
+    warnings: list[Diagnostic]
+
+
+def upgrade_texts(documents: Mapping[Path, FileDocument], parents: Sequence[Mapping[str, Any]]) -> dict[Path, UpgradedText]:
+    """Rewrite the files of a scenario in the current format, with their comments, anchors and aliases.
 
     Args:
         documents: The main file, then the files that it includes.
         parents: The resolved data of each scenario that it extends, in the current format.
-        to: The format at which to stop.
 
     Returns:
-        The new text of each file, with Unix line ends, and a description of each change to it.
+        The files that change.
 
     Raises:
-        ScenarioError: The format is unknown, or a part of the scenario cannot be converted.
+        ScenarioError: The format is unknown, a part of the scenario cannot be converted, or a comment would be lost.
     """
-    main = next(iter(documents))
-    current = dict(documents)
-    texts = {path: with_unix_line_ends(document.content.decode()) for path, document in documents.items()}
-    changes: dict[Path, list[str]] = {path: [] for path in documents}
-    # A file of the current format may still have deprecated keys.
-    for step in STEPS[min(format_of(documents[main]), FORMAT - 1) : to]:
-        for path, text in texts.items():
-            texts[path] = with_whole_letters(text)
-            if texts[path].encode() != current[path].content:
-                current[path] = read_text(texts[path], documents[path].name)
-        # A YAML alias yields the same edit once for each use.
-        for path, edit in sorted({*step.edits(Files(main, current, dict(texts), parents))}, reverse=True):
-            if edit.old != edit.new:
-                changes[path].append(f"line {texts[path].count(chr(10), 0, edit.begin) + 1}: {edit.new.strip() or 'nothing'}")
-                texts[path] = with_edits(texts[path], [edit])
-    return texts, changes
+    aliases = {path: _aliases_of(document) for path, document in documents.items()}
+    migrated, changes = _migrate(documents, {path: aliases[path].expanded for path in documents}, parents, FORMAT)
+    upgraded = {}
+    for path in filter(changes.get, documents):
+        text, warnings = aliases[path].restore(migrated[path].content.decode())
+        if repr(_read_rewritten(text, documents[path].name).data) != repr(migrated[path].data):
+            raise _refusal(documents[path].name, "its aliases would change their meaning", "write their values out")
+        _refuse_lost_comments(aliases[path].source, text)
+        upgraded[path] = UpgradedText(text, changes[path], warnings)
+    return upgraded
 
 
 def upgrade_documents(documents: Sequence[FileDocument], parents: Sequence[Mapping[str, Any]]) -> list[Document]:
@@ -75,14 +79,66 @@ def upgrade_documents(documents: Sequence[FileDocument], parents: Sequence[Mappi
         Documents with data in format 2, whose source locations still point into the user's files.
     """
     by_path = {Path(document.name): document for document in documents}
-    texts, changes = upgrade_texts(by_path, parents, FORMATS_WITH_OLD_KEYS[0])
-    return [_relocate(read_text(texts[path], old.name), old) if changes[path] else old for path, old in by_path.items()]
+    texts = {path: _aliases_of(document).expanded for path, document in by_path.items()}
+    migrated, changes = _migrate(by_path, texts, parents, FORMATS_WITH_OLD_KEYS[0])
+    return [_relocate(migrated[path], old) if changes[path] else old for path, old in by_path.items()]
+
+
+def _aliases_of(document: FileDocument) -> Aliases:
+    return Aliases(document.name, with_whole_letters(with_unix_line_ends(document.content.decode())))
+
+
+def _migrate(
+    documents: Mapping[Path, FileDocument], texts: dict[Path, str], parents: Sequence[Mapping[str, Any]], to: int
+) -> tuple[dict[Path, FileDocument], dict[Path, list[str]]]:
+    """Apply the steps up to a format to the documents' `texts` without aliases. Return the results and each one's changes."""
+    main = next(iter(documents))
+    current = dict(documents)
+    changes: dict[Path, list[str]] = {path: [] for path in documents}
+    # A file of the current format may still have deprecated keys.
+    for step in STEPS[min(format_of(documents[main]), FORMAT - 1) : to]:
+        planned = sorted({*step.edits(Files(main, current, texts, parents))}, reverse=True)
+        for path, text in texts.items():
+            if edits := [edit for file, edit in planned if file == path and edit.old != edit.new]:
+                changes[path] += (
+                    f"line {text.count(chr(10), 0, begin) + 1}: {new.strip() or 'nothing'}" for begin, _, new in edits
+                )
+                texts[path] = apply_keeping_comments(text, edits)
+                current[path] = _read_rewritten(texts[path], documents[path].name)
+    return current, changes
+
+
+def _read_rewritten(text: str, name: str) -> FileDocument:
+    """Parse a text that was edited here. Raises ScenarioError without the lines of that text, which the author never sees."""
+    try:
+        return read_text(text, name)
+    except ScenarioError as error:
+        fault = error.faults[0]
+        cause = f"the result would be invalid near line {fault.place.line if fault.place else 1} ({fault.message})"
+        raise _refusal(name, cause, "write that part with one key on each line") from None
+
+
+def _refusal(name: str, cause: str, remedy: str) -> ScenarioError:
+    place = SourceLocation(name, 1, 1)
+    return ScenarioError([Diagnostic("error", "unknown-format", place, f"cannot convert this file: {cause}", remedy)])
+
+
+def _refuse_lost_comments(old: Source, new: str) -> None:
+    """Raise ScenarioError at the first comment of a file that its new text lacks."""
+    remaining = Counter(ParsedText(new).comments.values())
+    for offset, comment in ParsedText(old.text).comments.items():
+        remaining[comment] -= 1
+        if remaining[comment] < 0:
+            message = "the upgrade would lose this comment, so no file was changed"
+            remedy = "move the comment to the top of the file, and upgrade again"
+            raise ScenarioError([old.fault("unknown-format", old.place_at(offset), message, remedy)])
 
 
 def _relocate(new: Document, old: Document) -> Document:
     """Give each value the location that it, or its nearest ancestor, has in the original file."""
     places = {path: old.place(path) for path in new.places}
-    return Document(new.data, places, old.lines, {path: old.key_place(path) for path in new.key_places}, new.texts)
+    key_places = {path: old.key_place(path) for path in new.key_places}
+    return Document(new.data, places, old.lines, key_places, new.texts, old.doubts)
 
 
 def format_of(document: Document) -> int:
@@ -99,11 +155,12 @@ def format_of(document: Document) -> int:
 def _from_drafts(files: Files) -> Iterable[tuple[Path, Edit]]:
     """Migrate format 0 to 1: declare the format and rename keys."""
     yield from _say_format(files, 1)
-    for file, document in files.documents.items():
-        for path, place in document.key_places.items():
-            if name := rename_draft_key(path):
-                yield file, files.edit(file, place, str(path[-1]), name)
-        for begin, override in overrides(files.texts[file]):
+    for file, text in files.texts.items():
+        for path, node in nodes(ParsedText(text).root):
+            for key, _ in node.value if isinstance(node, yaml.MappingNode) else ():
+                if name := rename_draft_key((*path, key.value)):
+                    yield file, files.edit(file, key, key.value, name)
+        for begin, override in overrides(text):
             *way, last = override.partition("=")[0].split(".")
             if name := rename_draft_key((*way, last)):
                 yield file, Edit(begin + len(".".join((*way, ""))), last, name)
@@ -124,13 +181,10 @@ def _one_word_for_each_thing(files: Files) -> Iterable[tuple[Path, Edit]]:
     main = files.documents[files.main].data
     inherited = look_up_in(files.parents, main.get("replace"))
     if main["format"] < FORMAT and _would_be_measured(files, inherited):
-        place = files.documents[files.main].key_place(("format",))
-        is_flow = files.texts[files.main].lstrip().startswith("{")
-        separator = ", " if is_flow else "  # history runs free; remove this line to make the events its record\n"
-        yield (
-            files.main,
-            files.edit(files.main, place, "", f"reference: none{separator}{' ' * (place.column - 1) * (not is_flow)}"),
-        )
+        root = ParsedText(files.texts[files.main]).root
+        key = next(key for key, _ in root.value if key.value == "format")
+        comment = "  # history runs free; remove this line to make the events its record"
+        yield files.main, insert_pair(root, key, "reference: none", comment)
     for file, document in files.documents.items():
         for edit in rewrite_keys(files.texts[file], document.data, ROOT, main["format"] < FORMAT, inherited):
             yield file, edit
@@ -145,11 +199,11 @@ def _would_be_measured(files: Files, inherited: Inherited) -> bool:
 
 def _say_format(files: Files, number: int) -> Iterable[tuple[Path, Edit]]:
     """Set the format number in the main file."""
-    document = files.documents[files.main]
-    if "format" in document.data:
-        yield files.main, files.edit(files.main, document.place(("format",)), str(document.data["format"]), str(number))
+    root = ParsedText(files.texts[files.main]).root
+    if declared := next((value for key, value in root.value if key.value == "format"), None):
+        yield files.main, files.edit(files.main, declared, declared.value, str(number))
     else:
-        yield files.main, files.edit(files.main, document.key_place((next(iter(document.data)),)), "", f"format: {number}\n")
+        yield files.main, insert_pair(root, root.value[0][0], f"format: {number}")
 
 
 STEPS: tuple[MigrationStep, ...] = (

@@ -16,10 +16,10 @@ from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.migration.charter_text import MOVED, flow, rewrite
 from sim.scenario.migration.format1_law import AGAINST, DEFAULTS, OLD_KEYS, SHORT, change, full, old_of, written
 from sim.scenario.migration.format1_schema import charter_diagnostics
-from sim.scenario.migration.rewriting import Edit, Files, end_of, nodes
+from sim.scenario.migration.parsed_text import ParsedText, nodes
+from sim.scenario.migration.rewriting import Edit, Files, delete_item, insert_pair
 from sim.scenario.models.charters import merged
 from sim.scenario.reader.document import KeyPath
-from sim.utils.fast_yaml import LOADER
 
 CHANGES = ("amend", "propose_amendment")
 # -- the scenario's law, as far as the migration needs it -----------------------------------------------------------------
@@ -139,22 +139,20 @@ def law_by_cases(files: Files, law: OldLaw) -> Iterator[tuple[Path, Edit]]:
     for document in files.documents.values():
         without_charter -= {name for name, entry in section_of(document.data, "organisations").items() if "charter" in entry}
     for file, document in files.documents.items():
-        text = files.texts[file]
-        tree = dict(nodes(yaml.compose(text, Loader=LOADER)))
+        parsed = ParsedText(files.texts[file])
+        tree = dict(nodes(parsed.root))
         for path, node in tree.items():
             if not isinstance(node, yaml.MappingNode) or (len(path) > 3 and path[-1] not in CHANGES):
                 continue
             data = value_at(document.data, path)
             if len(path) == 3 and path[0] == "organisations" and path[2] == "charter":
                 if is_old(data) or data.keys() <= DEFAULTS.keys():
-                    yield file, rewrite(text, node, new_charter(path[1], data, law), {})
+                    yield file, rewrite(parsed, node, new_charter(path[1], data, law), {})
             elif len(path) == 2 and path[0] == "organisations" and node.value and path[1] in without_charter:
                 without_charter.remove(path[1])
-                first = node.value[0][0].start_mark
-                after = ", " if node.flow_style else "\n" + " " * first.column
-                yield file, Edit(first.index, "", f"charter: {flow(new_charter(path[1], {}, law))}{after}")
+                yield file, insert_pair(node, node.value[0][0], f"charter: {flow(new_charter(path[1], {}, law))}")
             elif len(path) > 2 and path[0] in ("events", "templates") and path[-1] in CHANGES and is_old(settings_of(data)):
-                yield file, rewrite_change(text, tree, path, data, law)
+                yield file, rewrite_change(parsed, tree, path, data, law)
 
 
 def section_of(data: Any, section: str) -> dict[str, dict[str, Any]]:
@@ -263,7 +261,7 @@ def restated(said: Mapping[str, Any], after: Mapping[str, Any], before: Mapping[
     return {key: new[key] for key in after if key in new}
 
 
-def rewrite_change(text: str, tree: Mapping[KeyPath, Any], path: KeyPath, body: Mapping[str, Any], law: OldLaw) -> Edit:
+def rewrite_change(parsed: ParsedText, tree: Mapping[KeyPath, Any], path: KeyPath, body: Mapping[str, Any], law: OldLaw) -> Edit:
     """Convert an amendment to format 2, or delete it if it no longer has an effect (e.g. tasks of an unfounded force)."""
     organisation, event = body["organisation"], str(path[1])
     day = str(law.events.get(event, {}).get("at") or date.max)
@@ -274,13 +272,11 @@ def rewrite_change(text: str, tree: Mapping[KeyPath, Any], path: KeyPath, body: 
     new = restated(settings_of(body), full(after, later), full(before, later))
     effects = tree[path[:-2]]
     if not new and isinstance(effects, yaml.SequenceNode) and not effects.flow_style and len(effects.value) > 1:
-        begin = text.rindex("\n", 0, tree[path[:-1]].start_mark.index) + 1
-        end = text.find("\n", end_of(tree[path])) + 1
-        return Edit(begin, text[begin:end], "")
+        return delete_item(parsed.text, effects, int(path[-2]))
     if not new:  # it restates the current law
         new = {"needs": full(before, later)["needs"]}
     whole = {key: value for key, value in body.items() if key not in ("set", "council")} | {"set": new}
-    return rewrite(text, tree[path], whole, {"set": ("set",), "council": ("set",)})
+    return rewrite(parsed, tree[path], whole, {"set": ("set",), "council": ("set",)})
 
 
 def value_at(data: Any, path: tuple[Any, ...]) -> Any:

@@ -14,7 +14,8 @@ import yaml
 from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation
 from sim.scenario.migration.charter_text import MOVED, flow
 from sim.scenario.migration.format1_law import OLD_KEYS, VOTE, full, in_a_word, written
-from sim.scenario.migration.rewriting import Edit, Files, end_of, nodes
+from sim.scenario.migration.parsed_text import ParsedText, end_of, nodes
+from sim.scenario.migration.rewriting import Edit, Files, delete_item
 from sim.scenario.migration.upgrade_law import CHANGES, OldLaw, is_old, restated
 from sim.utils.fast_yaml import LOADER
 
@@ -25,7 +26,7 @@ PLAIN = re.compile(r"[\w.=/-]+")
 def paths_by_cases(files: Files, law: OldLaw) -> Iterator[tuple[Path, Edit]]:
     """Yield the edits that rewrite paths into charters."""
     for file, text in files.texts.items():
-        for path, node in nodes(yaml.compose(text, Loader=LOADER)):
+        for path, node in nodes(ParsedText(text).root):
             if not isinstance(node, yaml.SequenceNode):
                 continue
             if file == files.main and path in (("remove",), ("replace",)):
@@ -43,25 +44,27 @@ def taken_out(text: str, node: yaml.SequenceNode, law: OldLaw) -> Iterator[Edit]
     A charter that this scenario writes itself already contains all its differences, so nothing needs deleting. Renamed keys
     get their new names. Paths that the parent does not define cannot be deleted and are dropped.
     """
-    stays: list[str] = []
+    stays: dict[int, str] = {}
     if not all(isinstance(item, yaml.ScalarNode) for item in node.value):
         return  # the schema reports it
-    for item in node.value:
+    for index, item in enumerate(node.value):
         here = text[item.start_mark.index : end_of(item)]
         head, found, rest = item.value.partition(".charter.")
         if not found or rest.partition(".")[0] not in OLD_KEYS:
-            stays.append(here)
+            stays[index] = here
             continue
         organisation = head.rpartition(".")[2]
         way = [word for part in rest.split(".") for word in MOVED.get(part, (part,))]
         if organisation not in law.own and is_written(law.written_below.get(organisation, {}), way):
-            stays.append(here.replace(rest, ".".join(way)))
-    if len(stays) == len(node.value):
-        for item, new in zip(node.value, stays, strict=True):
-            yield Edit(item.start_mark.index, text[item.start_mark.index : end_of(item)], new)
+            stays[index] = here.replace(rest, ".".join(way))
+    if len(stays) == len(node.value) or (stays and not node.flow_style):
+        for index, item in enumerate(node.value):
+            begin = item.start_mark.index
+            yield Edit(begin, text[begin : end_of(item)], stays[index]) if index in stays else delete_item(text, node, index)
     else:
         begin, end = node.start_mark.index, end_of(node)
-        yield Edit(begin, text[begin:end], f"[{', '.join(stays)}]")
+        indent = "" if node.flow_style else "  "  # a dash may stand in the column of its key, but a bracket may not
+        yield Edit(begin, text[begin:end], f"{indent}[{', '.join(stays.values())}]")
 
 
 def is_written(charter: Any, way: list[str]) -> bool:
@@ -78,7 +81,7 @@ def is_written(charter: Any, way: list[str]) -> bool:
 
 def overrides(text: str) -> Iterator[tuple[int, str]]:
     """Yield every `path=value` under the `set` of an expectation, with the offset of its path."""
-    for path, node in nodes(yaml.compose(text, Loader=LOADER)):
+    for path, node in nodes(ParsedText(text).root):
         if len(path) == 4 and (path[0], path[2]) == ("expect", "set") and isinstance(node, yaml.ScalarNode):
             yield text.index(node.value.partition("=")[0], node.start_mark.index), node.value
 
