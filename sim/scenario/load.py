@@ -47,6 +47,7 @@ from sim.scenario.reader.installed import installed
 from sim.scenario.reader.merged_source import MergedSource, merge_documents, with_files
 from sim.scenario.result_cache import cached_result
 from sim.scenario.validation.error_grouping import group_diagnostics
+from sim.scenario.validation.misread_values import find_misread_values
 from sim.scenario.validation.risks import is_kept_current
 from sim.scenario.watched_files import WatchedFiles
 from sim.utils.alphabet import ALPHABET
@@ -247,10 +248,12 @@ def _examined(
 ) -> ExaminedScenario:
     """Apply the overrides, then validate and check the scenario."""
     owner, first_day = settle_reference(written, layers), written.value(("span", "from"))
-    faults = translate_texts(written, layers) + expand_shorthand(written)
+    faults = find_misread_values(written, (layer.written for layer in layers))  # while the templates are still there
+    faults += translate_texts(written, layers) + expand_shorthand(written)
     faults += _published_land(written, layers)
     applied: list[tuple[str, KeyPath]] = []
     faults += overridden(written, overrides, applied) + drop_retired_parameters(written)
+    faults += find_misread_values(written, [written] if overrides else [])
     mark_free_history(written)
     faults += [warning for layer in layers for warning in layer.written.warnings]
     found = diagnose(written, layers[-1].written if len(layers) > 1 else None)
