@@ -17,6 +17,7 @@ from sim.scenario.atlas import shipped_atlas
 from sim.scenario.border_fitting import NOBODY, shares_of
 from sim.scenario.errors import Diagnostic
 from sim.scenario.feature_matching import StateMatcher, label_of
+from sim.scenario.foreign_columns import mapping_in, names_of
 from sim.scenario.outline_shapes import GRID, SLIVER, Shape, invalidity, land_of, pieces_under, polygons_of, shape_of
 from sim.scenario.reader.attachments import BORDERS
 from sim.scenario.reader.cache import stored_on_disk
@@ -51,11 +52,11 @@ def apply_published_map(written: MergedSource, document: Document, newer: Contai
     Returns:
         The errors and warnings about the file as a whole.
     """
-    entry, states = written.data["map"], _mapping(written.data.get("states"))
+    entry, states = written.data["map"], mapping_in(written.data.get("states"))
     if not isinstance(entry.get("shown_as", {}), dict):
         return []  # validation reports it
     features: tuple[Feature, ...] = document.data
-    matcher = StateMatcher({id: _names(state) for id, state in states.items()})
+    matcher = StateMatcher({id: names_of(state) for id, state in states.items()})
     claimants = tuple(matcher.state_of(feature) or _own_id(feature) for feature in features)
     skipped = [label_of(feature) for feature, claimant in zip(features, claimants, strict=True) if not claimant]
     if not any(claimants):
@@ -76,7 +77,7 @@ def apply_published_map(written: MergedSource, document: Document, newer: Contai
         feature, id = features[claimants.index(claimant)], f"{claimant}-REST" if claimant in borders else claimant
         area = shapely.MultiPolygon(polygons_of(shapely.union_all(list(own.values()), grid_size=GRID)))
         borders[id] = {"owner": claimant, "within": list(own), "outline": in_parts(shapely.to_wkt(area, rounding_precision=4))}
-        if name := states[claimant].get("name") if _mapping(states.get(claimant)) else label_of(feature):
+        if name := states[claimant].get("name") if mapping_in(states.get(claimant)) else label_of(feature):
             borders[id]["name"] = name
         written.origins[(*BORDERS, id)] = (Document(borders[id], {(): feature.place}, document.lines, {}), (*BORDERS, id))
     written.data["map"] = entry | {"shown_as": shown_as, "borders": borders}
@@ -132,7 +133,9 @@ def _changes(
 ) -> tuple[dict[str, str], dict[str, dict[str, Shape]]]:
     """Return the new owners of whole pieces, and each claimant's parts by piece. What the scenario assigns or draws stays."""
     base = shipped_atlas()
-    lists = entry.get("shown_as", {}) | {id: _mapping(land).get("pieces") for id, land in _mapping(entry.get("lands")).items()}
+    lists = entry.get("shown_as", {}) | {
+        id: mapping_in(land).get("pieces") for id, land in mapping_in(entry.get("lands")).items()
+    }
     assigned = {str(piece): owner for owner, pieces in lists.items() if isinstance(pieces, list) for piece in pieces}
     whole: dict[str, str] = {}
     parts: dict[str, dict[str, Shape]] = {}
@@ -159,21 +162,11 @@ def _changes(
 
 def _drawn_in(border: object, *lands: str) -> Shape | None:
     """Return the shape of an entry of `map.borders` if it is usable and may take from one of some lands."""
-    outline, within = _mapping(border).get("outline"), _mapping(border).get("within")
+    outline, within = mapping_in(border).get("outline"), mapping_in(border).get("within")
     if within and isinstance(within, list) and not any(land in within for land in lands):
         return None
     text = "".join(map(str, outline)) if isinstance(outline, list) else str(outline)
     return None if invalidity(text) else shape_of(text)
-
-
-def _mapping(value: object) -> dict[str, Any]:
-    return value if isinstance(value, dict) else {}
-
-
-def _names(state: object) -> tuple[str, ...]:
-    """Return the names of a state in all of its languages."""
-    name = _mapping(state).get("name")
-    return tuple(text for text in (name, *_mapping(name).values()) if isinstance(text, str))
 
 
 def _listed(names: Iterable[str]) -> str:

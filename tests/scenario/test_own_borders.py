@@ -128,6 +128,8 @@ def test_the_cut_atlas_has_each_border_once_with_the_right_sides(tmp_path):
         (feature(box(6, 49, 7, 50)), "bad-border", "no id"),
         (feature(box(6, 49, 7, 50), id="DDR"), "bad-border", "already used in line 2"),
         (feature(box(6, 49, 7, 50), id="W", within="DEUT"), "unknown-land", "DEU"),
+        (feature(box(6, 49, 7, 50), id="W", owner=3), "wrong-type", "owner"),
+        (feature(box(6, 49, 7, 50), name="Gaul", within="DEU"), "bad-border", "no id"),
         ({"properties": {"id": "L"}, "geometry": {"type": "LineString"}}, "bad-border", "LineString"),
     ],
 )
@@ -171,6 +173,36 @@ def test_a_published_feature_is_matched_by_name_or_code_and_the_rest_get_one_not
     loaded = load(write(tmp_path, feature(COARSE_EAST, **properties), *others))
     assert loaded.written.notes == ("map.borders: 1 of 3 features are used; land goes to DDR; skipped: Gaul",)
     assert not loaded.warnings and owners_at(tmp_path, BERLIN, BONN, (2, 47)) == ["DDR", "DEU", "FRA"]
+
+
+@pytest.mark.parametrize("naming", [{"id": "DDR"}, {"NAME": "East Germany"}, {"id": 7, "ADM0_A3": "DDR"}], ids=str)
+@pytest.mark.parametrize(
+    "column",
+    [{"owner": 3}, {"OWNER": "Land Registry"}, {"owner": "admin"}, {"owner": {"uid": 1}}, {"within": True}, {"within": "yes"},
+     {"within": [4, 5]}, {"name": 17, "NAME_EN": "East Germany"}, {"ID": 12, "within": "DEU"}],
+    ids=str,
+)  # fmt: skip
+def test_columns_of_other_programs_do_not_stop_a_feature_that_names_its_state(tmp_path, naming, column):
+    assert owners_at(write(tmp_path, feature(COARSE_EAST, **naming, **column)), BERLIN, BONN) == ["DDR", "DEU"]
+    assert not load(tmp_path).warnings
+
+
+def test_a_foreign_column_is_ignored_throughout_a_published_map_of_inherited_states(tmp_path):
+    features = feature(COARSE_EAST, NAME="East Germany", within="no"), feature(box(0, 45, 4, 48), NAME="Gaul", within="no")
+    write(tmp_path, *features, world="format: 3\nid: mod\ntitle: Mod\nextends: base.yaml\n" + NAMES_THE_MAP)
+    (tmp_path / "base.yaml").write_text(WORLD.replace(NAMES_THE_MAP, ""))
+    assert owners_at(tmp_path, BERLIN, (2, 47)) == ["DDR", "FRA"]
+
+
+@pytest.mark.parametrize("column", [{"within": "DEUT"}, {"within": "Germany"}, {"owner": "pol"}], ids=str)
+def test_an_ignored_value_that_may_be_a_mistyped_id_gets_a_warning(tmp_path, column):
+    (warning,) = load(write(tmp_path, feature(COARSE_EAST, id="DDR", **column))).warnings
+    assert (warning.key, warning.place.line) == ("foreign-column", 2)
+
+
+def test_the_owner_of_a_piece_may_be_a_new_country(tmp_path):
+    loaded = load(write(tmp_path, EAST, feature(box(2, 46, 4, 48), id="FRA", owner="GAUL")))
+    assert loaded.scenario.map.borders["FRA"].owner == "GAUL" and not loaded.warnings
 
 
 def coarse(piece, **properties):

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, quote
+from sim.scenario.foreign_columns import ColumnFilter
 from sim.scenario.merging.cuts import TAKEN_OUT, Cut, cut_entries, path_of
 from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_difference, fit_to_span, mark_differences
 from sim.scenario.merging.inherited_states import successions_of
@@ -27,6 +28,7 @@ from sim.scenario.reader.merged_source import (
     MAX_NODES_IN_ALL,
     MergedSource,
     Wanted,
+    add_borders,
     included_files,
     merge_documents,
     read_scenario,
@@ -158,6 +160,8 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     inherited = [_parent(own, *parent, file, way, together)[0].data for parent in parents]
     if type(own.data.get("format")) is int and own.data["format"] in OLD_FORMATS:
         own = together.select(_upgrade(own, inherited))
+    folder = None if file is None else Path(own.origins[()][0].place(()).file).parent  # an extension lies elsewhere than `file`
+    add_borders(own, folder, ColumnFilter.of([*inherited, own.data]))
     upgrade_source(own, inherited)
     if not parents:
         faults = [

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_you_mean, quote
 from sim.scenario.reader import pictures
 from sim.scenario.reader.document import Document, KeyPath
-from sim.scenario.reader.geojson import in_parts, read_borders
+from sim.scenario.reader.geojson import PropertyFilter, in_parts, read_borders
 from sim.scenario.reader.svg import rasterised
 from sim.scenario.reader.text_files import MAX_BYTES
 from sim.scenario.reader.zip_archive import DEEPEST, NOT_IN_NAMES
@@ -34,8 +34,8 @@ class UnusableFile(Exception):
     """A named file cannot be used. The arguments are the diagnostic code, the cause and the remedy."""
 
 
-def embed_files(data: dict[str, Any], origins: Origins, folder: Path | None) -> Iterator[Problem | Diagnostic]:
-    """Replace file names in a scenario's data by the files' content, and yield the errors.
+def embed_pictures(data: dict[str, Any], origins: Origins, folder: Path | None) -> Iterator[Problem | Diagnostic]:
+    """Replace the names of pictures in a scenario's data by the files' content, and yield the errors.
 
     A key whose file cannot be used is dropped, so that the rest of the scenario can still be checked.
 
@@ -44,48 +44,59 @@ def embed_files(data: dict[str, Any], origins: Origins, folder: Path | None) -> 
         origins: The document of each value. The embedded files are added.
         folder: The scenario's folder, or None if it was given as text and so may read no files.
     """
-    for path, holder in list(_named_files(data)):
+    for path, holder in list(_named_pictures(data)):
         name = holder[path[-1]]
         try:
-            endings = BORDER_ENDINGS if path == BORDERS else (*pictures.ENDINGS, *([".svg"] if path[-2] == "flag" else []))
-            file = _located(name, folder, endings)
-            if path == BORDERS:
-                features, published, faults = read_borders(file)
-                holder[path[-1]] = {piece: dict(document.data) for piece, document in features.items()}
-                origins |= {(*path, piece): (document, (*path, piece)) for piece, document in features.items()}
-                origins |= {PUBLISHED_MAP: (published, PUBLISHED_MAP)} if published else {}
-                yield from faults
-            else:
-                holder[path[-1]], document = _picture(
-                    file, _content(file), pictures.SCENE if path[0] == "bookmarks" else pictures.FLAG
-                )
-                origins[(*path, name)] = (document, path)  # below the key, so that errors still point to the scenario's line
-        except UnusableFile as error:
-            yield Problem(path, *error.args)
-            _leave_out(path, holder)
-        except ScenarioError as error:
-            yield from (one if one.place else Problem(path, one.key, one.message, one.suggestion) for one in error.faults)
-            _leave_out(path, holder)
+            file = _located(name, folder, (*pictures.ENDINGS, *([".svg"] if path[-2] == "flag" else [])))
+            use = pictures.SCENE if path[0] == "bookmarks" else pictures.FLAG
+            holder[path[-1]], document = _picture(file, _content(file), use)
+            origins[(*path, name)] = (document, path)  # below the key, so that errors still point to the scenario's line
+        except (UnusableFile, ScenarioError) as error:
+            yield from _leave_out(path, holder, error)
+
+
+def embed_borders(
+    data: dict[str, Any], origins: Origins, folder: Path | None, own_columns: PropertyFilter
+) -> Iterator[Problem | Diagnostic]:
+    """Like `embed_pictures`, for the file of borders. `own_columns` removes the columns of other programs from it."""
+    for path, holder in _named_borders(data):
+        try:
+            features, published, faults = read_borders(_located(holder[path[-1]], folder, BORDER_ENDINGS), own_columns)
+        except (UnusableFile, ScenarioError) as error:
+            yield from _leave_out(path, holder, error)
+            return
+        holder[path[-1]] = {piece: dict(document.data) for piece, document in features.items()}
+        origins |= {(*path, piece): (document, (*path, piece)) for piece, document in features.items()}
+        origins |= {PUBLISHED_MAP: (published, PUBLISHED_MAP)} if published else {}
+        yield from faults
 
 
 def attached_files(data: dict[str, Any], folder: Path) -> list[Path]:
     """Return the files within a scenario's folder that its data names, whether or not they exist."""
-    names = (PureWindowsPath(holder[path[-1]]) for path, holder in _named_files(data))
+    names = (PureWindowsPath(holder[path[-1]]) for path, holder in (*_named_borders(data), *_named_pictures(data)))
     return [folder.joinpath(*name.parts) for name in names if str(name).isprintable() and not (name.anchor or ".." in name.parts)]
 
 
-def _leave_out(path: KeyPath, holder: dict[Any, Any]) -> None:
-    """Drop the key of an unusable file. A flag needs content, so it becomes blank."""
+def _leave_out(path: KeyPath, holder: dict[Any, Any], error: UnusableFile | ScenarioError) -> Iterator[Problem | Diagnostic]:
+    """Yield the errors of an unusable file, and drop its key. A flag needs content, so it becomes blank."""
+    if isinstance(error, UnusableFile):
+        yield Problem(path, *error.args)
+    else:
+        yield from (fault if fault.place else Problem(path, fault.key, fault.message, fault.suggestion) for fault in error.faults)
     if path[-2] == "flag":
         holder["picture"] = "<svg/>"
     else:
         del holder[path[-1]]
 
 
-def _named_files(data: dict[str, Any]) -> Iterator[tuple[KeyPath, dict[Any, Any]]]:
-    """Yield the path of each file name, with the mapping that holds it."""
+def _named_borders(data: dict[str, Any]) -> Iterator[tuple[KeyPath, dict[Any, Any]]]:
+    """Yield the path of the name of the file of borders, if there is one, with the mapping that holds it."""
     if isinstance(data.get("map"), dict) and isinstance(data["map"].get("borders"), str):
         yield BORDERS, data["map"]
+
+
+def _named_pictures(data: dict[str, Any]) -> Iterator[tuple[KeyPath, dict[Any, Any]]]:
+    """Yield the path of each picture's file name, with the mapping that holds it."""
     for name, bookmark in _mappings(data.get("bookmarks")):
         for key in ("picture", "scene"):  # the latter in formats 2 and 3
             if _is_file_name(bookmark.get(key)):

@@ -7,6 +7,7 @@ Only the structure is checked here; outlines are repaired in `sim.scenario.outli
 import json
 import re
 from bisect import bisect_right
+from collections.abc import Callable
 from dataclasses import replace
 from functools import lru_cache
 from itertools import islice
@@ -25,8 +26,16 @@ MANY_COUNTRIES = 20
 """A file with this many country codes as ids is taken as a published map."""
 PART = 50_000
 """Long embedded values are split into parts of this many characters, to stay below the YAML reader's limit for one value."""
+_NOWHERE = SourceLocation("", 1, 1)
 _FEATURES = re.compile(r'"features"\s*:\s*\[')
 _BETWEEN = re.compile(r"[\s,]*")
+
+Properties = dict[str, Any]
+"""A feature's id and the properties that have a value, by lower-case key."""
+Doubts = list[tuple[int, str, str]]
+"""Warnings about features: the index of each, the cause and the remedy."""
+PropertyFilter = Callable[[list[Properties]], tuple[list[Properties], Doubts]]
+"""A hashable function that removes the columns of other programs from the features of a file."""
 
 
 class InvalidFeature(ValueError):
@@ -61,10 +70,10 @@ def in_parts(text: str) -> list[str]:
     return [text[start : start + PART] for start in range(0, len(text), PART)]
 
 
-def read_borders(file: Path) -> Borders:
+def read_borders(file: Path, own_columns: PropertyFilter) -> Borders:
     """Return the usable features of a file and the errors of the others. Raises ScenarioError if it is not GeoJSON."""
     try:
-        return _parsed(str(file), bytes_of(file, str(file), MAX_MAP_BYTES))
+        return _parsed(str(file), bytes_of(file, str(file), MAX_MAP_BYTES), own_columns)
     except ScenarioError as error:
         remedy = "use a less detailed edition of the map, such as 1:50 million, or simplify it in a GIS"
         raise ScenarioError(
@@ -73,15 +82,16 @@ def read_borders(file: Path) -> Borders:
 
 
 @lru_cache(maxsize=8)  # equal content must give the same documents, which key the cache of loaded scenarios
-def _parsed(name: str, content: bytes) -> Borders:
+def _parsed(name: str, content: bytes, own_columns: PropertyFilter) -> Borders:
     source = Source(name, decoded(content, name))
-    features = [(offset, feature, _properties(feature)) for offset, feature in _features(source)]
-    is_published = _is_published([properties for _, _, properties in features])
+    features = _features(source)
+    columns, doubts = own_columns([_properties(feature) for _, feature in features])
+    is_whole_map = is_published(columns)
     line_starts = [0, *(found.end() for found in re.finditer(r"\r\n?|\n", source.text))]
     drawn: dict[str, Document] = {}
     published: list[Feature] = []
     faults: list[Diagnostic] = []
-    for offset, feature, properties in features:
+    for (offset, feature), properties in zip(features, columns, strict=True):
         line = bisect_right(line_starts, offset)
         place = SourceLocation(name, line, offset - line_starts[line - 1] + 1)
         try:
@@ -89,9 +99,9 @@ def _parsed(name: str, content: bytes) -> Borders:
                 raise InvalidFeature(
                     "a feature must be an object", 'write {"type": "Feature", "properties": ..., "geometry": ...}'
                 )
-            if is_published and not _is_drawn(properties):
+            if is_whole_map and not _is_drawn(properties):
                 if outline := _well_known_text("this feature", feature.get("geometry")):
-                    published.append(Feature(_id(properties), _texts(properties), outline, place))
+                    published.append(feature_of(properties, outline, place))
                 continue
             piece, entry = _entry(properties, feature.get("geometry"))
             if piece in drawn:
@@ -106,16 +116,35 @@ def _parsed(name: str, content: bytes) -> Borders:
         remedy = "use a map of the countries' areas, not of their boundary lines or capitals"
         faults.append(source.fault("bad-border", source.place_at(0), "the file has no polygons", remedy))
     whole = Document(tuple(published), {(): source.place_at(0)}, source.lines, {}) if published and not faults else None
+    for index, message, remedy in doubts:
+        doubt = source.fault("foreign-column", source.place_at(features[index][0]), message, remedy)
+        faults.append(replace(doubt, severity="warning"))
     return Borders(drawn, whole, tuple(faults[:MAX_FAULTS]))
 
 
-def _properties(feature: Any) -> dict[str, Any]:
-    """Return a feature's id and the properties that have a value, by lower-case key."""
+def _properties(feature: Any) -> Properties:
+    """Return the properties of a feature. Of two keys that differ only in case, the one in small letters wins."""
     if not isinstance(feature, dict):
         return {}
     written = feature.get("properties")
-    given = [("id", feature.get("id")), *(written.items() if isinstance(written, dict) else ())]
-    return {key.strip().lower(): value for key, value in given if value not in (None, "")}
+    written = written if isinstance(written, dict) else {}
+    given = [(key, value) for key, value in (("id", feature.get("id")), *written.items()) if value not in (None, "")]
+    properties = {key.strip().lower(): value for key, value in given}
+    properties |= {key: value for key, value in given if key in properties and key in written}
+    for key, value in given:
+        if key.strip().lower() == "id" and id_of({"id": value}) and not id_of(properties):  # a GIS numbers its rows under `id`
+            properties["id"] = value
+    return properties
+
+
+def feature_of(properties: Properties, outline: str = "", place: SourceLocation = _NOWHERE) -> Feature:
+    """Return a feature as that of a published map. Matching it to a state needs only its properties."""
+    return Feature(id_of(properties), _texts(properties), outline, place)
+
+
+def lands_in(within: object) -> object:
+    """Return the value of `within` as a list if it is a text, because the attribute table of a GIS holds no lists."""
+    return within.replace(",", " ").split() if isinstance(within, str) else within
 
 
 def _texts(properties: dict[str, Any]) -> tuple[tuple[str, str], ...]:
@@ -125,20 +154,21 @@ def _texts(properties: dict[str, Any]) -> tuple[tuple[str, str], ...]:
     return tuple((key, "".join(filter(str.isprintable, " ".join(text.split())))) for key, text in texts)
 
 
-def _id(properties: dict[str, Any]) -> str | None:
+def id_of(properties: Properties) -> str | None:
+    """Return a feature's id if it is a valid one."""
     id = properties.get("id")
     return id if isinstance(id, str) and IDENTIFIER.fullmatch(id) else None
 
 
 def _is_drawn(properties: dict[str, Any]) -> bool:
     """Return whether a feature has properties that only a scenario's author would give it."""
-    return "within" in properties or ("owner" in properties and _id(properties) is not None)
+    return "within" in properties or ("owner" in properties and id_of(properties) is not None)
 
 
-def _is_published(features: list[dict[str, Any]]) -> bool:
+def is_published(features: list[Properties]) -> bool:
     """Return whether a file, given the properties of its features, was made without a scenario in mind."""
     others = [properties for properties in features if not _is_drawn(properties)]
-    without_id = [properties for properties in others if _id(properties) is None]
+    without_id = [properties for properties in others if id_of(properties) is None]
     if any(properties.keys() - {"id"} for properties in without_id):
         return True
     if len(others) < MANY_COUNTRIES:
@@ -183,7 +213,7 @@ def _offsets(text: str, features: list[Any]) -> list[int]:
 def _entry(properties: dict[str, Any], geometry: Any) -> tuple[str, dict[str, Any]]:
     """Return a drawn feature's id and its entry. Properties that other programs add are ignored. Raises InvalidFeature."""
     piece = properties.get("id")
-    if piece is None or _id(properties) is None:
+    if piece is None or id_of(properties) is None:
         cause = "this feature has no id" if piece is None else f"{quote(piece)} is not an id: {ID_RULE}"
         raise InvalidFeature(cause, 'give it "properties": {"id": "DDR"}')
     entry = {key: properties[key] for key in ("name", "owner", "within") if key in properties}
@@ -193,8 +223,8 @@ def _entry(properties: dict[str, Any], geometry: Any) -> tuple[str, dict[str, An
             raise InvalidFeature(
                 f"the name of {piece} contains the character U+{ord(odd[0]):04X}", "delete this invisible character"
             )
-    if isinstance(entry.get("within"), str):  # the attribute table of a GIS holds no lists
-        entry["within"] = entry["within"].replace(",", " ").split()
+    if "within" in entry:
+        entry["within"] = lands_in(entry["within"])
     outline = _well_known_text(piece, geometry)
     if not outline:
         kind = geometry.get("type") if isinstance(geometry, dict) else None

@@ -5,15 +5,16 @@ Locations survive the merge so that each error points to the file and line where
 
 import marshal
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Literal
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
-from sim.scenario.reader.attachments import Problem, embed_files
+from sim.scenario.reader.attachments import Problem, embed_borders, embed_pictures
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.document import Document, KeyPath
+from sim.scenario.reader.geojson import PropertyFilter
 from sim.scenario.reader.renamed_keys import follow_path, list_former_keys
 from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.reader.text_files import bytes_of
@@ -228,10 +229,21 @@ def _gathered(main: Document, folder: Path | None, is_wanted: Wanted | None = No
 
 
 def with_files(written: MergedSource, folder: Path | None) -> MergedSource:
-    """Embed the borders and pictures that a scenario names, and add their errors to its `warnings`."""
-    for one in embed_files(written.data, written.origins, folder):
-        written.warnings += (written.fault(one.key, one.path, one.message, one.remedy) if isinstance(one, Problem) else one,)
+    """Embed the pictures that a scenario names, and add their errors to its `warnings`."""
+    _note_problems(written, embed_pictures(written.data, written.origins, folder))
     return written
+
+
+def add_borders(written: MergedSource, folder: Path | None, own_columns: PropertyFilter) -> None:
+    """Like `with_files`, for the borders. They wait for the parents, because `own_columns` depends on the inherited states."""
+    _note_problems(written, embed_borders(written.data, written.origins, folder, own_columns))
+
+
+def _note_problems(written: MergedSource, problems: Iterable[Problem | Diagnostic]) -> None:
+    for problem in problems:
+        if isinstance(problem, Problem):
+            problem = written.fault(problem.key, problem.path, problem.message, problem.remedy)
+        written.warnings += (problem,)
 
 
 _INDENT = re.compile(rb"\n( *)[^ \n#]")
