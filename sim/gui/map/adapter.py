@@ -27,6 +27,7 @@ from sim.scenario.models.effects import bodies
 from sim.scenario.models.maps import Regions
 from sim.scenario.models.schema import Scenario
 from sim.vocab import contingents, kinds
+from sim.vocab.calendar import NEVER
 from sim.vocab.number_format import percent
 from sim.vocab.theatre import CONTESTED, LOST
 
@@ -156,8 +157,9 @@ def _deployments(snapshot: Snapshot, capitals: dict, crises: dict[str, Place]):
             ends = (capitals[state][1], crises.get(str(int(row["crisis"])), capitals[host][1]))
             home = row["stage"] == kinds.WITHDRAWING
             way = ends[::-1] if home else ends
-            there = date.fromordinal(int(row["gone"]) if home else arrives)
-            when = f" · {format_with_pattern(there, 'd MMM')}" if progress >= 0 else ""
+            there = int(row["gone"]) if home else arrives
+            is_dated = progress >= 0 and there < NEVER  # troops that have not been dispatched have no day of arrival
+            when = f" · {format_with_pattern(date.fromordinal(there), 'd MMM')}" if is_dated else ""
             journey = translate("{share} of the way home" if home else "{share} of the way", share=percent(progress))
             detail = f"{format_number(troops)} · {translate('mobilising') if progress < 0 else journey}{when}"
             vehicle = VEHICLES.get(int(world.contingents["route"][place, sender]), "plane")

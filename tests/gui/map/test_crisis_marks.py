@@ -14,6 +14,7 @@ from sim.gui.map.marker_anchors import far, land_at, owned, spot_in
 from sim.gui.map.modes import ModeResult
 from sim.gui.map.territory import Territory
 from sim.vocab import kinds
+from sim.vocab.calendar import NEVER
 from sim.vocab.theatre import STATUSES
 
 NOTHING = ModeResult({}, (), {})
@@ -142,6 +143,8 @@ def test_troops_fly_to_where_their_crisis_is_marked():
     assert {one.goal for one in found.deployments} == {one.at for one in found.crises if "Kazakhstan" in one.title}
     assert found.deployments, "choose a seed under which troops are on their way"
     assert "plane" in {one.icon for one in found.deployments} <= {"plane", "truck"}
+    game.space.world.contingents["arrives"] = NEVER  # pledged, but not dispatched
+    assert marks(game.snapshot, territory, NOTHING, capitals_of(game), placed=with_places(game.scenario)).deployments
 
 
 def test_a_place_that_only_a_neighbour_has_is_not_believed_at_home():
