@@ -3,6 +3,7 @@
 import threading
 import time
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Annotated, Any, NamedTuple
@@ -145,10 +146,16 @@ class SeatServer:
 
     def __init__(self, options: Options, notify: Callable[[str], None]) -> None:
         """Wait for `start`. `notify` reports saves and failures to the user, outside the protocol."""
-        self.options, self.notify = options, notify
+        self.options, self._notify = options, notify
         self.session: SeatSession | None = None
         self.files: GameFiles | None = None
         self._lock, self._is_closed, self._saved_at = threading.Lock(), False, 0.0
+        self._was_saved_on_close: bool | None = None
+
+    def notify(self, message: str) -> None:
+        """Report something to the user. A terminal that has been closed stops neither play nor saving."""
+        with suppress(OSError):
+            self._notify(message)
 
     def handle(self, name: str, arguments: Mapping[str, Any]) -> Reply:
         """Answer a request. Whatever a client can get wrong gives a reply with an `error`, and the game goes on."""
@@ -177,12 +184,13 @@ class SeatServer:
 
     def close(self) -> bool:
         """Wait for the request in progress, save the game and refuse further requests. Return False if saving failed."""
-        was_closed, self._is_closed = self._is_closed, True
+        self._is_closed = True
         with self._lock:
-            is_saved = self._autosave()
-            if self.files is not None and is_saved and not was_closed:
-                self.notify(f"The game is saved as {self.files.main}")
-            return is_saved
+            if self._was_saved_on_close is None:  # a hang-up closes twice: by its signal, and by the end of input
+                self._was_saved_on_close = self._autosave()
+                if self.files is not None and self._was_saved_on_close:
+                    self.notify(f"The game is saved as {self.files.main}")
+            return self._was_saved_on_close
 
     def _start(self, request: Start) -> Reply:
         if self.session is not None and not self.session.is_over and not request.restart:

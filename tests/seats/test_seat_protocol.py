@@ -197,3 +197,13 @@ def test_mcp_answers_a_line_that_is_not_json_and_saves_at_a_signal(tmp_path):
         assert process.wait(60) == 130 and process.stdout.read() == ""
     assert "not JSON" in first["error"]["message"] and (last["id"], last["result"]["isError"]) == (2, False)
     assert saves.load(tmp_path / "game-001.article4").cabinets["KAZ"].ledger.answers == {"the-airport-is-gone": "call"}
+
+
+def test_a_closed_terminal_stops_neither_play_nor_the_last_save(tmp_path):
+    def write_to_closed_terminal(_message: str) -> None:
+        raise OSError("Input/output error")
+
+    server = SeatServer(server_in(tmp_path).options, write_to_closed_terminal)
+    assert not server.handle("start", {}).error and not server.handle("play", {"move": APPEAL}).error
+    assert server.close()
+    assert saves.load(tmp_path / "game-001.article4").cabinets["KAZ"].ledger.answers == {"the-airport-is-gone": "call"}

@@ -1,7 +1,6 @@
 """`article4 seat`: let a program or a language model play, over JSON lines or MCP on standard input and output."""
 
 import os
-import signal
 import sys
 import threading
 from contextlib import redirect_stdout
@@ -15,6 +14,7 @@ from sim.cli.common import DONE, FAULT, USAGE
 from sim.cli.options import compile_first
 from sim.cli.output import print_notice
 from sim.utils.exit_codes import INTERRUPTED
+from sim.utils.stop_signals import handle_stop_signals
 
 if TYPE_CHECKING:
     from sim.seats.protocol import Options, SeatServer
@@ -157,7 +157,4 @@ def save_on_signals(server: "SeatServer") -> None:
     def heard(_signal: int, _frame: FrameType | None) -> None:
         threading.Thread(target=finish).start()  # the handler itself may have interrupted a move
 
-    if threading.current_thread() is threading.main_thread():
-        for name in ("SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"):
-            if hasattr(signal, name):
-                signal.signal(getattr(signal, name), heard)
+    handle_stop_signals(heard)
