@@ -1,10 +1,11 @@
 """A settings file that was edited by hand loses only what is wrong in it, and the player is told."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from sim.gui.settings import Settings, load_settings
+from sim.gui.settings import Settings, StartRecord, load_settings, save_settings
 from sim.utils.input_warnings import InputWarning
 
 GOOD = {"palette": "red-green", "language": "ru", "won": {"a/b/KAZ": 2}}
@@ -46,3 +47,29 @@ def test_a_later_format_is_kept_even_if_its_values_are_unknown(file):
     with pytest.warns(InputWarning, match="later version"):
         assert load_settings() == Settings()
     assert file.with_suffix(".format-3").exists()
+
+
+def test_two_windows_keep_each_others_changes(file):
+    assert save_settings(Settings(keys={"pause": "p", "hide": "h"}, snoozed=["debt"], volume=0.2))
+    first, second = load_settings(), load_settings()
+    first.keys, first.snoozed, first.volume = {"pause": "p", "search": "f"}, ["war"], Settings().volume
+    second.keys, second.snoozed, second.language = {"pause": "o", "hide": "h"}, ["debt", "coup"], "ru"
+    assert save_settings(first) and save_settings(second) and save_settings(first)
+    assert load_settings() == Settings(keys={"pause": "o", "search": "f"}, snoozed=["war", "coup"], language="ru")
+
+
+def test_of_two_windows_the_better_score_is_stored(file):
+    first, second = load_settings(), load_settings()
+    first.won, first.records = {"a": 3}, {"a": StartRecord(best=80, endings=["peace"])}
+    second.won, second.records = {"a": 1, "b": 2}, {"a": StartRecord(best=40, endings=["war"])}
+    assert save_settings(first) and save_settings(second)
+    assert load_settings() == Settings(won={"a": 3, "b": 2}, records={"a": StartRecord(best=80, endings=["peace", "war"])})
+
+
+def test_changes_that_are_saved_at_the_same_time_are_all_stored(file):
+    windows = [load_settings() for _ in range(8)]
+    for number, settings in enumerate(windows):
+        settings.won = {str(number): 1}
+    with ThreadPoolExecutor(len(windows)) as pool:
+        assert all(pool.map(save_settings, windows))
+    assert len(load_settings().won) == len(windows)

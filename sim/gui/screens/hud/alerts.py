@@ -16,6 +16,7 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
 from sim.gui.screens.common.decision_text import motion_title, title_of
 from sim.gui.screens.common.icons import hexagon, severity, triangle
+from sim.gui.settings import save_settings
 from sim.gui.view_state import View
 
 DISAPPOINTED = 0.45
@@ -140,5 +141,7 @@ def draw_alert(ui: Ui, view: View, alert: Alert, x: float, y: float) -> None:
     )
     if hit.right:
         view.app.settings.snoozed = [*view.app.settings.snoozed, alert.id]
+        if not view.app.headless:
+            save_settings(view.app.settings)
     elif hit.clicked:
         alert.go()
