@@ -66,13 +66,13 @@ def main(folder: Path, refusing: bool) -> None:
     if refusing:
         resource.setrlimit(resource.RLIMIT_FSIZE, bounds)
     autosaved(stage, view, 1)
-    said = [message.text for message in view.messages if "lost" in message.text]
+    said = [message.text for message in view.messages if "not saved" in message.text]
     assert said, [message.text for message in view.messages]
     print(said[-1])
     stage.step(count=2)
     assert stage.has(said[-1][:30]), stage.ui.dump()
     assert first.path.read_bytes() == kept
-    assert [file for file in save_folder().iterdir() if file != first.path] == [], "something is left lying about"
+    assert {*save_folder().iterdir()} <= {first.path, save_folder() / ".autosaves.lock"}, "something is left lying about"
     saves.load(first.path)
     stage.app.settings.palette = "red-green"
     stage.app.headless = False

@@ -42,7 +42,7 @@ def test_on_a_full_disk_the_game_says_so_and_loses_nothing(tmp_path):
         pytest.skip("this system lets nobody mount a disk of his own")
     script = str(HERE / "on_a_full_disk.py")
     said = played(["unshare", "-rm", "sh", "-c", MOUNT, "sh", str(tmp_path), sys.executable, script])
-    assert "No space left on device; nothing was lost" in said and "saved again" in said
+    assert "No space left on device; earlier saves are unchanged" in said and "saved again" in said
 
 
 def test_a_disk_that_refuses_to_grow_a_file_is_told_and_the_older_save_stays(tmp_path):
@@ -50,7 +50,7 @@ def test_a_disk_that_refuses_to_grow_a_file_is_told_and_the_older_save_stays(tmp
         resource.setrlimit(resource.RLIMIT_FSIZE, (4096, resource.RLIM_INFINITY))
 
     said = played([sys.executable, str(HERE / "on_a_full_disk.py"), str(tmp_path), "refusing"], preexec_fn=bounded)
-    assert "File too large; nothing was lost" in said and "saved again" in said
+    assert "File too large; earlier saves are unchanged" in said and "saved again" in said
 
 
 def test_without_a_sound_card_there_is_silence_and_a_word(tmp_path):

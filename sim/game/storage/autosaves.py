@@ -16,6 +16,7 @@ from sim.game.storage.capture import Capture, capture
 from sim.game.storage.save_file import SaveError, read_header
 from sim.game.storage.save_header import header_from
 from sim.game.storage.saves import ENDING, listing, save
+from sim.utils.file_locks import file_build_lock
 
 RING = 5
 """How many autosaves of the present game are kept."""
@@ -23,7 +24,18 @@ LATELY = 4
 """The number of recent games whose dealt cards count as known."""
 TITLES = ("Autosave", "Quick save")
 """The titles of autosaves and quick saves. Screens translate them."""
-OF_ONE_GAME = ("version", "rules", "scenario_digest", "overrides", "crises", "uncertain", "seed", "governors")
+OF_ONE_GAME = (
+    "version",
+    "rules",
+    "scenario_digest",
+    "overrides",
+    "crises",
+    "uncertain",
+    "seed",
+    "governors",
+    "bookmark",
+    "length",
+)
 """The header fields shared by all saves of one game."""
 
 Header = dict[str, Any]
@@ -42,8 +54,15 @@ def autosave(game: Game | Capture, folder: str | Path, ring: int = RING, name: s
         SaveError: The save cannot be written. Existing saves are untouched.
     """
     folder = Path(folder)
-    there = named(folder, name)
     captured = game if isinstance(game, Capture) else capture(game)
+    with suppress(OSError):  # `save` reports it
+        folder.mkdir(parents=True, exist_ok=True)
+    with file_build_lock(folder / "autosaves"):  # two programs would otherwise choose the same file
+        return _save_in_ring(captured, folder, ring, name, title)
+
+
+def _save_in_ring(captured: Capture, folder: Path, ring: int, name: str, title: str) -> Path:
+    there = named(folder, name)
     mine = captured.header
     own = [path for path, header in there if holds(mine, header)]
     path = own[0] if len(own) >= ring else free_place(folder, name)

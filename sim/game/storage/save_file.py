@@ -223,4 +223,5 @@ def write_file(path: Path, data: bytes) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)
         write_atomically(path, data)
     except OSError as error:
-        raise SaveError(f"the game was not saved to {path.name}: {error.strerror or error}; nothing was lost") from None
+        cause = error.strerror or error
+        raise SaveError(f"the game was not saved to {path.name}: {cause}; earlier saves are unchanged") from None

@@ -1,5 +1,6 @@
 """What the program saves by itself takes nobody's place: every moment that was ever autosaved can still be gone back to."""
 
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 from pathlib import Path
 
@@ -8,6 +9,7 @@ import pytest
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.autosaves import RING, autosave
+from sim.game.storage.capture import capture
 from sim.orders.order import Order
 
 SIX = str(Path(__file__).resolve().parents[2] / "worlds" / "six.yaml")
@@ -77,3 +79,15 @@ def test_another_beginning_is_another_game(tmp_path, change):
     for setup in (usual, usual | change):
         autosave(Game.start(SIX, **setup), tmp_path, ring=1)
     assert len(saves.listing(tmp_path)) == 2
+
+
+def test_games_that_are_saved_at_the_same_time_get_a_file_each(tmp_path):
+    games = [capture(Game.start(SIX, seed, {"CEL": "person"})) for seed in range(6)]
+    with ThreadPoolExecutor(len(games)) as pool:
+        paths = [*pool.map(autosave, games, [tmp_path] * len(games))]
+    assert [saves.load(path).setup.seed for path in paths] == [*range(6)]
+
+
+def test_a_game_of_another_length_is_another_game(tmp_path):
+    short, long = (Game.start("tutorial", 1, {"VAL": "person"}, bookmark="first-quarter", length=n) for n in ("hour", "campaign"))
+    assert autosave(short, tmp_path, ring=1) != autosave(long, tmp_path, ring=1)

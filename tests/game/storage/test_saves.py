@@ -203,7 +203,7 @@ def test_a_full_disk_loses_nothing(game, tmp_path, monkeypatch, call):
 
     with monkeypatch.context() as patched:
         patched.setattr(os, call, full)
-        with pytest.raises(SaveError, match="No space left on device; nothing was lost"):
+        with pytest.raises(SaveError, match="No space left on device; earlier saves are unchanged"):
             saves.save(game, path)
     assert path.read_bytes() == before
     assert [file.name for file in tmp_path.iterdir()] == ["one.article4"]
