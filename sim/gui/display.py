@@ -11,6 +11,7 @@ from collections.abc import Sequence
 
 import pygame
 
+from sim.gui.kit.press_queue import is_letter
 from sim.utils.asset_paths import asset
 
 TITLE = "Article 4"
@@ -26,6 +27,10 @@ MOUSE_EVENTS = (pygame.MOUSEMOTION, pygame.MOUSEBUTTONDOWN, pygame.MOUSEBUTTONUP
 
 _window: pygame.Window | None = None
 """The open window under one of `SCALING_DRIVERS`. Under other drivers `pygame.display` holds it."""
+_windowed_size: tuple[int, int] | None = None
+"""The size to restore, while the window of `pygame.display` fills the screen."""
+_text_area: pygame.Rect | None = None
+"""Where text is being typed, in points, or None while text input is off."""
 
 
 def open_window(size: tuple[int, int], headless: bool, full: bool) -> pygame.Surface:
@@ -44,6 +49,7 @@ def open_window(size: tuple[int, int], headless: bool, full: bool) -> pygame.Sur
     """
     global _window
     os.environ.setdefault("SDL_WINDOWS_DPI_SCALING", "1")  # also declares the process DPI-aware; read by `display.init`
+    os.environ.setdefault("SDL_IME_SHOW_UI", "1")  # lets the system show an input method's list of candidates
     pygame.display.init()
     pygame.font.init()
     if headless:
@@ -68,10 +74,57 @@ def open_window(size: tuple[int, int], headless: bool, full: bool) -> pygame.Sur
     else:
         pygame.display.set_caption(TITLE)
         pygame.display.set_icon(icon)
-        pygame.display.set_mode(*(((0, 0), pygame.FULLSCREEN) if full else (fitting, pygame.RESIZABLE)))
-    pygame.key.start_text_input()
+        _set_mode(fitting, full)
+    _stop_text_input()  # SDL begins with it on
     pygame.key.set_repeat(*REPEAT)
     return surface()
+
+
+def _set_mode(size: tuple[int, int], full: bool) -> None:
+    """Open or switch the window of `pygame.display`. After full screen it gets its earlier size, or `size` if it had none."""
+    global _windowed_size
+    if full:
+        is_open = pygame.display.get_surface() is not None
+        _windowed_size = _windowed_size or (pygame.display.get_window_size() if is_open else size)
+        pygame.display.set_mode((0, 0), pygame.FULLSCREEN)
+        return
+    if _windowed_size is not None:
+        # X11 ignores a new size until the window has left full screen, so that takes a call of its own.
+        pygame.display.set_mode(pygame.display.get_window_size(), pygame.RESIZABLE)
+        size, _windowed_size = _windowed_size, None
+    pygame.display.set_mode(size, pygame.RESIZABLE)
+
+
+def set_text_area(field: pygame.Rect | None, pixels_per_point: float) -> None:
+    """Turn text input on for a field, given in pixels, or off for None. Elsewhere an input method would swallow shortcuts."""
+    global _text_area
+    area = None if field is None else pygame.Rect([round(length / pixels_per_point) for length in field])
+    if area == _text_area:
+        return
+    if area is None:
+        _stop_text_input()
+        return
+    pygame.key.set_text_input_rect(area)
+    if _text_area is None:
+        pygame.key.start_text_input()
+    _text_area = area
+
+
+def read_events() -> list[pygame.event.Event]:
+    """Return the new events. Plain keys yield text even while text input is off, since a field may be about to get the focus."""
+    events = []
+    for event in pygame.event.get():
+        events.append(event)
+        if _text_area is None and is_letter(event) and not event.mod & (pygame.KMOD_CTRL | pygame.KMOD_ALT | pygame.KMOD_GUI):
+            is_known = event.unicode.isalpha() or not event.mod & pygame.KMOD_SHIFT  # shifted signs depend on the layout
+            events += [pygame.event.Event(pygame.TEXTINPUT, text=event.unicode)] if is_known else []
+    return events
+
+
+def _stop_text_input() -> None:
+    global _text_area
+    _text_area = None
+    pygame.key.stop_text_input()
 
 
 def surface() -> pygame.Surface:
@@ -109,7 +162,8 @@ def present(changed: Sequence[pygame.Rect] | None = None) -> None:
 
 def close_window() -> None:
     """Close the window and shut the video driver down."""
-    global _window
+    global _window, _windowed_size
+    _windowed_size = None
     if _window is not None:
         _window.destroy()
         _window = None

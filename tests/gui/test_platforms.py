@@ -14,6 +14,7 @@ from sim.gui import display
 from sim.gui.app import App
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.keys import KeyMap
+from sim.gui.kit.textfield import text_field
 from sim.gui.save_slots import list_saves
 from sim.gui.settings import Settings
 from sim.gui.sound import RATE, Sounds, waves
@@ -138,3 +139,35 @@ def test_the_list_of_keys_shows_both(language, label):
     choose("en")
     assert label in stage.ui.dump()
     stage.app.close()
+
+
+def test_text_input_is_on_only_in_a_field_which_shows_what_is_being_composed(open_app, monkeypatch):
+    switches, texts = [], ["ab"]
+    monkeypatch.setattr(pygame.key, "start_text_input", lambda: switches.append("on"))
+    monkeypatch.setattr(pygame.key, "stop_text_input", lambda: switches.append("off"))
+    app, box = open_app("x11"), Box(10, 10, 200, 30)
+
+    def draw_field():
+        texts.append(text_field(app.ui, "field", box, texts[-1]))
+
+    def frames(*events):
+        for given in (events, *[()] * 5):
+            app.frame(given, 1.0)
+
+    app.above.append(lambda ui: ui.layers.retain("block", box, None, draw_field))
+    frames()
+    assert switches == ["off"] and os.environ["SDL_IME_SHOW_UI"] == "1"
+    app.ui.focus = "field"
+    frames()
+    frames(pygame.event.Event(pygame.TEXTEDITING, text="ni", start=0, length=0))
+    assert "abni" in app.ui.texts() and texts[-1] == "ab"
+    frames(pygame.event.Event(pygame.TEXTINPUT, text="你"))
+    assert set(app.ui.texts()) == {"ab你"} and switches == ["off", "on"]
+    app.ui.focus = None
+    frames()
+    assert switches == ["off", "on", "off"]
+    app.ui.focus = "field"  # as by a click, with a key pressed before the next frame has turned text input on
+    monkeypatch.setattr(pygame.event, "get", lambda: presses(pygame.K_c, letter="c"))
+    frames(*display.read_events())
+    frames(*display.read_events())
+    assert texts[-1] == "ab你c"

@@ -1,6 +1,9 @@
 """A real window: menu, save and load, a card and a fight with mouse and keys, as a player would."""
 
+import os
 import re
+import subprocess
+import sys
 import time
 
 import pytest
@@ -71,3 +74,18 @@ def test_the_first_month_in_a_real_window(player):
         elif "Paused (on)" in said:
             player.key("space")
         time.sleep(0.3)
+
+
+@pytest.mark.extended
+def test_leaving_full_screen_restores_the_size_without_a_warning(display):
+    script = """
+import pygame
+from sim.gui import display
+for is_full in (False, True, False):
+    display.open_window((900, 700), False, is_full)
+    pygame.event.get()
+print(display.surface().get_size())
+"""
+    environment = os.environ | {"DISPLAY": display, "SDL_VIDEODRIVER": "x11"}
+    done = subprocess.run([sys.executable, "-c", script], env=environment, capture_output=True, text=True, timeout=PATIENCE)
+    assert done.stdout.endswith("(900, 700)\n") and "Warning" not in done.stderr, done.stderr

@@ -127,6 +127,11 @@ class Ui(Input):
         return self.letters if self.hears else ""
 
     @property
+    def focused_field(self) -> Target | None:
+        """The text field that has the focus at the end of a frame, even in a retained block that was not redrawn."""
+        return next((target for target in self.targets if target.id == self.focus and "text" in target.keeps), None)
+
+    @property
     def wheel(self) -> float:
         """The wheel movement in notches. A handler sets it to 0."""
         return self.turned if self.hears else 0.0
@@ -157,6 +162,7 @@ class Ui(Input):
         self.unfolded_before, self.unfolded = self.unfolded, {}
         self.clicks, self.pressed_keys, self.letters, self.turned = {}, [], "", 0.0
         self.dragged, self.free_press = {}, []
+        self.composing_before = self.composing
         self.level = 0
         self.leave_covered()
         for event in events:
@@ -175,6 +181,8 @@ class Ui(Input):
                 draw()
         if self.focus is not None and not any(target.id == self.focus for target in self.targets):
             self.focus = self.focus if self.focus == self.coming else None
+        if self.composing and self.focused_field is None:
+            self.composing = ""
         self.coming = None
         self.level = 0
         self.layers.end()

@@ -56,6 +56,8 @@ class Input(Painter):
         self.held_keys: set[int] = set()
         self.commanding = False  # Ctrl is held; some layouts, such as Russian, still send a letter
         self.letters = ""
+        self.composing = self.composing_before = ""
+        """The unconfirmed text of an input method, as for Chinese or Japanese, in this frame and in the previous one."""
         self.turned = 0.0
         self.dragged: dict[str, tuple[float, float]] = {}
         self.free_press: list[tuple[int, tuple[float, float]]] = []
@@ -83,6 +85,9 @@ class Input(Painter):
             self.turned += float(getattr(event, "precise_y", event.y))
         elif kind == pygame.TEXTINPUT:
             self.letters += "" if self.commanding else event.text
+            self.composing = ""
+        elif kind == pygame.TEXTEDITING:
+            self.composing = event.text
         elif kind == pygame.KEYDOWN:
             self.commanding = is_command(event.mod)
             self.key_down(event)

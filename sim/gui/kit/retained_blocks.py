@@ -50,6 +50,8 @@ class LayerHost(Protocol):
     top_level: int
     hot: str | None
     hot_before: str | None
+    composing: str
+    composing_before: str
     held: str | None
     held_before: str | None
     focus: str | None
@@ -228,7 +230,7 @@ class Layers:
             return True
         if ui.wheel and (ui.hot in ids or block.box.contains(ui.place)):
             return True
-        if ui.focus in ids and (ui.typed or ui.keys):
+        if ui.focus in ids and (ui.typed or ui.keys or ui.composing != ui.composing_before):
             return True  # the user may be typing in one of its fields
         return any(id in ids for id in ui.clicks) or any(key.name in block.asked for key in ui.keys)
 

@@ -89,16 +89,22 @@ def text_field(ui: Ui, id: str, box: Box, text: str, hint: str = "", icon: str =
         ui.keys[:] = [key for key in ui.keys if key.name in LEFT_TO_SCREEN or not line.press(key.command)]
         line.put(ui.typed)
     ui.memory[id + ".caret"], ui.memory[id + ".chosen"] = line.caret, line.chosen and ui.focus == id
+    shown = EditBuffer(line.text, line.caret, line.chosen, len(line.text) + len(ui.composing))
+    composing = clean_line(ui.composing) if writing else ""
+    shown.put(composing)
     ui.box(box, mix_colours(c.panel, c.raised, 0.5), 5, c.gold if ui.focus == id else c.edge)
     if icon:
         ui.icon(icon, box.x + 9, box.y + (box.h - SIZE) / 2, SIZE, c.second)
-    y, x = box.y + (box.h - ui.line_height(SIZE)) / 2, room.x - shift_of(ui, room, line)
+    y, x = box.y + (box.h - ui.line_height(SIZE)) / 2, room.x - shift_of(ui, room, shown)
     with ui.clip(room._replace(w=room.w + 6)):
-        if line.chosen and ui.focus == id:
-            ui.fill((x, y, ui.text_width(line.text, SIZE), ui.line_height(SIZE)), mix_colours(c.panel, c.gold, 0.35))
-        ui.text(x, y, line.text or hint, SIZE, c.text if line.text else c.third)
+        if shown.chosen and ui.focus == id:
+            ui.fill((x, y, ui.text_width(shown.text, SIZE), ui.line_height(SIZE)), mix_colours(c.panel, c.gold, 0.35))
+        ui.text(x, y, shown.text or hint, SIZE, c.text if shown.text else c.third)
+        if composing:
+            start, end = (caret_x(ui, shown.text, place) for place in (shown.caret - len(composing), shown.caret))
+            ui.fill((x + start, y + ui.line_height(SIZE), end - start, 1), c.text)
         if ui.focus == id and (ui.theme.reduced_motion or int(ui.now * 2) % 2 == 0):
-            ui.fill((x + caret_x(ui, line.text, line.caret), y + 1, 1.5, ui.line_height(SIZE) - 2), c.gold)
+            ui.fill((x + caret_x(ui, shown.text, shown.caret), y + 1, 1.5, ui.line_height(SIZE) - 2), c.gold)
     return line.text
 
 
