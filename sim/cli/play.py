@@ -1,5 +1,7 @@
 """`article4 play`: open the game at the start screen, in a scenario or in a saved game."""
 
+import signal
+from contextlib import suppress
 from pathlib import Path
 from typing import Annotated
 
@@ -8,6 +10,7 @@ import typer
 from sim.cli.common import DONE, FAULT, USAGE
 from sim.cli.options import parse_size, preload_rules
 from sim.cli.output import print_notice
+from sim.utils.exit_codes import INTERRUPTED
 
 
 def command(
@@ -57,4 +60,9 @@ def command(
 
         app.above.append(ScenarioWatcher(app, what).draw)
     app.run(ErrorScreen)
-    return FAULT if app.errors else DONE
+    if app.save_error:
+        with suppress(OSError):  # the terminal may have been closed
+            print_notice(f"error: the progress since the last save is lost: {app.save_error}")
+    if app.errors or app.save_error:
+        return FAULT
+    return INTERRUPTED if app.stop_signal == signal.SIGINT else DONE

@@ -1,10 +1,10 @@
-"""The main loop and the screen stack, in a window or headless under SDL's dummy driver."""
+"""The main loop, in a window or headless under SDL's dummy driver."""
 
 import os
 import signal
+import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
-from typing import Protocol
 
 from sim.batch.errors import BatchError
 
@@ -13,6 +13,8 @@ REMEDY = (
 )
 FRAMES = 60
 """Maximum frames per second."""
+STUCK_SECONDS = 10.0
+"""How long after an unanswered signal Ctrl-C interrupts the frame. An impatient second press must not interrupt the save."""
 
 
 class NoDisplayError(BatchError):
@@ -51,29 +53,19 @@ from sim.gui.kit.widgets import tips_of  # noqa: E402
 from sim.gui.memory_tuning import bound_heap  # noqa: E402
 from sim.gui.recovery import Recovery, collecting_thread_errors, recover  # noqa: E402
 from sim.gui.scaling import fit_canvas, fit_theme  # noqa: E402
+from sim.gui.screen_stack import Screen as Screen  # noqa: E402
+from sim.gui.screen_stack import ScreenStack, game_of  # noqa: E402
 from sim.gui.settings import Settings, load_settings, save_settings  # noqa: E402
 from sim.gui.sound import Sounds  # noqa: E402
 from sim.utils.alphabet import ALPHABET  # noqa: E402
+from sim.utils.stop_signals import handle_stop_signals  # noqa: E402
 from sim.utils.translation import text_folders  # noqa: E402
-
-
-class Screen(Protocol):
-    """A screen on the stack. Only the topmost is drawn and receives input."""
-
-    def draw(self, ui: Ui) -> None:
-        """Draw one frame and handle its input."""
-        ...
-
-    def close(self) -> None:
-        """Release the screen's threads and games when it leaves the stack."""
-        ...
-
 
 ErrorReport = Callable[["App", Recovery], Screen]
 """Creates the screen that reports an unexpected error."""
 
 
-class App:
+class App(ScreenStack):
     """The window with its `Ui`, settings, sounds and stack of screens."""
 
     def __init__(
@@ -90,6 +82,7 @@ class App:
         Raises:
             NoDisplayError: If there is no display.
         """
+        super().__init__()
         bound_heap()
         self.headless = headless
         self.waits_for_queries = headless
@@ -116,11 +109,12 @@ class App:
         """Pixels per point of the screen that the window is on."""
         self.ui = self.new_ui()
         self.sounds = Sounds(0.0 if headless else self.settings.volume)
-        self.stack: list[Screen] = []
         self.above: list[Callable[[Ui], None]] = []
         """Overlays drawn above every screen."""
-        self.running = True
-        self.told_to_end = False
+        self.stop_signal: int | None = None
+        """The signal that has asked the program to end."""
+        self.save_error = ""
+        """Why the game could not be saved when `run` had to end, or ""."""
         self.presses = PressQueue()
         self.ticker = pygame.time.Clock()
         self.now = 0.0
@@ -150,37 +144,6 @@ class App:
         if not self.headless:
             save_settings(self.settings)
 
-    # -- the stack ----------------------------------------------------------------------------------------------------
-    @property
-    def top(self) -> Screen | None:
-        """The visible screen."""
-        return self.stack[-1] if self.stack else None
-
-    def push(self, screen: Screen) -> None:
-        """Put a screen on top."""
-        self.stack.append(screen)
-        self.fresh()
-
-    def pop(self) -> None:
-        """Close the topmost screen. The game quits when none is left."""
-        if self.stack:
-            self.stack.pop().close()
-        if not self.stack:
-            self.running = False
-        self.fresh()
-
-    def replace(self, screen: Screen) -> None:
-        """Replace the topmost screen."""
-        if self.stack:
-            self.stack.pop().close()
-        self.push(screen)
-
-    def home(self, screen: Screen) -> None:
-        """Close all screens and show `screen`."""
-        while self.stack:
-            self.stack.pop().close()
-        self.push(screen)
-
     def fresh(self) -> None:
         """Discard the previous screen's widgets, focus, tooltips and open lists."""
         self.ui.forget()
@@ -201,14 +164,15 @@ class App:
             forget_measurements()
             ui.cache.clear()
         ui.begin(passed, now)
-        if self.top is not None:
-            self.top.draw(ui)
-        for draw in self.above:
+        self.draw_top(ui)
+        for draw in self.above if self.unsaved is None else ():
             draw(ui)
         tips_of(ui).finish(ui)
         with ui.above_all():
             self.turning |= ui.action("full_screen")
         ui.end()
+        if not self.headless:
+            display.set_text_area(None if (field := ui.focused_field) is None else ui.device(field.box), self.density)
         if ui.surface is not self.surface:
             self.surface.blit(ui.surface, (0, 0))
         self.sounds.play(ui.sounds)
@@ -252,38 +216,32 @@ class App:
             self.resized()
         self.apply()
 
-    def leave(self) -> None:
-        """Autosave any game in progress and quit after this frame."""
-        for screen in self.stack:
-            keep_game = getattr(screen, "keep", None)
-            if keep_game is not None:
-                keep_game()
-        self.running = False
-
     @contextmanager
-    def hearing_the_end(self) -> Iterator[None]:
-        """Within this context, treat SIGTERM like closing the window. It has no effect outside the main thread."""
+    def _stopping_on_signals(self) -> Iterator[None]:
+        """Within this context, a signal to end sets `stop_signal`, so that the game is saved between two frames."""
+        first_at = 0.0
 
-        def heard(_signal: int, _frame: object) -> None:
-            self.told_to_end = True
+        def request_stop(number: int, _frame: object) -> None:
+            nonlocal first_at
+            if self.stop_signal is None:
+                self.stop_signal, first_at = number, time.monotonic()
+            elif number == signal.SIGINT and time.monotonic() - first_at > STUCK_SECONDS:
+                raise KeyboardInterrupt
 
-        try:
-            before = signal.signal(signal.SIGTERM, heard)
-        except ValueError:
-            yield
-            return
+        previous = handle_stop_signals(request_stop)
         try:
             yield
         finally:
-            signal.signal(signal.SIGTERM, before)
+            for number, handler in previous.items():
+                signal.signal(number, handler)
 
     def run(self, report: ErrorReport | None = None) -> None:
-        """Show frames until the player leaves.
+        """Show frames until the player leaves or a signal arrives. If the game cannot be saved then, `save_error` says why.
 
         After an unexpected error the game in progress is saved, and the screen that `report` creates replaces all others.
         Without `report`, or if that screen fails too, the error is raised.
         """
-        with self.hearing_the_end():
+        with self._stopping_on_signals():
             self.show_frames(report)
 
     def show_frames(self, report: ErrorReport | None = None) -> None:
@@ -291,39 +249,37 @@ class App:
         shown: Screen | None = None
         try:
             with collecting_thread_errors() as thread_errors:
-                while self.running and self.stack and not self.told_to_end:
+                while self.running and self.stack and self.stop_signal is None:
                     try:
                         if thread_errors:
                             raise thread_errors.pop()
                         self.show_frame()
-                    except Exception as error:
+                    except BaseException as error:
                         if self.top is shown and shown is not None:
                             raise
                         self.abandon_screens(error)
-                        if report is None:
+                        if report is None or not isinstance(error, Exception):
                             raise
                         thread_errors.clear()  # they belong to the screens that have just been closed
                         self.push(shown := report(self, self.errors[-1]))
-                if self.told_to_end and self.running:
-                    self.leave()
+                self.save_error = self._save_progress()
         finally:
             self.close()
 
     def show_frame(self) -> None:
         """Read the input, run one frame, show it and wait for the next."""
-        self.presses.hear(pygame.event.get())
+        self.presses.hear(display.read_events())
         self.frame(self.presses.next_frame(self.ui.writing), pygame.time.get_ticks() / 1000.0)
         self.hand_over()
         self.dump_screen_text()
         self.ticker.tick(FRAMES)
 
-    def abandon_screens(self, error: Exception) -> None:
+    def abandon_screens(self, error: BaseException) -> None:
         """Save the game in progress after an unexpected error, then discard the screens and the half-drawn frame."""
-        games = (getattr(screen, "game", None) for screen in self.stack)
-        self.errors.append(recover(error, next((game for game in games if game is not None), None)))
-        while self.stack:
+        self.errors.append(recover(error, game_of(*self.stack)))
+        for screen in self._take_screens():
             with suppress(Exception):  # the screen is already broken, and its first error has been reported
-                self.stack.pop().close()
+                screen.close()
         self.ui = self.new_ui()
 
     def hand_over(self) -> None:
@@ -345,8 +301,7 @@ class App:
         """Close the window first and then the screens, so that the user does not wait for threads to stop."""
         if not self.headless:
             display.close_window()
-        while self.stack:
-            self.stack.pop().close()
+        self._close_screens()
         self.sounds.close()
         ALPHABET.limit_to(None)
 

@@ -1,6 +1,8 @@
 """The location and naming of the interface's saves, and error messages for failed writes."""
 
+import errno
 import re
+import threading
 import unicodedata
 from collections.abc import Callable
 from pathlib import Path
@@ -18,12 +20,16 @@ from sim.gui.settings import home
 LONGEST_NAME = 160
 """Maximum bytes in a save's name. File systems allow 255, and the extension and temporary file need some of them."""
 RECOVERY_TITLE = "Saved after an error"
+THREAD_NAME = "autosave"
 
 
 def save_folder() -> Path:
     """Return the save directory, creating it if needed."""
     folder = home() / "saves"
-    folder.mkdir(parents=True, exist_ok=True)
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+    except FileExistsError:
+        raise OSError(errno.ENOTDIR, "Not a folder, or a link to a folder that is missing", str(folder)) from None
     return folder
 
 
@@ -77,7 +83,7 @@ class Autosave:
         """
         self.fault, self.success = "", success
         moment = moment_of(game)
-        self.thread = start_background_thread(lambda: self._write(write or autosaved, moment), "autosave")
+        self.thread = start_background_thread(lambda: self._write(write or autosaved, moment), THREAD_NAME)
 
     def _write(self, write: Callable[[Moment], str], moment: Moment) -> None:
         self.fault = write(moment)
@@ -98,6 +104,19 @@ def autosaved(game: Game | Moment, quick: bool = False) -> str:
     except (SaveError, OSError) as error:
         return str(error)
     return ""
+
+
+def save_on_leaving(game: Game) -> str:
+    """Write a game's last autosave. Return an error message that names the folder, or an empty string on success."""
+    for thread in threading.enumerate():
+        if thread.name == THREAD_NAME:
+            thread.join()  # an earlier position that was written later would be listed as the latest save
+    try:
+        folder = save_folder()
+    except OSError as error:
+        return f"{error.filename}: {error.strerror}" if error.filename else str(error)
+    error = autosaved(game)
+    return f"{folder}: {error}" if error else ""
 
 
 def place_of(name: str) -> tuple[bool, str]:

@@ -51,10 +51,3 @@ class SavingState(NotificationState):
         elif self.saving.success:
             self.tell(self.saving.success)
         self.saving = None
-
-    def autosave(self) -> None:
-        """Write an additional autosave. A failure such as a full disk is reported and loses nothing."""
-        self.wait_for_autosave()
-        fault = autosaved(self.game)
-        if fault:
-            self.tell(fault, "refusal")

@@ -8,7 +8,7 @@ from gui.games import stage_on
 from gui.stage import Stage
 
 from sim.game.session import Game
-from sim.gui.save_slots import file_name, list_saves, save_game
+from sim.gui.save_slots import autosaved, file_name, list_saves, save_game
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.save_dialogs import moment_words
 
@@ -17,7 +17,7 @@ from sim.gui.screens.flow.save_dialogs import moment_words
 def stage(tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     made = stage_on()
-    made.app.top.view.autosave()
+    assert autosaved(made.app.top.view.game) == ""
     made.app.top.view.dialog = ("load", None)
     made.step(count=3)
     yield made
@@ -29,7 +29,7 @@ def short_game(tmp_path, monkeypatch):
     """A game that is quick to save many times."""
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     made = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), size=(1280, 720))
-    made.app.top.view.autosave()
+    assert autosaved(made.app.top.view.game) == ""
     yield made
     made.app.close()
 
@@ -61,7 +61,7 @@ def test_a_save_that_a_player_has_named_is_never_in_the_programs_way(short_game,
     first = view.game.today
     for _ in range(7):
         view.game.advance(view.game.day + 1, answers=False)
-        view.autosave()
+        assert autosaved(view.game) == ""
         view.quick_save()
     view.wait_for_autosave()
     assert [one.day for one in list_saves() if one.title == title and one.path.stem == file_name(title)] == [first]

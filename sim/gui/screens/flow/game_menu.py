@@ -39,7 +39,6 @@ def choose(view: View, id: str) -> None:
     elif id == "handbook":
         view.open(id)
     elif id == "leave":
-        view.autosave()
         view.app.home(OpeningScreen(view.app))
     elif id == "quit":
         view.app.leave()

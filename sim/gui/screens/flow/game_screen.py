@@ -71,11 +71,10 @@ class GameScreen:
         """When something last opened without the player's request."""
         self.clock = (True, 0, False)
         """The clock state shown in the top bar. An automatic pause appears one frame after its cause."""
-        self.begun = self.game.revision
 
     @property
     def game(self) -> Game:
-        """The game, which the app saves after an unexpected error."""
+        """The game, which the app saves when it is left."""
         return self.view.game
 
     @property
@@ -100,11 +99,6 @@ class GameScreen:
             table.map.ground = table.results.ground = self.ground
         self.operations.look_on(self.ground)
         self.view.version += 1
-
-    def keep(self) -> None:
-        """Autosave if the game has changed since it was opened."""
-        if self.game.revision != self.begun:
-            self.view.autosave()
 
     # -- a frame ------------------------------------------------------------------------------------------------------
     def draw(self, ui: Ui) -> None:

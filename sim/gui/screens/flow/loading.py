@@ -65,7 +65,7 @@ class Loading:
         """Start `make` in the background; `show` builds the next screen. The bookmark `mark` is displayed meanwhile."""
         self.mark = mark
         self.app, self.make, self.show = app, make, show
-        self.game: Game | None = None
+        self.loaded: Game | None = None
         self.fault = ""
         self.told = translate("Loading …")
         self.ready = 1.0
@@ -95,7 +95,7 @@ class Loading:
                 framing_of(game.scenario).kind, game.scenario.map.regions
             )  # preload, or the first map would appear seconds late
             _ = rules_digest(), game.beginning.scenario_text, game.place_names, game.events  # each takes longer than a frame
-            self.game = game
+            self.loaded = game
         except (ScenarioError, SaveError, ValueError, OSError) as error:
             self.fault = str(error)
         except Exception as error:
@@ -112,10 +112,10 @@ class Loading:
     def draw(self, ui: Ui) -> None:
         """Draw one frame."""
         c = ui.colours
-        if self.game is not None:
+        if self.loaded is not None:
             forget()
             release_memory()
-            self.app.replace(self.show(self.game))
+            self.app.replace(self.show(self.loaded))
             freeze_gc()
             return
         if self.mark is not None:

@@ -5,7 +5,7 @@ import threading
 import traceback
 from contextlib import suppress
 from datetime import date
-from functools import partial
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from sim.engine.compiling import is_compiled
@@ -95,7 +95,6 @@ class OpeningScreen:
         self.crises, self.uncertain = 0, False
         """The index of the crisis mode in `CRISES_MODES`, and whether uncertain parameters are sampled."""
         self.dialog = ""
-        self.saves: list[SaveInfo] = list_saves()
         self.own_folder = own_folder(create=True)
         selected = None
         with suppress(ScenarioError):  # reported when it is loaded
@@ -210,10 +209,10 @@ class OpeningScreen:
             words = self.faults.get(self.world) or translate("Loading …")
             ui.text(middle.centre[0], middle.centre[1], words, 17, ui.colours.second, align="middle", most=middle.w)
 
-    @property
+    @cached_property
     def last(self) -> SaveInfo | None:
-        """The latest loadable save."""
-        return next((one for one in self.saves if one.fault is None), None)
+        """The latest loadable save. It is looked up late, because a game that is left is saved after this screen is created."""
+        return next((save for save in list_saves() if save.fault is None), None)
 
     @property
     def is_aside(self) -> bool:
@@ -225,7 +224,7 @@ class OpeningScreen:
         if self.is_aside:
             self.app.pop()
         else:
-            self.app.running = False
+            self.app.leave()
 
     # -- starting date and length --
     def bookmarks(self, ui: Ui, scenario: Scenario, box: Box) -> None:
