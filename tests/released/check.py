@@ -277,7 +277,8 @@ def results_checks(facts):
         demand(set(was) <= set(now), f"not unpacked: {', '.join(sorted(set(was) - set(now)))}")
         must("report", f"{path}-unpacked/results")
         for world in Path(f"{path}-unpacked/worlds").rglob("*.yaml"):
-            must("run", world, "--quiet")
+            if "record" not in world.parts:  # a historical record is no scenario
+                must("run", world, "--quiet")
 
     def merged(path, runs):
         must("merge", path, "--quiet")
@@ -309,13 +310,22 @@ def results_checks(facts):
 PARTS = {name.removesuffix("_checks"): made for name, made in [*globals().items()] if name.endswith("_checks")}
 
 
+def migrated_facts(corpus):
+    """Return a corpus's facts, with the exact new values that `migrated.json` accepts in place of the old ones."""
+    text = (corpus / "facts.json").read_text(encoding="utf-8")
+    for migration in json.loads(Path(__file__).with_name("migrated.json").read_bytes()).get(corpus.name, ()):
+        for was, now in migration["digests"].items():
+            text = text.replace(was, now)
+    return json.loads(text)
+
+
 def main(arguments):
     release, *parts = [one for one in arguments if not one.startswith("-")]
     wanted = [one[2:] for one in arguments if one.startswith("-k")] or [""]
     unwanted = [one[2:] for one in arguments if one.startswith("-x")]
     root = Path(release) if Path(release).is_dir() else Path(__file__).parent / release
-    facts, passed, failed = json.loads((root / "facts.json").read_text(encoding="utf-8")), 0, 0
     root = root.resolve()
+    facts, passed, failed = migrated_facts(root), 0, 0
     if (more := root.with_name(f"{root.name}.json")).is_file():  # facts that the release wrote after its corpus was frozen
         facts |= json.loads(more.read_text(encoding="utf-8"))
     with tempfile.TemporaryDirectory() as temp:

@@ -12,7 +12,7 @@ import sim
 
 HERE = Path(__file__).parent
 RELEASES = sorted(facts.parent.name for facts in HERE.glob("*/facts.json"))
-LATEST = "0.3.0"
+LATEST = "f5acd91"
 RECENT = ("7c13c6b", LATEST)
 """The releases that `--extended` checks completely. The latest corpus leaves out what would only repeat the one before."""
 PARTS = ("surface", "programs", "commands", "settings", "worlds", "results", "saves")
