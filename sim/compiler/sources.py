@@ -4,6 +4,7 @@ import ast
 import functools
 import hashlib
 import json
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -25,6 +26,10 @@ RULE_FILES = (
     "orders/lift_orders.py", "orders/clause_orders.py",
 )  # fmt: skip
 """Files in higher layers that also contain compiled functions."""
+FIXED_DIGESTS = {"compiler/sources.py": "96e99c4b928bada8c509c341038efca9dc09564e8c2fca1a151b1cc5e4115fe3"}
+"""This file does not affect compiled code. With a fixed digest, editing it keeps programs, saves and results current."""
+ZERO_COUNTS_IN = ("value", "level", "is_async", "simple")
+"""The fields of Python 3.11's syntax trees that can be zero."""
 
 
 def rule_sources() -> list[Path]:
@@ -35,11 +40,16 @@ def rule_sources() -> list[Path]:
 
 @functools.cache
 def source_bytes_digest() -> str:
-    """Return the SHA-256 of the exact source bytes. It is fast, but changes when a comment does."""
+    """Return the SHA-256 of the source bytes, with LF line ends. It is fast, but changes when a comment does."""
     digest = hashlib.sha256()
     for path in rule_sources():
-        digest.update(path.relative_to(PACKAGE).as_posix().encode() + b"\0" + path.read_bytes() + b"\0")
+        digest.update(path.relative_to(PACKAGE).as_posix().encode() + b"\0" + _read_with_lf(path) + b"\0")
     return digest.hexdigest()
+
+
+def _read_with_lf(path: Path) -> bytes:
+    """Return a file's bytes without the CRLF line ends that Git gives it on Windows."""
+    return path.read_bytes().replace(b"\r\n", b"\n")
 
 
 @functools.cache
@@ -52,14 +62,17 @@ def rules_digest() -> str:
     shipped = json.loads((read_checksummed(SHIPPED) or b"{}").partition(b"\n")[0])
     if shipped.get("letters") == source_bytes_digest():
         return shipped["rules"]
-    notes = usable_folder("digests") / "meanings"
+    # Each Python and each version of this file has its own cache, so that a wrong digest cannot spread to the others.
+    parser = hashlib.sha256(sys.version.encode() + _read_with_lf(Path(__file__))).hexdigest()
+    notes = usable_folder("digests") / f"meanings-{parser[:16]}"
     known: dict[str, str] = json.loads(read_checksummed(notes) or b"{}")
     digest, found = hashlib.sha256(), {}
     for path in rule_sources():
-        content = path.read_bytes()
+        content = _read_with_lf(path)
         letters = hashlib.sha256(content).hexdigest()
         found[letters] = known.get(letters) or hashlib.sha256("\0".join(said(ast.parse(content))).encode()).hexdigest()
-        digest.update(path.relative_to(PACKAGE).as_posix().encode() + b"\0" + found[letters].encode())
+        name = path.relative_to(PACKAGE).as_posix()
+        digest.update(name.encode() + b"\0" + FIXED_DIGESTS.get(name, found[letters]).encode())
     if not found.keys() <= known.keys():
         write_checksummed(notes, json.dumps(found).encode())
     return digest.hexdigest()
@@ -68,13 +81,13 @@ def rules_digest() -> str:
 def said(node: object) -> Iterator[str]:
     """Yield the tokens of a syntax tree, omitting source locations, docstrings and the content of strings with spaces.
 
-    Empty fields are omitted, because newer Python versions add fields that older ones lack.
+    Fields that are empty or zero are omitted, because newer Python versions add such fields: 3.15 gives imports `is_lazy=0`.
     """
     if isinstance(node, ast.AST):
         yield type(node).__name__
         for name in node._fields:
             value = getattr(node, name, None)
-            if value is not None and value != []:
+            if value is not None and value != [] and (value != 0 or name in ZERO_COUNTS_IN):
                 yield name
                 yield from said(value)
     elif isinstance(node, list):
