@@ -1,7 +1,7 @@
 """The part of the Mesa model that reads the world and gives orders. `sim.mesa.model` adds time."""
 
 import datetime
-from typing import Any
+from typing import Any, overload
 
 import numpy as np
 
@@ -202,16 +202,31 @@ class WorldAccess(Model):
         rows = self.space.world.crises
         return [crisis_from_row(rows[row], self.names) for row in np.flatnonzero(rows["stage"] == kinds.CRISIS_OPEN)]
 
-    def observe(self, state: "State | str") -> Observation:
+    @overload
+    def observe(self, state: "State | str") -> Observation: ...
+    @overload
+    def observe(self, state: str | None = None, *subscription: Any, **keywords: Any) -> None: ...
+    def observe(self, state: "State | str | None" = None, *subscription: Any, **keywords: Any) -> Observation | None:
         """Return a state's observation vector, for learning policies.
+
+        From 3.5 on, Mesa's `Model` has a method of the same name. A call in its form, `observe(name, signal_type, handler)`,
+        is passed on to it.
 
         Args:
             state: An agent or id.
+            *subscription: The further arguments of Mesa's method.
+            **keywords: Likewise.
 
         Returns:
-            Values scaled to 0..1, with a name for each entry.
+            Values scaled to 0..1, with a name for each entry. None for a call in Mesa's form.
 
         Raises:
+            TypeError: No state is given, or the call has Mesa's form and this Mesa has no such method.
             ValueError: The id is unknown.
         """
-        return observe(self, self.one("states", state).index)
+        if state is not None and not subscription and not keywords:
+            return observe(self, self.one("states", state).index)
+        subscribe = getattr(super(), "observe", None)
+        if subscribe is None or not (subscription or keywords):
+            raise TypeError("call observe(state), or with Mesa 3.5 or later observe(name, signal_type, handler)")
+        return subscribe(**keywords) if state is None else subscribe(state, *subscription, **keywords)

@@ -1,12 +1,13 @@
 """The only module of the model that imports Mesa; it hides the differences between Mesa versions.
 
-Mesa takes a second to import and its API changes between 3.3 and 4, so the project uses only these few classes.
+Mesa takes a second to import and its API changes between minor versions, so the project uses only these few classes.
 """
 
 import math
 import weakref
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from contextlib import nullcontext
 from dataclasses import replace
 from itertools import count
 from typing import Any
@@ -73,6 +74,11 @@ def clock_of(model: Any) -> float:
     return model.time if hasattr(model, "time") else model.steps
 
 
+def is_clock_observed(model: Any) -> bool:
+    """Return whether anything subscribes to Mesa's clock (3.5 and later), as a `DataRecorder` does."""
+    return hasattr(model, "_has_subscribers") and model._has_subscribers("time", "changed")
+
+
 def next_scheduled(model: Any) -> int:
     """Return the time, rounded up, of the next event that the user has scheduled (Mesa 3.5 and later), or `FAR`."""
     stepping = vars(model).get("_default_schedule")
@@ -85,9 +91,11 @@ def next_scheduled(model: Any) -> int:
 def set_clock(model: Any, time: int) -> None:
     """Move Mesa's clock forward without calling `step`. Scheduled events that fall due are executed."""
     stepping = vars(model).get("_default_schedule")
+    if is_clock_observed(model) and next_scheduled(model) <= time == model.time:
+        restart_clock(model, time - 1)  # the clock went ahead of the day, and Mesa executes events only as it moves
     try:
         if stepping is not None and time > model.time:
-            stepping.stop()
+            _pause(stepping)
             model._advance_time(float(time))
     finally:
         restart_clock(model, time)
@@ -98,8 +106,26 @@ def restart_clock(model: Any, time: int) -> None:
     if hasattr(model, "steps"):
         model.steps = time
     if hasattr(model, "time"):
-        model.time = float(time)
+        # Going back is not announced: a recorder would store a row for a time that has not been reached.
+        with model.suppress() if is_clock_observed(model) and time < model.time else nullcontext():
+            model.time = float(time)
     if (stepping := vars(model).get("_default_schedule")) is not None:
+        _pause(stepping)
+        _resume(stepping)
+
+
+def _pause(stepping: Any) -> None:
+    """Cancel the next step. Mesa 3.5.0 has only `stop`, which 3.5.4 deprecates."""
+    if hasattr(stepping, "pause"):
+        stepping.pause()
+    else:
         stepping.stop()
+
+
+def _resume(stepping: Any) -> None:
+    """Schedule the next step one unit from now."""
+    if hasattr(stepping, "resume"):
+        stepping.resume()
+    else:
         stepping.schedule = replace(stepping.schedule, start=None)
         stepping.start()

@@ -32,6 +32,7 @@ from sim.mesa.compat import (
     clock_of,
     count_ids_weakly,
     drop_mesa_scenario,
+    is_clock_observed,
     keywords_in,
     next_scheduled,
     restart_clock,
@@ -227,7 +228,7 @@ class AllianceModel(WorldAccess, ParameterAttributes):
                 self.datacollector.collect(self)
 
     def go_to(self, day: datetime.date | str) -> None:
-        """Advance to the start of a day. The run is the same as with `step`, but faster, and no data is collected.
+        """Advance to the start of a day. The run is the same as with `step`, but faster, and `datacollector` gets no rows.
 
         Mesa's clock counts the days, unless a subclass calls this from its own `step`: then it goes on counting steps.
 
@@ -243,8 +244,12 @@ class AllianceModel(WorldAccess, ParameterAttributes):
             raise ValueError(f"cannot go back to {day}: the model is already at {self.date}")
         with self._living():
             self._clock_counts_days &= clock_of(self) == self.tick
-            if self.running:
-                self._advance(min(day.toordinal(), self._last_day + 1), self._clock_counts_days)
+            try:
+                if self.running:
+                    self._advance(min(day.toordinal(), self._last_day + 1), self._clock_counts_days)
+            finally:
+                if self._clock_counts_days and clock_of(self) > self.tick:  # an observed clock had moved, and the day failed
+                    restart_clock(self, self.tick)
 
     def live(self, end: int) -> Iterator[Drained]:
         """Advance to the ordinal day `end` and yield the raw events and rulings. `Run.live` calls this for a run with agents."""
@@ -291,6 +296,10 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         run, today = self._run, self.day
         while today < end and run.fault is None:
             stop = min(end, today + next_scheduled(self) - self.tick) if moves_clock else end
+            if moves_clock and is_clock_observed(self):
+                # Mesa moves the clock before each step, and a recorder stores what it then sees under the old time.
+                stop = today + 1
+                self.time = float(self.tick + 1)
             if self._policies:
                 self._consult()
             stop = agents.begin_day(max(today + 1, stop))
@@ -381,7 +390,8 @@ class AllianceModel(WorldAccess, ParameterAttributes):
 
     def __getstate__(self) -> dict[str, Any]:
         """Return the picklable state, with the world's bytes in place of its views. Agents can look ahead on a copy."""
-        kept = self.__dict__ | {"_is_living": False}
+        inherited: Any = super().__getstate__()  # from 3.5.4 on, Mesa makes its subscribers picklable
+        kept = inherited | {"_is_living": False}
         for part in ("_run", "space", "_desk", "_consultation"):
             del kept[part]
         kept["_kept"] = self.space.content(), list(self._consultation.news if self._consultation else ())
@@ -390,7 +400,8 @@ class AllianceModel(WorldAccess, ParameterAttributes):
     def __setstate__(self, kept: dict[str, Any]) -> None:
         """Restore the world state from its bytes and rebuild the views."""
         content, news = kept.pop("_kept")
-        self.__dict__.update(kept)
+        restore = getattr(super(), "__setstate__", self.__dict__.update)
+        restore(kept)
         self._run = Run(self.start, self.seed_used)
         self._run.space.take(content)
         self._sit_down()

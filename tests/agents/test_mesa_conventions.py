@@ -1,6 +1,9 @@
-"""The model behaves as Mesa's users expect. Run this file with the oldest and the newest Mesa (docs/development/testing.md)."""
+"""The model behaves as Mesa's users expect. `.ci/run` runs this file with the oldest and the newest Mesa."""
 
+import ast
+import copy
 import importlib
+import inspect
 import pickle
 import re
 import sys
@@ -11,6 +14,7 @@ import mesa
 import pytest
 
 from sim.engine.run import Run
+from sim.mesa.collector import ClockedCollector
 from sim.mesa.compat import clock_of
 from sim.model import AgentError, AllianceModel, Organisation, State, start_of
 from sim.utils.input_warnings import InputWarning
@@ -45,7 +49,6 @@ def test_a_wrong_parameter_is_refused(start):
         AllianceModel(start, vote_habit=99.0)
 
 
-@pytest.mark.skipif(not hasattr(mesa, "batch_run"), reason="Mesa 4 has no batch_run")
 def test_batch_run_takes_a_grid_of_parameters(start):
     grid = {"scenario": [start], "seed": 1, "vote_habit": [-1.0, 2.0], "until": "1992-06-01"}
     rows = mesa.batch_run(AllianceModel, grid, display_progress=False)
@@ -78,7 +81,6 @@ def test_the_models_rows_have_the_steps_of_the_agents_rows(start):
         assert rows.loc[model.tick, "date"] == one.datacollector.model_vars["date"][-1] == date(1993, 1, 2)
 
 
-@pytest.mark.skipif(not hasattr(mesa, "batch_run"), reason="Mesa 4 has no batch_run")
 def test_batch_run_reports_the_right_days_after_go_to(start):
     class Later(AllianceModel):
         def __init__(self, **options):
@@ -170,15 +172,16 @@ def test_an_agent_may_keep_a_number_of_its_own(start):
     assert AllianceModel(start, 1, state_class=Numbered).state("KAZ").number == 7
 
 
+class FailsOnce(State):
+    has_failed = False
+
+    def step(self):
+        if not self.has_failed:
+            self.has_failed = True
+            raise ValueError
+
+
 def test_stepping_goes_on_after_an_agent_has_failed(start):
-    class FailsOnce(State):
-        has_failed = False
-
-        def step(self):
-            if not self.has_failed:
-                self.has_failed = True
-                raise ValueError
-
     model = AllianceModel(start, 1, state_class={"KAZ": FailsOnce})
     with pytest.raises(AgentError):
         model.step()
@@ -214,6 +217,98 @@ def test_go_to_executes_scheduled_events_on_their_days(start):
     model.go_to(date(1995, 1, 1))
     model.run_for(3)
     assert days == [100, 500] and model.date == date(1995, 1, 4)
+
+
+def own_names(kind):
+    """Return the names that the project's classes among a class's bases define, or assign on `self`."""
+    own = [base for base in kind.__mro__ if base.__module__.startswith("sim.")]
+    nodes = [node for base in own for node in ast.walk(ast.parse(inspect.getsource(base)))]
+    stored = [node for node in nodes if isinstance(node, ast.Attribute) and type(node.ctx) is ast.Store]
+    return {name for base in own for name in vars(base)} | {node.attr for node in stored if ast.unparse(node.value) == "self"}
+
+
+def test_no_name_hides_one_of_mesas_by_accident():
+    """A name listed here must do what Mesa's does, or pass Mesa's calls on."""
+    model = mesa.Model()
+    of_models = {"__getstate__", "__setstate__", "_wrapped_step", "observables", "observe", "running", "step", "time"}
+    of_agents = {"__init_subclass__", "__setattr__", "_datasets", "remove", "step"}
+    of_every_class = {"__init__", "__repr__", "__annotations__", "__parameters__", *vars(type("Empty", (), {}))}
+    of_every_class |= {"__firstlineno__", "__static_attributes__"}
+    for kind, base, intended in (
+        (AllianceModel, model, of_models),
+        (State, mesa.Agent(model), of_agents),
+        (Organisation, mesa.Agent(model), of_agents),
+        (ClockedCollector, mesa.DataCollector(), {"collect", "get_model_vars_dataframe", "model_vars"}),
+    ):
+        assert own_names(kind) & set(dir(base)) - intended - of_every_class == set(), kind
+
+
+def test_observe_takes_a_state_and_passes_mesas_form_on(start):
+    model, signals = AllianceModel(start, 1), []
+
+    def note(signal):
+        signals.append(signal)
+
+    assert model.observe(state="KAZ").names == model.observe(model.state("KAZ")).names
+    with pytest.raises(TypeError, match=r"call observe\(state\)"):
+        model.observe()
+    if not hasattr(mesa.Model, "observe"):
+        with pytest.raises(TypeError, match=r"Mesa 3\.5 or later"):
+            model.observe("time", "changed", note)
+        return
+    model.observe("time", "changed", note)
+    model.observe("time", signal_type="changed", handler=note)
+    model.observe(observable_name="time", signal_type="changed", handler=note)
+    model.step()
+    assert len(signals) == 3
+
+
+def recording(model):
+    """Attach a `DataRecorder` that notes `tick` every day, and return it."""
+    recorders = pytest.importorskip("mesa.experimental.data_collection", reason="Mesa has recorders from 3.5 on")
+    model.data_registry.track_model(model, "days", "tick")
+    return recorders.DataRecorder(model, {"days": {"interval": 1}})
+
+
+def recorded_days(recorder):
+    rows = recorder.get_table_dataframe("days")
+    assert list(rows["time"]) == list(rows["tick"])
+    return list(rows["tick"])
+
+
+def test_a_data_recorder_gets_every_day_of_steps_and_jumps(start):
+    model, plain, events = AllianceModel(start, 1), AllianceModel(start, 1), []
+    recorder = recording(model)
+
+    def note():
+        events.append(model.tick)
+
+    model.schedule_event(note, at=5)
+    model.run_for(2)
+    model.go_to(date.fromordinal(model.day + 6))
+    model.step()
+    plain.go_to(model.date)
+    assert recorded_days(recorder) == list(range(9)) and events == [5] and model.digest() == plain.digest()
+
+
+def test_an_observed_clock_waits_for_a_day_that_failed(start):
+    model = AllianceModel(start, 1, state_class={"KAZ": FailsOnce})
+    recorder = recording(model)
+    with pytest.raises(AgentError):
+        model.go_to(date.fromordinal(model.day + 3))
+    assert clock_of(model) == model.tick == 0
+    model.run_for(3)
+    assert recorded_days(recorder) == [0, 1, 2]
+
+
+@pytest.mark.skipif(not hasattr(mesa.Model, "__setstate__"), reason="this Mesa cannot copy its subscribers")
+def test_a_copy_of_a_recorded_model_has_its_own_recorder(start):
+    model = AllianceModel(start, 1)
+    model.recorder = recording(model)
+    model.step()
+    for again in (copy.deepcopy(model), pickle.loads(pickle.dumps(model))):
+        again.step()
+        assert (recorded_days(again.recorder), recorded_days(model.recorder)) == ([0, 1], [0])
 
 
 def test_agent_sets_work_on_states_of_any_class(start):

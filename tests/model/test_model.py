@@ -539,10 +539,7 @@ def test_nothing_warns(start):
 
 
 def batch(scenario, **options):
-    """Two short runs by Mesa's own batch runner; nothing where Mesa has none, which it gave up in version 4."""
-    if not hasattr(mesa, "batch_run"):
-        assert int(mesa.__version__.split(".")[0]) >= 4
-        return []
+    """Two short runs by Mesa's own batch runner."""
     parameters = {"scenario": scenario, "until": "1992-07-31"}
     if "rng" in inspect.signature(mesa.batch_run).parameters:
         options["rng"] = [1, 2]
