@@ -26,6 +26,7 @@ from sim.study.comparison.outcomes import Outcome
 from sim.study.divergence import differences
 from sim.study.figures import write_figures
 from sim.study.html_report import drawings_of, page
+from sim.utils.input_warnings import InputWarning
 
 BASE = (
     MINIMAL.read_text(encoding="utf-8")
@@ -230,6 +231,26 @@ def test_outcomes_are_given_in_natural_units(unit, numbers, sentence, difference
 def test_an_exported_picture_shows_its_labels(tmp_path):
     write_figures({name: forest("", [IntervalRow(name, 0.5, 0.4, 0.6, "")]) for name in ("war", "peace")}, tmp_path)
     assert (tmp_path / "war.png").read_bytes() != (tmp_path / "peace.png").read_bytes()
+
+
+def labelled(name):
+    return forest_panels("", [Panel(name, [IntervalRow(name, 0.5, 0.4, 0.6, "")])])
+
+
+@pytest.mark.filterwarnings("error::sim.utils.input_warnings.InputWarning")
+def test_exported_figures_have_the_letters_of_many_alphabets(tmp_path):
+    write_figures({"names": labelled("Chișinău Қазақстан Հայաստան საქართველო")}, tmp_path)
+    fonts = set(re.findall(rb"/BaseFont /(?:\w+\+)?([\w-]+)", (tmp_path / "names.pdf").read_bytes()))
+    assert fonts - {b"Helvetica", b"Times-Roman"} == {b"DejaVuSans"}  # ReportLab declares these two, used or not
+
+
+def test_letters_that_a_figure_cannot_show_get_a_warning(tmp_path):
+    with pytest.warns(InputWarning) as caught:
+        write_figures({"china": labelled("中国"), "egypt": labelled("مصر")}, tmp_path)
+    missing, reordered = (str(warning.message) for warning in caught if warning.category is InputWarning)
+    assert "in china, the letters 中, 国 are not in DejaVu Sans" in missing
+    assert "in egypt, the letters" in reordered and "right to left" in reordered
+    assert "中国" in (tmp_path / "china.svg").read_text(encoding="utf-8")
 
 
 def test_a_share_among_few_runs_is_not_shaded_as_certain(compared):
