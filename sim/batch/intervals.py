@@ -2,6 +2,8 @@
 
 They show how much a batch could differ with other seeds. They cover sampling error only, not errors in the rules or in the coded
 quantities.
+
+The formulas are written out, because batches and games start without SciPy, and because its values would change stored results.
 """
 
 import math
@@ -58,7 +60,7 @@ def share(hits: int, n: int) -> Estimate:
 
 
 def student(degrees: int) -> float:
-    """Return the 97.5 % quantile of Student's t: exact for 1 and 2 degrees of freedom, else within 0.1 % (Fisher's expansion)."""
+    """Return Student's 97.5 % quantile: exact for 1 and 2 degrees of freedom, else within 0.13 % (Fisher's expansion)."""
     if degrees < 1:
         raise ValueError(f"Student's t has at least one degree of freedom, not {degrees}")
     if degrees == 1:
