@@ -13,7 +13,9 @@ your `agents` failed).
 
 import datetime
 import os
+import shutil
 import tempfile
+import weakref
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -399,8 +401,16 @@ def _folder(out: World | None, shard: str | None) -> tuple[Path, Any]:
         return Path(out), None
     if shard is not None:
         raise ValueError("shard needs out: the folder in which the partitions are merged")
-    owner = tempfile.TemporaryDirectory(prefix="article4-")
-    return Path(owner.name), owner
+    owner = _TemporaryFolder()
+    return owner.path, owner
+
+
+class _TemporaryFolder:
+    """A folder that is deleted with its last reference. `TemporaryDirectory` would issue a ResourceWarning then."""
+
+    def __init__(self) -> None:
+        self.path = Path(tempfile.mkdtemp(prefix="article4-"))
+        weakref.finalize(self, shutil.rmtree, self.path, ignore_errors=True)
 
 
 def _execution(jobs: int | None, fresh: bool, cluster: str | None, shard: str | None) -> ExecutionOptions:
