@@ -5,7 +5,7 @@ Readers call `note_input`. Whatever replaces, moves or deletes a file calls `req
 
 import errno
 import os
-from collections.abc import Iterator
+from collections.abc import Generator
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from pathlib import Path
@@ -19,7 +19,7 @@ class OutputIsInputError(OSError):
 
 
 @contextmanager
-def protecting_inputs() -> Iterator[None]:
+def protecting_inputs() -> Generator[None]:
     """Protect the files that this thread reads in the block, until its end. It also serves as a decorator."""
     token = _inputs.set({})
     try:

@@ -1,7 +1,7 @@
 """Warnings about a user's file, from code that has no output of its own."""
 
 import warnings
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any
@@ -26,7 +26,7 @@ def record_warning(*arguments: str) -> None:
 
 
 @contextmanager
-def recording_warnings() -> Iterator[list[tuple[str, ...]]]:
+def recording_warnings() -> Generator[list[tuple[str, ...]]]:
     """Collect this thread's warnings, so that a cached result can repeat them. They are issued as usual."""
     record: list[tuple[str, ...]] = []
     token = _records.set((*_records.get(), record))

@@ -18,7 +18,7 @@ RELEASED = TESTS / "released" / "f5acd91"
 COMMANDS = {
     "a batch": "batch pact --runs 2 --jobs 1",
     "a comparison": "compare pact variant.yaml --runs 2 --partings 0 --jobs 1",
-    "a sweep": "sweep pact --vary vote_noise --design grid --points 2 --runs 1 --jobs 1",
+    "a sweep": "sweep pact --vary vote_habit --design grid --points 2 --runs 1 --jobs 1",
 }
 
 

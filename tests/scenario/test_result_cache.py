@@ -73,7 +73,7 @@ def output(capsys, *arguments):
     ("scenario", "overrides"),
     [
         ("tutorial", []),
-        (MINIMAL, ["states.BET.stability=0.2", "events.extra={at: 2000-05-01, do: [{message: Hello}]}"]),
+        (MINIMAL, ["states.BET.stability=0.2", "states.BET.name={en: Bet, de: Beta}"]),
         (RELEASED / "f5acd91" / "worlds" / "warsaw-pact.article4world", []),
         pytest.param(RELEASED / "f5acd91" / "worlds" / "variant-early-rains", [], marks=pytest.mark.extended),
         pytest.param("siberia", [], marks=pytest.mark.extended),

@@ -5,7 +5,7 @@ Nothing is deleted here. What is in the way moves to a subfolder of `earlier-res
 
 import itertools
 import json
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Generator, Iterable, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
@@ -107,7 +107,7 @@ def _set_aside_parent(folder: Path) -> None:
 
 
 @contextmanager
-def replacing_results(folder: Path, names: Iterable[str]) -> Iterator[None]:
+def replacing_results(folder: Path, names: Iterable[str]) -> Generator[None]:
     """Set aside a folder's report and exports if the block changes one of these small files. Raises OSError."""
     paths = [folder / name for name in names]
     before = [path.read_bytes() if path.is_file() else None for path in paths]
