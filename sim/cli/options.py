@@ -9,6 +9,7 @@ import typer
 
 from sim.cli.output import print_notice, show_progress
 from sim.experiments.options import recorded_until, uncertainty
+from sim.utils.gc_control import gc_paused
 
 if TYPE_CHECKING:
     from sim.engine.run import Run
@@ -85,6 +86,7 @@ def with_own_agents(start: "Start", agents: list[str] | None) -> "Start":
     return with_agents(start, agents)[0]
 
 
+@gc_paused()
 def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncertain: str | None, quiet: bool) -> "Start":
     """Return a scenario's initial state, printing its warnings unless quiet."""
     preload_rules()

@@ -78,9 +78,10 @@ def is_compiled() -> bool:
     """Return True if no compilation is needed: in plain Python mode, in stock numba mode, or with an up-to-date program."""
     if PLAIN or USUAL:
         return True
-    from sim.compiler.program import find_program
+    from sim.compiler.program import find_program, linked_program
 
-    _found[0] = _found[0] or find_program() is not None
+    is_loaded = linked_program.cache_info().currsize > 0 and linked_program() is not None  # which saves unpacking it again
+    _found[0] = _found[0] or is_loaded or find_program() is not None
     return _found[0]
 
 

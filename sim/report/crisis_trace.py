@@ -54,11 +54,20 @@ class Reaction(NamedTuple):
         }  # fmt: skip
 
 
+def days_of_crises(rulings: list[Ruling], events: np.ndarray) -> range:
+    """Return the days from the first to the last of the crises that some rulings of a finished run are about."""
+    crises = {int(ruling.ruling.crisis) for ruling in rulings}
+    rows = events[np.isin(events["subject"], [*crises])]
+    opened, ended = (rows["day"][rows["kind"] == kind].tolist() for kind in (kinds.E_CRISIS_OPENED, kinds.E_CRISIS_ENDED))
+    days = [*opened, *ended, *(int(ruling.ruling.day) for ruling in rulings)]
+    return range(min(days), max(days) + 1 if len(ended) >= len(opened) else NEVER)
+
+
 class CrisisTrace:
     """A finished run: its `events` and `rulings`, the `claims` by the serial of their motion, and the `reactions` in order."""
 
-    def __init__(self, run: Run, names: Names) -> None:
-        """Simulate the run to its end."""
+    def __init__(self, run: Run, names: Names, days: range = range(NEVER)) -> None:
+        """Simulate the run to its end. Claims and reactions are noted only on `days`, which take longer."""
         self.rulings: list[Ruling] = []
         self.claims: dict[int, Claim] = {}
         self.reactions: list[Reaction] = []
@@ -73,7 +82,8 @@ class CrisisTrace:
                     self.claims[int(motions[slot])] = claim
             for slot in reacts_on.nonzero()[0]:
                 self._note_attacker(int(slot))
-            for part in run.live(today + 1):
+            stop = max(today + 1, days.start) if today < days.stop else NEVER
+            for part in run.live(min(stop, run.last_day + 1)):
                 events.append(part.events.tobytes())
                 self.rulings += part.rulings
                 for row in part.events if self._due else ():

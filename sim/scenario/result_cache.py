@@ -9,7 +9,7 @@ import marshal
 import os
 import sys
 from collections import OrderedDict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from contextlib import suppress
 from functools import cache
 from pathlib import Path
@@ -39,6 +39,12 @@ ON_DISK, IN_MEMORY = 40, 6
 WRITES_PER_PROCESS = 8
 """A process that derives more results, such as a sweep, would only push the useful ones off the disk."""
 PACKAGE = Path(__file__).parents[1]
+UNUSED_FOLDERS = ("__pycache__", "_shipped", "gui", "game", "seats", "benchmark", "authoring", "study")
+"""No result depends on these parts of the package: the layers above `sim.lint` do not take part in checking a scenario."""
+PICTURE_FOLDERS = ("flags", "icons", "pictures", "portraits", "recipe", "scenes")
+"""The assets of which only the names matter."""
+Stamp = tuple[str, int, int, int]
+"""A file's path, size, and times of modification and change."""
 
 
 class Sources(NamedTuple):
@@ -182,9 +188,9 @@ def _program_digest(texts: tuple[Path, ...]) -> bytes:
     It is taken once, because a process goes on with the code and data that it has read.
     """
     libraries = [name for folder in sys.path for name in _names_in(folder) if name.endswith((".dist-info", ".egg-info"))]
-    stamps = [*_stamps(str(PACKAGE), depth=8), *_stamps(str(asset_folder()), depth=1)]
-    stamps += [stamp for folder in texts for stamp in _stamps(str(folder), depth=0)]
-    return hashlib.sha256(ascii((sys.version, sorted(set(libraries)), shipped(), sorted(stamps))).encode()).digest()
+    pictures = [sorted(_names_in(str(asset_folder() / name))) for name in PICTURE_FOLDERS]
+    described = (sys.version, sorted(set(libraries)), shipped(), pictures, sorted(_program_stamps(texts)))
+    return hashlib.sha256(marshal.dumps(described, 0)).digest()  # later versions of marshal depend on reference counts
 
 
 def _names_in(folder: str) -> list[str]:
@@ -194,14 +200,18 @@ def _names_in(folder: str) -> list[str]:
         return []
 
 
-def _stamps(folder: str, depth: int) -> Iterator[tuple[str, int, int, int]]:
-    """Yield the path, size and times of each file in a folder, and in its folders to a depth."""
+def _program_stamps(texts: tuple[Path, ...]) -> list[Stamp]:
+    """Return the stamps of the code and data from which a result may be derived."""
+    stamps = [*_stamps(str(PACKAGE), UNUSED_FOLDERS), *_stamps(str(asset_folder()), PICTURE_FOLDERS)]
+    return stamps + [stamp for folder in texts for stamp in _stamps(str(folder), _names_in(str(folder)))]
+
+
+def _stamps(folder: str, closed: Container[str]) -> Iterator[Stamp]:
+    """Yield the stamps of the files below a folder, without entering the folders in `closed`."""
     with suppress(OSError), os.scandir(folder) as entries:
         for entry in entries:
-            if entry.name.endswith(".program"):  # compiled rules, whose time every start renews
-                continue
-            if entry.is_file():
+            if entry.is_dir() and entry.name not in closed:
+                yield from _stamps(entry.path, closed)
+            elif entry.is_file() and not entry.name.endswith(".program"):  # every start renews the time of compiled rules
                 status = entry.stat()
                 yield entry.path, status.st_size, status.st_mtime_ns, status.st_ctime_ns
-            elif depth and entry.name not in ("__pycache__", "_shipped"):
-                yield from _stamps(entry.path, depth - 1)

@@ -11,7 +11,6 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import find
 from sim.scenario.result_cache import cached_result
 from sim.scenario.start import Start
-from sim.utils.gc_control import gc_paused
 from sim.utils.input_warnings import warn_about_input
 from sim.world.buffer import empty_setting, empty_world
 from sim.world.layout import WORLD
@@ -29,7 +28,6 @@ class StoredStart(NamedTuple):
     digest: str
 
 
-@gc_paused()
 def start_for_runs(name_or_path: str, overrides: Iterable[str], crises: str, uncertain: int, quiet: bool) -> Start:
     """Load and build a scenario for runs without players. The result has no cards.
 

@@ -1,6 +1,7 @@
 """An unchanged scenario is checked once, and the cache never changes a result."""
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -14,9 +15,11 @@ from sim.scenario import load as loading
 from sim.scenario import result_cache
 from sim.scenario.build import build
 from sim.scenario.load import examine, load
-from sim.scenario.reader.discovery import find
+from sim.scenario.reader.discovery import find, scenario_folder
 from sim.scenario.start_cache import start_for_runs
+from sim.scenario.watched_files import WatchedFiles
 from sim.utils import cache_dirs
+from sim.utils.asset_paths import asset_folder
 
 ROOT = Path(__file__).resolve().parents[2]
 MINIMAL = ROOT / "tests" / "worlds" / "minimal.yaml"
@@ -215,9 +218,9 @@ def test_a_sweep_of_overrides_does_not_flood_the_cache(stored, monkeypatch):
 
 AUDIT = """
 import os, sys
+sys.addaudithook(lambda event, arguments: event == "open" and isinstance(arguments[0], str | os.PathLike) and print(arguments[0]))
 from sim.lint.check import report
 from sim.scenario.start_cache import start_for_runs
-sys.addaudithook(lambda event, arguments: event == "open" and isinstance(arguments[0], str | os.PathLike) and print(arguments[0]))
 report(sys.argv[1])
 start_for_runs(sys.argv[1], (), "scripted", 0, True)
 """
@@ -228,9 +231,11 @@ start_for_runs(sys.argv[1], (), "scripted", 0, True)
 def test_every_file_that_is_read_is_among_the_dependencies(name, tmp_path):
     """A new kind of file that the cache does not know about would give stale results."""
     folder = Path(shutil.copytree(RELEASED / "f5acd91" / "worlds" / name, tmp_path / name))
-    done = subprocess.run([sys.executable, "-c", AUDIT, str(folder)], capture_output=True, text=True, check=True)
-    opened = {Path(line).resolve() for line in done.stdout.splitlines()}
-    opened = {path for path in opened if path.is_relative_to(tmp_path) or "scenarios" in path.parts}
-    opened = {path for path in opened if path.is_file() and not path.is_relative_to(cache_dirs.cache_home().resolve())}
-    known = {path.resolve() for path in result_cache.WatchedFiles.of_main_file(find(folder)).paths}
-    assert len(opened) > 4 and opened - known == set()
+    environment = os.environ | {"PYTHONPATH": str(ROOT)}
+    done = subprocess.run([sys.executable, "-c", AUDIT, str(folder)], env=environment, capture_output=True, text=True, check=True)
+    opened = {Path(re.sub(r"__pycache__.(\w+).*", r"\1.py", line)).resolve() for line in done.stdout.splitlines()}
+    homes = (tmp_path, result_cache.PACKAGE, asset_folder(), scenario_folder())
+    opened = {path for path in opened if path.is_file() and any(map(path.is_relative_to, homes)) and path.suffix != ".program"}
+    known = {path.resolve() for path in WatchedFiles.of_main_file(find(folder)).paths}
+    known |= {Path(stamp[0]).resolve() for stamp in result_cache._program_stamps(())}
+    assert len(opened) > 100 and opened - known == set()
