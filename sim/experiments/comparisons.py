@@ -223,19 +223,6 @@ def finish_comparison(
         OptionError: The batches do not have one of those outcomes.
         BatchError: A batch is missing, the seeds differ, or the comparison cannot be written.
     """
-    with replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
-        return _write_comparison(out, folders, starts, seeds, factorial, display, question)
-
-
-def _write_comparison(
-    out: Path,
-    folders: dict[str, Path],
-    starts: Mapping[str, Start],
-    seeds: range,
-    factorial: bool,
-    display: Display,
-    question: Sequence[str],
-) -> ComparisonResult:
     first, *others = folders
     batches = ComparedBatches(folders, starts)
     _check_question(question, [*batches.scenarios.values()], batches.outcomes, batches.stored_outcomes)
@@ -243,33 +230,41 @@ def _write_comparison(
         old = folders[batches.without_crises[0]]
         raise OptionError(f"{name} is counted from crises.parquet, which {old} lacks: simulate that batch again", "--outcome")
     derived = batches.derived(question)
-    comparison = compare_folders(out, folders, derived, question)
-    for warning in filter(None, (rules_warning(comparison, name) for name in folders)):
-        display.warn(f"warning: {warning}")
-    for name in (STORIES_DATA, STORIES_TABLES):  # those of an earlier command would pass for this one's
-        (out / name).unlink(missing_ok=True)
 
     def go_on(done: int) -> bool:
         display.count(done, len(seeds), "seeds compared day by day")
         return True
 
-    worked = effects(folders, derived) if factorial else []
-    explanation = explain_comparison(
-        out, comparison, batches, seeds, lambda done, total: display.count(done, total, "seeds traced")
-    )
-    blocks = [effects_block([*folders], worked)] if factorial else []
-    result = ComparisonResult(folders, comparison, {}, {}, worked, blocks, [], explanation)
-    for name in others if starts and seeds else ():
-        divergences = result.divergences[name] = first_divergences(starts[first], starts[name], seeds, go_on)
-        dates, examples = when(divergences), stories(starts[first], starts[name], divergences)
-        result.partings[name] = divergence_data(first, name, dates, examples)
-        result.sentences.append(divergence_sentence(first, name, dates))
-        result.blocks.extend(story_blocks(first, name, examples))
-    if result.partings or factorial:
-        title = f"Divergence of {', '.join(others)} from {first}" if result.partings else f"Changes to {first}"
-        write_atomically(out / STORIES_TABLES, "\n\n".join([as_markdown(result.blocks, title), *result.sentences, ""]).encode())
-        data = {"first": first, "others": result.partings, "changes": [*folders] if factorial else [], "effects": as_data(worked)}
-        write_atomically(out / STORIES_DATA, json_text(data).encode())
+    with replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
+        comparison = compare_folders(out, folders, derived, question)
+        for warning in filter(None, (rules_warning(comparison, name) for name in folders)):
+            display.warn(f"warning: {warning}")
+        for name in (STORIES_DATA, STORIES_TABLES):  # those of an earlier command would pass for this one's
+            (out / name).unlink(missing_ok=True)
+        worked = effects(folders, derived) if factorial else []
+        explanation = explain_comparison(
+            out, comparison, batches, seeds, lambda done, total: display.count(done, total, "seeds traced")
+        )
+        blocks = [effects_block([*folders], worked)] if factorial else []
+        result = ComparisonResult(folders, comparison, {}, {}, worked, blocks, [], explanation)
+        for name in others if starts and seeds else ():
+            divergences = result.divergences[name] = first_divergences(starts[first], starts[name], seeds, go_on)
+            dates, examples = when(divergences), stories(starts[first], starts[name], divergences)
+            result.partings[name] = divergence_data(first, name, dates, examples)
+            result.sentences.append(divergence_sentence(first, name, dates))
+            result.blocks.extend(story_blocks(first, name, examples))
+        if result.partings or factorial:
+            title = f"Divergence of {', '.join(others)} from {first}" if result.partings else f"Changes to {first}"
+            write_atomically(
+                out / STORIES_TABLES, "\n\n".join([as_markdown(result.blocks, title), *result.sentences, ""]).encode()
+            )
+            data = {
+                "first": first,
+                "others": result.partings,
+                "changes": [*folders] if factorial else [],
+                "effects": as_data(worked),
+            }
+            write_atomically(out / STORIES_DATA, json_text(data).encode())
     return result
 
 
