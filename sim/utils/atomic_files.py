@@ -42,7 +42,8 @@ def write_atomically(path: Path, content: bytes) -> None:
 @contextmanager
 def open_atomically(path: Path) -> Generator[BinaryIO]:
     """Provide a file that replaces `path` when the block ends without an error. Otherwise as `write_atomically`."""
-    require_not_input(path)
+    if not os.path.isdir(path):  # the write itself reports a folder
+        require_not_input(path)
     part = _temporary_beside(path)
     try:
         with open(part, "wb") as file:
