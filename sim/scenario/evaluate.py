@@ -5,8 +5,6 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.scenario.bytecode.compile_script import to_diagnostic
-from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.errors import ScenarioError
 from sim.scenario.models.encoder import Instruction, Lookup
 from sim.scenario.models.name_index import Names
@@ -29,6 +27,9 @@ class Expression:
 
     def __init__(self, scenario: Scenario, names: Names, text: str, wanted: tuple[str, ...] = (A_TRUTH, A_NUMBER), me: str = ""):
         """Compile `text` for the state `me`. Raises ScenarioError with all its errors, which have no source location."""
+        from sim.scenario.bytecode.compile_script import to_diagnostic  # deferred: reading a run's ending needs no compiler
+        from sim.scenario.bytecode.expressions import compile_condition
+
         lookup = Lookup(scenario, names, aliases={("state", "me"): me} if me else {})
         rows = [Instruction(END), *compile_condition(text, lookup, ("expression",), wanted)]
         if lookup.missteps:
