@@ -21,6 +21,7 @@ from sim.vocab import kinds
 
 ADOPTED = (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
 EVEN = 0.5
+TWO_THIRDS = 2 / 3
 MANY = 3
 """With more objectors than this, their number is shown instead of their names."""
 FORTNIGHT, TWO_MONTHS = 14, 61
@@ -104,6 +105,14 @@ def _with_abstainers(text: str, one: Ruling, names: Names, language: str) -> str
     )
 
 
+def lacks_payers(votes: np.ndarray, is_vetoed: bool) -> bool:
+    """Return whether aid was withdrawn for lack of money: nobody would pay even after a yes, or the votes do not explain it."""
+    if (votes["pays"] < EVEN).all():
+        return True
+    has_payer = (votes["pays"] * votes["probability"] >= EVEN).any()
+    return not is_vetoed and (not has_payer or (votes["probability"] >= EVEN).mean() > TWO_THIRDS)
+
+
 class AppealSummary:
     """A request to one organisation, or an offer by it, in one crisis. It is closed once it has been answered."""
 
@@ -122,6 +131,8 @@ class AppealSummary:
         self.insisted: set[int] = set()
         """The instruments that were put to a vote in order to have the refusal on record."""
         self.rungs: dict[int, Ruling] = {}
+        self.vetoes: dict[int, list[int]] = {}
+        """For each withdrawn motion, the states whose no alone would have defeated it on that day."""
         self.closed_on: int | None = None
 
     def take(self, row: np.record, rulings: Iterable[Ruling]) -> None:
@@ -328,11 +339,14 @@ class AppealSummary:
         return self.translate("{objection}, and that is on record", objection=text) if is_insisted else text
 
     def not_put(self, one: Ruling) -> str:
-        """Explain why the request was not put to a vote, naming the members that would have blocked it."""
-        would_not = (one.votes["utility"] != 0.0) & (one.votes["probability"] < EVEN)
-        against = [self.state(row) for row in np.flatnonzero(would_not).tolist()]
+        """Explain why the request was not put to a vote, naming only members that the voting rule lets block it."""
+        is_counted = one.votes["utility"] != 0.0
+        opponents = np.flatnonzero(is_counted & (one.votes["probability"] < EVEN)).tolist()
+        against = [self.state(state) for state in opponents if state in self.vetoes.get(int(one.ruling.serial), ())]
         if len(against) > MANY:
             return self.translate("it is not put to the vote, because {n} members would be against it", n=len(against))
+        if one.ruling.instrument == kinds.MATERIAL_AID and lacks_payers(one.votes[is_counted], is_vetoed=bool(against)):
+            return self.translate("it is not put to the vote, because too few would pay for it")
         if not against:
             return self.translate("too few would vote for it")
         return self.translate(

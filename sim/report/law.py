@@ -199,6 +199,7 @@ class CharterDescriber(NamedTuple):
         values, closed = world.charters[self.index], world.seats["closed"][self.index]
         left_out = {*LEFT_OUT, *(name for name in ZERO_IS_NONE if not values[name])}
         left_out |= {"exit_months"} if values["no_exit"] else set()
+        left_out |= set() if world.procedures[self.index, kinds.USE_OF_FORCE].rule == kinds.CONSENSUS else {"dissent"}
         left_out |= set() if values["term_years"] else {"renewed_by_signature"}
         for number, clause in enumerate(CLAUSE):
             if "." in clause.name or clause.name in left_out:

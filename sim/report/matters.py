@@ -19,6 +19,7 @@ from sim.report.script import BRINGS, NAMES_ITSELF, WITHOUT_FIGHT, crises_off_la
 from sim.report.sentences import script_text
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.scenario.voting_law import VotingLaw
 from sim.utils.translation import translate
 from sim.vocab import kinds
 from sim.vocab.events import EVENTS
@@ -89,6 +90,7 @@ class MatterGrouper:
         """
         self.names, self.language = names, language
         self.narrator = Narrator(scenario, names, seed, world)
+        self.law = VotingLaw(scenario, names, world)
         self.effects = effects_of(scenario, names)
         self.matters: list[Matter] = []
         self.rulings: dict[int, Ruling] = {}
@@ -133,6 +135,7 @@ class MatterGrouper:
     def take(self, row: np.record) -> None:
         """Process one row of the engine's chronicle: start a matter, add the row to one, or drop it."""
         kind, self.names = int(row.kind), self.names.with_renames((row,))
+        self.law.follow(row)
         if int(row.organisation) in self.armies and kind in (*IN, *OUT):
             members = self.armies[int(row.organisation)]
             members.add(int(row.who)) if kind in IN else members.discard(int(row.who))
@@ -299,6 +302,9 @@ class MatterGrouper:
             matter = self.add(row, is_open=True)
             matter.appeal = AppealSummary(crisis, row, self.names, self.language)
         assert matter.appeal is not None
+        if kind == kinds.E_WITHDRAWN and ruling is not None:
+            motion, states = (int(ruling.ruling.organisation), int(ruling.ruling.matter)), range(len(self.names.states))
+            matter.appeal.vetoes[serial] = [state for state in states if self.law.can_block(*motion, state)]
         if matter.is_open:
             matter.appeal.take(row, self.rulings.values())
             matter.is_open = matter.appeal.closed_on is None
