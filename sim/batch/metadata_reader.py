@@ -85,18 +85,30 @@ def read_summary(folder: Path) -> Data | None:
     if summary is None:
         return None
     try:
+        if "gravest_appeals" in summary and "crisis_totals" not in summary:
+            summary |= _added_in_format_4(folder, summary)
         return summary | {"focus": summary.get("focus"), "names": display_names(summary, summary.get("names", {}))}
     except (KeyError, TypeError):
         raise damaged(folder / FINDINGS) from None
 
 
+def _added_in_format_4(folder: Path, summary: Data) -> Data:
+    """Return the keys that a summary of format 3 lacks, from its tables. Without those, it has no main findings."""
+    from sim.batch.council.crisis_totals import TABLES, crisis_totals  # deferred: imports Polars
+
+    if not all((folder / f"{name}.parquet").is_file() for name in ("runs", *TABLES)):
+        return {}
+    record = {entry["event"]: entry["recorded"] for entry in summary["gravest_appeals"] if entry["recorded"]}
+    return crisis_totals(folder, summary["focus"]) | {"record": record}
+
+
 def display_names(summary: Mapping[str, Any], known: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
     """Return a name for each state and event of a summary: the one in `known`, else its id."""
-    appeals = [*summary["appeals"], *summary.get("gravest_appeals", ())]
+    appeals = [*summary["appeals"], *summary.get("gravest_appeals", ()), *summary.get("crisis_totals", ())]
     members = [*summary["membership"], *summary.get("objectors", ()), *summary.get("estranged", ())]
     states = {entry["state"] for entry in members} | {entry["target"] for entry in appeals}
     states |= {entry["host"] for entry in summary.get("deployments", ())}
-    events = {entry["event"] for entry in appeals}
+    events = {entry["event"] for entry in appeals} | {*summary.get("own", {}).get("events", ())}
     return {
         kind: {name: known.get(kind, {}).get(name) or name for name in sorted(ids - {None})}
         for kind, ids in (("states", states), ("events", events))

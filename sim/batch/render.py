@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from sim.batch.agent_records import agent_options
-from sim.batch.council.main_findings import CLASSES, appeals_block, findings_block
+from sim.batch.council.findings import CLASSES, appeals_block, crises_block, findings_block, usual_dates
 from sim.batch.intervals import share
 from sim.batch.request import sampled_inputs, seed_span
 from sim.presentation.numbers import humanise, number, percentage, with_interval
@@ -15,7 +15,7 @@ Data = dict[str, Any]
 STEP = 4
 """The interval between the years shown in a yearly table. The last year is always shown."""
 CRISES = {"scripted": "the scenario's crises", "drawn": "generated crises", "both": "the scenario's and generated crises"}
-LIVING_CRISES = "crises as recorded unless their causes change"
+LIVING_CRISES = "crises as scripted unless their causes change"
 
 
 def classes_of(entries: Sequence[Data]) -> tuple[tuple[str, tuple[str, ...]], ...]:
@@ -24,10 +24,23 @@ def classes_of(entries: Sequence[Data]) -> tuple[tuple[str, tuple[str, ...]], ..
     return CLASSES if granted.intersection(CLASSES[-1][1]) else CLASSES[:-1]
 
 
+def dated_appeals(summary: Data) -> list[tuple[str, Data]]:
+    """Return the appeals in the order of their usual dates, with those. Generated crises have none and come last.
+
+    Results from before format 3 know only the earliest date of any run.
+    """
+    dates = usual_dates(summary)
+    if "crisis_totals" not in summary:
+        return [(entry["first"], entry) for entry in summary["appeals"]]
+    dated = [(dates.get((entry["event"], entry["target"]), ""), entry) for entry in summary["appeals"]]
+    return sorted(dated, key=lambda pair: (not pair[0], pair[0]))
+
+
 def blocks(summary: Data) -> list[Block]:
     """Return all non-empty tables of a summary."""
     made = [
         findings_block(summary),
+        crises_block(summary),
         appeals_block(summary),
         endings_of(summary),
         _membership(summary),
@@ -92,7 +105,7 @@ def _years(summary: Data) -> Block:
 def _appeals(summary: Data) -> Block:
     classes = classes_of(summary["appeals"])
     rows = []
-    for entry in summary["appeals"]:
+    for _, entry in dated_appeals(summary):
         cells = [_class_share(entry, words) for _, words in classes]
         rows.append((_cause(entry), entry["target"] or "", entry["organisation"], with_interval(entry["asked"]), *cells))
     note = (

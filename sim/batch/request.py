@@ -21,7 +21,7 @@ from sim.utils.escaping import as_json
 from sim.world.rng import SCHEME
 from sim.world.uncertainty import words_of
 
-FORMAT = 3
+FORMAT = 4
 """The format of result folders and archives; see docs/reference/result-compatibility.md."""
 LIBRARIES = ("numpy", "numba", "polars", "mesa")
 """The libraries whose versions are recorded in the run metadata."""
@@ -49,7 +49,9 @@ class Request:
     agents: tuple[Record, ...] = ()
     """The record of the user's agents."""
     record: Mapping[str, Any] = field(default_factory=dict, compare=False, repr=False)
-    """For the summary, by scripted event: whether the target really `appealed`, and the `response`."""
+    """For the summary, by scripted event: whether the target `appealed`, the `response`, and whether these are `historical`."""
+    own: Mapping[str, list[str]] = field(default_factory=dict, compare=False, repr=False)
+    """For the summary: the ids of the `events` with a crisis and of the `measures` that a variant adds or changes."""
 
     def __post_init__(self) -> None:
         if self.runs < 1:

@@ -13,6 +13,7 @@ import polars as pl
 from sim.batch.assembly import Stopped, write_summary, years_table
 from sim.batch.background import Background
 from sim.batch.council.recorded_events import common_title, recorded_wars, state_names
+from sim.batch.council.voting_rule import voting_sentence
 from sim.batch.data_dictionary import Column
 from sim.batch.errors import BatchError, Interrupted
 from sim.batch.files import write_error_message
@@ -84,7 +85,7 @@ class Batch:
         self._measures = scenario_measures(start.scenario, start.names) + scenario_endings(start.scenario, start.names)
         self._packing = Packing(tuple(folder.tables), tuple(self._measures), folder.mark)
         folder.measures = {measure.column: Column(measure.unit, measure.column_meaning) for measure in self._measures}
-        self._labels = labels_of(start, self._measures) | {"record": dict(request.record)}
+        self._labels = labels_of(start, self._measures) | {"record": dict(request.record), "own": dict(request.own)}
         self.timing = Timing()
 
     def perform(self, jobs: int, chunk: int | None = None) -> dict[str, Any]:
@@ -256,6 +257,7 @@ def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
         "article": "" if article == ITS_OWN_RULES else article,
         "ladder": [name for name, rung in zip(kinds.INSTRUMENTS, world.rungs["rung"][focus], strict=True) if rung > 0],
         "rapid_force": start.scenario.organisations[start.scenario.focus].rapid_force or "",
+        "voting": voting_sentence(start),
     }
     described: dict[str, Any] = {"focus": start.scenario.focus, "history": start.scenario.history, "charter": charter}
     described["first_day"] = date.fromordinal(int(world.now["day"][0])).isoformat()

@@ -16,6 +16,7 @@ import polars as pl
 from sim.batch import reliability, yearly_totals
 from sim.batch.agent_records import as_field, stored_agents
 from sim.batch.council.alliance_totals import AllianceTotals
+from sim.batch.council.crisis_totals import crisis_totals
 from sim.batch.intervals import estimate_to_dict, mean, share
 from sim.batch.measures import MeasureSpec
 from sim.batch.metadata_reader import display_names
@@ -186,10 +187,10 @@ class SummaryAccumulator:
             "focus": self._labels.get("focus"),
         }
         if self._alliance is not None:
-            summary |= {key: self._labels[key] for key in ("history", "first_day", "charter")}
+            summary |= {key: self._labels[key] for key in ("history", "first_day", "charter", "record")}
             summary |= self._alliance.summary(sound, self._labels["record"], self._labels.get("wars", {}))
-        if "former_names" in self._labels:
-            summary["former_names"] = self._labels["former_names"]
+            summary |= crisis_totals(runs_file.parent, self._labels["focus"])
+        summary |= {key: self._labels[key] for key in ("former_names", "own") if key in self._labels}
         return summary | {"names": display_names(summary, self._labels.get("names", {}))}
 
     def _appeals(self, sound: int) -> list[Data]:

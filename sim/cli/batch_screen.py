@@ -116,7 +116,7 @@ class Screen(Display):
                 print_blocks(paper, "Compared", comparison_blocks(comparison))
                 paper.line()
             if not tables:
-                paper.line(f"Intervals and all tables: {out}{'/*' if len(summaries) > 1 else ''}/summary.md, or --tables.")
+                paper.line(f"Means per run and all tables: {out}{'/*' if len(summaries) > 1 else ''}/summary.md, or --tables.")
                 show_command("For a report with charts, run", ["article4", "report", str(out)])
 
 
@@ -125,10 +125,7 @@ def _answer(paper: TableOutput, summary: dict[str, Any]) -> None:
     screen = TableOutput()
     screen.width = min(screen.width, WIDTH)
     for line in overview_lines(summary):
-        if isinstance(line, Block):
-            screen.table(line.head, line.rows, [*filter(line.is_number, range(len(line.head)))])
-        else:
-            screen.line(line.text, "bold" if line.is_heading else "")
+        screen.line(line.text, "bold" if line.is_heading else "")
     if "parameters" in sampled_inputs(summary) and summary["measures"]:
         print_blocks(paper, "Sensitivity to parameter uncertainty", [measures_of(summary)])
     paper.line()

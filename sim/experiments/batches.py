@@ -112,7 +112,10 @@ def _beside_record(request: Request, world: str, display: Display) -> Request:
     except (RecordError, OSError):
         display.warn(f"warning: {file} cannot be read, so the summary omits what really happened; article4 hindcast says why")
         return request
-    record = {one.event: {"appealed": bool(one.asked_by), "response": _recorded_response(one)} for one in crises}
+    record = {
+        row.event: {"appealed": bool(row.asked_by), "response": _recorded_response(row), "historical": row.is_historical}
+        for row in crises
+    }
     return replace(request, record=record, scenario_files=files)
 
 

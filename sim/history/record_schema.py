@@ -174,6 +174,7 @@ class DecisionRecord(Entry):
 
     NOTE_KEYS = ("conventions", "format")
 
+    historical: bool = Field(False, description="the rows are real history; otherwise reports call them the source")
     records: list[Row] = Field(min_length=1)
 
 

@@ -67,6 +67,8 @@ class Occasion:
     """Where the row is written, if it was read from a file."""
     force: str | None = None
     """The kind of force that was sent (one of `sim.history.record_schema.FORCES`), where coded."""
+    is_historical: bool = False
+    """Whether its record is real history, and no fiction."""
 
     @property
     def answer(self) -> int:
@@ -86,10 +88,10 @@ def read_occasions(file: Path) -> tuple[Occasion, ...]:
     record, source, faults = read_record(file, DecisionRecord)
     rows = [(row, source.at("records", index)) for index, row in enumerate(record.records)]
     report([*faults, *(fault for row in rows for fault in _row_diagnostics(*row))])
-    return tuple(_occasion(*row) for row in rows)
+    return tuple(_occasion(*row, record.historical) for row in rows)
 
 
-def _occasion(row: Row, source: RecordSource) -> Occasion:
+def _occasion(row: Row, source: RecordSource, is_historical: bool) -> Occasion:
     """Convert a validated row."""
     is_offer = "offer" in str(source.at("requested_by").value).lower()
     return Occasion(
@@ -110,6 +112,7 @@ def _occasion(row: Row, source: RecordSource) -> Occasion:
         contributors=row.troops.contributors,
         source=source,
         force=row.troops.force,
+        is_historical=is_historical,
     )
 
 

@@ -1,21 +1,24 @@
 """The first output of a batch: its main findings on one screen."""
 
-from collections.abc import Iterator
+import textwrap
+from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 from rich.cells import cell_len, set_cell_size
 
-from sim.batch.council import main_findings as findings
+from sim.batch.council import findings
 from sim.batch.render import headline
-from sim.presentation.numbers import percentage
-from sim.presentation.tables import Block
 from sim.study.headline import sentences
 from sim.utils.escaping import single_line
 
 WIDTH = 80
-MOST_APPEALS = 6
-INDENT = "  "
-GAP = 2
+HEIGHT = 21
+"""The lines of a terminal of 24 that the closing lines on further files leave. Only a variant's own entries may need more."""
+GAP = "  "
+ALWAYS = 0.99
+"""The share of runs from which a title line does not say how often its crisis happens."""
+TABLE_FRAME = 3
+"""The lines of the table's head, rule and note."""
 
 
 class Line(NamedTuple):
@@ -25,52 +28,47 @@ class Line(NamedTuple):
     is_heading: bool = False
 
 
-def overview_lines(summary: dict[str, Any]) -> Iterator[Line | Block]:
-    """Yield the main findings of a summary as paragraphs and one table."""
-    yield Line(headline(summary), is_heading=True)
+def overview_lines(summary: dict[str, Any]) -> list[Line]:
+    """Return the main findings of a summary, with as many crises as fit in `HEIGHT` lines."""
+    title = Line(headline(summary), is_heading=True)
     if not findings.has_findings(summary):
-        yield Line(INDENT + " ".join(sentences(summary)))
-        return
-    yield Line("")
-    for finding in findings.council_findings(summary):
-        yield from _finding_lines(finding)
-    yield from _appeal_lines(summary)
-    yield from _finding_lines(findings.ending_finding(summary))
+        return [title, Line(GAP + " ".join(sentences(summary)))]
+    above = [title, Line(""), *_paragraphs([findings.council_text(summary)])]
+    below = _paragraphs(
+        [findings.missing_text(summary), " ".join(findings.measure_texts(summary)), findings.ending_text(summary)]
+    )
+    used = sum(len(textwrap.wrap(line.text, WIDTH, break_on_hyphens=False)) or 1 for line in (*above, *below))
+    entries = findings.main_crises(summary, max(1, (HEIGHT - TABLE_FRAME - used) // 2))
+    table = _crisis_lines(summary, entries) if entries else [Line("No state appeals to the organisation.")]
+    return [*above, *table, *below]
 
 
-def _finding_lines(finding: findings.Finding) -> Iterator[Line]:
-    yield Line(finding.topic, is_heading=True)
-    yield from (Line(INDENT + text) for text in finding.lines)
+def _paragraphs(texts: Iterable[str]) -> list[Line]:
+    return [Line(single_line(text)) for text in texts if text]
 
 
-def _appeal_lines(summary: dict[str, Any]) -> Iterator[Line | Block]:
-    """Yield the table of the gravest appeals, and its notes."""
-    entries = findings.gravest_appeals(summary, MOST_APPEALS)
-    if not entries:
-        yield from _finding_lines(findings.Finding("Gravest appeals", ["No state appeals to the organisation."]))
-        return
-    columns = {
-        "In runs": [f"{percentage(entry['runs']['value'])} %" for entry in entries],
-        "Usual answer": [*map(findings.usual_response, entries)],
-        "Troops": [*map(findings.troops_share, entries)],
-        "On record": [*map(findings.recorded_response, entries)],
-    }
-    cells = [[head, *column] for head, column in columns.items() if any(column)]
-    room = WIDTH - sum(max(map(len, column)) + GAP for column in cells)
-    # The screen has one line to spare, which goes to the gravest appeal.
-    titles = [_title(summary, entry, room if rank else room + room // 2) for rank, entry in enumerate(entries)]
-    head, *rows = zip(["Gravest appeals", *titles], *cells, strict=True)
-    yield Block("", "", head, rows)
-    yield from (Line(INDENT + note) for note in findings.appeal_notes(entries))
+def _crisis_lines(summary: dict[str, Any], entries: list[dict[str, Any]]) -> Iterator[Line]:
+    """Yield a table in which each crisis has a line for its title and one for its cells."""
+    for objectors in (2, 1):
+        rows = [findings.crisis_row(summary, entry, 1, objectors) for entry in entries]
+        head, *cells = _aligned([tuple(map(str.capitalize, findings.HEAD)), *(row.cells for row in rows)])
+        if max(map(cell_len, (head, *cells))) <= WIDTH:
+            break
+    yield Line(head, is_heading=True)
+    yield Line("-" * WIDTH)
+    for entry, row, line in zip(entries, rows, cells, strict=True):
+        remarks = [row.frequency] if entry["runs"] < ALWAYS * findings.completed_runs(summary) else []
+        remarks += [f"{findings.record_label(summary).removeprefix('in the ')}: {row.recorded}"] if row.recorded else []
+        remark = "; ".join(remarks)
+        room = WIDTH - len(GAP + remark)
+        yield Line((set_cell_size(_shortened(single_line(row.title), room), room) + GAP + remark).rstrip())
+        yield Line(line)
+    yield Line(findings.crisis_note(rows))
 
 
-def _title(summary: dict[str, Any], entry: dict[str, Any], room: int) -> str:
-    """Return the words of an appeal's title that fit in `room` columns, with the state's name where they would not show it."""
-    state, title = single_line(findings.target_name(summary, entry)), single_line(findings.appeal_title(summary, entry))
-    if state not in _shortened(title, room):
-        first, _, rest = title.partition(" ")
-        title = f"{first} {state}: {rest}" if entry["event"] else f"{state}: {title.lower()}"
-    return _shortened(title, room)
+def _aligned(rows: list[tuple[str, ...]]) -> list[str]:
+    widths = [max(map(cell_len, column)) for column in zip(*rows, strict=True)]
+    return [(GAP + GAP.join(map(set_cell_size, row, widths))).rstrip() for row in rows]
 
 
 def _shortened(title: str, room: int) -> str:

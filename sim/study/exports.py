@@ -26,7 +26,7 @@ RELEASED_NAMES = {
 }
 # Users' scripts read CSV columns by name. Keyed by a table's first headings, because others may be names of scenarios.
 RELEASED_HEADINGS = {
-    ("crisis", "state"): {"council": "asked of"},
+    ("crisis", "state"): {"council": "asked of", "in the source": "on record"},
     ("outcome", "range"): {"strongest influences": "moved most by"},
     ("world", "outcome"): {"sign mostly reverses where": "has the other sign mostly where"},
     ("organisation", "cases"): {"cases": "occasions"},

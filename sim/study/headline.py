@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from sim.batch.council.main_findings import target_name
+from sim.batch.council.findings import target_name
 from sim.presentation.numbers import humanise
 from sim.vocab.number_format import percent
 

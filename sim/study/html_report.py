@@ -7,12 +7,12 @@ from pathlib import Path
 from typing import Any
 
 from sim.batch.compare import COMPARISON_DATA, STORIES_DATA
-from sim.batch.council.main_findings import appeals_block, findings_block
+from sim.batch.council.findings import crises_block, findings_block, has_findings
 from sim.batch.errors import BatchError
 from sim.batch.intervals import share
 from sim.batch.layout import SCENARIO_COPY
 from sim.batch.metadata_reader import has_current_rules, read_json, read_run_metadata, read_summary, rules_label
-from sim.batch.render import blocks, classes_of, comparison_blocks, headline
+from sim.batch.render import blocks, classes_of, comparison_blocks, dated_appeals, headline
 from sim.hindcast.page import KEPT as HINDCAST
 from sim.hindcast.page import panels_of
 from sim.presentation.charts import Point, time_series_chart
@@ -149,12 +149,12 @@ def _batch(summary: dict[str, Any]) -> list[str]:
 
 
 def _findings(summary: dict[str, Any]) -> str:
-    """Render the main findings and the gravest appeals, or "" if the summary has none."""
-    findings, appeals = findings_block(summary), appeals_block(summary)
+    """Render the main findings and the main crises, or "" if the summary has none."""
+    findings, crises = findings_block(summary), crises_block(summary)
     if not findings.rows:
         return ""
     topics = "".join(f"<h3>{escape(topic)}</h3><p>{escape(text).replace(' %', '&nbsp;%')}</p>" for topic, text in findings.rows)
-    return f'<section>{topics}<p class="note">{findings.note}</p>{_table(appeals) if appeals.rows else ""}</section>'
+    return f'<section>{topics}<p class="note">{findings.note}</p>{_table(crises) if crises.rows else ""}</section>'
 
 
 def _membership(summary: dict[str, Any]) -> dict[str, str]:
@@ -208,18 +208,19 @@ def _drawings(title: str, note: str, drawn: Mapping[str, str]) -> str:
 def _answers(summary: dict[str, Any]) -> str:
     """Render the appeals table, shaded by the lower bound of each share, so that a rare crisis does not look certain."""
     rows, classes = [], classes_of(summary["appeals"])
-    for entry in sorted(summary["appeals"], key=lambda entry: entry["first"]):
+    for day, entry in dated_appeals(summary):
         asked = entry["asked"]["runs"]
         cells = []
         for _, words in classes:
             hits = sum(entry["granted"].get(word, {"runs": 0})["runs"] for word in words)
             cells.append(_share_cell(hits, asked))
-        who = (entry["first"], crisis_label(summary, entry), target_label(summary, entry), entry["organisation"])
+        who = (day, crisis_label(summary, entry), target_label(summary, entry), entry["organisation"])
         told = "".join(f"<td>{escape(str(cell))}</td>" for cell in who)
         rows.append(f'<tr>{told}<td class="n">{percentage(entry["asked"]["value"])} % ({asked:,})</td>{"".join(cells)}</tr>')
     if not rows:
         return ""
-    names = ("first raised", "crisis", "about", "council", "in runs", *(name for name, _ in classes))
+    dated = "usual date" if has_findings(summary) else "first raised in any run"
+    names = (dated, "crisis", "about", "council", "in runs", *(name for name, _ in classes))
     head = "".join(f'<th scope="col">{name}</th>' for name in names)
     note = (
         "Share of runs in which the crisis came before a council, raised by the state concerned or offered by a "

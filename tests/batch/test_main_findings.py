@@ -1,21 +1,38 @@
 """The first output of a batch: one screen, whose numbers are those of the tables, the summary and the report."""
 
 import html
+import json
 import shutil
-from copy import deepcopy
 
 import polars as pl
 import pytest
-from batch_world import MINIMAL, command, table
+from batch_world import MINIMAL, ROOT, command, table
 
-from sim.batch.council.main_findings import appeals_block, council_findings, findings_block, gravest_appeals
+from sim.batch.council.findings import appeals_block, council_text, crises_block, findings_block, main_crises
+from sim.batch.council.voting_rule import voting_sentence
 from sim.batch.metadata_reader import read_summary
 from sim.batch.render import headline
+from sim.scenario.build import build
+from sim.scenario.load import load
 from sim.scenario.reader.discovery import shipped
-from sim.study.html_report import page
+from sim.study.batch_overview import overview_lines
+from sim.study.exports import with_released_headings
+from sim.study.html_report import notebook_html, page
 from sim.utils.escaping import for_markdown
 
 RUNS = 30
+VARIANT = """
+format: 4
+id: mine
+title: Mine
+extends: tutorial
+events:
+  flood: {title: A small flood, at: 2000-11-01, crisis: {kind: disaster, target: FOY, intensity: 0.05}}
+  never: {title: A phantom, at: 2000-11-02, do: [{if: "1 > 2", crisis: {kind: disaster, target: VAL}}]}
+measures:
+  kept: {title: Border kept, unit: share, expression: "1 > 0"}
+  size: {title: Size, unit: states, expression: "3"}
+"""
 
 
 @pytest.fixture(scope="module")
@@ -25,64 +42,117 @@ def batch(tmp_path_factory):
     return folder, done.stdout, read_summary(folder)
 
 
-def with_means(summary, **means):
-    changed = deepcopy(summary)
-    for entry in changed["statistics"]:
-        entry["value"] = means.get(entry["name"], entry["value"])
-    return changed
-
-
-def text_of(summary, index):
-    return " ".join(council_findings(summary)[index].lines)
+def screen_of(folder, scenario, *options):
+    done = command("batch", scenario, "--runs", 4, "--jobs", 1, "--out", folder / "out", *options)
+    assert done.returncode == 0, done.stderr
+    return done.stdout
 
 
 def assert_one_screen(printed):
     lines = printed.strip().splitlines()
-    assert len(lines) <= 32 and max(map(len, lines[:-2])) <= 80, printed  # the last two name the folder
+    assert len(lines) <= 24 and max(map(len, lines[:-2])) <= 80, printed  # the last two name the folder
 
 
 def test_it_answers_the_mission_on_one_screen(batch):
-    folder, printed, _ = batch
-    assert_one_screen(printed)
-    places = [printed.index(topic) for topic in ("Article 4", "The voting rule", "KSOR: asked", "Gravest appeals", "On record")]
-    assert places == sorted(places)
-    runs = table(folder, "runs")
-    assert f"Invoked {runs['defence_invoked'].mean():.2f} times a run" in printed
-    assert f"An objection stops {runs['blocked'].mean():.2f} motions" in printed
-    assert "Armenia frozen in" in printed and "Ukraine" not in printed
-
-
-def test_the_screen_the_summary_and_the_report_say_the_same(batch):
     folder, printed, summary = batch
-    markdown, report = (folder / "summary.md").read_text(encoding="utf-8"), page(folder).replace("&nbsp;", " ")
-    assert len(findings_block(summary).rows) == 4
-    for _, text in findings_block(summary).rows:
-        assert text in " ".join(printed.split()) and for_markdown(text) in markdown and html.escape(text) in report
+    assert_one_screen(printed)
+    assert "Voting rule on troops: consensus." in printed and "a run" not in printed
+    runs = table(folder, "runs")
+    assert summary["runs_with"] == {name: (runs[name] > 0).sum() for name in summary["runs_with"]}
+    years = [line.lstrip("~")[:4] for line in printed.splitlines() if line.lstrip("~")[:4].isdigit()]
+    assert len(years) >= 4 and years == sorted(years)
+    assert "on record: " in printed and "source: " not in printed
 
 
-def test_appeals_are_real_ones_ranked_by_gravity(batch):
+def test_the_screen_the_summary_the_report_and_the_notebook_say_the_same(batch):
+    folder, printed, summary = batch
+    markdown = (folder / "summary.md").read_text(encoding="utf-8")
+    pages = [text.replace("&nbsp;", " ") for text in (page(folder), notebook_html(folder))]
+    texts = [text for _, text in findings_block(summary).rows]
+    assert len(texts) == 3 and all(text in " ".join(printed.split()) for text in texts)
+    for text in (*texts, *(cell for row in crises_block(summary).rows for cell in row)):
+        assert for_markdown(text) in markdown and all(html.escape(text) in content for content in pages)
+
+
+def test_the_totals_are_those_of_the_tables(batch):
+    folder, _, summary = batch
+    crises, decisions = table(folder, "crises"), table(folder, "decisions").filter(organisation="CSTO")
+    for entry in main_crises(summary, 12):
+        rows = crises.filter(event=entry["event"], target=entry["target"])
+        assert (entry["crises"], entry["date"]) == (len(rows), str(rows["date"].sort()[(len(rows) - 1) // 2]))
+        assert sum(request["appeals"] for request in entry["requests"]) == len(rows.filter("appealed", organisation="CSTO"))
+        assert entry["answers"].get("troops", 0) == rows["troops_arrived"].sum()
+        assert entry["outcomes"] == dict(rows["outcome"].drop_nulls().value_counts().rows())
+        for state, count in (pair for request in entry["requests"] for pair in request["objectors"].items()):
+            assert count <= len(decisions.filter(pl.col(f"vote_{state}") == "no", event=entry["event"]))
+
+
+def test_the_gravest_appeals_are_those_of_the_tables(batch):
     folder, _, summary = batch
     appeals = table(folder, "crises").filter("appealed", organisation="CSTO")
     assert sum(entry["appeals"] for entry in summary["gravest_appeals"]) == len(appeals)
-    shown = gravest_appeals(summary, 6)
-    for entry in shown:
+    for entry in (entry for entry in summary["gravest_appeals"] if entry["event"]):
         own = appeals.filter(event=entry["event"], target=entry["target"])
         assert entry["peak"] == pytest.approx(own["peak"].mean(), abs=1e-6)
-        assert entry["runs"]["value"] == own["seed"].n_unique() / RUNS >= 0.1
+        assert entry["runs"]["value"] == pytest.approx(own["seed"].n_unique() / RUNS)
         assert entry["responses"] == dict(own["best_response"].value_counts().rows())
         assert entry["troops_arrived"] == own["troops_arrived"].sum()
-    assert [entry["peak"] for entry in shown] == sorted((entry["peak"] for entry in shown), reverse=True)
 
 
-def test_the_record_stands_beside_them_and_help_from_others_is_marked(batch):
-    rows = {row[0][:4] + row[1]: row for row in reversed(appeals_block(batch[2], 30).rows)}
-    assert [rows[key][-1] for key in ("2022Kazakhstan", "2022Armenia", "2020Armenia")] == ["troops", "mission", "no appeal"]
-    assert "*" not in rows["2022Kazakhstan"][4]
-    helped = deepcopy(batch[2])
-    for entry in helped["gravest_appeals"]:
-        entry["outdone"] = entry["appeals"]
-    block = appeals_block(helped, 30)
-    assert all("*" in row[4] for row in block.rows) and "*" in block.note
+def test_only_history_is_on_record(batch):
+    summary = batch[2]
+    rows = {row[0][:4] + row[2][:3]: row[-1] for row in reversed(crises_block(summary, 1000).rows)}
+    assert [rows[key] for key in ("2022KAZ", "2022ARM", "2020ARM")] == ["troops", "mission", "no appeal"]
+    fiction = summary | {"record": {event: row | {"historical": False} for event, row in summary["record"].items()}}
+    assert "on record" not in repr([overview_lines(fiction), crises_block(fiction), appeals_block(fiction)])
+    assert with_released_headings(appeals_block(fiction)).head[-1] == "on record"
+
+
+def test_the_report_dates_a_crisis_by_most_runs(batch, tmp_path):
+    folder = shutil.copytree(batch[0], tmp_path / "copy")
+    early = [entry | {"first": "1066-10-14"} for entry in batch[2]["appeals"]]
+    (folder / "summary.json").write_text(json.dumps(batch[2] | {"appeals": early}), encoding="utf-8")
+    assert "1066-10-14" not in page(folder) and "<td>2022-01-04</td>" in page(folder)
+
+
+def test_a_variants_own_crises_and_measures_always_appear(tmp_path):
+    (tmp_path / "mine.yaml").write_text(VARIANT, encoding="utf-8")
+    printed = screen_of(tmp_path, tmp_path / "mine.yaml")
+    assert_one_screen(printed)
+    for text in ("2000 A small flood", "In no run: A phantom.", "Border kept: 100 % of runs. Size: 3.00 states on average."):
+        assert text in printed
+    assert read_summary(tmp_path / "out")["own"] == {"events": ["flood", "never"], "measures": ["kept", "size"]}
+
+
+def test_an_override_makes_a_crisis_ones_own(tmp_path):
+    screen_of(tmp_path, "tutorial", "--set", "events.examination.title=Mine")
+    assert read_summary(tmp_path / "out")["own"] == {"events": ["examination"]}
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize(("scenario", "texts"), [("siberia", ["KSOR is", "drug"]), ("preserved-ussr", ["The Union has ended"])])
+def test_an_invented_world_has_a_source(tmp_path, scenario, texts):
+    printed = screen_of(tmp_path, scenario, "--runs", RUNS)
+    assert_one_screen(printed)
+    assert all(text in " ".join(printed.split()) for text in (*texts, "source: ")) and "on record" not in printed
+
+
+@pytest.mark.parametrize(
+    ("scenario", "votes", "expected"),
+    [
+        ("ballot-2010", None, "consensus, or a majority of 67 % once amended in 2010."),
+        ("tutorial", "{default: majority}", "a simple majority."),
+        ("tutorial", "{default: {rule: majority, veto: great_powers}}", "a simple majority with a veto."),
+    ],
+)
+def test_the_voting_rule_is_named(scenario, votes, expected):
+    overrides = [f"organisations.{load(scenario).scenario.focus}.charter.votes={votes}"] if votes else []
+    assert voting_sentence(build(load(scenario, overrides))).endswith(f": {expected}")
+
+
+def test_a_result_of_format_3_gets_its_findings_from_its_tables():
+    summary = read_summary(ROOT / "tests/released/f5acd91/results/batch")
+    assert crises_block(summary).rows and "Voting rule" not in council_text(summary)
 
 
 def test_an_officials_remark_invokes_no_commitment(batch):
@@ -105,13 +175,12 @@ def test_the_objectors_are_those_of_the_decisions(batch):
 @pytest.mark.parametrize(
     ("citation", "topic"),
     [
-        ("North Atlantic Treaty 5", "Article 5 of the North Atlantic Treaty"), ("Art. 7", "Article 7"),
-        ("the Pact, Art. 3", "Article 3 of the Pact"), ("Preamble", "Preamble"), ("", "Collective defence"),
+        ("North Atlantic Treaty 5", "Article 5"), ("Art. 7", "Article 7"), ("the Pact, Art. 3", "Article 3"),
+        ("Preamble", "Collective defence"), ("", "Collective defence"),
     ],
 )  # fmt: skip
 def test_the_charters_own_article_is_cited(batch, citation, topic):
-    finding = council_findings(batch[2] | {"charter": batch[2]["charter"] | {"article": citation}})[0]
-    assert finding.topic.removesuffix(": collective defence") == topic
+    assert f". {topic} is invoked" in council_text(batch[2] | {"charter": batch[2]["charter"] | {"article": citation}})
 
 
 def test_the_first_day_is_named_if_the_title_hides_it(batch):
@@ -119,15 +188,11 @@ def test_the_first_day_is_named_if_the_title_hides_it(batch):
 
 
 def test_a_rare_event_does_not_read_as_none(batch):
-    assert "upheld 0.001." in text_of(with_means(batch[2], defence_upheld=0.001), 0)
-    assert "Never adopted" in text_of(with_means(batch[2], defence_adopted=0.0), 0)
-
-
-def test_under_a_ballot_it_says_what_consensus_would_have_stopped(batch):
-    summary = with_means(batch[2], blocked=0.0, blocked_force=0.0, outvoted=2.0, outvoted_force=1.0)
-    summary["objectors"] = [{"state": "UZB", "outvoted_force": RUNS // 2}]
-    assert "(1.00 on force) that consensus would have stopped. Outvoted on force: Uzbekistan 50 %." in text_of(summary, 1)
-    assert text_of(summary, 1).startswith("No objection stops")
+    counts = {"counts": {"runs": 1000, "faulted": 0}}
+    text = council_text(
+        batch[2] | counts | {"runs_with": {"defence_invoked": 500, "defence_adopted": 1, "rapid_force_deployed": 0}}
+    )
+    assert text.endswith("invoked in 50 % of runs and adopted in 0.1 %. KSOR is deployed in no run.")
 
 
 def test_a_damaged_record_costs_only_its_column(tmp_path):
@@ -136,7 +201,7 @@ def test_a_damaged_record_costs_only_its_column(tmp_path):
     shutil.copy(MINIMAL, tmp_path / "scenario.yaml")
     done = command("batch", tmp_path, "--runs", 2, "--jobs", 1, "--out", tmp_path / "out")
     assert done.returncode == 0 and "omits what really happened; article4 hindcast says why" in done.stderr
-    assert "Gravest appeals" in done.stdout and "On record" not in done.stdout
+    assert "Who asks for what" in done.stdout and "on record" not in done.stdout
 
 
 @pytest.mark.release
@@ -146,8 +211,3 @@ def test_every_shipped_scenario_fits_the_screen(tmp_path, scenario, crises):
     done = command("batch", scenario, "--runs", 20, "--jobs", 1, "--crises", crises, "--out", tmp_path)
     assert done.returncode == 0, done.stderr
     assert_one_screen(done.stdout)
-
-
-def test_more_forces_than_crises_are_not_called_unasked(batch):
-    summary = with_means(batch[2], rapid_force_asked=1.0, rapid_force_deployed=2.0)
-    assert "asked for in 1.00 crises a run, deployed 2.00 times" in text_of(summary, 2)

@@ -2,7 +2,7 @@
 
 from script_world import loaded
 
-from sim.batch.council.main_findings import target_name
+from sim.batch.council.findings import target_name
 from sim.batch.runner import labels_of
 from sim.game.article.compose import compose
 from sim.game.article.timeline import timeline_of_run

@@ -1,0 +1,257 @@
+"""Word the main findings of a batch: its crises one by one, the voting rule, the scenario's measures and the last day.
+
+The terminal, `summary.md`, the HTML report and notebooks all show these texts. Results from before format 3 have none.
+"""
+
+import re
+from collections.abc import Iterable
+from typing import Any, NamedTuple
+
+from sim.batch.council.crisis_totals import HELP
+from sim.presentation.numbers import humanise, number, percentage, with_interval
+from sim.presentation.tables import Block
+
+Data = dict[str, Any]
+CLASSES = (
+    ("nothing", ("none", *HELP["talks"])),
+    *((name, HELP[name]) for name in ("words", "mission", "aid", "troops", "sanctions")),
+)
+"""The grouping of measures in the tables of appeals. Sanctions are shown only if any were imposed."""
+OFTEN = 0.1
+"""The share from which troops, or a member's estrangement, are worth naming."""
+MOSTLY = 0.75
+"""The share of a crisis's occurrences that gives it a year."""
+NEARLY_ALL = 0.9
+"""The share of arrivals that lets one force stand for all troops."""
+CITATION = re.compile(r"(?:the )?(?:.+?,? )??(?:Art(?:icle|\.) )?([0-9]+\w*)", re.IGNORECASE)
+"""A charter's usual way to cite an article, such as `Treaty 4`."""
+WORDS = {
+    "too_few_ayes": "too few ayes",
+    "withdrawn": "low support",
+    "charter": "the charter",
+    "rapid_reaction_force": "rapid force",
+    "collective_defence": "allied troops",
+    "running": "still fought",
+    "territory_lost": "land lost",
+    "government_fallen": "overthrown",
+    **{f"others_{name}": f"others' {name}" for name in HELP},
+}
+"""Labels for the stored values that `humanise` would leave unclear or too long."""
+HEAD = ("who asks for what", "blocked by", "what comes", "how it ends")
+SHARES_NOTE = "Shares in a row are of the times that the crisis happens."
+YEAR_NOTE = "~ The year varies."
+
+
+class CrisisRow(NamedTuple):
+    """A crisis in words. `cells` follow `HEAD`."""
+
+    title: str
+    frequency: str
+    cells: tuple[str, ...]
+    recorded: str
+
+
+def has_findings(summary: Data) -> bool:
+    """Return whether a summary has the data for its main findings, and a completed run."""
+    return "crisis_totals" in summary and completed_runs(summary) > 0
+
+
+def completed_runs(summary: Data) -> int:
+    """Return the number of runs without an error."""
+    return summary["counts"]["runs"] - summary["counts"]["faulted"]
+
+
+def _in_runs(summary: Data, runs: int) -> str:
+    return f"in {percentage(runs / completed_runs(summary))} % of runs" if runs else "in no run"
+
+
+def _own(summary: Data, section: str) -> list[str]:
+    """Return the ids of the events or measures that a variant adds or changes."""
+    return summary.get("own", {}).get(section, [])
+
+
+def council_text(summary: Data) -> str:
+    """Return the voting rule on troops, and how often collective defence and the rapid reaction force are used."""
+    charter, runs = summary["charter"], summary["runs_with"]
+    sentences = [charter["voting"]] if "voting" in charter else []
+    if runs["defence_invoked"] or "collective_defence" in charter["ladder"]:
+        citation = CITATION.fullmatch(charter["article"])
+        name = f"Article {citation[1]}" if citation else "Collective defence"
+        adopted = _in_runs(summary, runs["defence_adopted"]).removesuffix(" of runs")
+        result = f" and adopted {adopted}" if runs["defence_invoked"] else ""
+        sentences.append(f"{name} is invoked {_in_runs(summary, runs['defence_invoked'])}{result}.")
+    if runs["rapid_force_deployed"] or "rapid_reaction_force" in charter["ladder"]:
+        name = charter["rapid_force"] or "The rapid reaction force"
+        sentences.append(f"{name} is deployed {_in_runs(summary, runs['rapid_force_deployed'])}.")
+    return " ".join(sentences)
+
+
+def ending_text(summary: Data) -> str:
+    """Return the members on the last day, the one that most often has turned away, and the likeliest ending."""
+    members = next(entry["value"] for entry in summary["statistics"] if entry["name"] == "members_end")
+    text = f"At the end: {members:.1f} members on average"
+    for entry in summary["estranged"][:1]:
+        if entry["value"] >= OFTEN:
+            text += f"; {summary['names']['states'][entry['state']]} {entry['status']} in {percentage(entry['value'])} % of runs"
+    ending = max(summary["endings"], key=lambda entry: entry["value"], default=None)
+    if ending and ending["value"]:
+        text += f". Likeliest ending: {ending['meaning']} ({percentage(ending['value'])} %)"
+    return f"{text}."
+
+
+def measure_texts(summary: Data) -> list[str]:
+    """Return a variant's own measures with their values; without any, the scenario's first share, or else its first mean."""
+    entries = [entry for entry in summary["measures"] if entry["name"] in _own(summary, "measures")]
+    known = sorted((entry for entry in summary["measures"] if entry["n"]), key=lambda entry: entry["sort"] != "share")
+    return [f"{entry['meaning']}: {_measured(summary, entry)}." for entry in entries or known[:1]]
+
+
+def _measured(summary: Data, entry: Data) -> str:
+    if not entry["n"]:
+        return "no run has a value"
+    among = f"the {entry['n']:,} runs with a value" if entry["n"] < completed_runs(summary) else ""
+    if entry["sort"] == "share":
+        return f"{percentage(entry['value'])} % of {among or 'runs'}"
+    unit = "" if entry["unit"] in ("", "1", "count", "index", "share") else f" {entry['unit']}"
+    return f"{number(entry).partition(' ')[0]}{unit} on average" + (f" in {among}" if among else "")
+
+
+def missing_text(summary: Data) -> str:
+    """Name the crises of a variant's author that never happen, or return ""."""
+    happened = {entry["event"] for entry in summary["crisis_totals"]}
+    titles = [summary["names"]["events"][event] for event in _own(summary, "events") if event not in happened]
+    return f"In no run: {'; '.join(titles)}." if titles else ""
+
+
+def main_crises(summary: Data, most: int) -> list[Data]:
+    """Return all of a variant's own crises, and the gravest others up to `most` in all, in date order."""
+    entries, own = summary["crisis_totals"], _own(summary, "events")
+    ranked = sorted(entries, key=lambda entry: (entry["event"] not in own, -_gravity(entry), -entry["peak"]))
+    chosen = ranked[: max(most, sum(entry["event"] in own for entry in entries))]
+    return [entry for entry in entries if entry in chosen]
+
+
+def _gravity(entry: Data) -> float:
+    """Weigh a crisis by its intensity and by the runs with an appeal. One for troops, or one that brings them, counts twice."""
+    appeals = {request["help"]: request["appeals"] for request in entry["requests"]}
+    sent = max(entry["forces"].get(force, 0) for force in HELP["troops"])
+    troops = max(appeals.get("troops", 0), sent) if appeals else 0
+    return entry["peak"] * (sum(appeals.values()) + troops) * entry["runs"] / entry["crises"]
+
+
+def crisis_row(summary: Data, entry: Data, most: int, most_objectors: int) -> CrisisRow:
+    """Word an item of `crisis_totals`, with up to `most` answers and outcomes. Obstacles are those of the usual request."""
+
+    def shares(counts: Iterable[tuple[str, int]], most: int) -> str:
+        return ", ".join(f"{name} {percentage(count / entry['crises'])} %" for name, count in [*counts][:most])
+
+    def labelled(counts: dict[str, int]) -> list[tuple[str, int]]:
+        force = summary["charter"]["rapid_force"]
+        words = WORDS | {"rapid_reaction_force": force} if force else WORDS
+        return [(words.get(name) or humanise(name), count) for name, count in counts.items()]
+
+    asked, blocked = shares([("elsewhere", entry["asked_others"])], 1) if entry["asked_others"] else "no appeal", "-"
+    for request in entry["requests"][:1]:
+        asked, blocked = shares([(request["help"], request["appeals"])], 1), shares(labelled(request["obstacles"]), 1) or "nobody"
+        if next(iter(request["obstacles"]), "") == "noes":
+            noes = request["objectors"]
+            others = sum(2 * count >= max(noes.values()) for count in noes.values()) - most_objectors
+            blocked = shares(noes.items(), most_objectors) + (f" +{others}" if others > 0 else "")
+    answers, outcomes = shares(labelled(_answers(entry)), most), shares(labelled(entry["outcomes"]), most)
+    year = "~" * (entry["in_that_year"] < MOSTLY * entry["crises"]) + entry["date"][:4]
+    cells = (f"{entry['target']} {asked}", blocked, answers, outcomes or "no fighting")
+    return CrisisRow(_title(summary, entry, year), _in_runs(summary, entry["runs"]), cells, _recorded(summary, entry))
+
+
+def _answers(entry: Data) -> dict[str, int]:
+    """Return the counts of what came, largest first, but with troops in front unless they are rare."""
+    answers = dict(entry["answers"])
+    if answers.get("troops", 0) < OFTEN * entry["crises"]:
+        return answers
+    troops, (force, arrivals) = answers.pop("troops"), next(iter(entry["forces"].items()))
+    return ({force: arrivals} if arrivals >= NEARLY_ALL * troops else {"troops": troops}) | answers
+
+
+def _title(summary: Data, entry: Data, year: str) -> str:
+    return f"{year} {summary['names']['events'][entry['event']]}" if entry["event"] else f"Generated {humanise(entry['kind'])}"
+
+
+def record_label(summary: Data) -> str:
+    """Return where the scenario's recorded answers come from. Only a record that says so is history."""
+    return "on record" if any(entry.get("historical") for entry in summary["record"].values()) else "in the source"
+
+
+def _recorded(summary: Data, entry: Data) -> str:
+    recorded = summary["record"].get(entry["event"])
+    if recorded is None:
+        return ""
+    return recorded["response"] if recorded["appealed"] else "no appeal"
+
+
+def crisis_note(rows: Iterable[CrisisRow]) -> str:
+    """Return the line that explains the shares and marks in these rows."""
+    return f"{SHARES_NOTE} {YEAR_NOTE}" if any(row.title.startswith("~") for row in rows) else SHARES_NOTE
+
+
+def usual_dates(summary: Data) -> dict[tuple[str, str], str]:
+    """Return the median date of each scripted crisis, by event and target. Results from before format 3 have none."""
+    entries = sorted(summary.get("crisis_totals", ()), key=lambda entry: entry["crises"])
+    return {(entry["event"], entry["target"]): entry["date"] for entry in entries if entry["event"]}
+
+
+def target_name(summary: Data, entry: Data) -> str:
+    """Return the name of an appeal's target at the time of its scripted crisis; for generated crises, its last name."""
+    former = summary.get("former_names", {}).get(entry["target"], {}) if entry["event"] else {}
+    ends = [day for day in former if day > usual_dates(summary).get((entry["event"], entry["target"]), entry["first"])]
+    return former[min(ends)] if ends else summary["names"]["states"][entry["target"]]
+
+
+def findings_block(summary: Data) -> Block:
+    """Return the findings that concern no single crisis as a table, without rows unless `has_findings`."""
+    texts = {}
+    if has_findings(summary):
+        texts = {
+            "The council": council_text(summary),
+            "Crises that never happen": missing_text(summary),
+            "Measures": " ".join(measure_texts(summary)),
+            "The last day": ending_text(summary),
+        }
+    note = "For the organisation in focus. The run statistics give the means per run, with their intervals."
+    return Block("Main findings", note, ("topic", "finding"), [row for row in texts.items() if row[1]], texts=(0, 1))
+
+
+def crises_block(summary: Data, most: int = 12) -> Block:
+    """Return the table of the main crises, without rows unless `has_findings`."""
+    rows = [crisis_row(summary, entry, 3, 6) for entry in main_crises(summary, most)] if has_findings(summary) else []
+    note = (
+        f"{crisis_note(rows)} Requests are those to the organisation in focus. A state blocks if it votes against the usual "
+        "request, or against the ruling that it needs, and the motion fails. +N counts others that do so at least half as often."
+    )
+    cells = [(row.title, row.frequency, *row.cells, row.recorded) for row in rows]
+    return _with_record(summary, Block("Who asked, who blocked and what came", note, ("crisis", "happens", *HEAD), cells))
+
+
+def appeals_block(summary: Data, most: int = 12) -> Block:
+    """Return the table of the gravest appeals, without rows unless `has_findings`. Rare ones only fill what others leave."""
+    appeals = summary["gravest_appeals"] if has_findings(summary) else []
+    chosen = sorted(appeals, key=lambda entry: -min(entry["runs"]["value"], OFTEN))[:most]
+    rows, dates = [], usual_dates(summary)
+    for entry in (entry for entry in appeals if entry in chosen):
+        title = _title(summary, entry, dates.get((entry["event"], entry["target"]), "")[:4])
+        counts = {name: sum(entry["responses"].get(word, 0) for word in words) for name, words in CLASSES}
+        usual = max(counts, key=counts.__getitem__)
+        response, troops = (f"{percentage(count / entry['appeals'])} %" for count in (counts[usual], entry["troops_arrived"]))
+        figures = (f"{entry['peak']:.2f}", with_interval(entry["runs"]), f"{usual} {response}", troops)
+        rows.append((title, target_name(summary, entry), *figures, _recorded(summary, entry)))
+    note = (
+        "Crises in which a state itself appealed to the organisation in focus, by mean peak intensity, armed crises first. "
+        "The response is the strongest from any organisation; it and the troops are shares of those appeals."
+    )
+    head = ("crisis", "state", "intensity", "appeals in runs", "usual response", "troops arrive")
+    return _with_record(summary, Block("Gravest appeals", note, head, rows))._replace(texts=(0, 1, 4, 6))
+
+
+def _with_record(summary: Data, block: Block) -> Block:
+    """Give the last cells of a table's rows their heading, or drop them if the record has nothing on these crises."""
+    head = (*block.head, record_label(summary)) if any(row[-1] for row in block.rows) else block.head
+    return block._replace(head=head, rows=[row[: len(head)] for row in block.rows], texts=tuple(range(len(head))))
