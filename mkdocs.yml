@@ -69,6 +69,7 @@ nav:
       - explanation/living-history.md
       - explanation/charter.md
       - explanation/rulings.md
+      - explanation/equations.md
       - explanation/bargaining.md
       - explanation/validation.md
       - explanation/game-balance.md

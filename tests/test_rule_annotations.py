@@ -41,7 +41,6 @@ NOT_YET_ANNOTATED = {
     "sim/dynamics/escalation.py",
     "sim/dynamics/decay.py",
     "sim/dynamics/logistics.py",
-    "sim/dynamics/memory.py",
     "sim/dynamics/monthly.py",
     "sim/dynamics/operations.py",
     "sim/dynamics/opinion.py",

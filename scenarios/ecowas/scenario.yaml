@@ -3,7 +3,7 @@
 # `alliances.yaml` in a source means the record of other alliances (scenarios/real-timeline/record/alliances); "background" is
 # general
 # knowledge that nobody looked up; every index from 0 to 1 is a judgement.
-format: 4
+format: 5
 id: ecowas
 title: "Who keeps order in West Africa? ECOWAS, 1990 to 2024"
 premise: >-
@@ -28,7 +28,6 @@ history: living
 flags: {soldiers-in-bamako: false, soldiers-in-ouagadougou: false, soldiers-in-niamey: false}
 variables: {early-suspensions: 0, late-suspensions: 0}
 parameters:
-  # No `sought_noise`: a government that hesitates leaves this council to move troops unasked, and Niamey gets them too often.
   exit_rate: {value: 0.002, source: "in 34 years nobody but Mauritania and the three of the Sahel ever left"}
   vote_ties_to_aggressor:
     value: 4.2

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The game's tutorial: Kyrgyzstan between the two raids on Batken. See README.md.
-format: 4
+format: 5
 id: kyrgyzstan-2000
 title: "Kyrgyzstan: before the snow melts"
 summary: "The tutorial. Last summer's raiders will be back in August. You have two visits and one summit to win your allies."

@@ -2,7 +2,7 @@
 # NATO, 1990 to 2024. README.md describes the setting and what is simulated. `alliances.yaml` in a source means the record of
 # other alliances
 # (scenarios/real-timeline/record/alliances); "background" is general knowledge that nobody looked up.
-format: 4
+format: 5
 id: nato
 title: "One for all, all for lunch: NATO, 1990 to 2024"
 premise: >-
@@ -22,8 +22,6 @@ include:
   [facts.yaml, states.yaml, pairs.yaml, law.yaml, door.yaml, crises.yaml, story.yaml, habits-nato-2026-12-25.yaml, cards.yaml]
 variables: {article-five: 0}
 parameters:
-  sought_noise: {value: 0.1, range: [0.05, 0.2], source: "as in the real timeline"}
-  sought_step: {value: 0.3, range: [0, 0.6], source: "as in the real timeline"}
   vote_habit:
     value: 3
     range: [2, 4]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A featured start: Nicaragua in the fourteen months before the rebels of Nicoya return. See README.md.
-format: 4
+format: 5
 id: nicaragua-2012
 title: "Nicaragua: twenty-five days"
 premise: >-

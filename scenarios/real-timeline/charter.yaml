@@ -7,11 +7,6 @@ parameters:
     value: 23
     range: [8, 28]
     source: "decisions.yaml: Minsk on 2006-06-23, Yerevan on 2022-11-23, Minsk on 2023-11-23"
-  sought_noise:
-    value: 0.1
-    range: [0.05, 0.2]
-    source: "judgement: chosen on the record of other organisations, at a small cost in sample"
-  sought_step: {value: 0.3, range: [0, 0.6], source: "judgement: chosen with sought_noise"}
 
 events:
 

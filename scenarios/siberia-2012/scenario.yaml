@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A featured start: Siberia in the twenty months before Imperial China attacks Manchuria. See README.md.
-format: 4
+format: 5
 id: siberia-2012
 title: "Siberia: who will die for Manchuria?"
 premise: >-

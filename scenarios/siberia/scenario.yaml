@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The setting of 1983: Doomsday, from the day on which a new alliance is proposed at Krasnoyarsk. README.md describes the setting
 # and the files.
-format: 4
+format: 5
 id: siberia
 title: "The alliance of Krasnoyarsk, 2009 to 2020 (1983: Doomsday)"
 premise: >-
@@ -58,7 +58,6 @@ retired:
   events: [cuban-candidate, cuban-own-bid, cuban-bid-fails, troops-or-oil, cuban-tankers-return, dominican-tankers-return]
   flags: [cuban-command, cuban-bid, cuba-asks-command, siberian-command, cuban-tankers-taken, dominican-tankers-taken]
 parameters:
-  # No `sought_noise`: the source's first joint operation needs Nicaragua to ask for troops.
   business_rate:
     value: 1.0
     range: [0.5, 2.0]

@@ -17,7 +17,7 @@ COORDINATES = ("longitude", "latitude")
 def add_deprecated(definitions: dict[str, Schema]) -> None:
     """Add the former keys and values to the definitions of the current format, in place."""
     for name, key, low, high, remedy in (
-        (ROOT, "format", min(FORMATS_WITH_OLD_KEYS), max(FORMATS_WITH_OLD_KEYS), f"`article4 upgrade` writes format {FORMAT}"),
+        (ROOT, "format", min(FORMATS_WITH_OLD_KEYS), FORMAT - 1, f"`article4 upgrade` writes format {FORMAT}"),
         ("BookmarkEntry", "difficulty", 1, len(DIFFICULTIES), f"write one of {', '.join(DIFFICULTIES)}"),
     ):
         _add_value(definitions[name], key, {"type": "integer", "minimum": low, "maximum": high}, remedy)

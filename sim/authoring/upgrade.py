@@ -16,7 +16,7 @@ from sim.scenario.migration.upgrade import MigrationStep as MigrationStep
 from sim.scenario.migration.upgrade import format_of as format_of
 from sim.scenario.migration.upgrade import upgrade_texts
 from sim.scenario.reader.discovery import find, path_named
-from sim.scenario.reader.formats import FORMAT
+from sim.scenario.reader.formats import FIRST_WITH_NEW_KEYS
 from sim.scenario.reader.merged_source import included_files
 from sim.scenario.reader.strict_yaml import read
 from sim.scenario.reader.zip_archive import is_packed
@@ -46,9 +46,8 @@ def upgraded(name_or_path: str) -> list[Upgraded]:
     """Return the files of a scenario that an upgrade changes. Raises ScenarioError if one cannot be read or converted."""
     main = find(name_or_path)
     document = read(main)
-    is_current = format_of(document) == FORMAT
     if (given := path_named(name_or_path)).is_file() and is_packed(given):
-        if is_current:
+        if format_of(document) >= FIRST_WITH_NEW_KEYS:
             return []
         message = f"{name_or_path} is a packed scenario, which cannot be changed in place; it loads without an upgrade"
         raise ScenarioError([Diagnostic("error", "not-a-world", None, message, "to edit it, unzip it and upgrade the folder")])

@@ -7,7 +7,7 @@ pivotal, a rent. Promises are discounted by the reputation of the state that mak
 from sim.bargaining.wants import MODERATE, want
 from sim.charter.charter_12_decisions import note_bars
 from sim.compiler import rule
-from sim.judgement.contribution import contribution_utility
+from sim.judgement.contribution import chance_at, contribution_utility
 from sim.judgement.headcount import chance_of_adoption
 from sim.judgement.interests import clause_interest
 from sim.judgement.membership import tie
@@ -26,6 +26,8 @@ UNDECIDED = 0.5
 MOST_CREDIT = 1.3
 """The most that a good reputation multiplies the worth of a promise."""
 LARGEST_LOGIT = 30.0
+LEAST_CHANCE = 0.01
+"""The chance from which troops are priced if a state's votes rule them out: an offer can still move a position."""
 
 
 @rule
@@ -109,7 +111,9 @@ def reluctance(world: WorldRows, setting: SettingRows, organisation: int, seller
         utility = world.votes[motion, seller].utility
         return expected_loss(utility if term == deals.YES else -utility - abstention_band(world, setting, motion))
     if term == deals.TROOPS and subject > 0:
-        return expected_loss(contribution_utility(world, setting, deployment_slot(world, subject), seller))
+        force = deployment_slot(world, subject)
+        chance = chance_at(world, force, seller, contribution_utility(world, setting, force, seller))
+        return -log(max(chance, LEAST_CHANCE))
     if term < deals.STAY:
         return promise_cost(world, setting, organisation, seller, term, subject=subject, value=0.0)
     attachment = tie(world, setting, organisation, seller)

@@ -1,6 +1,7 @@
 """Computer states bid for doubtful contingents on the day of a vote for troops: first the host, then the leading power.
 
-They pay money or promise their support on a later motion. Lift is offered by `sim.judgement.arrangements`.
+They promise their support on a later motion. Allies do not hire each other's soldiers, but lift is offered by
+`sim.judgement.arrangements`.
 """
 
 from sim.bargaining import prices
@@ -26,22 +27,8 @@ def worth_of_contingent(world: WorldRows, setting: SettingRows, force: int, stat
 
 
 @rule
-def payment_for(
-    world: WorldRows, setting: SettingRows, organisation: int, buyer: int, seller: int, term: int, price: float
-) -> tuple[bool, float, float]:
-    """Return whether a buyer can meet a price with money or with a promise, how much money that takes, and the cost in logits."""
-    if payment_obstacle(world, setting, organisation, buyer, seller, term=term, motion=-1) != deals.NO_OBSTACLE:
-        return False, 0.0, 0.0
-    fixed, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=term, motion=-1)
-    money = ratio(max(0.0, price - fixed), rate)
-    cost = prices.promise_cost(world, setting, organisation, buyer, term, subject=0, value=0.0)
-    purse = world.states[buyer].treasury if term == deals.MONEY else 0.0
-    return money <= purse, money, cost + ratio(money, prices.unit_price(world, setting, buyer))
-
-
-@rule
 def bid_for_contingent(world: WorldRows, setting: SettingRows, force: int, buyer: int, seller: int) -> None:
-    """Let a computer state make its cheaper offer for a contingent, if that costs less than the expected gain."""
+    """Let a computer state offer its support for a contingent, if that costs less than the expected gain."""
     p, deployment = setting.parameters[0], world.deployments[force]
     if buyer < 0 or buyer == seller or world.states[buyer].played == 1 or world.states[buyer].influence < p.deal_influence:
         return
@@ -52,15 +39,14 @@ def bid_for_contingent(world: WorldRows, setting: SettingRows, force: int, buyer
     gain = worth_of_contingent(world, setting, force, seller) * (1.0 - willingness(world, setting, force, seller))
     price = prices.reluctance(world, setting, organisation, seller, term=deals.TROOPS, subject=serial)
     price = max(0.0, price - prices.relations(world, setting, seller, buyer)) + p.deal_margin
-    term = deals.MONEY
-    can_pay, money, cost = payment_for(world, setting, organisation, buyer, seller, term=term, price=price)
-    can_owe, extra, favour = payment_for(world, setting, organisation, buyer, seller, term=deals.SUPPORT, price=price)
-    if can_owe and (favour < cost or not can_pay):
-        term, can_pay, money, cost = deals.SUPPORT, True, extra, favour
-    if can_pay and cost < gain and price < p.deal_most_worth:
+    worth, _ = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=deals.SUPPORT, motion=-1)
+    cost = prices.promise_cost(world, setting, organisation, buyer, deals.SUPPORT, subject=0, value=0.0)
+    can_owe = payment_obstacle(world, setting, organisation, buyer, seller, term=deals.SUPPORT, motion=-1) == deals.NO_OBSTACLE
+    if can_owe and price <= worth and cost < gain and price < p.deal_most_worth:
         deal = draft(
-            world, setting, organisation, buyer, seller, proposer=buyer, give=term, get=deals.TROOPS, subject=serial, money=money
-        )
+            world, setting, organisation, buyer, seller, proposer=buyer, give=deals.SUPPORT, get=deals.TROOPS, subject=serial,
+            money=0.0,
+        )  # fmt: skip
         submit(world, setting, deal)
 
 

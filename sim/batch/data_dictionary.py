@@ -7,6 +7,7 @@ from typing import NamedTuple
 from sim.batch.measures import COLUMN, ENDING
 from sim.batch.statistics import STATISTICS
 from sim.vocab.history import ATTACK_MOTIVES
+from sim.world.params.retired import ONCE_SAMPLED
 from sim.world.tables.log import YEARS
 from sim.world.uncertainty import drawn_parameters
 
@@ -155,7 +156,7 @@ TABLES: Mapping[str, Mapping[str, Column]] = {
     "draws": {
         "first_seed": Column("", "seed of the first run with this parameter sample"),
         "last_seed": Column("", "seed of the last run with this parameter sample"),
-        **{parameter.name: Column(parameter.unit, parameter.meaning) for parameter in drawn_parameters()},
+        **{parameter.name: Column(parameter.unit, parameter.meaning) for parameter in (*drawn_parameters(), *ONCE_SAMPLED)},
     },
 }
 """The columns that do not depend on the scenario, by table."""

@@ -33,6 +33,7 @@ from sim.scenario.models.name_index import ITS_OWN_RULES
 from sim.utils.atomic_files import FULL, write_atomically
 from sim.utils.user_code import AgentError
 from sim.vocab import kinds, law
+from sim.world.params.retired import ONCE_SAMPLED
 from sim.world.uncertainty import PARAMETERS, RUNS_A_DRAW, draw_of, drawn_parameters, with_sampled_parameters
 
 TICK = 0.1
@@ -274,6 +275,6 @@ def draws_table(start: Start, request: Request) -> pl.DataFrame:
     for draw in range(draw_of(first), draw_of(last) + 1):
         seeds = max(first, draw * RUNS_A_DRAW), min(last, (draw + 1) * RUNS_A_DRAW - 1)
         values = with_sampled_parameters(start.setting, seeds[0]).parameters
-        drawn = {parameter.name: float(values[parameter.name][0]) for parameter in drawn_parameters()}
+        drawn = {parameter.name: float(values[parameter.name][0]) for parameter in (*drawn_parameters(), *ONCE_SAMPLED)}
         rows.append({"first_seed": seeds[0], "last_seed": seeds[1], **drawn})
     return pl.DataFrame(rows, schema_overrides={"first_seed": pl.UInt64, "last_seed": pl.UInt64})

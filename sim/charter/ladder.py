@@ -3,6 +3,7 @@
 from sim.compiler import rule
 from sim.vocab import kinds
 from sim.world.queries import has_measure
+from sim.world.row_types import WorldRows
 
 
 @rule
@@ -24,3 +25,12 @@ def next_rung(world, organisation, measure):
         if place < rung and below and has_measure(world, organisation, lower):
             found, place = lower, rung
     return found
+
+
+@rule
+def rung_after_refusal(world: WorldRows, organisation: int, measure: int) -> int:
+    """Return the rung to offer once the council has refused one. It does not vote again on the same troops by another name."""
+    lower = next_rung(world, organisation, measure)
+    while matter_of(measure) == kinds.USE_OF_FORCE and kinds.PEACEKEEPERS <= lower <= kinds.COLLECTIVE_DEFENCE:
+        lower = next_rung(world, organisation, lower)
+    return lower

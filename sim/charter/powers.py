@@ -143,14 +143,17 @@ def unasked_measure(world, organisation, crisis):
     """Return the strongest help that a council may consider for a member that has not appealed, or NO_INSTRUMENT.
 
     Any member may propose it, and so may an official with the right of proposal. Nobody proposes troops for a government
-    that declines them and can stop them.
+    that declines them and can stop them, or more for it than it would have asked for. Measures against it have no such limit.
     """
     record = world.crises[crisis]
     no_troops = declines_troops(record) and can_stop_troops(world, organisation, record.target)
+    is_limited = record.against == 0 and record.needed != kinds.NO_INSTRUMENT and not is_troops(record.needed)
     found, place = kinds.NO_INSTRUMENT, 0
     for measure in range(kinds.MISSION, kinds.ENVOYS_RECALLED):
         rung = world.rungs[organisation, measure].rung
-        if rung > place and not (no_troops and is_troops(measure)):
+        equivalent = measure if measure <= kinds.COLLECTIVE_DEFENCE else kinds.MISSION  # mediation and awards
+        is_needed = not is_limited or equivalent <= record.needed
+        if rung > place and is_needed and not (no_troops and is_troops(measure)):
             reason, _ = measure_refusal(world, organisation, crisis, measure)
             if reason == kinds.NO_REASON:
                 found, place = measure, rung

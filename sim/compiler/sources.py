@@ -26,8 +26,6 @@ RULE_FILES = (
     "orders/lift_orders.py", "orders/clause_orders.py",
 )  # fmt: skip
 """Files in higher layers that also contain compiled functions."""
-FIXED_DIGESTS = {"compiler/sources.py": "96e99c4b928bada8c509c341038efca9dc09564e8c2fca1a151b1cc5e4115fe3"}
-"""This file does not affect compiled code. With a fixed digest, editing it keeps programs, saves and results current."""
 ZERO_COUNTS_IN = ("value", "level", "is_async", "simple")
 """The fields of Python 3.11's syntax trees that can be zero."""
 
@@ -71,8 +69,7 @@ def rules_digest() -> str:
         content = _read_with_lf(path)
         letters = hashlib.sha256(content).hexdigest()
         found[letters] = known.get(letters) or hashlib.sha256("\0".join(said(ast.parse(content))).encode()).hexdigest()
-        name = path.relative_to(PACKAGE).as_posix()
-        digest.update(name.encode() + b"\0" + FIXED_DIGESTS.get(name, found[letters]).encode())
+        digest.update(path.relative_to(PACKAGE).as_posix().encode() + b"\0" + found[letters].encode())
     if not found.keys() <= known.keys():
         write_checksummed(notes, json.dumps(found).encode())
     return digest.hexdigest()

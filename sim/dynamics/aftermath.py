@@ -7,12 +7,12 @@ depends on who the enemy was and whose territory was affected.
 
 from sim.compiler import rule
 from sim.dynamics.escalation import is_attack
-from sim.dynamics.memory import remember_voters
 from sim.dynamics.rupture import split_alliances
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, ratio, share
 from sim.vocab.theatre import GOVERNMENT_FALLEN
 from sim.world.crises.appeals import is_before_council, next_alliance
+from sim.world.crises.memory import remember_answers
 from sim.world.memberships import move_affinity, move_credibility, move_opinion, raise_grievance
 from sim.world.pools import end_crisis, free_ended_crises, is_referred_to, open_appeal
 from sim.world.queries import is_member
@@ -101,7 +101,7 @@ def settle_answer(world, setting, crisis):
     judge_alliance(world, setting, crisis, lost, worth)
     if record.against == 0:  # otherwise the outcome decides whom the state thanks (`sim.theatre.consequences`)
         judge_by_parties(world, setting, crisis, lost, worth)
-        remember_voters(world, setting, crisis, worth, binds(world, record))
+        remember_answers(world, setting, crisis)
 
 
 @rule

@@ -9,6 +9,7 @@ from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, ratio, share
 from sim.world.calendars import has_calendar
 from sim.world.chronicle import log_event, schedule_wakeup
+from sim.world.deals import add_favour
 from sim.world.memberships import move_affinity, register_for_decay
 from sim.world.pools import clear_vote, close_decision, close_vote_decisions, crisis_slot, proposal_slot
 from sim.world.queries import is_in_voting_body
@@ -75,9 +76,7 @@ def lobby(world, setting, question):
     if motion < 0 or decision.whom < 0 or not pay_influence(world, decision.state, decision.value):
         return
     world.votes[motion, decision.whom].lobbied += decision.value
-    pair = world.pairs[decision.state, decision.whom]
-    pair.debt = clamp(pair.debt + setting.parameters[0].lobby_debt, -1.0, 1.0)
-    register_for_decay(world, decision.state, decision.whom)
+    add_favour(world, decision.state, decision.whom, setting.parameters[0].lobby_debt)
     log_event(
         world,
         kinds.E_LOBBIED,
@@ -187,7 +186,7 @@ def put_pressure(world, setting, question):
         if not pay_money(world, decision.state, reward_price(world, setting, decision.whom, strength)):
             return
         pair.pressure = clamp(pair.pressure + strength, -1.0, 1.0)
-        pair.debt = clamp(pair.debt + p.reward_debt * strength, -1.0, 1.0)
+        add_favour(world, decision.whom, decision.state, p.reward_debt * strength)
         move_affinity(world, decision.state, decision.whom, p.reward_affinity * strength)
     else:
         pair.pressure = clamp(pair.pressure + PRESSURE_SIGN * strength, -1.0, 1.0)
@@ -234,9 +233,7 @@ def mediate(world, setting, question):
         else:
             record.intensity = record.intensity * (1.0 - p.mediation_effect)
         if not has_calendar(world, decision.state):
-            pair = world.pairs[record.target, decision.state]
-            pair.debt = clamp(pair.debt + p.reward_debt, -1.0, 1.0)
-            register_for_decay(world, record.target, decision.state)
+            add_favour(world, record.target, decision.state, p.reward_debt)
     log_event(
         world,
         kinds.E_MEDIATED,

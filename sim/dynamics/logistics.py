@@ -6,13 +6,13 @@ Contingents move separately, so distance, size and readiness decide which arrive
 from sim.compiler import rarely_called, rule
 from sim.dynamics import statistics
 from sim.dynamics.economy import MILLION
-from sim.dynamics.memory import remember_senders
 from sim.dynamics.voyages import embark, has_waiting, is_waiting
 from sim.vocab import contingents, kinds
 from sim.vocab.calendar import NEVER, WEEK
 from sim.vocab.theatre import GOVERNMENT_FALLEN, HOLDER
 from sim.world.chronicle import schedule_wakeup
 from sim.world.crises.expeditions import join_earlier_expedition
+from sim.world.crises.memory import remember_senders
 from sim.world.forces import leader_of, log_contingent, log_return, order_home, release_force
 from sim.world.journeys import days_to_first_echelon, journey, origin_of
 from sim.world.lift import days_by_route

@@ -38,10 +38,14 @@ def bind_forces(world, setting):
     In an interstate war with a theatre, the share is capped by the troops in the field.
     """
     p = setting.parameters[0]
+    for state in range(world.states.shape[0]):
+        world.states[state].front = -1
     for crisis in range(world.now[0].crises_used):
         record = world.crises[crisis]
         if record.stage != kinds.CRISIS_OPEN:
             continue
+        if (record.kind == kinds.INSURGENCY or record.kind == kinds.AGGRESSION) and world.states[record.target].front < 0:
+            world.states[record.target].front = record.target
         if record.kind == kinds.INSURGENCY:
             bind(world, setting, record.target, p.insurgency_binding * record.intensity)
         elif record.kind == kinds.AGGRESSION and record.aggressor >= 0:
@@ -55,6 +59,7 @@ def bind_forces(world, setting):
                 for_aggressor = min(for_aggressor, ratio(min(sides[1].men, sides[1].start), attackers))
             bind(world, setting, record.target, for_target)
             bind(world, setting, record.aggressor, for_aggressor)
+            world.states[record.aggressor].front = record.target
 
 
 @rule

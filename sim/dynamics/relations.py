@@ -19,6 +19,7 @@ def fade(world, setting):
         pair = world.pairs[first, second]
         pair.grievance *= retention.pair_grievance
         pair.debt *= retention.debt
+        pair.deed_worth *= retention.debt
         if pair.pressure != 0.0:
             carry_pressure(world, setting, first, second)
             pair.pressure *= retention.pressure

@@ -7,11 +7,13 @@ from sim.judgement.contribution import judge_contribution
 from sim.judgement.escalation import judge_escalation, judge_reaction
 from sim.judgement.membership import judge_invitation, judge_renewal
 from sim.judgement.pledges import SURELY, pledge
-from sim.judgement.vote import judge_vote, leader_leaning
+from sim.judgement.request import sought_by_target
+from sim.judgement.vote import judge_vote, leader_leaning, note_position
 from sim.vocab import kinds
 from sim.world.consultation import begin_decision, end_question, note_chance
 from sim.world.pools import crisis_slot, deployment_slot, proposal_slot
 from sim.world.rng import derive_key
+from sim.world.row_types import SettingRows, WorldRows
 
 
 @rule
@@ -32,6 +34,16 @@ def answer_due(world, setting):
                     answer_vote(world, setting, question, motion, lead)
             elif decision.option < 0:
                 answer(world, setting, question)
+            if decision.kind == kinds.APPEAL and decision.option == kinds.NO_INSTRUMENT:
+                note_need(world, setting, decision.subject)
+
+
+@rule
+def note_need(world: WorldRows, setting: SettingRows, serial: int) -> None:
+    """Record what a target that stays silent would have asked for, because a council offers it no more."""
+    crisis = crisis_slot(world, serial)
+    if crisis >= 0:
+        world.crises[crisis].needed = sought_by_target(world, setting, crisis)
 
 
 @rule
@@ -50,6 +62,7 @@ def answer_vote(world, setting, question, motion, lead):
     if decision.option < 0:
         decision.option = choice
         decision.chosen_by = kinds.BY_JUDGEMENT
+    note_position(world, setting, motion, decision.state, decision.option)
 
 
 @rule

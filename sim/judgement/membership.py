@@ -190,8 +190,8 @@ def is_open_to(world, setting, organisation, state, move):
 def rate_of_move(world, setting, organisation, state, move):
     """Return the annual rate of a membership move for a state today, or 0 if the move is not open to it.
 
-    Grievance alone does not cause a freeze. Public opinion must also be against the organisation, and the rate grows with that
-    opposition. A freeze already ends a member's duties, so a frozen member is in no hurry to leave; its tie decides which way
+    Grievance alone does not cause a freeze. Public opinion must also be against the organisation, and the government's own tie
+    to it weak. A freeze already ends a member's duties, so a frozen member is in no hurry to leave; its tie decides which way
     it goes in the end.
     """
     p = setting.parameters[0]
@@ -205,7 +205,8 @@ def rate_of_move(world, setting, organisation, state, move):
     seat = world.seats[organisation, state]
     if move == kinds.FREEZE:
         against = 2.0 * max(0.0, 0.5 - seat.opinion)
-        return p.freeze_rate * (seat.grievance - p.freeze_grievance) * against * against
+        estranged = 2.0 * logistic(-tie(world, setting, organisation, state))  # 1 for a government that is indifferent
+        return p.freeze_rate * (seat.grievance - p.freeze_grievance) * against * against * estranged
     if move == kinds.UNFREEZE:
         return p.thaw_rate * (1.0 - seat.grievance) * logistic(tie(world, setting, organisation, state))
     if move == kinds.STOP_DUES:

@@ -115,6 +115,7 @@ class Decision:
     def probabilities(self) -> dict[str, float]:
         """The probability with which the built-in judgement takes each option.
 
+        For a vote or a contingent, it is conditional on the state's earlier votes in the same crisis.
         For a membership move that no invitation prompts, it is the chance within a year at today's rates.
         """
         kind, numbers = self._question.kind, self.numbers

@@ -8,8 +8,8 @@ import numpy as np
 
 from sim.compiler import call
 from sim.vocab import kinds
+from sim.world.deals import add_favour, add_grievance
 from sim.world.layout import World
-from sim.world.memberships import register_for_decay
 from sim.world.queries import appeal_organisation
 
 INTENSITY, TENSION, STABILITY = 0.004, 0.01, 0.005
@@ -30,9 +30,7 @@ def apply_points(world: World, state: int, whom: int, points: tuple[float, float
     if trust:
         others = [whom] if whom not in (-1, state) else _allies(world, state)
         for other in others:
-            column = world.pairs["debt" if trust > 0.0 else "grievance"][other]
-            column[state] = min(1.0, column[state] + FAVOUR * abs(trust) / len(others))
-            call(register_for_decay, world, other, state)
+            call(add_favour if trust > 0.0 else add_grievance, world, other, state, FAVOUR * abs(trust) / len(others))
 
 
 def _shift(column: np.ndarray, row: int, by: float) -> None:

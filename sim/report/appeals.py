@@ -13,6 +13,7 @@ from sim.engine.run import Ruling
 from sim.report.motions import AGAINST, describe_motion, finding_words
 from sim.report.names import instrument_words, state_in_sentence
 from sim.report.phrases import BECAUSE, CONCERNS, DECIDED, SEVERAL
+from sim.report.rulings import firmest_objection
 from sim.report.templates import fill_template
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import translatable
@@ -58,6 +59,11 @@ MATTERS = translatable({
 
 An adopted amendment has none, because the new text of the clause is reported. `{what}` is the subject of a recognition.
 """
+OPPOSES = translatable((
+    "{state} {state:sg=opposes|pl=oppose} the request because {reason}",
+    "{state} {state:sg=opposes|pl=oppose} the claim because {reason}",
+))  # fmt: skip
+"""Templates (request, claim) for the reason of the firmest objector."""
 OTHER_MOTIONS = translatable(("{whose} approves {motion}", "{whose} does not approve {motion}"), context="chronicle")
 """Templates (adopted, rejected) for votes that have none of their own."""
 
@@ -210,7 +216,17 @@ class AppealSummary:
             result = self.translate("it gets {help} {when}", help=instrument_words(self.granted, self.language), when=when)
         else:
             result = self.translate("it gets no more than consultations" if self.granted else "nothing comes of it")
-        return "; ".join((self.translate("{who} asks {whose} for {help}", **values), *clauses, result))
+        return "; ".join((self.translate("{who} asks {whose} for {help}", **values), *clauses, result, *self.why_refused()))
+
+    def why_refused(self) -> Iterator[str]:
+        """Yield the reason of the firmest objector, if the council voted down the request or the claim on which it rested."""
+        for one in self.own_rungs():
+            row = one.ruling
+            is_refused = (row.claim or row.instrument == self.asked) and row.verdict not in (*ADOPTED, kinds.NOBODY_PAYS)
+            if is_refused and row.verdict and (objection := firmest_objection(one, self.names, self.language)):
+                state, reason = self.state(objection[0]), objection[1]
+                yield self.translate(OPPOSES[bool(row.claim)], state=state, reason=reason)
+                return
 
     def has_lapsed(self, one: Ruling) -> bool:
         """Return whether a ruling is the vote on the request itself, and came too late to count."""

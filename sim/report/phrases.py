@@ -73,15 +73,16 @@ OVER = translatable({
 }, context="chronicle")  # fmt: skip
 """Templates for the end of a crisis, by kind."""
 
-CALM, PASSED, STAND_OFF, REPELLED, PREVAILED, TRUCE, PUT_DOWN, QUIET, KEPT, LOST_AGAIN, IN_POWER, TOPPLED, COMPROMISE = range(
-    len(theatre.OUTCOMES), len(theatre.OUTCOMES) + 13
-)
+(
+    CALM, PASSED, STAND_OFF, REPELLED, PREVAILED, TRUCE, PUT_DOWN, QUIET, KEPT, LOST_AGAIN, IN_POWER, TOPPLED, COMPROMISE,
+    WAR_WON,
+) = range(len(theatre.OUTCOMES), len(theatre.OUTCOMES) + 14)  # fmt: skip
 """Additional endings, used where the wording of a theatre outcome would be misleading.
 
 A government that survives unrest has not "held ground". Without deaths there was a danger or a stand-off, not a fight. An
-unsuccessful attacker has failed, however far the defender advanced. Winning undelimited territory does not take land from the
-other side. A border clash ends in a truce, not a settlement. After a coup, the defenders are those who seized power. A government
-whose successor has been reported is not reported to fall again.
+unsuccessful attacker has failed, however far the defender advanced, and after more than a year the defender has won a war.
+Winning undelimited territory does not take land from the other side. A border clash ends in a truce, not a settlement. After a
+coup, the defenders are those who seized power. A government whose successor has been reported is not reported to fall again.
 """
 ENDINGS = translatable({
     theatre.HELD_OUT: ("{who} holds its ground",),
@@ -90,6 +91,7 @@ ENDINGS = translatable({
     PASSED: ("the danger to {who} passes",),
     STAND_OFF: ("the stand-off between {whom} and {who} calms down",),
     REPELLED: ("the attack by {whom} fails", "{who} holds its ground"),
+    WAR_WON: ("{who} wins the war with {whom}", "{who} holds its ground"),
     PREVAILED: ("{whom} prevails", "{who} loses"),
     PUT_DOWN: ("the government of {who} prevails",),
     QUIET: ("the attacks in {who} end",),
@@ -135,7 +137,7 @@ SPOKE = translatable({
 }, context="chronicle")  # fmt: skip
 """Templates for what an office holder does on their own initiative."""
 
-CONCERNS = translatable(("", "both are members", "a member is attacked", "many are dying"), context="reason")
+CONCERNS = translatable(("", "two members are in conflict", "a member is attacked", "many are dying"), context="reason")
 """Reasons for acting without a request, indexed by `kinds.CONCERNS`."""
 
 EXITS = translatable({

@@ -9,12 +9,13 @@ from sim.engine.run import Ruling
 from sim.report.claims import Claim, case_name, motive_name
 from sim.report.motions import describe_motion
 from sim.report.names import date_text, display_name
+from sim.report.positions.motives import AIMS
+from sim.report.positions.reasons import Parties, reason_for
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message
+from sim.utils.translation import translate
 from sim.vocab import kinds
 
-AIMS = "aims"
-"""Name of the extra term for a computer-controlled state that votes to serve its objectives."""
 SURE = 0.995
 """Probabilities are capped at this value so that their logits stay finite."""
 
@@ -26,7 +27,7 @@ def weight_of_aims(utility: float, yes: float) -> float:
 
 
 class VoteReason(NamedTuple):
-    """One member's vote with its reasons, in logits."""
+    """One member's vote with its motives, in logits. `reason` is a clause in plain words, or "" if it took no position."""
 
     state: str
     choice: str
@@ -35,6 +36,7 @@ class VoteReason(NamedTuple):
     utility: float
     terms: tuple[tuple[str, float], ...]
     flip: str
+    reason: str = ""
 
 
 def terms_of(vote: np.record, own: str = "", is_ruling: bool = False) -> tuple[tuple[str, float], ...]:
@@ -66,13 +68,33 @@ def leanings(ruling: Ruling, names: Names) -> list[VoteReason]:
 
 def _of_those(ruling: Ruling, names: Names, shown: np.ndarray) -> list[VoteReason]:
     """Return the reasons of the members in the mask `shown`, least likely supporters first."""
-    states = [(index, names.states[index]) for index in np.flatnonzero(shown).tolist()]
-    is_ruling = bool(ruling.ruling.claim)
-    found = [
-        reason_of(ruling.votes[index], state, names.words("motives", state), names.words("agents", state), is_ruling)
-        for index, state in states
-    ]
+    found = []
+    for index in np.flatnonzero(shown).tolist():
+        state = names.states[index]
+        motive, agent = names.words("motives", state), names.words("agents", state)
+        vote = reason_of(ruling.votes[index], state, motive, agent, bool(ruling.ruling.claim))
+        found.append(vote._replace(reason=plain_reason(ruling, index, vote, names, names.language)))
     return sorted(found, key=lambda reason: reason.probability)
+
+
+def plain_reason(ruling: Ruling, voter: int, vote: VoteReason, names: Names, language: str) -> str:
+    """Return the reason for a vote, or for a leaning on a withdrawn motion, as a clause; "" for a member that had no say."""
+    if vote.choice in ("absent", "barred"):
+        return ""
+    if vote.chosen_by in ("agent", kinds.DECIDERS[kinds.BY_PERSON]):
+        return translate("its agent decided" if vote.chosen_by == "agent" else "its player decided", language)
+    row, is_for = ruling.ruling, vote.utility > 0.0 if vote.choice == "none" else vote.choice == "yes"
+    parties = Parties(voter, int(row.aggressor), int(row.crisis_kind))
+    return reason_for(ruling.votes[voter], vote.terms, is_for, parties, names, language)
+
+
+def firmest_objection(ruling: Ruling, names: Names, language: str) -> tuple[int, str] | None:
+    """Return the objector whose no weighs most, with its reason: the leading power, or else the least willing. None if none."""
+    noes = [vote for vote in reasons(ruling, names) if vote.choice == "no"]
+    if not noes:
+        return None
+    vote = min(noes, key=lambda vote: (names.state(vote.state) not in ruling.votes["patron"], vote.utility))
+    return names.state(vote.state), plain_reason(ruling, names.state(vote.state), vote, names, language)
 
 
 def reason_of(vote: np.record, state: str, motive: str = "", agent: str = "", is_ruling: bool = False) -> VoteReason:

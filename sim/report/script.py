@@ -15,6 +15,7 @@ from sim.report.phrases import (
     REPELLED,
     STAND_OFF,
     TRUCE,
+    WAR_WON,
 )
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import EFFECTS, bodies, unconditional
@@ -24,6 +25,7 @@ from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.utils.alphabet import ALPHABET
 from sim.vocab import kinds
+from sim.vocab.calendar import DAYS_IN_YEAR
 from sim.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT, SETTLED, TERRITORY_LOST
 
 BRINGS = {body.key: body.brings for body in EFFECTS if body.brings}
@@ -81,6 +83,8 @@ def ending_of(begun: np.record, ended: np.record, is_open_land: bool = False) ->
     `is_open_land` is true if the territory belongs to no member and has no agreed border.
     """
     kind, outcome = int(begun.detail), int(ended.detail)
+    if outcome == HELD_OUT and kind == kinds.AGGRESSION and ended.day - begun.day > DAYS_IN_YEAR:
+        return WAR_WON
     if outcome == HELD_OUT:
         return PASSED if kind == kinds.INSURGENCY and ended.value < 1.0 else HELD.get(kind, HELD_OUT)
     if outcome == SETTLED and kind == kinds.BORDER_CLASH:

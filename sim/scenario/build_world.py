@@ -88,6 +88,7 @@ def _fill_states(world: World, scenario: Scenario) -> None:
         row.present = state.appears is None or state.appears <= scenario.span.first
         for quantity in ("population", "gdp", "active_military", "democracy", "stability", "readiness"):
             row[quantity] = value_on(knots(getattr(state, quantity), first_day), first_day)
+        row.front = -1
         row.engaged, row.neutral, row.great_power = state.engaged, state.neutral, state.great_power
         row.at_home_since, row.party_army_since = ordinal(state.troops_at_home, 0), ordinal(state.party_army, 0)
         row.legitimacy = row.stability

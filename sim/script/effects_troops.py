@@ -4,7 +4,6 @@ from sim.charter.agreement_rapid_reaction import task_of
 from sim.charter.contributions import size_of_force
 from sim.compiler import rarely_called, rule
 from sim.dynamics.logistics import dispatch
-from sim.dynamics.memory import remember
 from sim.vocab import contingents, kinds
 from sim.vocab.calendar import NEVER
 from sim.vocab.theatre import CHALLENGER, HOLDER
@@ -18,7 +17,9 @@ from sim.world.crises.expeditions import (
     open_expedition,
     recall_contingent,
 )
+from sim.world.crises.memory import remember_troops
 from sim.world.crises.occupation import country_of
+from sim.world.deals import add_grievance
 from sim.world.queries import keeps_troops_home, strength
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.troops import commitment_under
@@ -142,9 +143,10 @@ def send_troops(world: WorldRows, setting: SettingRows, line: int, amount: float
         friend, enemy = attacker, target
         log_event(world, kinds.E_FIGHT_JOINED, who=state, whom=target, subject=serial, value=sent)
     if friend >= 0:
-        remember(world, friend, state, favour=commitment_under(setting, more.c) * p.favour_of_troops, slight=0.0, reputation=0.0)
+        part = min(1.0, sent / p.first_echelon) * commitment_under(setting, more.c)  # no council has set a quota
+        remember_troops(world, setting, crisis, host=friend, state=state, part=part)
     if enemy >= 0:
-        remember(world, enemy, state, favour=0.0, slight=p.slight_of_troops, reputation=0.0)
+        add_grievance(world, enemy, state, p.slight_of_troops)
     schedule_wakeup(world, world.now[0].day)
 
 

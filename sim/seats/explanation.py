@@ -8,6 +8,7 @@ from sim.game.turns.council_descriptions import claim_facts, describe_legal_posi
 from sim.game.turns.questions import Description
 from sim.game.view.council import Council
 from sim.orders.citations import citation
+from sim.report.positions.motives import label_of
 from sim.report.ruling_view import RulingView
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate_message
@@ -15,15 +16,6 @@ from sim.vocab import kinds
 
 MOTIVES_SHOWN, WEAKEST = 4, 0.1
 """How many of a member's motives are listed, and the least weight of one in log-odds."""
-MOTIVE_NAMES = {
-    "habit": Message("habit of agreeing"), "patrons pull": Message("its patron's wishes"), "opinion": Message("opinion at home"),
-    "legality": Message("the legal case"), "credibility": Message("the alliance's credibility"),
-    "reciprocity": Message("favours and grudges"), "prospects": Message("chance to win"),
-    "entrapment": Message("fear of being drawn in"), "anticipation": Message("what others will do"),
-    "overstretch": Message("forces busy elsewhere"), "aims": Message("its goals"), "interest": Message("its own interest"),
-    "promises": Message("its promise"), "merits": Message("the merits of the claim"),
-}  # fmt: skip
-"""Plain names for the motives whose terms are not clear on their own."""
 LEGEND = Message("Motives are in log-odds: positive ones favour a yes.")
 
 
@@ -44,7 +36,7 @@ def explain(game: Game, seat: str, serial: int, numbers: bool) -> Description:
 def describe_motives(terms: Iterable[tuple[str, float]], numbers: bool) -> tuple[Message, dict[str, Any]]:
     """Return the strongest motives as a sentence and as data."""
     strongest = sorted((term for term in terms if abs(term[1]) >= WEAKEST), key=lambda term: -abs(term[1]))[:MOTIVES_SHOWN]
-    weights = {str(MOTIVE_NAMES.get(name, name)): round(weight, 1) for name, weight in strongest}
+    weights = {str(label_of(name)): round(weight, 1) for name, weight in strongest}
     if numbers:
         listed = join_messages(", ", (Message("{} {:+.1f}", *one) for one in weights.items()))
         return Message("Motives: {}.", listed) if weights else Message("Motives: none."), {"motives": weights}

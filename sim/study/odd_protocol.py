@@ -47,10 +47,11 @@ CONCEPTS = {
     ),
     "Adaptation": (
         "A government makes each decision (votes, contributions, appeals, renewals, scripted choices) by an "
-        "ordered logit over the decision terms listed below. It does not optimise."
+        "ordered logit over the decision terms listed below. It does not optimise. One private reluctance per crisis "
+        "decides its ruling, its votes and its contingent; docs/explanation/equations.md has the equations."
     ),
     "Objectives": ("The sum of the decision terms. Player objectives are scored but do not affect any agent's behaviour."),
-    "Learning": ("None. Grievance, credibility and dependence carry memory, but the weights are fixed."),
+    "Learning": ("None. A ledger of deeds, grievance, credibility and dependence carry memory, but the weights are fixed."),
     "Prediction": (
         "Members anticipate the decision rule: a member that cannot block a motion alone opposes it less. A state "
         "weighs the chance of success before it appeals."
@@ -61,8 +62,8 @@ CONCEPTS = {
     ),
     "Interaction": ("Through councils, pressure and reward, trade and energy, and troops."),
     "Stochasticity": (
-        "Random numbers are counter-based: each is keyed to the decision it affects (this state's vote on this "
-        "motion in this run), not to the order of draws. Two scenarios with the same seed share their random "
+        "Random numbers are counter-based: each is keyed to the decision it affects (this state's position in this "
+        "crisis in this run), not to the order of draws. Two scenarios with the same seed share their random "
         "numbers, so differences between them are caused by the change."
     ),
     "Collectives": ("Organisations, with organs that decide for them."),

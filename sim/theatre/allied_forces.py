@@ -8,6 +8,7 @@ from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share, square_root
 from sim.vocab.calendar import NEVER
+from sim.world.crises.memory import remember_leaving
 from sim.world.forces import leader_of, stays_to_the_end, withdraw_contingent
 from sim.world.journeys import arrival_without_airhead, readiness_of
 from sim.world.pools import deployment_slot
@@ -255,6 +256,7 @@ def bring_home(world, theatre, force, state, reason):
     """Withdraw a contingent before its mandate ends."""
     deployment = world.deployments[force]
     withdraw_contingent(world, force, state, reason)
+    remember_leaving(world, force, state)
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         if guest.owner == state and guest.deployment == deployment.serial:

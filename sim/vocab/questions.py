@@ -6,6 +6,7 @@ MOTIVES = (
     "overstretch", "opinion", "leadership", "enemy", "interest", "case_by_case", "promises", "relations", "boldness", "strength",
     "deterrence", "dependence_on_leader", "threat", "rivalry_with_leader", "base", "reach", "rank", "enmity", "stakes",
     "prospects", "feud", "peace", "restraint", "spillover", "opening", "estrangement", "turn", "decline",
+    "sovereignty", "legality", "entrapment",
 )  # fmt: skip
 """The named terms of decisions other than votes and offers, which have their own (`kinds.VOTE_TERMS`, `deals.MOTIVES`)."""
 (
@@ -15,7 +16,8 @@ MOTIVES = (
     RIVALRY_WITH_LEADER, BASE, REACH,
 ) = range(33)  # fmt: skip
 """The motives of an attack from `REACH` to "opening" are in the order of `history.ATTACK_MOTIVES`."""
-ESTRANGEMENT, TURN, DECLINE = range(42, 45)
+PROSPECTS = MOTIVES.index("prospects")
+ESTRANGEMENT, TURN, DECLINE, SOVEREIGNTY, LEGALITY, ENTRAPMENT = range(42, 48)
 
 ATTACKS = ("hold", "force", "clash", "war")
 """The options of an attack, numbered as `history.RISKS`."""

@@ -4,7 +4,7 @@ What can be handed over at once is delivered when the deal is struck. Nothing en
 """
 
 from sim.compiler import rule
-from sim.vocab import deals, kinds
+from sim.vocab import deals, deeds, kinds
 from sim.vocab.arithmetic import clamp, ratio, share
 from sim.vocab.calendar import add_months
 from sim.world.chronicle import log_event
@@ -224,9 +224,18 @@ def add_grievance(world: WorldRows, state: int, against: int, amount: float) -> 
 
 @rule
 def add_favour(world: WorldRows, state: int, to: int, amount: float) -> None:
-    """Add to the favours that one state owes another."""
-    world.pairs[state, to].debt = clamp(world.pairs[state, to].debt + amount, -1.0, 1.0)
+    """Add to the ledger of favours that one state owes another. A negative amount is a slight."""
+    pair = world.pairs[state, to]
+    pair.debt = clamp(pair.debt + amount, -deeds.MOST_FAVOURS, deeds.MOST_FAVOURS)
     register_for_decay(world, state, to)
+
+
+@rule
+def name_deed(world: WorldRows, state: int, doer: int, deed: int, worth: float) -> None:
+    """Let a deed be the one that a state names as its reason, if it weighs at least as much as what remains of the last."""
+    pair = world.pairs[state, doer]
+    if abs(worth) >= abs(pair.deed_worth):
+        pair.deed, pair.deed_day, pair.deed_worth = deed, world.now[0].day, worth
 
 
 @rule
@@ -250,6 +259,8 @@ def settle_promise(world: WorldRows, setting: SettingRows, deal: int, side: int,
         for state in range(world.states.shape[0]):
             if state == promise.creditor:
                 add_grievance(world, state, promise.debtor, p.deal_broken_grievance)
+                add_favour(world, state, promise.debtor, -p.slight_of_breach)
+                name_deed(world, state, promise.debtor, deeds.BROKE_PROMISE, -p.slight_of_breach)
             elif state != promise.debtor and is_member(world, record.organisation, state):
                 add_grievance(world, state, promise.debtor, p.deal_broken_witness)
         if world.promises[deal, 1 - side].status == deals.OWED:

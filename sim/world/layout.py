@@ -40,6 +40,7 @@ class World(Tables):
     decisions: np.ndarray
     deployments: np.ndarray
     contingents: np.ndarray
+    positions: np.ndarray
     units: np.ndarray
     bases: np.ndarray
     years: np.ndarray

@@ -6,7 +6,7 @@ Pools are sized for the worst year and are usually almost empty, so scans stop a
 """
 
 from sim.compiler import rule
-from sim.vocab import calendars, kinds, law
+from sim.vocab import calendars, deeds, kinds, law
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import fail, log_event, new_serial, schedule_wakeup
 from sim.world.queries import has_measure, hearing_organisation, help_on_ladder, is_in_voting_body, peacekeeping_union, protects
@@ -159,6 +159,13 @@ def open_crisis(
             record.ground = -1
             record.theatre = -1
             record.outcome = 0
+            record.needed = kinds.NO_INSTRUMENT
+            for state in range(world.states.shape[0]):
+                position = world.positions[crisis, state]
+                position.excluded_below, position.excluded_above, position.deed, position.entry = 0.0, 0.0, deeds.NO_DEED, 0.0
+            if kind == kinds.AGGRESSION and aggressor >= 0:
+                end_hospitality(world, target, aggressor)
+                end_hospitality(world, aggressor, target)
             world.now[0].theatre_due = min(world.now[0].theatre_due, world.now[0].day)
             log_event(
                 world, kinds.E_CRISIS_OPENED, who=target, whom=aggressor, subject=record.serial, detail=kind, value=intensity
@@ -246,6 +253,20 @@ def open_appeal(world: WorldRows, crisis: int, organisation: int) -> None:
         deadline=world.now[0].day + 1,
         legal=legal,
     )
+
+
+@rule
+def end_hospitality(world: WorldRows, host: int, enemy: int) -> None:
+    """End tomorrow the mandate of each force that a host has invited and that is mostly the troops of its enemy in a new war."""
+    tomorrow = world.now[0].day + 1
+    for force in range(world.now[0].deployments_used):
+        deployment = world.deployments[force]
+        is_guest = deployment.serial > 0 and deployment.organisation >= 0 and deployment.host == host
+        if is_guest and 2.0 * world.contingents[force, enemy].troops > deployment.troops:
+            crisis = crisis_slot(world, deployment.crisis)
+            if crisis < 0 or world.crises[crisis].against == 0:
+                deployment.mandate_until = min(deployment.mandate_until, tomorrow)
+                schedule_wakeup(world, tomorrow)
 
 
 @rule
@@ -360,6 +381,8 @@ def clear_vote(vote):
     vote.pays = 0.0
     vote.pledge = 0.0
     vote.own_motive = 0.0
+    vote.deed, vote.deed_day, vote.on_claim = deeds.NO_DEED, 0, kinds.NO_CHOICE
+    vote.front, vote.beneficiary, vote.patron = -1, -1, -1
     vote.term_habit = 0.0
     vote.term_solidarity = 0.0
     vote.term_shared_threat = 0.0

@@ -1,6 +1,7 @@
 """The model behaves as Mesa's users expect. `.ci/run` runs this file with the oldest and the newest Mesa."""
 
 import ast
+import contextlib
 import copy
 import importlib
 import inspect
@@ -17,6 +18,7 @@ from sim.engine.run import Run
 from sim.mesa.collector import ClockedCollector
 from sim.mesa.compat import clock_of
 from sim.model import AgentError, AllianceModel, Organisation, State, start_of
+from sim.orders.order_log import OrderRefused
 from sim.utils.input_warnings import InputWarning
 
 
@@ -377,12 +379,15 @@ def test_rulings_have_named_values_and_keep_their_rows(start):
 
 
 def test_a_policy_can_name_an_ally_and_is_asked_for_each_telephone_call():
-    allies = ["RUS", "KAZ"]
+    allies, called = ["RUS", "KAZ", "BLR", "KGZ", "TJK"], []
 
     def telephone(model, decision):
-        if decision.kind == "phone":
-            model.decide(decision, "dial", whom=allies.pop())
+        while decision.kind == "phone":
+            with contextlib.suppress(OrderRefused):  # one that was betrayed does not answer
+                model.decide(decision, "dial", whom=(ally := allies.pop()))
+                called.append(ally)
+                break
 
     model = AllianceModel("armenia-2020", rng=1, policies={"ARM": telephone})
     model.go_to("2022-10-01")
-    assert not allies
+    assert len(called) == 2

@@ -146,7 +146,7 @@ def test_every_vote_that_was_cast_was_asked():
     assert cast <= asked
 
 
-@pytest.mark.parametrize(("kind", "passive"), [("appeal", "none"), ("contribute", "no"), ("consent", "no")])
+@pytest.mark.parametrize(("kind", "passive"), [("appeal", "none"), ("consent", "no")])
 def test_the_motives_add_up_to_the_probability(kind, passive):
     free = [one for one in asked_in(observed(), kind) if 0.0 < one.probabilities.get(passive, 0.0) < 1.0]
     assert free

@@ -125,10 +125,12 @@ class Tables:
         """Contingents are promised by the day after the decision and out until the last soldier is home, or until called back."""
         end, names = date(9999, 1, 1), self.start.names
         stays = [(force["decided"] + timedelta(days=1), force["gone"] or end, force["troops"]) for force in self.forces]
-        for event in Run(self.start, self.seed).finish()[0]:
+        events = Run(self.start, self.seed).finish()[0]
+        decided = {event.subject: date.fromordinal(event.day) for event in events if event.kind == kinds.E_MOBILISED}
+        for event in events:
             if event.kind == kinds.E_BROUGHT_HOME and names.organisations[event.organisation] == self.start.scenario.focus:
                 day, host = date.fromordinal(event.day), names.states[event.whom]
-                force = [one for one in self.forces if one["host"] == host and one["decided"] <= day][-1]
+                force = next(one for one in self.forces if one["host"] == host and one["decided"] == decided[event.subject])
                 stays.append((day, force["gone"] or end, -event.value))
         return max((sum(n for begin, gone, n in stays if begin <= day <= gone) for day, _, _ in stays), default=0.0)
 

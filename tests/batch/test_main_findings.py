@@ -49,8 +49,8 @@ def screen_of(folder, scenario, *options):
 
 
 def assert_one_screen(printed):
-    lines = printed.strip().splitlines()
-    assert len(lines) <= 24 and max(map(len, lines[:-2])) <= 80, printed  # the last two name the folder
+    lines = printed.strip().rpartition("\n\n")[0].splitlines()  # a blank line and two more name the folder, whose path varies
+    assert len(lines) + 3 <= 24 and max(map(len, lines)) <= 80, printed
 
 
 def test_it_answers_the_mission_on_one_screen(batch):

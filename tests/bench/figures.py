@@ -37,6 +37,7 @@ RULINGS = "docs/explanation/rulings.md"
 STORIES = (
     "ballot-2010", "karabakh-2020-article-4", "karabakh-settled-1997", "nato-georgia-armenia", "no-maidan-2014",
     "no-renewal-1999", "preserved-ussr", "preserved-ussr-federation", "ecowas", "fourteen-votes", "nato",
+    "afghan-border-2021",
 )  # fmt: skip
 CAMPAIGNS = ("siberia", "preserved-ussr")
 
@@ -77,6 +78,7 @@ GROUPS = {
     "history": Group("history:measure_history", dict.fromkeys(("regional-counts", "recorded-events", "what-ifs"), VALIDATION)),
     "causes": Group("causes:measure_causes", dict.fromkeys(("placebos", "turning-points"), VALIDATION)),
     "rulings": Group("rulings:measure_rulings", dict.fromkeys(("september-2022", "forced-rulings"), RULINGS)),
+    "headline": Group("rulings:measure_headline", {"headline-claim": "README.md"}),
     "guarantees": Group("guarantees:measure_guarantees", {"guarantees": RULINGS}),
     "majority-study": Group(
         "majority_study:measure_study",

@@ -3,9 +3,10 @@
 from dynamics.dynamics_world import FOE, FRIEND, LEADER, MONDAY, SMALL, VICTIM, Small, small_world
 
 from sim.compiler import call
-from sim.vocab import kinds
+from sim.judgement.vote import weigh
+from sim.vocab import deeds, kinds
 from sim.vocab.calendar import NEVER
-from sim.world.pools import open_crisis, open_deployment
+from sim.world.pools import open_crisis, open_deployment, open_proposal
 
 DRAWN = -1
 
@@ -60,11 +61,19 @@ def with_answer(
     crisis = world.crises[0]
     crisis.appeal, crisis.appeals, crisis.organisation = kinds.APPEAL_ANSWERED, 1, 0
     crisis.sought, crisis.granted, crisis.settled = sought, granted, 0
-    world.now["rulings_written"] = 1
-    world.rulings["crisis"][0] = crisis.serial
-    world.ruling_votes["choice"][0, FRIEND] = kinds.YES
-    world.ruling_votes["choice"][0, SMALL] = kinds.NO
+    world.positions["deed"][0, [FRIEND, SMALL]] = deeds.BACKED, deeds.VOTED_AGAINST
     return small
+
+
+def log_vote(small: Small, force: int, voter: int, leaning: float = 0.0) -> None:
+    """Log a member's yes on a force, with its motives as they are today."""
+    world, deployment = small.world, small.world.deployments[force]
+    troops, crisis, host = int(deployment.instrument), int(deployment.crisis), int(deployment.host)
+    motion = call(open_proposal, world, 0, kinds.USE_OF_FORCE, troops, troops, crisis, host, host, -1, 0.0, NEVER, 7, 0)
+    call(weigh, world, small.setting, motion, voter, leaning)
+    world.votes["choice"][motion, voter] = kinds.YES
+    world.now["rulings_written"], world.ruling_votes[0] = 1, world.votes[motion]
+    world.rulings[["crisis", "instrument", "organisation", "day"]][0] = crisis, troops, 0, deployment.decided
 
 
 def told(small: Small) -> list[int]:

@@ -75,10 +75,9 @@ def test_a_refusal_makes_the_attacker_bold_and_help_cows_him():
 
 def test_votes_are_remembered():
     world = settled(HELP)
-    assert world.pairs["debt"][VICTIM, FRIEND] > 0.0 == world.pairs["debt"][VICTIM, SMALL]
-    assert world.pairs["grievance"][VICTIM, SMALL] > 0.0 == world.pairs["grievance"][VICTIM, FRIEND]
+    assert world.pairs["debt"][VICTIM, FRIEND] > 0.0 > world.pairs["debt"][VICTIM, SMALL]
     assert world.states["reputation"][FRIEND] > 0.5 > world.states["reputation"][SMALL]
-    assert settled(NOTHING).states["reputation"][FRIEND] == 0.5
+    assert settled(NOTHING, owed=0).states["reputation"][SMALL] == 0.5
 
 
 def test_troops_are_remembered_when_they_set_out():
@@ -86,7 +85,6 @@ def test_troops_are_remembered_when_they_set_out():
     small.world.contingents["answer"][0, SMALL] = 2
     call(logistics.move, small.world, small.setting)
     assert small.world.pairs["debt"][VICTIM, FRIEND] > 0.0
-    assert small.world.pairs["grievance"][VICTIM, SMALL] > 0.0
     assert small.world.states["reputation"][FRIEND] > 0.5 > small.world.states["reputation"][SMALL]
 
 

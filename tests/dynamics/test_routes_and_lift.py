@@ -2,6 +2,7 @@
 
 import pytest
 from dynamics.dynamics_world import FAR, FOE, LEADER, PATRON, VICTIM, small_world
+from dynamics.scenes import log_vote
 
 from sim.compiler import call
 from sim.judgement import arrangements
@@ -49,6 +50,7 @@ def test_the_enemy_never_grants_transit_and_a_member_always_does(small):
 
 def test_the_leading_powers_lift_speeds_a_contingent_delays_its_own_and_makes_a_yes_likelier(small):
     world, setting = small.world, small.setting
+    log_vote(small, 0, FAR)
     own, chance = call(journeys.travel_days, world, setting, 0, LEADER, 500.0), call(willingness, world, setting, 0, FAR)
     days = journey(small)[1]
     world.states["treasury"][LEADER], world.pairs["affinity"][LEADER, FAR] = 100.0, 0.3

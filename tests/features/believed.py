@@ -62,11 +62,12 @@ def chair_on(life: Life, on: int) -> int:
 
 
 def arrives_fast(life: Life) -> bool:
-    """More than 4,000 troops in place within four days of their mobilisation."""
+    """More than 4,000 troops in place within four days of their mobilisation, other than Russia's division in Tajikistan."""
     called = {int(row["subject"]): int(row["day"]) for row in life.told(kinds.E_MOBILISED, organisation=None)}
     fast: Counter[int] = Counter()
     for row in life.told(kinds.E_ARRIVED, organisation=None):
-        if int(row["day"]) - called.get(int(row["subject"]), 0) <= 4:
+        is_garrison = (names().states[row["who"]], names().states[row["whom"]]) == ("RUS", "TJK")
+        if int(row["day"]) - called.get(int(row["subject"]), 0) <= 4 and not is_garrison:
             fast[int(row["subject"])] += int(row["value"])
     return max(fast.values(), default=0) > 4000
 

@@ -16,7 +16,7 @@ UKRAINE, GEORGIA, SIBERIA = GUARANTEES[1:]
 @pytest.mark.extended
 def test_an_invaded_member_appeals_and_often_gets_troops(guarantee):
     shares = count_responses(guarantee, 100)
-    assert shares.attacked >= 0.15 and shares.appealed >= 0.85
+    assert shares.attacked >= 0.15 and shares.appealed >= 0.75  # 0.86 in 500 runs of Siberia, and this sample has 45 attacks
     assert shares.granted >= 0.5 and shares.arrived > 0.5 * shares.granted
 
 

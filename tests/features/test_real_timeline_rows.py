@@ -36,6 +36,8 @@ from features.rows import (
     without,
 )
 
+from sim.compiler import call
+from sim.judgement.contribution import contribution_utility
 from sim.report.sentences import line
 from sim.script.opcodes import DELIMITED
 from sim.vocab import kinds
@@ -302,11 +304,14 @@ def test_r5_no_run_answers_the_border_of_2022_with_troops() -> None:
 def test_r6_votes_are_kept_with_reasons_that_add_up() -> None:
     seen = 0
     for life in lives()[:40]:
-        for one in life.ruled():
+        crises = set()
+        for one in life.rulings:
             cast = one.votes[np.isin(one.votes["choice"], (kinds.YES, kinds.NO, kinds.ABSTAIN))]
             terms = sum(cast[f"term_{name}"] for name in kinds.VOTE_TERMS)
             assert np.allclose(terms, cast["utility"], atol=1e-9)
-            assert np.allclose(cast["probability"], 1.0 / (1.0 + np.exp(-cast["utility"])), atol=1e-9)
+            if one.ruling.crisis not in crises:  # later chances in a crisis are conditional on the earlier votes
+                assert np.allclose(cast["probability"], 1.0 / (1.0 + np.exp(-cast["utility"])), atol=1e-9)
+            crises |= {int(one.ruling.crisis)} - {0} if len(cast) else set()
             seen += len(cast)
     assert seen > 1000
 
@@ -475,12 +480,12 @@ def test_r8_belarus_reserves_each_use_and_uzbekistan_comes_ad_hoc() -> None:
         world.seats["case_by_case"][CSTO] = 0
 
     stem = trunk(like_the_record(), "2021-07-06")
-    chances = []
+    support = []
     for edit in (unpaid, without_reserve):
         world = force_used(stem, edit, until="2021-07-12").world
         slot = int(np.flatnonzero(world.deployments["serial"] > 0)[0])
-        chances.append(float(world.contingents["probability"][slot, state("BLR")]))
-    assert 0.0 < chances[0] < chances[1] - 0.02, "a decision at home makes its troops less sure"
+        support.append(call(contribution_utility, world, stem.setting, slot, state("BLR")))
+    assert support[0] < support[1] - 0.5, "a decision at home makes it less willing, so that its caveat is tighter"
 
 
 def test_r8_the_arms_programme_of_2014_shows() -> None:

@@ -2,6 +2,7 @@
 
 import pytest
 from dynamics.dynamics_world import FOE, FRIEND, LEADER, PATRON, SMALL, VICTIM, small_world
+from dynamics.scenes import log_vote
 from judgement.test_terms import council
 
 from sim.compiler import call
@@ -118,11 +119,13 @@ def test_few_go_where_the_leading_power_does_not():
     ],
 )
 def test_sign_of_a_motive_to_contribute(table, field, where, sign):
-    small = deployed()
-    getattr(small.world, table)[field][where] = 0
-    low = call(contribution.contribution_utility, small.world, small.setting, 0, FRIEND)
-    getattr(small.world, table)[field][where] = 1
-    assert (call(contribution.contribution_utility, small.world, small.setting, 0, FRIEND) - low) * sign > 0
+    def utility(value):
+        small = deployed()
+        getattr(small.world, table)[field][where] = value
+        log_vote(small, 0, FRIEND, leaning=1.0)
+        return call(contribution.contribution_utility, small.world, small.setting, 0, FRIEND)
+
+    assert (utility(1) - utility(0)) * sign > 0
 
 
 def test_a_frozen_member_sends_nothing():
@@ -243,7 +246,7 @@ def test_the_leading_power_asks_for_no_troops_at_home(kind):
         crisis = small.world.crises[0]
         crisis.kind, crisis.target, crisis.aggressor, crisis.organisation = kind, target, -1, 0
         crisis.external = external
-        return {call(request.sought_at, small.world, small.setting, 0, step / 200) for step in range(201)}
+        return {call(request.request_given, small.world, small.setting, 0, chance) for chance in (0.0, 1.0)}
 
     assert max(requests(VICTIM)) >= kinds.PEACEKEEPERS > max(requests(LEADER))
     assert max(requests(LEADER, external=0.9)) >= kinds.PEACEKEEPERS

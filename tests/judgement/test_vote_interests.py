@@ -3,15 +3,16 @@
 import numpy as np
 import pytest
 from dynamics.dynamics_world import FRIEND, SMALL, VICTIM, small_world
+from dynamics.scenes import log_vote
 from judgement.test_sides import befriend, estrange, has_sign, utility
 
 from sim.compiler import call
-from sim.dynamics import memory
 from sim.judgement import contribution, pledges
 from sim.theatre import consequences, plans
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
+from sim.world.crises import memory
 from sim.world.pools import open_crisis, open_deployment, open_proposal
 
 OWN_DOING = (kinds.COUP, kinds.ATROCITIES)
@@ -100,6 +101,7 @@ def test_friends_send_troops_and_money_to_a_government_and_none_against_it(kind)
     )
 
     def readiness() -> np.ndarray:
+        log_vote(small, force, FRIEND)
         sends = call(contribution.contribution_utility, small.world, small.setting, force, FRIEND)
         pays = call(pledges.chance_to_pay, small.world, small.setting, 0, FRIEND, small.world.crises[0], 0.0)
         return np.array([sends, pays])

@@ -88,7 +88,7 @@ class History(NamedTuple):
         return int(row["detail"]), float(row["value"])
 
 
-def history(start, seed, vote=None, reaction=None):
+def history(start, seed, vote=None, reaction=None, on_aid=None):
     """Simulate a run. Every vote on force, rulings included, is `vote`, and the attacker's reaction is `reaction`, if given."""
     run, rows, decisions = Run(start, seed), [], []
     world = run.space.world
@@ -100,6 +100,9 @@ def history(start, seed, vote=None, reaction=None):
         kind = world.decisions["kind"]
         if vote is not None:
             world.decisions["option"][(kind == kinds.VOTE) & np.isin(world.decisions["subject"], forces)] = vote
+        if on_aid is not None:
+            aid = world.proposals["serial"][(world.proposals["serial"] > 0) & (world.proposals["matter"] == kinds.AID)]
+            world.decisions["option"][(kind == kinds.VOTE) & np.isin(world.decisions["subject"], aid)] = on_aid
         if reaction is not None:
             world.decisions["option"][(kind == kinds.ESCALATE) & (world.decisions["organisation"] >= 0)] = reaction
     assert run.fault is None
@@ -194,7 +197,7 @@ def test_troops_release_a_scripted_end_unless_it_is_a_fixed_fact(occurs, is_rele
 def test_the_attacker_expects_what_the_council_does(rule, habit):
     start = start_of(
         f"organisations: {{PACT: {{habits: {{help: {habit}}}, charter: {{votes: {{use_of_force: {rule}}}}}}}}}",
-        "parameters: {sought_noise: 0.1, appeal_habit: -2}",
+        "parameters: {appeal_habit: -2}",
     )
     run, state = Run(start, 1), start.names.state
     list(run.live(date(2000, 3, 1).toordinal()))
@@ -257,23 +260,24 @@ def test_a_government_in_a_revolt_asks_for_the_troops_that_its_own_charter_has(l
     assert requests(start_of(UNREST, f"organisations: {{PACT: {{charter: {law}}}}}")) == {sought}
 
 
-def test_requests_vary_only_where_the_scenario_asks_for_noise():
-    assert requests(start_of()) == {"collective_defence"}
-    assert {"material_aid", "collective_defence"} <= requests(start_of("parameters: {sought_noise: 0.2}"))
+@pytest.mark.parametrize(
+    ("intensity", "habits", "sought"),
+    [
+        (0.7, "help: -10", "collective_defence"),
+        (0.55, "help: -10", "material_aid"),
+        (0.55, "help: 10", "collective_defence"),
+        (0.3, "help: 10", "material_aid"),
+        (0.3, "appeal: 6", "collective_defence"),
+    ],
+)
+def test_a_request_follows_need_custom_and_near_the_threshold_the_expected_answer(intensity, habits, sought):
+    crisis = f"events: {{attack: {{crisis: {{intensity: {intensity}}}}}}}"
+    assert requests(start_of(crisis, f"organisations: {{PACT: {{habits: {{{habits}}}}}}}")) == {sought}
 
 
-def test_where_appeals_are_the_custom_an_attacked_member_asks_for_more():
-    noisy = "parameters: {sought_noise: 0.2}"
-    assert requests(start_of(noisy, "organisations: {PACT: {habits: {appeal: 6}}}")) == {"collective_defence"}
-
-
-def test_alarm_alone_calls_no_troops_to_a_flood():
-    law = "organisations: {PACT: {charter: {in_case_of: {otherwise: force}}}}\nparameters: {sought_step: 1}"
-    flood, riot = (
-        requests(start_of(UNREST, law, f"events: {{attack: {{crisis: {{kind: {kind}, intensity: 0.4}}}}}}"))
-        for kind in ("disaster", "unrest")
-    )
-    assert "material_aid" in flood and "rapid_reaction_force" in riot - flood
+def test_refused_troops_are_not_voted_on_again_by_another_name():
+    refused = history(start_of("events: {attack: {crisis: {delimited: true}}}"), 1, vote=kinds.NO)
+    assert [one.instrument for one in refused.decisions if one.instrument in kinds.TROOPS] == [kinds.COLLECTIVE_DEFENCE]
 
 
 @pytest.mark.parametrize(("army", "sought"), [(90_000, "statement"), (900_000, "collective_defence")])
@@ -303,7 +307,7 @@ def test_two_motions_of_a_target_are_both_voted_on_and_get_one_answer(measures, 
         f"events: {{call: {{at: 2000-03-02, do: [{motions}]}}}}",
         "parameters: {appeal_habit: -5}\norganisations: {PACT: {habits: {appeal: -10, help: 10}}}",
     )
-    called = history(start, 1, vote=vote)
+    called = history(start, 1, vote=vote, on_aid=kinds.YES)
     verdicts = [(int(one.instrument), bool(one.verdict == kinds.ADOPTED)) for one in called.decisions if one.verdict]
     assert [adopted for measure, adopted in verdicts if measure == kinds.MATERIAL_AID] == [True]
     assert (kinds.COLLECTIVE_DEFENCE, vote == kinds.YES) in verdicts
@@ -321,7 +325,7 @@ def test_an_attacker_that_may_not_wage_war_is_not_offered_to_press_on():
     assert decisions["legal"][is_reaction].tolist() == [1 << kinds.STAND_DOWN | 1 << kinds.HOLD]
 
 
-def test_only_members_that_voted_for_a_claim_are_committed_to_it():
+def test_members_are_held_to_their_vote_on_a_claim_either_way():
     start = start_of("organisations: {PACT: {charter: {votes: {use_of_force: majority}}}}")
     run, (big, pal) = Run(start, 1), map(start.names.state, ("BIG", "PAL"))
     list(run.live(date(2000, 3, 3).toordinal()))
@@ -330,8 +334,8 @@ def test_only_members_that_voted_for_a_claim_are_committed_to_it():
     decisions["option"][is_vote] = np.where(decisions["state"][is_vote] == pal, kinds.NO, kinds.YES)
     ruling, troops = run.finish()[1][:2]
     assert ruling.ruling.claim and troops.ruling.instrument == kinds.COLLECTIVE_DEFENCE
-    gained = troops.votes["term_credibility"] - ruling.votes["term_credibility"]
-    assert gained[big] > 2.5 and abs(gained[pal]) < 0.5
+    gained = troops.votes["term_anticipation"] - ruling.votes["term_anticipation"]
+    assert gained[big] > 2.5 and gained[pal] < -1.5 and troops.votes["choice"][[big, pal]].tolist() == [kinds.YES, kinds.NO]
 
 
 def test_allies_that_add_little_to_their_target_seldom_make_an_attacker_withdraw():

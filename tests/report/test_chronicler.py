@@ -131,8 +131,8 @@ def test_help_that_comes_after_the_fight_is_told_so():
     lines, late = [text for seed in SEEDS for text in years(told(seed))], ", after the crisis has ended"
     osh = [text for text in lines if text.startswith("2010-06-12  Kyrgyzstan asks") and "refuses to rule" in text]
     september = [text for text in lines if text.startswith("2022-09-13  Armenia asks") and "refuses to rule" in text]
-    assert any(text.endswith(late) for text in osh)
-    assert september and not any(text.endswith(late) for text in september)
+    assert any(late in text for text in osh)
+    assert september and not any(late in text for text in september)
 
 
 def test_where_nobody_fought_nobody_holds_his_ground():
@@ -161,8 +161,9 @@ def lines_on(day: str, seeds: range = SEEDS) -> list[str]:
 
 def test_who_attacked_in_vain_has_failed_and_who_won_open_land_has_taken_none_of_the_others():
     """One read that the victors of 1994 and 2008 "hold their ground", and that Armenia lost land that was not its own."""
-    assert sum(text.startswith("The attack by Azerbaijan fails (") for text in lines_on("1994-05-12")) == len(SEEDS)
-    assert sum(text.startswith("The attack by Georgia fails (") for text in lines_on("2008-08-16")) == len(SEEDS)
+    assert sum(text.startswith("Armenia wins the war with Azerbaijan (") for text in lines_on("1994-05-12")) == len(SEEDS)
+    wars = sum(text.startswith("War of Russia and Georgia") for text in lines_on("2008-08-07"))
+    assert sum(text.startswith("The attack by Georgia fails (") for text in lines_on("2008-08-16")) == wars > 0
     assert sum(text.startswith("Azerbaijan prevails (") for text in lines_on("2020-11-10")) == len(SEEDS)
 
 

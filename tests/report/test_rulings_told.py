@@ -20,7 +20,7 @@ def printed(capsys, *arguments):
     ("habit", "language", "words"),
     [
         (WILLING, "en", "the council rules that Dunia is under armed attack (3 to 0); it gets collective defence"),
-        (UNWILLING, "en", "(0 to 3, with Ardia, Borland and Dunia against), so troops are ruled out; it gets no more"),
+        (UNWILLING, "en", "(0 to 2, with Ardia and Borland against), so troops are ruled out; it gets no more"),
         (UNWILLING, "ru", "совет отказывается признать, что Дуния подвергается вооружённому нападению"),
         (WILLING, "en", "Dunia asks the League for a statement and gets it"),
     ],

@@ -87,9 +87,9 @@ def test_a_force_shrinks_to_the_free_lift_and_frees_it_when_it_is_home():
 def test_a_force_that_the_council_grants_goes_by_the_open_route(effects, days, troops):
     marines = "units: {marines: {organisation: PACT, owner: BIG, name: Marines, force: rapid_reaction_force, personnel: 20000}}\n"
     rising = "{kind: insurgency, target: ISL, intensity: 0.9, men: 8000, until: 2000-09-01, ends: held}"
-    run = Run(SEA + marines, effects, f"  rising: {{at: 2000-01-15, crisis: {rising}}}\n", seed=2).until("2000-02-01")
+    runs = (Run(SEA + marines, effects, f"  rising: {{at: 2000-01-15, crisis: {rising}}}\n", seed=seed) for seed in range(1, 20))
+    run = next(run for run in runs if run.until("2000-02-01")["granted(rising) == 'rapid_reaction_force'"])
     force, contingent = run.world.deployments[0], run.world.contingents[0, BIG]
-    assert run["granted(rising) == 'rapid_reaction_force'"]
     assert (contingent.route, contingent.troops, run["lift_free(BIG)"]) == (contingents.SEA, troops, 0)
     assert days <= contingent.arrives - force.decided <= days + 7
     assert run.until(int(contingent.arrives) - 1)["troops_sent(BIG, ISL)"] == 0

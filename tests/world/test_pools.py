@@ -130,7 +130,7 @@ def event(small):
 
 
 HANDED_OUT = {
-    "crises": (crisis, ()),
+    "crises": (crisis, ("positions",)),
     "proposals": (proposal, ("votes",)),
     "deployments": (deployment, ("contingents",)),
     "decisions": (decision, ()),

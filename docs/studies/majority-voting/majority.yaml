@@ -1,4 +1,4 @@
-format: 4
+format: 5
 id: majority
 title: Majority voting on force
 extends: real-timeline

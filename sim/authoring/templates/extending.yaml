@@ -2,7 +2,7 @@
 # TITLE, with one thing changed. Everything that is not set here is inherited.
 #   article4 check NAME                     report every error with its location
 #   article4 show scenario NAME --why PATH  show where a value comes from
-format: 4
+format: 5
 id: NAME
 title: What if the council voted by ballot
 extends: PARENT

@@ -9,7 +9,7 @@ from sim.engine.day import simulate_until
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.diplomacy import motion_view
 from sim.game.diplomacy.levers import Lever, interval, levers, motives
-from sim.game.diplomacy.motion_view import MotionFork, MotionReading, troop_chances
+from sim.game.diplomacy.motion_view import MotionFork, MotionReading, troop_chance
 from sim.game.forecasting.rollouts import Rollouts
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
@@ -99,7 +99,7 @@ def tabled(
     motion = motion_view.read(stage.space, stage.setting, names, serial, aims)
     likely, then = None, 1.0
     if motion.claim is not None:
-        then, _ = troop_chances(MotionFork(stage.space, stage.setting, serial, aims))
+        then = troop_chance(MotionFork(stage.space, stage.setting, serial, aims))
     elif with_interval:  # this takes as long as everything else together
         likely = interval(motion.chance, motives(MotionFork(stage.space, stage.setting, serial, aims)))
     against, lever = "", None

@@ -58,6 +58,7 @@ WITH_SECOND_STATE = ("base", "split", "merged", "settled", "realigned", "escalat
 RATIFICATIONS = {kinds.E_RENEWED: "ratified", kinds.E_NOT_RENEWED: "not ratified"}
 ENDINGS = {
     theatre.HELD_OUT: "held", phrases.CALM: "calm", phrases.COMPROMISE: "compromise", phrases.PASSED: "passed",
+    phrases.WAR_WON: "repelled",
     phrases.STAND_OFF: "stand-off", phrases.REPELLED: "repelled", phrases.PREVAILED: "prevailed", phrases.PUT_DOWN: "put down",
     phrases.QUIET: "quiet", phrases.KEPT: "kept", phrases.LOST_AGAIN: "lost again", phrases.IN_POWER: "in power",
     phrases.TRUCE: "truce", theatre.SETTLED: "settled", theatre.FROZEN_LINE: "frozen", theatre.TERRITORY_LOST: "lost",

@@ -30,7 +30,7 @@ class AllyAccount(NamedTuple):
     affinity: float
     """Its affinity for the state, from -1 to 1, which enters the motive of solidarity."""
     debt: float
-    """What it owes the state for votes, troops and favours, from -1 to 1, which enters the motive of reciprocity."""
+    """What it owes the state for votes, troops and favours, from -3 to 3, which enters the motive of reciprocity."""
     grievance: float
     """What it holds against the state, from 0 to 1, which enters the same motive."""
 

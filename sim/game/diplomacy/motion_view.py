@@ -4,20 +4,24 @@ The compiled decision model and vote count run in a fork. Votes are sampled with
 about the game's own random numbers.
 """
 
-import math
 from collections import Counter
 from datetime import date
 from typing import NamedTuple
 
 import numpy as np
 
+from sim.charter.council import bind_voters
+from sim.compiler import call
 from sim.engine import motions
+from sim.judgement.vote import note_position
 from sim.orders.edits import Refusal
 from sim.orders.prices import open_crisis_index, open_motion_index
 from sim.report.claims import Claim, motive_name, read_claim
 from sim.report.law import RuleInForce, rule_in_force
 from sim.report.motions import describe_motion
-from sim.report.rulings import AIMS, weight_of_aims
+from sim.report.positions.motives import AIMS
+from sim.report.positions.reasons import Parties, reason_for
+from sim.report.rulings import weight_of_aims
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds, law
 from sim.world.buffer import StateBuffer
@@ -44,6 +48,7 @@ class Voter(NamedTuple):
     """A member before a vote. `terms` are in logits, strongest first; `barred` says why it has no vote.
 
     `intends` is the likeliest choice. `chosen` is the choice of a government that has already answered, or None.
+    `reason` says in plain words why it votes so, or is likely to.
     """
 
     state: str
@@ -57,13 +62,14 @@ class Voter(NamedTuple):
     terms: tuple[tuple[str, float], ...]
     lobbied: float
     barred: Refusal | None
+    reason: str = ""
 
 
 class MotionReading(NamedTuple):
     """An open motion with its forecast. `chance` is the probability of passing and `words` describes the motion.
 
     A ruling has a `claim`. Its `instrument` is then the troops that it would make lawful, and `troops_chance` the probability
-    that the council would go on to pass them or a lesser kind of troops.
+    that the council would go on to pass them.
     """
 
     serial: int
@@ -169,6 +175,13 @@ class MotionFork:
         world.proposals["organ"][slot] = self.proposal.organ
         return MotionFork(space, self.setting, int(world.proposals["serial"][slot]))
 
+    def parties(self, voter: int) -> Parties:
+        """Return the states that a voter's reason may name."""
+        if self.crisis < 0:
+            return Parties(voter)
+        crisis = self.space.world.crises[self.crisis]
+        return Parties(voter, int(crisis["aggressor"]), int(crisis["kind"]))
+
     def is_seated(self, state: int) -> bool:
         """Return whether the state with this index sits in the body that votes, even if it is barred from this vote."""
         return bool(self.bars[state, 1] >= 0)
@@ -211,25 +224,24 @@ def draw_until(reading: MotionFork, passes: bool, key: int, tries: int = 400) ->
     return forced
 
 
-def troop_chances(ruling: MotionFork) -> tuple[float, float]:
-    """Return the probabilities that (the troops claimed, those or a lesser kind) pass once a ruling is upheld.
+def troop_chance(ruling: MotionFork) -> float:
+    """Return the probability that the troops claimed pass once a ruling is upheld.
 
-    An aye on the claim commits a member, so this averages over the ways in which the ruling could be upheld.
+    A vote on the claim shows a member's position and commits it, so this averages over the ways in which it could be upheld.
     """
     if ruling.crisis < 0:
-        return 0.0, 0.0
-    votes = [ruling.after_upheld(measure) for measure in kinds.TROOPS if measure <= ruling.proposal.instrument]
-    coalitions = Counter(tuple(draw_until(ruling, True, key) == kinds.YES) for key in range(COALITIONS))
-    claimed = any_kind = 0.0
-    for ayes, count in coalitions.items():
-        chances = []
-        for vote in votes:
-            vote.space.world.seats["upheld"][ruling.proposal.organisation] = np.where(ayes, ruling.proposal.crisis, 0)
-            motions.read_motion(vote.space.world, vote.setting, vote.slot, vote.bars)
-            chances.append(vote.chance(draws=DRAWS // 5))
-        claimed += count * chances[-1]
-        any_kind += count * (1.0 - math.prod(1.0 - chance for chance in chances))
-    return claimed / COALITIONS, any_kind / COALITIONS
+        return 0.0
+    vote, total = ruling.after_upheld(int(ruling.proposal.instrument)), 0.0
+    for choices, count in Counter(tuple(draw_until(ruling, True, key).tolist()) for key in range(COALITIONS)).items():
+        shown = ruling.space.fork().world
+        for state, choice in enumerate(choices):
+            shown.votes["choice"][ruling.slot, state] = choice
+            call(note_position, shown, ruling.setting, ruling.slot, state, choice)
+        call(bind_voters, shown, ruling.slot, ruling.crisis)
+        vote.space.world.positions[:], vote.space.world.seats["upheld"] = shown.positions, shown.seats["upheld"]
+        motions.read_motion(vote.space.world, vote.setting, vote.slot, vote.bars)
+        total += count * vote.chance(draws=DRAWS // 5)
+    return total / COALITIONS
 
 
 def read(
@@ -253,7 +265,7 @@ def read(
         rule_in_force(space, int(row.organisation), int(row.matter), names, int(row.claim)), refusal_of(reading, names),
         tuple(voter(reading, state, names, odds[state]) for state in range(world.states.shape[0]) if reading.bars[state, 1] >= 0),
         reading.chance(), describe_motion(row, names), claim,
-        troop_chances(reading)[1] if claim is not None and with_troops else None,
+        troop_chance(reading) if claim is not None and with_troops else None,
     )  # fmt: skip
 
 
@@ -284,8 +296,11 @@ def voter(reading: MotionFork, state: int, names: Names, odds: np.ndarray) -> Vo
     if reading.aims[state].any():
         terms.append((AIMS, weight_of_aims(utility, yes)))
         utility += terms[-1][1]
+    ranked, why = tuple(sorted(terms, key=lambda term: -abs(term[1]))), ""
+    if barred is None and intends != "absent":
+        is_for = chosen == kinds.YES if chosen else intends == "yes"
+        why = reason_for(vote, ranked, is_for, reading.parties(state), names, names.language)
     return Voter(
         names.states[state], yes, shares["abstain"], shares["no"], shares["absent"], intends,
-        kinds.CHOICES[chosen] if chosen else None, utility,
-        tuple(sorted(terms, key=lambda term: -abs(term[1]))), float(vote.lobbied), barred,
+        kinds.CHOICES[chosen] if chosen else None, utility, ranked, float(vote.lobbied), barred, why,
     )  # fmt: skip

@@ -20,7 +20,9 @@ REFERENCES = {
         pieces.control fading.first fading.second openings.first openings.second deals.giver deals.taker deals.proposer
         promises.debtor promises.creditor goals.rival goal_clock.me goal_clock.rival contingents.lifter voyages.origin
         garrisons.location garrisons.commander garrisons.payer questions.state questions.whom advance_answers.state
-        advance_answers.whom calendar.state calendar.defender calendar.courted office_risks.state""",
+        advance_answers.whom calendar.state calendar.defender calendar.courted office_risks.state states.front
+        votes.front votes.beneficiary votes.patron ruling_votes.front ruling_votes.beneficiary ruling_votes.patron
+        question_votes.front question_votes.beneficiary question_votes.patron""",
     "organisations": """now.focus charters.arbiter crises.organisation crises.first_asked proposals.organisation
         decisions.organisation deployments.organisation units.organisation rulings.organisation chronicle.organisation
         deals.organisation questions.organisation clauses.organisation""",

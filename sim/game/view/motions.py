@@ -92,7 +92,7 @@ class Motions(Subject):
     def troops_chance(self, serial: int) -> Callable[[], float]:
         """The chance that troops of some kind pass if a ruling is upheld."""
         position, aims = self.position(), self.aims(serial).job()
-        return lambda: motion_view.troop_chances(MotionFork(position.space, position.setting, serial, aims()))[1]
+        return lambda: motion_view.troop_chance(MotionFork(position.space, position.setting, serial, aims()))
 
     def rough_odds(self, serial: int) -> RoughOdds:
         """Return the main numbers of `motion`, for programs that play many games."""

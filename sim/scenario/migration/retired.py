@@ -3,12 +3,13 @@
 from sim.scenario.errors import Diagnostic
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.merged_source import MergedSource
+from sim.world.params.retired import UNUSED_PARAMETERS
 
 RETIRED_PARAMETERS = (
     "war_attrition", "war_attrition_most", "war_repulse", "ally_weight", "insurgency_men", "insurgency_force_ratio",
     "insurgency_growth", "unrest_growth", "aid_insurgency", "mission_calm", "lift_army", "relief_unrest", "relief_insurgency",
     "relief_terror", "relief_fighting", "half_force_unrest", "half_force_insurgency", "half_force_terror",
-    "half_force_fighting", "appeal_price", "deterrence_charter_cases", "deterrence_plain_reading", "fidelity_half_life",
+    "half_force_fighting", "appeal_price", *(parameter.name for parameter in UNUSED_PARAMETERS),
 )  # fmt: skip
 RETIRED_RANGES = {"freeze_rate": (0.1, 2.0)}
 """Values, from the first up to the second, that were valid before the parameter's formula changed its scale."""

@@ -21,7 +21,7 @@ from sim.scenario.migration.upgrade_keys import Inherited, look_up_in
 from sim.scenario.migration.upgrade_law import check_charters, law_by_cases, old_law
 from sim.scenario.migration.upgrade_paths import overrides, paths_by_cases
 from sim.scenario.reader.document import Document, FileDocument
-from sim.scenario.reader.formats import FORMAT, FORMATS_WITH_OLD_KEYS
+from sim.scenario.reader.formats import FIRST_WITH_NEW_KEYS, FORMAT, FORMATS_WITH_OLD_KEYS
 from sim.scenario.reader.renamed_keys import ROOT
 from sim.scenario.reader.strict_yaml import read_text, with_whole_letters
 from sim.utils.text_layout import with_unix_line_ends
@@ -96,7 +96,7 @@ def _migrate(
     current = dict(documents)
     changes: dict[Path, list[str]] = {path: [] for path in documents}
     # A file of the current format may still have deprecated keys.
-    for step in STEPS[min(format_of(documents[main]), FORMAT - 1) : to]:
+    for step in STEPS[min(format_of(documents[main]), FIRST_WITH_NEW_KEYS - 1) : to]:
         planned = sorted({*step.edits(Files(main, current, texts, parents))}, reverse=True)
         for path, text in texts.items():
             if edits := [edit for file, edit in planned if file == path and edit.old != edit.new]:
@@ -177,16 +177,16 @@ def _law_by_cases(files: Files) -> Iterable[tuple[Path, Edit]]:
 
 def _one_word_for_each_thing(files: Files) -> Iterable[tuple[Path, Edit]]:
     """Migrate format 2 or 3 to 4."""
-    yield from _say_format(files, FORMAT)
     main = files.documents[files.main].data
+    is_old = main["format"] < FIRST_WITH_NEW_KEYS
     inherited = look_up_in(files.parents, main.get("replace"))
-    if main["format"] < FORMAT and _would_be_measured(files, inherited):
+    if is_old and _would_be_measured(files, inherited):
         root = ParsedText(files.texts[files.main]).root
         key = next(key for key, _ in root.value if key.value == "format")
         comment = "  # history runs free; remove this line to make the events its record"
         yield files.main, insert_pair(root, key, "reference: none", comment)
     for file, document in files.documents.items():
-        for edit in rewrite_keys(files.texts[file], document.data, ROOT, main["format"] < FORMAT, inherited):
+        for edit in rewrite_keys(files.texts[file], document.data, ROOT, is_old, inherited):
             yield file, edit
 
 
@@ -211,6 +211,7 @@ STEPS: tuple[MigrationStep, ...] = (
     MigrationStep(1, "charters are organised by case", _law_by_cases),
     MigrationStep(2, "keys are only added", lambda files: ()),
     MigrationStep(3, "one key for each thing; a card comes once by default", _one_word_for_each_thing),
+    MigrationStep(4, "parameters are added and retired", lambda files: _say_format(files, FORMAT)),
 )
 """The migration steps, indexed by the format that each starts from."""
 if tuple(step.of for step in STEPS) != tuple(range(FORMAT)):

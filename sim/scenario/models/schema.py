@@ -333,8 +333,8 @@ Dotted = Annotated[str, AfterValidator(_dotted)]
 class Scenario(Strict):
     """A whole scenario."""
 
-    format: Literal[2, 3, 4] = Field(
-        description="version of this file format: write 4. Older files still load, and `article4 upgrade` rewrites them"
+    format: Literal[2, 3, 4, 5] = Field(
+        description="version of this file format: write 5. Older files still load, and `article4 upgrade` rewrites them"
     )
     id: Identifier
     title: Text

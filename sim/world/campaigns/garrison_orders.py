@@ -5,6 +5,7 @@ from sim.vocab import finance, kinds
 from sim.vocab.arithmetic import ratio, share
 from sim.world.budgets import ROUNDING, budget_of, move_support, net_payment
 from sim.world.chronicle import log_event
+from sim.world.deals import add_favour
 from sim.world.garrisons import change_command, resize_garrison
 from sim.world.memberships import move_credibility, register_for_decay
 from sim.world.queries import at_war_with
@@ -139,7 +140,7 @@ def pay_for_another(world: WorldRows, setting: SettingRows, state: int, garrison
         move_legitimacy(world, state, -p.finance_legitimacy)
     record.back_pay = 0.0
     if option == finance.ADVANCE_PAY:
-        world.pairs[record.payer, state].debt = min(1.0, world.pairs[record.payer, state].debt + p.garrison_favour)
+        add_favour(world, record.payer, state, p.garrison_favour)
         register_for_decay(world, record.payer, state)
         log_event(world, kinds.E_PAY_ADVANCED, who=state, whom=record.payer, subject=garrison)
         return

@@ -430,10 +430,13 @@ AFTERMATH: tuple[Parameter, ...] = (
     assumed("refused_boldness", 0.3, 0.0, 2.0, "index", "boldness that an attacker gains from a refusal"),
     assumed("helped_boldness", 0.4, 0.0, 2.0, "index", "boldness that an attacker loses to full help"),
     assumed("boldness_half_life", 2.0, 0.2, 20.0, "years", "half-life of boldness"),
-    assumed("favour_of_vote", 0.08, 0.0, 1.0, "index", "favour owed to a state that voted for help that was granted"),
-    assumed("favour_of_troops", 0.2, 0.0, 1.0, "index", "favour owed to a state that sent troops"),
-    assumed("slight_of_vote", 0.12, 0.0, 1.0, "index", "grievance against a state that voted no"),
-    assumed("slight_of_troops", 0.08, 0.0, 1.0, "index", "grievance against a state that did not send the troops asked of it"),
+    assumed("favour_of_vote", 0.08, 0.0, 1.0, "index", "favour owed to a state that voted for one's routine motion"),
+    assumed("favour_of_troops", 2.0, 0.0, 3.0, "index", "favour owed to a state that sent its whole quota of troops"),
+    assumed("favour_of_backing", 0.7, 0.0, 3.0, "index", "favour owed to a state that only voted for troops"),
+    assumed("slight_of_standing_aside", 0.35, 0.0, 3.0, "index", "favour lost by abstaining on troops, or by sending none"),
+    assumed("slight_of_vote", 1.4, 0.0, 3.0, "index", "favour lost by voting against troops or their claim"),
+    assumed("slight_of_breach", 1.4, 0.0, 3.0, "index", "favour lost by breaking a promise"),
+    assumed("slight_of_troops", 0.08, 0.0, 1.0, "index", "grievance against a state that sent troops to the other side"),
     assumed("reputation_kept", 0.03, 0.0, 0.5, "index", "reputation gained by voting yes or sending troops"),
     assumed(
         "reputation_shirked", 0.04, 0.0, 0.5, "index", "reputation lost by voting no in a binding case, or by not sending troops"

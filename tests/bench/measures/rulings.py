@@ -22,6 +22,7 @@ MAJORITY = {
     }
 }
 NO_INVASION = {"ukraine_2022": {"requires": "false"}}
+HINDSIGHT = ("moscow_yerevan_2018", "minsk_baku_2018", "minsk_yerevan_2018", "moscow_baku_2022")
 WORLDS = {
     "As recorded": {},
     "No invasion of Ukraine": NO_INVASION,
@@ -65,6 +66,20 @@ def measure_september(runs: int) -> Figure:
         f"{runs:,} runs of each. Claims are a share of the rulings, and troops a share of the attacks. The expectation is the "
         "attacker's, before it attacks.",
     )
+
+
+def measure_headline(scale: float) -> dict[str, Figure]:
+    """Return the README's headline: Armenia's claim of 2022 under both rules, with and without the inputs chosen in hindsight."""
+    runs, without = scaled(1000, scale), {name: {"requires": "false"} for name in HINDSIGHT}
+    consensus, majority, plain_consensus, plain_majority = (
+        percent(september(variant(events | rule), runs)[1]) for events in ({}, without) for rule in ({}, MAJORITY)
+    )
+    text = (
+        f"**With Russia at war in Ukraine, and four relations coded with hindsight, the council upholds Armenia's claim of 2022 "
+        f"that it was attacked in\n{consensus} of its rulings under consensus and {majority} under a majority. Without that "
+        f"hindsight, the shares are {plain_consensus} and {plain_majority}.**"
+    )
+    return {"headline-claim": Figure(text, f"{runs:,} runs of each.")}
 
 
 class Aftermath(NamedTuple):

@@ -8,6 +8,16 @@
 # endings         Each ending's condition in words.
 # turning_points  The choices to force. A pattern stands for the copies of a template.
 
+afghan-border-2021:
+  results:
+    - {label: Tajikistan is granted KSOR, measure: ksor_granted}
+    - {label: "The same in September 2023, with Russia at war in Ukraine", measure: ksor_granted,
+       set: [events.incursion.at=2023-09-20]}
+    - {label: "The same for 300 fighters, at intensity 0.3", measure: ksor_granted,
+       set: [events.incursion.crisis.intensity=0.3, events.incursion.crisis.men=300]}
+    - {label: "The same if the fighters are Tajikistan's own (`external` 0.2)", measure: ksor_granted,
+       set: [events.incursion.crisis.external=0.2]}
+
 ballot-2010:
   columns: {Real timeline: real-timeline, Wider law: wider-law-2010, Ballot: ballot-only-2010, Both: ballot-2010}
   results:

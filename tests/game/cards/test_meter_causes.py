@@ -73,7 +73,7 @@ def test_the_trust_ledger_holds_the_terms_of_each_allys_vote(game):
     for ally in ledger.allies:
         assert ally.yes == pytest.approx(1.0 / (1.0 + math.exp(-sum(ally.terms.values()))))
     assert ledger.upheld == pytest.approx(math.prod(1.0 - ally.blocks for ally in ledger.allies), rel=0.02)
-    assert ledger.chance <= ledger.upheld * ledger.sends < ledger.plain
+    assert ledger.chance == pytest.approx(ledger.upheld * ledger.sends) and ledger.chance < ledger.plain
     assert not game.trust_ledger("TKM").allies
 
 

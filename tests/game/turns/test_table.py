@@ -6,12 +6,14 @@ from datetime import date
 
 import pytest
 
+from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.questions import KINDS, IllegalMove
 from sim.game.turns.table import Table
 from sim.game.turns.votes import is_worth_asking
 from sim.orders.order import Order
+from sim.vocab import kinds
 
 NO_FIGHTS = tuple(kind for kind in KINDS if kind != "fight")
 
@@ -192,10 +194,11 @@ def test_a_vote_on_help_that_could_pass_is_put_and_a_hopeless_one_is_not():
             if one.kind != "vote" or game.promises_on(one.subject, "BLR"):
                 continue
             motion, is_put = game.motion(one.subject), is_worth_asking(game, "BLR", one.subject)
+            is_hopeless = MotionFork(game.space, game.setting, one.subject).chance({game.names.state("BLR"): kinds.YES}) == 0.0
             if motion.instrument == "peacekeepers" and motion.chance > 0.2:
                 assert is_put
                 seen.add("put")
-            elif motion.chance == 0.0 and "BLR" not in (motion.proposer, motion.target):
+            elif is_hopeless and not motion.claim and "BLR" not in (motion.proposer, motion.target):
                 assert not is_put
                 seen.add("left")
     assert seen == {"put", "left"}

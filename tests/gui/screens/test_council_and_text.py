@@ -109,4 +109,4 @@ def test_the_banner_names_the_gravest_motion(stage):
     motions["serial"][(motions["serial"] == appeal) & (motions["stage"] == kinds.PROPOSAL_OPEN)] = appeal + 100
     view.game._moved()
     assert view.game.motions()[1:] == [appeal + 100], "the routine motion is now the older one"
-    assert waiting(view)[-1].what == "Rapid reaction force for Kazakhstan"
+    assert waiting(view)[-1].what == "Peacekeepers for Kazakhstan"

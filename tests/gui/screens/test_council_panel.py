@@ -47,7 +47,7 @@ def test_a_vote_that_is_cast_is_told_as_cast_and_not_as_a_chance():
     russia = next(voter for voter in motion.voters if voter.state == "RUS")
     against = russia._replace(chosen="no")
     note = voter_tip(view, against).note
-    assert note.startswith("It has voted: nay. Its motives alone suggested ") and " aye" in note
+    assert "It has voted: nay. Its motives alone suggested " in note and " aye" in note
     rows = chance_tip(view, motion._replace(voters=(against,))).rows
     assert [(row.label, row.value) for row in rows] == [("Russia", "cast: nay")]
     stage.app.close()

@@ -10,12 +10,7 @@ from sim.game.view.seat import SeatView
 from sim.game.view.stakes import MEANINGS, TITLES
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.voting.council_members import pivotal_member
-from sim.gui.screens.voting.member_quotes import AGAINST_WORDS, ASKING_WORDS, FOR_WORDS, lines_of, wordings_of
 from sim.gui.vote_stakes import LOOKS
-from sim.report.claims import MERITS
-from sim.report.names import display_name
-from sim.report.rulings import AIMS
-from sim.vocab import kinds
 from sim.vocab import theatre as words
 
 
@@ -52,20 +47,9 @@ def test_a_motion_for_troops_says_how_many_from_whom_and_for_how_long(game, moti
     assert task.days == 30 and task.money > 0 and task.sent[0][0] == "RUS" and "KAZ" not in dict(task.sent)
 
 
-def test_every_reason_has_three_lines_on_each_side_that_it_can_take():
-    reasons = {*map(display_name, kinds.VOTE_TERMS), AIMS, MERITS}
-    assert FOR_WORDS.keys() | AGAINST_WORDS.keys() == reasons
-    assert all(len(set(lines)) == 3 for lines in (*FOR_WORDS.values(), *AGAINST_WORDS.values()))
-
-
-def test_a_member_speaks_for_its_vote_and_no_two_say_the_same(motion):
-    said = lines_of(motion)
-    assert said["KAZ"] in ASKING_WORDS and len(set(said.values())) == len(said)
-    russia = next(one for one in motion.voters if one.state == "RUS")
-    strongest = next(name for name, value in russia.terms if value > 0.0)
-    assert said["RUS"] in FOR_WORDS[strongest]
-    against = wordings_of(motion, russia._replace(chosen="no"))
-    assert against and all(any(line in lines for lines in AGAINST_WORDS.values()) for line in against)
+def test_each_member_gives_the_reason_for_its_likely_vote(motion):
+    said = {voter.state: voter.reason for voter in motion.voters}
+    assert said["KAZ"] == "it is its own case" and all(said.values())
 
 
 def test_where_one_nay_is_enough_the_likeliest_nay_is_the_doubtful_one(motion):

@@ -5,25 +5,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour, Tint, mix_colours
 from sim.gui.number_format import format_number
-
-TERM_ICONS = {
-    "habit": "history",
-    "solidarity": "handshake", "shared threat": "triangle-alert", "patrons pull": "landmark",
-    "ties to aggressor": "link", "sovereignty": "flag", "cost": "coins", "overstretch": "move", "opinion": "users",
-    "merits": "scale", "legality": "scale", "credibility": "shield", "reciprocity": "undo-2", "aims": "target",
-    "prospects": "trophy", "entrapment": "lock", "anticipation": "eye", "interest": "target", "promises": "handshake",
-}  # fmt: skip
-"""The icon of each voting motive, by name."""
-
-TERM_WORDS = {
-    "habit": "habit", "solidarity": "solidarity", "shared threat": "shared danger", "patrons pull": "its patron's wishes",
-    "ties to aggressor": "ties to the other side", "sovereignty": "sovereignty", "cost": "cost", "overstretch": "busy elsewhere",
-    "opinion": "opinion at home", "legality": "the legal case", "credibility": "alliance credibility",
-    "reciprocity": "favours and grudges",
-    "prospects": "chance to win", "entrapment": "fear of being drawn in", "anticipation": "what others will do",
-    "aims": "own goals", "interest": "own interest", "promises": "its promise", "merits": "the merits",
-}  # fmt: skip
-"""What each motive is called on the screens."""
+from sim.report.positions.motives import label_of
 
 LANE_ICONS = {
     "crises": "triangle-alert", "council": "gavel", "forces": "plane", "membership": "handshake", "offices": "crown",
@@ -49,7 +31,7 @@ def lane_colour(ui: Ui, lane: str) -> Colour:
 
 def motive_label(name: str) -> str:
     """Return the translated label of a motive."""
-    return translate(TERM_WORDS.get(name, name))
+    return translate(label_of(name))
 
 
 def choice_colour(ui: Ui, choice: str) -> Colour:

@@ -11,11 +11,12 @@ from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common.cause_text import change_tip
-from sim.gui.screens.common.icons import TERM_WORDS, signed
+from sim.gui.screens.common.icons import motive_label, signed
 from sim.orders.meter_readings import risk_of
 from sim.report.claims import motive_name
 from sim.scenario.models.name_index import Names
 from sim.vocab import history
+from sim.vocab.deeds import MOST_FAVOURS
 from sim.vocab.number_format import percent
 
 SEEN = 0.05
@@ -92,10 +93,11 @@ def next_election(situation: Situation) -> int | None:
 def ally_tip(names: Names, ally: AllyAccount, is_ruling: bool = False) -> Tip:
     """Return an ally's ledger: every motive of its vote on troops or their ruling, and what lies behind the personal ones."""
     terms = sorted(((motive_name(name, is_ruling), by) for name, by in ally.terms.items()), key=lambda term: -abs(term[1]))
-    rows = [TipRow(translate(TERM_WORDS.get(name, name)), signed(by, 1)) for name, by in terms if abs(by) >= SEEN]
+    rows = [TipRow(motive_label(name), signed(by, 1)) for name, by in terms if abs(by) >= SEEN]
     note = translate(
         "Out of 100: relations {affinity}, favours that it owes you {debt}, its grudge against you {grievance}.",
-        affinity=signed(100 * ally.affinity, 0), debt=signed(100 * ally.debt, 0), grievance=f"{100 * ally.grievance:.0f}",
+        affinity=signed(100 * ally.affinity, 0), debt=signed(100 * ally.debt / MOST_FAVOURS, 0),
+        grievance=f"{100 * ally.grievance:.0f}",
     )  # fmt: skip
     note += " " + translate("Your votes, troops, money and promises change them.")
     if ally.blocks > 0.0:

@@ -128,7 +128,7 @@ SCENES = {
     "real-timeline": "pass", "tutorial": "border", "ballot-2010": "hall", "ballot-only-2010": "office", "ecowas": "harbour",
     "fourteen-votes": "lake", "karabakh-2020-article-4": "drones", "nato-georgia-armenia": "column", "no-renewal-1999": "masts",
     "preserved-ussr": "square", "preserved-ussr-federation": "steppe", "nato": "blocks",
-    "karabakh-settled-1997": "market", "no-maidan-2014": "pipes",
+    "karabakh-settled-1997": "market", "no-maidan-2014": "pipes", "afghan-border-2021": "border",
 }  # fmt: skip
 """Pictures for the shipped scenarios, chosen so that adjacent tiles look different."""
 

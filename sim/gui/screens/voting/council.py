@@ -19,7 +19,6 @@ from sim.gui.screens.voting.council_balance import ballot_text, draw_tally
 from sim.gui.screens.voting.council_members import SURE, draw_column_titles, draw_member, row_height, vote_words
 from sim.gui.screens.voting.council_offers import draw_bids
 from sim.gui.screens.voting.diplomacy_panel import diplomacy_panel
-from sim.gui.screens.voting.member_quotes import lines_of
 from sim.gui.screens.voting.own_vote import draw_own_vote, own_ballot
 from sim.gui.screens.voting.stakes_panel import stakes_part
 from sim.gui.screens.voting.vote_count import describe_blocking
@@ -91,10 +90,10 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
         y = draw_column_titles(ui, Box(box.x + 16, y, box.w - 32, 24), secretary_text(view.game, motion.organisation))
     with body(ui, f"council.{serial}" if part == "members" else f"council.{serial}.{part}", box, y, foot - 4) as flow:
         if part == "members":
-            lines, high = lines_of(motion), row_height(ui, view, motion, foot - 4 - y, flow.w)
+            high = row_height(ui, view, motion, foot - 4 - y, flow.w)
             count = math.ceil(len(motion.voters) * (pieces - 1) / MEMBER_PIECES)
             for voter in motion.voters[:count]:
-                draw_member(ui, view, motion, voter, flow, high, lines.get(voter.state, ""))
+                draw_member(ui, view, motion, voter, flow, high)
             flow.y += high * len(motion.voters[count:])
         else:
             stakes_part(ui, view, motion, flow, part, max(foot - 4, flow.y + 240))
@@ -195,7 +194,7 @@ def tiles_of(view: View, motion: MotionReading) -> list[tuple[str, str, str]]:
         merits = translate("Facts support it" if claim.is_supported else "Facts fall short")
         chance = view.latest(view.seen.council.troops_chance(motion.serial))
         troops = translate("Troops: {chance}", chance="…" if chance is None else percent(chance))
-        return [("scale", merits, translate(MERIT_WORDS[claim.case])), ("users", troops, translate("of any kind, if upheld"))]
+        return [("scale", merits, translate(MERIT_WORDS[claim.case])), ("users", troops, translate("if upheld"))]
     if motion.clause is not None and motion.clause >= FIRST_DECLARED:  # it may well be about troops or money
         subject = view.game.names.text("clauses", motion.clause - FIRST_DECLARED)
         return [("scroll-text", sentence_case(translate_term(motion.matter)), subject)]

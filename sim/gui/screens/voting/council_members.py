@@ -17,14 +17,14 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain, term
 from sim.gui.office_holders import leader_text
 from sim.gui.portrait_choice import government_in
-from sim.gui.screens.common.icons import CHOICE_WORDS, TERM_ICONS, motive_label, pill, signed, weight
+from sim.gui.screens.common.icons import CHOICE_WORDS, motive_label, pill, signed, weight
 from sim.gui.screens.common.objective_text import aims_of
 from sim.gui.screens.common.panel import Flow
 from sim.gui.screens.voting.council_balance import describe_power, draw_tags
 from sim.gui.screens.voting.council_offers import draw_talks, talks_height, usual_talks_height
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
-from sim.report.rulings import AIMS
+from sim.report.positions.motives import AIMS, MOTIVES, icon_of
 from sim.vocab.number_format import percent
 
 LOWEST, HIGHEST, TALL, ROOMY = 28.0, 80.0, 47.0, 64.0
@@ -103,7 +103,7 @@ def row_height(ui: Ui, view: View, motion: MotionReading, room: float, w: float)
     return max(LOWEST, min(HIGHEST, (room - extra - 12) / max(1, len(motion.voters))))
 
 
-def draw_member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow, high: float, line: str) -> None:
+def draw_member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: Flow, high: float) -> None:
     """Draw a member's row: portrait, quote, intended vote, reasons bar and chance of a yes.
 
     The expanded row also lists its reasons and offers.
@@ -125,13 +125,13 @@ def draw_member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: F
     if hit.hovered and not chosen:
         ui.box((row.x - 6, row.y, row.w + 8, high - 2), c.bar, 5)
     at = columns_of(ui, row.x, row.w, high)
-    draw_speaker(ui, view, motion, voter, row, at, line)
+    draw_speaker(ui, view, motion, voter, row, at)
     awaited = voter.chosen is None and voter.barred is None and voter.state in view.awaited(motion.serial)
     y = row.y + (high - 22) / 2
     pill(ui, at.vote, y, "none" if awaited else voter.chosen or voter.intends, known=voter.chosen is not None)
     if voter.barred is None:
         ui.line(at.middle, row.y + 2, at.middle, row.y + high - 2, c.edge)
-        weights = [Segment(value, TERM_ICONS.get(name, "circle"), name) for name, value in voter.terms if abs(value) > 0.04]
+        weights = [Segment(value, icon_of(name), name) for name, value in voter.terms if abs(value) > 0.04]
         thick = 20.0 if high >= TALL else 16.0
         diverging(ui, at.middle, row.y + (high - thick) / 2, weights, at.room / bar_scale(motion), thick, most=at.room)
         if awaited:
@@ -141,7 +141,7 @@ def draw_member(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow: F
         else:
             ui.text(row.right - 4, y + 1, translate("cast"), 13, c.second, "medium", "right")
     if not chosen:  # the tooltip would cover the expanded reasons and offers
-        explain(ui, f"council.member.{voter.state}", row, lambda: member_tip(view, motion, voter, awaited, line))
+        explain(ui, f"council.member.{voter.state}", row, lambda: member_tip(view, motion, voter, awaited))
     ui.focus_ring(f"council.member.{voter.state}", row, 5)
     if hit.clicked:
         ui.memory[f"council.open.{motion.serial}.{view.seat}"] = None if chosen else voter.state
@@ -157,19 +157,14 @@ def face_of(view: View, state: str, mood: Mood = "neutral") -> tuple[str, str]:
     return government_in(view.game, state, mood)
 
 
-def quote(line: str, has_named_leader: bool) -> str:
-    """Return a member's line in quotation marks. Beside a leader's name it is an envoy's: the leader may be a real person."""
-    return translate("Envoy: “{line}”" if has_named_leader else "“{line}”", line=line)
-
-
-def draw_speaker(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: Box, at: Columns, line: str) -> None:
-    """Draw a member's portrait, name, leader, tags and quote. A short row leaves the quote to its tooltip."""
+def draw_speaker(ui: Ui, view: View, motion: MotionReading, voter: Voter, row: Box, at: Columns) -> None:
+    """Draw a member's portrait, name, leader, tags and reason. A short row leaves the reason to its tooltip."""
     c, name = ui.colours, view.state_name(voter.state)
     face, colour = face_of(view, voter.state)
     hue = getattr(c, colour)
     tint = c.text if voter.barred is None else c.third
     leader = leader_text(view.game, voter.state)
-    said = quote(line, bool(leader)) if line and not line.startswith("(") else line
+    said = sentence_case(voter.reason)
     if voter.barred is not None:
         said = translate_term(voter.barred.text)
     if row.h >= TALL:
@@ -223,18 +218,16 @@ def bar_scale(motion: MotionReading) -> float:
     return max(1.0, 1.1 * sums[int(0.75 * (len(sums) - 1))]) if sums else 1.0
 
 
-def member_tip(view: View, motion: MotionReading, voter: Voter, awaited: bool, line: str) -> Tip:
+def member_tip(view: View, motion: MotionReading, voter: Voter, awaited: bool) -> Tip:
     """Return a member's tooltip: its motives, then its hold on the motion, its wants and its deals."""
-    tip = voter_tip(view, voter, awaited, line)
+    tip = voter_tip(view, voter, awaited)
     return replace(tip, note="\n".join([tip.note, *describe_power(view, motion, voter.state)]))
 
 
-def voter_tip(view: View, voter: Voter, awaited: bool = False, line: str = "") -> Tip:
+def voter_tip(view: View, voter: Voter, awaited: bool = False) -> Tip:
     """Return a tooltip with a vote as a sum of motives. `awaited` means that its AI vote is still being computed."""
     rows = [
-        TipRow(motive_label(name), signed(value, 2), None, TERM_ICONS.get(name, "circle"))
-        for name, value in voter.terms
-        if abs(value) >= 0.005
+        TipRow(motive_label(name), signed(value, 2), None, icon_of(name)) for name, value in voter.terms if abs(value) >= 0.005
     ]
     note = (
         translate_term(voter.barred.text)
@@ -246,8 +239,8 @@ def voter_tip(view: View, voter: Voter, awaited: bool = False, line: str = "") -
     if voter.chosen is not None:
         note = translate("It has voted: {vote}. Its motives alone suggested {odds}.", vote=vote_words(voter), odds=note)
     leader = leader_text(view.game, voter.state)
-    if line and voter.barred is None:
-        note = f"{quote(line, bool(leader))}\n{note}" if not line.startswith("(") else note
+    if voter.reason:
+        note = f"{sentence_case(voter.reason)}.\n{note}"
     if leader:
         note = f"{note}\n{translate('Leader: {name}', name=leader)}"
     lobbied = (
@@ -299,22 +292,18 @@ def draw_expanded(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow:
         odds = translate("voted; otherwise {odds}", odds=odds_of(voter))
     line = flow.take(20)
     wide = ui.text(line.right - 4, line.y, odds, 13, c.text, "medium", "right")
-    ui.text(
-        line.x,
-        line.y,
-        translate("Why {state}", state=view.state_name(voter.state)),
-        13,
-        c.second,
-        "medium",
-        most=line.w - wide - 16,
-    )
+    heading, room = translate("Why {state}", state=view.state_name(voter.state)), line.w - wide - 16
+    used = ui.text(line.x, line.y, heading, 13, c.second, "medium", most=room) + 10
+    reason = sentence_case(voter.reason)
+    if ui.text_width(reason, 13, "medium") <= room - used:  # otherwise the member's tooltip has it
+        ui.text(line.x + used, line.y, reason, 13, c.text, "medium")
     terms, count = shown_terms(voter, line.w)
     flow.w -= 6
     for place in range(0, len(terms), count):
         row = flow.take(LINE)
         for part, (name, value) in zip(row.columns(count, 22), terms[place : place + count], strict=False):
             colour = c.good if value > 0 else c.bad
-            ui.icon(TERM_ICONS.get(name, "circle"), part.x, part.y + 3, 13, colour)
+            ui.icon(icon_of(name), part.x, part.y + 3, 13, colour)
             id = f"council.term.{voter.state}.{name}"
             tip = partial(term_tip, view, voter.state, name, value)
             dots = weight(ui, part.right, part.y + 9, value, colour)
@@ -324,33 +313,10 @@ def draw_expanded(ui: Ui, view: View, motion: MotionReading, voter: Voter, flow:
     flow.y += 6
 
 
-TERM_MEANINGS = {
-    "habit": "Members tend to agree by default.",
-    "solidarity": "How close the government is to the state in crisis.",
-    "shared threat": "What threatens the target threatens this state too.",
-    "patrons pull": "What the leading power wants of a state that depends on it.",
-    "ties to aggressor": "How close the government is to the other side.",
-    "sovereignty": "Reluctance to set a precedent for intervention.",
-    "cost": "What troops and distance would cost.",
-    "overstretch": "Forces and attention committed elsewhere.",
-    "opinion": "What people at home think of the organisation.",
-    "legality": "The strength of the legal case.",
-    "merits": "How far the facts bear out the claim: the scale of the fighting, or the signs of foreign backing.",
-    "credibility": "What a refusal would do to the alliance's credibility, and to a member that has voted to uphold the claim.",
-    "reciprocity": "Help that was given or refused to this state before.",
-    "prospects": "Whether joining would turn a losing fight into a winnable one.",
-    "entrapment": "Fear of being drawn into somebody else's war.",
-    "anticipation": "A member that cannot block a motion follows the others. If abstaining would block it, a member that is "
-    "not opposed votes aye.",
-    "interest": "The government's goals, its share of the bill, and what it would lose by a change of the rules.",
-    "promises": "What it has promised in a deal. A promise weighs more if more was paid, and less in a grave crisis.",
-    "aims": "The government's own goals. It looks ahead, and if one vote clearly serves them better, it ignores its other "
-    "motives.",
-}
-
-
 def term_tip(view: View, state: str, name: str, value: float) -> Tip:
     """Return a tooltip that explains a motive. For the aims motive, it lists the government's objectives."""
     aims = aims_of(view.game.scenario, state) if name == AIMS else ()
     rows = [TipRow(aim.title, "") for aim in aims]
-    return Tip(sentence_case(motive_label(name)), signed(value, 2), rows, translate(TERM_MEANINGS.get(name, name)))
+    return Tip(
+        sentence_case(motive_label(name)), signed(value, 2), rows, translate(MOTIVES[name].meaning) if name in MOTIVES else name
+    )

@@ -14,10 +14,11 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour, mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import choice_chip, explain
-from sim.gui.screens.common.icons import TERM_ICONS, motive_label, points
+from sim.gui.screens.common.icons import motive_label, points
 from sim.gui.screens.common.panel import Flow
 from sim.gui.view_state import View
 from sim.gui.vote_stakes import LOOKS
+from sim.report.positions import motives
 from sim.vocab.number_format import percent
 
 PIECES = 9
@@ -199,6 +200,6 @@ def swing_label(mover: Mover) -> str:
     what = mover.what
     return (
         translate("{what}: less … more", what=motive_label(what))
-        if what in TERM_ICONS
+        if what in motives.MOTIVES
         else translate("{what}: nay … aye", what=what)
     )

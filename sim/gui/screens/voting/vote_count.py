@@ -8,10 +8,11 @@ from sim.gui.kit.modal import dialog
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import button, explain
-from sim.gui.screens.common.icons import TERM_ICONS, choice_colour, motive_label, pill, signed
+from sim.gui.screens.common.icons import choice_colour, motive_label, pill, signed
 from sim.gui.view_state import View
 from sim.report.law import RuleInForce
 from sim.report.names import sentence_case
+from sim.report.positions.motives import icon_of
 from sim.report.ruling_view import RulingView
 from sim.report.rulings import VoteReason
 from sim.scenario.models.name_index import ITS_OWN_RULES
@@ -144,7 +145,7 @@ def ballot(ui: Ui, view: View, vote: VoteReason, box: Box, laid: bool) -> None:
     pill(ui, left, box.y + 4, vote.choice, known=True)
     id = f"count.vote.{vote.state}"
     ui.hit(id, box, text=view.state_name(vote.state), state=vote.choice)
-    icons = [TERM_ICONS.get(name, "circle") for name in weighed(vote)]
+    icons = [icon_of(name) for name in weighed(vote)]
     for place, icon in enumerate([UNSAID, *icons][:3] if undisclosed_motive(vote) else icons[:3]):
         ui.icon(icon, left + 102 + place * 20, box.y + 8, 14, c.second)
     ui.focus_ring(id, box)
@@ -171,9 +172,7 @@ def was_there(vote: VoteReason) -> bool:
 def vote_tip(view: View, vote: VoteReason) -> Tip:
     """A vote as the sum of its motives."""
     rows = [
-        TipRow(motive_label(name), signed(value, 2), None, TERM_ICONS.get(name, "circle"))
-        for name, value in vote.terms
-        if abs(value) >= 0.005
+        TipRow(motive_label(name), signed(value, 2), None, icon_of(name)) for name, value in vote.terms if abs(value) >= 0.005
     ]
     by, choice = translate(DECIDER_WORDS.get(vote.chosen_by, "by nobody")), translate_term(vote.choice)
     yes, rest = percent(vote.probability), undisclosed_motive(vote)
@@ -183,6 +182,7 @@ def vote_tip(view: View, vote: VoteReason) -> Tip:
         return Tip(view.state_name(vote.state), choice, rows, note, view.flag(vote.state))
     if was_there(vote):
         note = translate("Chance of an aye {yes}; {flip}. Decided {by}.", yes=yes, flip=translate_term(vote.flip), by=by)
+        note = f"{sentence_case(vote.reason)}.\n{note}" if vote.reason else note
     else:
         note = translate("It did not vote; its motives alone gave a {yes} chance of an aye.", yes=yes)
     return Tip(

@@ -10,10 +10,11 @@ from sim.gui.kit.core import Hit, Ui
 from sim.gui.kit.lists import virtual_list
 from sim.gui.kit.textfield import text_field
 from sim.gui.kit.widgets import button, chip, choice_chip, explain
-from sim.gui.screens.common.icons import TERM_ICONS, empty, pill
+from sim.gui.screens.common.icons import empty, pill
 from sim.gui.screens.common.panel import body, empty_panel, head
 from sim.gui.screens.voting.vote_count import VERDICT_WORDS, ballots, title_of, verdict_title, vote_tip, was_there
 from sim.gui.view_state import View
+from sim.report.positions.motives import icon_of
 from sim.report.ruling_view import RulingView
 from sim.vocab.number_format import percent
 
@@ -128,7 +129,7 @@ def vote_panel(ui: Ui, view: View, box: Box) -> None:
             middle = row.x + 222 + (row.w - 222 - 46) * 0.46
             room = min(middle - row.x - 220, row.right - 46 - middle)
             ui.line(middle, row.y, middle, row.y + 30, c.edge)
-            parts = [Segment(value, TERM_ICONS.get(name, "circle"), name) for name, value in vote.terms if abs(value) > 0.04]
+            parts = [Segment(value, icon_of(name), name) for name, value in vote.terms if abs(value) > 0.04]
             diverging(ui, middle, row.y + 7, parts, room / min(9.0, reach), most=room)
             ui.text(row.right - 2, row.y + 5, percent(vote.probability) if was_there(vote) else "–", 14, c.text, "bold", "right")
             id = f"vote.{vote.state}"

@@ -1,0 +1,110 @@
+"""The one reason for a state's position, in words that a person can repeat.
+
+A reason is true of the model: without its motive the state would lean the other way, or the motive is the largest on its side.
+"""
+
+from datetime import date
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.report.names import state_in_sentence
+from sim.report.positions.motives import MOTIVES
+from sim.scenario.models.name_index import Names
+from sim.utils.messages import translatable
+from sim.utils.translation import translate
+from sim.vocab import deeds, kinds
+
+Terms = tuple[tuple[str, float], ...]
+"""The motives of a vote in logits, by display name, largest in magnitude first."""
+CLOSE = 0.5
+"""The utility, in logits either way, within which a position is a close call: a chance of a yes from 38 to 62 %."""
+GENERIC = ("habit", "anticipation")
+"""Motives that say little about a state, so that any other which decides its position is preferred."""
+DEEDS = translatable({
+    deeds.SENT_TROOPS: "{state} sent it troops in {year}",
+    deeds.BACKED: "{state} backed its appeal in {year}",
+    deeds.STOOD_ASIDE: "{state} stood aside when it appealed in {year}",
+    deeds.VOTED_AGAINST: "{state} voted against its appeal in {year}",
+    deeds.BROKE_PROMISE: "{state} broke a promise to it in {year}",
+})  # fmt: skip
+
+
+class Parties(NamedTuple):
+    """The voter, the aggressor or -1, and the kind of crisis."""
+
+    voter: int
+    aggressor: int = -1
+    kind: int = kinds.NO_CRISIS
+
+
+def deciding_motive(terms: Terms, is_for: bool) -> str | None:
+    """Return the motive that explains a position, or None if no motive is on its side."""
+    side = 1.0 if is_for else -1.0
+    lean = side * sum(value for _, value in terms)
+    own = [(name, side * value) for name, value in terms if side * value > 0.0]
+    telling = next((name for name, weight in own if name not in GENERIC and 0.0 < lean < weight), None)
+    return telling or (own[0][0] if own else None)
+
+
+def reason_for(vote: np.record, terms: Terms, is_for: bool, parties: Parties, names: Names, language: str) -> str:
+    """Return a state's reason as a clause, such as "its army is in Ukraine", and say so if the call was close.
+
+    Args:
+        vote: Its row of the votes, which has the circumstances.
+        terms: Its motives, with any that its goals or its agent have added.
+        is_for: Whether it votes yes. An abstention is explained like a no.
+        parties: The voter and the aggressor.
+        names: The names of the day.
+        language: The language of the clause.
+    """
+    motive, lean = deciding_motive(terms, is_for), sum(value for _, value in terms) * (1.0 if is_for else -1.0)
+    if motive is None:
+        return translate("it keeps its reasons to itself", language)
+    words = _motive_words(motive, vote, is_for, parties, names, language)
+    if abs(lean) < CLOSE:
+        return translate("{reason} (a close call)", language, reason=words)
+    return words if lean > 0.0 else translate("{reason} (against the odds)", language, reason=words)
+
+
+def _motive_words(motive: str, vote: np.record, is_for: bool, parties: Parties, names: Names, language: str) -> str:
+    """Return the most exact clause that is true of a motive."""
+    if motive not in MOTIVES:
+        return motive  # an agent's own
+    patron = state_in_sentence(names, vote["patron"], language) or translate("the leading power", language)
+    general = translate(MOTIVES[motive].in_favour if is_for else MOTIVES[motive].against, language, patron=patron)
+    exact = _of_circumstances(motive, vote, is_for, parties.voter, names, language)
+    return exact or _of_aggressor(motive, is_for, parties, names, language) or general
+
+
+def _of_circumstances(motive: str, vote: np.record, is_for: bool, voter: int, names: Names, language: str) -> str:
+    """Return a clause that names the front, the friend or the deed behind a motive, or "" if the vote records none."""
+    beneficiary, front, deed = int(vote["beneficiary"]), int(vote["front"]), int(vote["deed"])
+    state = state_in_sentence(names, beneficiary, language)
+    if motive == "overstretch" and front == voter:
+        return translate("its army is fighting at home", language)
+    if motive == "overstretch" and front >= 0:
+        return translate("its army is in {state}", language, state=state_in_sentence(names, front, language))
+    if motive == "solidarity" and beneficiary == voter:
+        return translate("it is its own case", language)
+    if motive == "solidarity" and beneficiary >= 0:
+        return translate("it is close to {state}" if is_for else "it is no friend of {state}", language, state=state)
+    if motive == "reciprocity" and deed in DEEDS:
+        return translate(DEEDS[deed], language, state=state, year=date.fromordinal(int(vote["deed_day"])).year)
+    if motive == "anticipation" and vote["on_claim"] == (kinds.YES if is_for else kinds.NO):
+        return translate("it stands by its vote on the claim", language)
+    if motive == "anticipation" and vote["patron"] == voter and is_for:
+        return translate("it leads the alliance and cannot stand aside", language)
+    return ""
+
+
+def _of_aggressor(motive: str, is_for: bool, parties: Parties, names: Names, language: str) -> str:
+    """Return a clause that names the aggressor behind a motive, or ""."""
+    state = state_in_sentence(names, parties.aggressor, language)
+    if motive == "ties to aggressor" and parties.aggressor == parties.voter:
+        return translate("it is the other party", language)
+    if motive == "ties to aggressor" and state:
+        return translate("it has ties to {state}", language, state=state)
+    if motive == "shared threat" and state and is_for and parties.kind in (kinds.AGGRESSION, kinds.BORDER_CLASH):
+        return translate("it fears {state} too", language, state=state)
+    return ""

@@ -1,0 +1,105 @@
+"""The manual's equations give the model's votes."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from sim.compiler import call
+from sim.engine.run import Run
+from sim.game.diplomacy.motion_view import MotionFork
+from sim.scenario.build import build
+from sim.scenario.load import load
+from sim.vocab import kinds, law, theatre
+from sim.world.queries import is_member
+
+PAGE = Path(__file__).parents[2] / "docs" / "explanation" / "equations.md"
+EQUATIONS = re.search(r"<!-- equations: vote -->\s+```py\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)[1]
+
+
+def facts_of(fork, voter):
+    """Return the page's variables for a voter, read from the world's tables."""
+    world, motion = fork.space.world, fork.proposal
+    p = {name: float(fork.setting.parameters[name][0]) for name in fork.setting.parameters.dtype.names}
+    crisis, states, pairs, group = world.crises[fork.crisis], world.states, world.pairs[voter], int(motion["organisation"])
+    target, attacker, leader = int(crisis["target"]), int(crisis["aggressor"]), int(world.organisations["leading"][group])
+    members = [state for state in range(len(states)) if call(is_member, world, group, state)]
+    armies = states["active_military"] * states["readiness"] * (1 - states["engaged"])
+    is_war, is_unrest = crisis["kind"] == kinds.AGGRESSION, crisis["kind"] == kinds.UNREST
+    is_raid = crisis["theatre"] >= 0 and world.theatres["aim"][crisis["theatre"]] == theatre.RAID
+    seat, vote = world.seats[group, voter], world.votes[fork.slot, voter]
+    exposure = "collective_defence" if is_war else "peacekeepers" if is_unrest else "rapid_reaction_force"
+    return p | {
+        **{name: crisis[name] for name in ("intensity", "peak", "clarity", "external")},
+        **{name: states[name][voter] for name in ("democracy", "stability", "engaged")},
+        **{name: pairs[name][target] for name in ("affinity", "debt", "grievance")},
+        "kind": "war" if is_war else "uprising" if is_unrest and not is_raid else "other",
+        "exposure": p[f"weight_{exposure}"],
+        "is_unrest": is_unrest,
+        "is_leader": voter == leader,
+        "is_great_power": states["great_power"][voter],
+        "has_reach": states["great_power"][voter],
+        "is_contested": bool(motion["claim"]) or crisis["ruling"] == law.UPHELD,
+        "is_provoked": crisis["self_inflicted"],
+        "is_owed": crisis["owed"],
+        "flaws": 0 if crisis["owed"] else p["legality_uncovered"],
+        "evidence": world.charters["evidence"][group],
+        "help_habit_of_alliance": world.organisations["help_habit"][group] * is_war,
+        "credibility_of_alliance": world.organisations["credibility"][group],
+        "fear_of_attacker": pairs["threat"][attacker],
+        "affinity_for_attacker": pairs["affinity"][attacker] * (attacker >= 0),
+        "dependence_on_attacker": pairs["dependence"][attacker] * (attacker >= 0),
+        "outside_fear": max(pairs["threat"][state] for state in range(len(states)) if state not in members),
+        "distance": fork.setting.roads["distance"][voter, target],
+        "dependence": pairs["dependence"][leader],
+        "reward": pairs["pressure"][leader],
+        "support": seat["opinion"],
+        "disaffection": seat["grievance"],
+        "burden": motion["burden"],
+        "defenders": armies[target],
+        "attackers": armies[attacker],
+        "allies": sum(armies[state] for state in members if state != target),
+        "own_army": armies[voter],
+        "can_block": True,  # the CSTO decides by consensus
+        "word": 0,
+        "band": p["vote_abstain_band"] + p["vote_unbound"],
+        "lobbied": vote["lobbied"],
+        "interest": vote["term_interest"] / (1 + p["vote_resolve"] * (voter == leader)),
+        "promises": vote["term_promises"],
+    }
+
+
+def computed(fork, voter, leaning):
+    values = facts_of(fork, voter) | {"leaning": leaning}
+    exec(EQUATIONS, values)
+    return values
+
+
+def votes_on_troops(scenario):
+    """Yield the CSTO's votes on troops or their claim from 2010 on, on the day before each is counted."""
+    start = build(load(scenario))
+    for seed in range(1, 4):
+        run, seen = Run(start, seed), set()
+        for event in ("kyrgyz_june_2010", "incursion", "kazakhstan_2022", "armenia_sept_2022"):
+            day = start.scenario.events[event].at.toordinal()
+            for today in range(day, day + 4):
+                [*run.live(today)]
+                for row in run.space.world.proposals:
+                    if row["serial"] > 0 and row["matter"] == kinds.USE_OF_FORCE and int(row["serial"]) not in seen:
+                        seen.add(int(row["serial"]))
+                        yield event, MotionFork(run.space, run.setting, int(row["serial"]))
+
+
+def test_the_equations_of_the_manual_give_every_motive_of_a_vote():
+    events = set()
+    for event, fork in votes_on_troops("afghan-border-2021"):
+        events.add(event)
+        world = fork.space.world
+        leader = int(world.organisations["leading"][fork.proposal["organisation"]])
+        leaning = computed(fork, leader, 0.0)["own_leaning"]
+        for voter in set(fork.votes()) - {int(fork.proposal["target"])}:
+            values, vote = computed(fork, voter, 0.0 if voter == leader else leaning), world.votes[fork.slot, voter]
+            for name in set(kinds.VOTE_TERMS) - {"anticipation", "promises"}:
+                assert values[name] * values["resolve"] == pytest.approx(vote[f"term_{name}"]), (event, voter, name)
+            assert values["utility"] == pytest.approx(vote["utility"]), (event, voter)
+    assert events == {"kyrgyz_june_2010", "incursion", "kazakhstan_2022", "armenia_sept_2022"}
