@@ -39,7 +39,7 @@ def read_sheets(content: bytes, file: str, max_bytes: int) -> Iterator[tuple[str
         workbook = CalamineWorkbook.from_filelike(io.BytesIO(content))
         for sheet in workbook.sheets_metadata:
             if sheet.visible == SheetVisibleEnum.Visible and sheet.typ == SheetTypeEnum.WorkSheet:
-                values = workbook.get_sheet_by_name(sheet.name).to_python(skip_empty_area=False)
+                values = workbook.get_sheet_by_name(sheet.name, load_merged_cells=False).to_python(skip_empty_area=False)
                 rows = [[_text(value) for value in row] for row in values]
                 for (row, column), error in errors.get(sheet.name, {}).items():
                     rows[row][column] = error
