@@ -200,7 +200,8 @@ def test_offers_of_computer_states_are_put_to_the_agent(answer):
         def decide(self, decision):
             return answer if decision.kind == "deal" else None
 
-    offers = [one for seed in (1, 2) for state in finished(Trader, seed).states for one in state.heard if hasattr(one, "give")]
+    states = [state for seed in range(1, 13) for state in finished(Trader, seed).states]
+    offers = [one for state in states for one in state.heard if hasattr(one, "give")]
     assert len(offers) > 4 and {offer.accepted for offer in offers} == {answer == "yes"}
 
 
