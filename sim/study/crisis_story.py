@@ -49,7 +49,9 @@ class CrisisChronicler(Chronicler):
         return subject in self.sent if kind in OF_A_FORCE else kind in OF_ITS_COURSE and subject in self.serials
 
 
-def tell_crises(start: Start, seed: int, chosen: Sequence[Ruling], events: np.ndarray, rulings: Sequence[Ruling]) -> list[str]:
+def summarise_crises(
+    start: Start, seed: int, chosen: Sequence[Ruling], events: np.ndarray, rulings: Sequence[Ruling]
+) -> list[str]:
     """Return the story of the crises that the `chosen` rulings are about, in lines of at most `WIDTH` columns.
 
     Args:
@@ -60,8 +62,8 @@ def tell_crises(start: Start, seed: int, chosen: Sequence[Ruling], events: np.nd
         rulings: All of its rulings.
     """
     chronicler, names = CrisisChronicler(start, seed, chosen, events), start.names.with_renames(events)
-    told = [*chronicler.tell(events.view(np.recarray), rulings), *chronicler.rest()] if chronicler.serials else []
-    parts = [((line.day, 0), _dated(line.day, line.text)) for line in told]
+    chronicle = [*chronicler.tell(events.view(np.recarray), rulings), *chronicler.rest()] if chronicler.serials else []
+    parts = [((line.day, 0), _dated(line.day, line.text)) for line in chronicle]
     for one in deciding_votes(chosen):
         day = int(one.ruling.day)
         place = -1 if one.ruling.asked_on < day else 1  # before the troops of that day, but after the appeal

@@ -11,7 +11,7 @@ from sim.report.positions.reasons import CLOSE, deciding_motive
 from sim.report.rulings import reasons
 from sim.scenario.build import build
 from sim.scenario.load import load
-from sim.study.crisis_story import WIDTH, tell_crises
+from sim.study.crisis_story import WIDTH, summarise_crises
 from sim.vocab import kinds
 
 SEED = 7
@@ -43,7 +43,7 @@ def test_a_reason_decides_the_lean_or_is_the_largest_on_its_side(history):
 def test_the_story_and_the_chronicle_give_the_same_reason(history):
     start, events, rulings = history
     chosen = [one for one in rulings if one.ruling.event == start.names.event("armenia_sept_2022")]
-    story = tell_crises(start, SEED, chosen, events, rulings)
+    story = summarise_crises(start, SEED, chosen, events, rulings)
     assert max(map(len, story)) <= WIDTH and len(story) <= 24
     assert story[0] == "2022-09-12  Azerbaijan attacks Armenia" and "Kyrgyzstan and Tajikistan" not in " ".join(story)
     assert "[Treaty 4]" in " ".join(" ".join(story).split())
