@@ -165,6 +165,8 @@ OF_A_STATE = {
     "status": Column("", "the state's membership status in the organisation in focus; `ended` if it no longer exists"),
     "vote": Column("", "the state's vote; null if it was not on the council"),
     "p": Column("share", "the probability that the state would vote yes"),
+    "why": Column("", "the motive that explains the state's vote; null if the built-in judgement did not cast one"),
+    "sent": Column("persons", "the state's troops that arrived"),
     "agent": Column("", "the state's agent cast the vote; `p` is then what the built-in judgement would have done"),
     "motive": Column("logit", "the named motive that the state's agent added to its vote"),
     "opinion": Column("share", "domestic support for the organisation in focus on 31 December"),

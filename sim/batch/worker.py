@@ -32,6 +32,7 @@ class RunResults(NamedTuple):
     years: np.ndarray
     seats: np.ndarray
     deployments: np.ndarray
+    senders: np.ndarray
     kept: np.ndarray
     rulings: np.ndarray
     ruling_runs: np.ndarray
@@ -151,6 +152,7 @@ def _lived(found: Harvest, runs: int, filled: int, readings: np.ndarray, focus: 
         found.years[:runs],
         found.seats[:runs],
         found.deployments[:runs],
+        found.senders[:runs],
         kept,
         found.rulings[:filled],
         found.ruling_runs[:filled],

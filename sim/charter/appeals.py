@@ -200,7 +200,7 @@ def offer(world, setting, crisis, first, days):
             table(world, crisis, organisation, rung, world.now[0].day + days, claim=claim)
             return
         log_answer(world, crisis, rung, verdict=kinds.NO_VERDICT, reason=reason, article=article)
-        rung = next_rung(world, organisation, rung)
+        rung = next_rung(world, record, rung)
     conclude(world, crisis, rung)
 
 
@@ -220,7 +220,7 @@ def log_answer(world, crisis, rung, verdict, reason, article):
         serial=new_serial(world),
         asked_on=today,
     )
-    below = next_rung(world, organisation, rung)
+    below = next_rung(world, record, rung)
     last = 1 if below == kinds.NO_INSTRUMENT or verdict == kinds.ADOPTED else 0
     if row >= 0:
         give_answer(world, row, verdict, reason, article, attempt=max(0, record.appeals - 1), last=last)

@@ -11,7 +11,7 @@ from sim.charter.treaty_04_collective_defence import open_claim
 from sim.charter.treaty_06_use_of_force import is_off_member_land
 from sim.compiler import rule
 from sim.vocab import kinds, law
-from sim.world.crises.cases import case_of
+from sim.world.crises.cases import case_of, is_futile
 from sim.world.facts import power_in
 from sim.world.pools import declines_troops, is_caused_by_government
 from sim.world.queries import has_measure, in_force, is_dormant, is_member
@@ -152,7 +152,7 @@ def unasked_measure(world, organisation, crisis):
     for measure in range(kinds.MISSION, kinds.ENVOYS_RECALLED):
         rung = world.rungs[organisation, measure].rung
         equivalent = measure if measure <= kinds.COLLECTIVE_DEFENCE else kinds.MISSION  # mediation and awards
-        is_needed = not is_limited or equivalent <= record.needed
+        is_needed = (not is_limited or equivalent <= record.needed) and not is_futile(record.kind, measure)
         if rung > place and is_needed and not (no_troops and is_troops(measure)):
             reason, _ = measure_refusal(world, organisation, crisis, measure)
             if reason == kinds.NO_REASON:

@@ -1,14 +1,27 @@
 """Numba extension that represents a table family (`sim.compiler.tables`) as one pointer. Imported only when compiling."""
 
 import functools
+from collections.abc import Callable
+from typing import Any
 
 import numba
 import numpy as np
 from numba.core import cgutils, types
 from numba.core.typing.templates import AttributeTemplate
-from numba.extending import NativeValue, infer_getattr, lower_getattr_generic, models, register_model, typeof_impl, unbox
+from numba.extending import (
+    NativeValue,
+    infer_getattr,
+    lower_builtin,
+    lower_getattr_generic,
+    models,
+    register_model,
+    type_callable,
+    typeof_impl,
+    unbox,
+)
 from numba.np.arrayobj import populate_array
 
+from sim.compiler.row_views import reals_at
 from sim.compiler.tables import LAYOUTS, WORDS_PER_TABLE, Tables
 
 
@@ -80,4 +93,21 @@ def load_table(context, builder, typ, value, attr):
         itemsize=itemsize,
         meminfo=None,
     )
+    return array._getvalue()
+
+
+@type_callable(reals_at)
+def type_reals_at(context: Any) -> Callable[[Any, Any, Any], types.Array]:
+    """Give `reals_at` its result type."""
+    return lambda row, first, count: types.float64[::1]
+
+
+@lower_builtin(reals_at, types.Record, types.Integer, types.Integer)
+def load_reals(context: Any, builder: Any, signature: Any, arguments: Any) -> Any:
+    """Build the array view of `reals_at` from the address of the row."""
+    row, first, count = arguments
+    array = context.make_array(signature.return_type)(context, builder)
+    itemsize = context.get_constant(types.intp, 8)
+    data = builder.gep(builder.bitcast(row, array.data.type), [first], inbounds=True)
+    populate_array(array, data=data, shape=[count], strides=[itemsize], itemsize=itemsize, meminfo=None)
     return array._getvalue()

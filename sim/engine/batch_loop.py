@@ -18,6 +18,7 @@ from sim.vocab import deals, kinds
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting, World
 from sim.world.row_types import WorldRows
+from sim.world.vote_terms import deciding_term
 
 DEALS_READ_DAYS = 365
 """Days between two readings of the table of deals, which reuses the rows of finished ones."""
@@ -39,7 +40,7 @@ def note_step(row, event):
 
 
 @rule
-def note_deployment(kept, run, event):
+def note_deployment(kept, senders, run, event):
     """Record a deployment event in that deployment's result row."""
     if event.kind == kinds.E_MOBILISED:
         if run.deployments < kept.shape[0]:
@@ -47,6 +48,8 @@ def note_deployment(kept, run, event):
             row.serial, row.organisation, row.instrument = event.subject, event.organisation, event.detail
             row.host, row.decided, row.planned = event.who, event.day, event.value
             row.arrived, row.left, row.gone, row.troops = 0, 0, 0, 0.0
+            for state in range(senders.shape[1]):
+                senders[run.deployments, state] = 0.0
             run.deployments += 1
         else:
             run.lost_deployments += 1
@@ -55,6 +58,8 @@ def note_deployment(kept, run, event):
         row = kept[listed]
         if row.serial == event.subject:
             note_step(row, event)
+            if event.kind == kinds.E_ARRIVED:
+                senders[listed, event.who] += event.value
 
 
 @rule
@@ -65,7 +70,7 @@ def drain_chronicle(world, setting, harvested, number):
     while now.chronicle_drained < now.chronicle_written:
         event = world.chronicle[now.chronicle_drained % size]
         if event.kind >= kinds.E_MOBILISED and event.kind <= kinds.E_GONE:
-            note_deployment(kept, run, event)
+            note_deployment(kept, harvested.senders[number], run, event)
         elif event.kind == kinds.E_DEAL:
             run.deals += 1
         elif event.kind == kinds.E_PROMISE_BROKEN:
@@ -87,10 +92,11 @@ def drain_rulings(world, harvested, number, filled):
         harvested.rulings[filled] = world.rulings[source]
         harvested.ruling_runs[filled] = number
         for state in range(world.states.shape[0]):
-            harvested.votes[filled, state].choice = world.ruling_votes[source, state].choice
-            harvested.votes[filled, state].probability = world.ruling_votes[source, state].probability
-            harvested.votes[filled, state].own_motive = world.ruling_votes[source, state].own_motive
-            harvested.votes[filled, state].chosen_by = world.ruling_votes[source, state].chosen_by
+            kept, vote = harvested.votes[filled, state], world.ruling_votes[source, state]
+            kept.choice, kept.chosen_by = vote.choice, vote.chosen_by
+            kept.probability, kept.own_motive = vote.probability, vote.own_motive
+            is_judged = vote.chosen_by == kinds.BY_JUDGEMENT and kinds.YES <= vote.choice <= kinds.ABSTAIN
+            kept.reason = deciding_term(vote) if is_judged else -1
         filled += 1
         harvested.runs[number].rulings += 1
         now.rulings_drained += 1

@@ -26,7 +26,7 @@ RUN_ROW = _row(
     ),
     keys=("seed",),
 )  # fmt: skip
-VOTE_ROW = _row(("choice", "chosen_by"), ("probability", "own_motive"))
+VOTE_ROW = _row(("choice", "chosen_by", "reason"), ("probability", "own_motive"))
 CRISIS_ROW = _row(
     ("serial", "opened", "event", "kind", "target", "aggressor", "risk", "first_asked", "reaction", "ended", "outcome"),
     ("intensity", "peak", "chance", "belief", "dead"),
@@ -41,6 +41,7 @@ LAYOUT = {
     "years": (record(YEARS), 2),
     "seats": (record(YEAR_SEATS), 3),
     "deployments": (DEPLOYMENT_ROW, 2),
+    "senders": (np.dtype("f8"), 3),
     "rulings": (record(RULINGS), 1),
     "ruling_runs": (np.dtype("i8"), 1),
     "votes": (VOTE_ROW, 2),
@@ -62,6 +63,8 @@ class Harvest(Tables):
     years: np.ndarray
     seats: np.ndarray
     deployments: np.ndarray
+    senders: np.ndarray
+    """For each force and state, the troops that arrived."""
     rulings: np.ndarray
     ruling_runs: np.ndarray
     votes: np.ndarray
@@ -82,7 +85,7 @@ def harvest(world: World, runs: int, rulings: int, crises: int) -> Harvest:
     years, states = world.years.shape[0], world.states.shape[0]
     shapes = {
         "runs": runs, "years": (runs, years), "seats": (runs, years, states), "deployments": (runs, DEPLOYMENTS_KEPT),
-        "rulings": rulings, "ruling_runs": rulings, "votes": (rulings, states),
+        "senders": (runs, DEPLOYMENTS_KEPT, states), "rulings": rulings, "ruling_runs": rulings, "votes": (rulings, states),
         "deals": (runs, DEALS_KEPT), "promises": (runs, DEALS_KEPT, 2),
         "crises": crises, "motives": (crises, len(ATTACK_MOTIVES)), "requests": (crises, world.organisations.shape[0]),
     }  # fmt: skip

@@ -9,9 +9,9 @@ forecast with another seed draws within it. A vote that a player or an agent cas
 
 from sim.compiler import rule
 from sim.judgement.terms import is_nonstate, is_troops, is_war, weight_of
-from sim.vocab import law
+from sim.vocab import kinds, law
 from sim.vocab.arithmetic import clamp
-from sim.vocab.theatre import LAND
+from sim.vocab.theatre import LAND, POWER
 from sim.world.pools import IMAGINED
 from sim.world.queries import is_ruling
 from sim.world.rng import L_VOTE, derive_key, random_uniform
@@ -66,10 +66,11 @@ def reveal(world: WorldRows, crisis: int, state: int, low: float, high: float) -
 
 @rule
 def is_truce(world: WorldRows, crisis: CrisisRow) -> bool:
-    """Return True for a conflict over land with almost no firing, which calls for an interposition force."""
+    """Return True for a conflict over land or a civil war with almost no firing, which calls for an interposition force."""
     if crisis.theatre < 0:
         return False
-    return world.theatres[crisis.theatre].aim == LAND and world.theatres[crisis.theatre].fire <= TRUCE
+    contest = world.theatres[crisis.theatre]
+    return contest.fire <= TRUCE and (contest.aim == LAND or (contest.aim == POWER and crisis.kind == kinds.INSURGENCY))
 
 
 @rule

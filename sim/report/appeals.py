@@ -358,7 +358,10 @@ class AppealSummary:
         """Explain why the request was not put to a vote, naming only members that the voting rule lets block it."""
         is_counted = one.votes["utility"] != 0.0
         opponents = np.flatnonzero(is_counted & (one.votes["probability"] < EVEN)).tolist()
-        against = [self.state(state) for state in opponents if state in self.vetoes.get(int(one.ruling.serial), ())]
+        blockers = [state for state in opponents if state in self.vetoes.get(int(one.ruling.serial), ())]
+        if one.ruling.aggressor in blockers:  # its veto is certain, whatever the others think
+            blockers = [int(one.ruling.aggressor)]
+        against = [self.state(state) for state in blockers]
         if len(against) > MANY:
             return self.translate("it is not put to the vote, because {n} members would be against it", n=len(against))
         if one.ruling.instrument == kinds.MATERIAL_AID and lacks_payers(one.votes[is_counted], is_vetoed=bool(against)):

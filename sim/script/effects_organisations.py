@@ -207,6 +207,7 @@ def is_fight_of(world, organisation, host, kind, target, aggressor):
 def takes_part(world, setting, organisation, state, host, occasion, habit):
     """Return whether a state attends an exercise, by a logit of habit, affinity, distance, grievance and boycott.
 
+    A state that is aggrieved enough to force refusals onto the record hosts none.
     A player-controlled state attends unless the player has ordered a boycott or a freeze.
     """
     if world.states[state].occupied == 1:
@@ -217,6 +218,8 @@ def takes_part(world, setting, organisation, state, host, occasion, habit):
     seat = world.seats[organisation, state]
     if state == world.organisations[organisation].leading and seat.status == kinds.MEMBER:
         return True
+    if state == host and seat.grievance >= p.record_grievance:
+        return False
     utility = habit - p.exercise_grievance * seat.grievance
     if host != state:
         utility += p.exercise_affinity * world.pairs[state, host].affinity

@@ -17,8 +17,6 @@ HEIGHT = 21
 GAP = "  "
 ALWAYS = 0.99
 """The share of runs from which a title line does not say how often its crisis happens."""
-TABLE_FRAME = 3
-"""The lines of the table's head, rule and note."""
 
 
 class Line(NamedTuple):
@@ -38,8 +36,11 @@ def overview_lines(summary: dict[str, Any]) -> list[Line]:
         [findings.missing_text(summary), " ".join(findings.measure_texts(summary)), findings.ending_text(summary)]
     )
     used = sum(len(textwrap.wrap(line.text, WIDTH, break_on_hyphens=False)) or 1 for line in (*above, *below))
-    entries = findings.main_crises(summary, max(1, (HEIGHT - TABLE_FRAME - used) // 2))
-    table = _crisis_lines(summary, entries) if entries else [Line("No state appeals to the organisation.")]
+    for most in range(HEIGHT // 2, 0, -1):
+        entries = findings.main_crises(summary, most)
+        table = [*_crisis_lines(summary, entries)] if entries else [Line("No state appeals to the organisation.")]
+        if used + len(table) <= HEIGHT:
+            break
     return [*above, *table, *below]
 
 
@@ -48,7 +49,7 @@ def _paragraphs(texts: Iterable[str]) -> list[Line]:
 
 
 def _crisis_lines(summary: dict[str, Any], entries: list[dict[str, Any]]) -> Iterator[Line]:
-    """Yield a table in which each crisis has a line for its title and one for its cells."""
+    """Yield a table in which each crisis has a line for its title, one for its cells and perhaps one for a detail."""
     for objectors in (2, 1):
         rows = [findings.crisis_row(summary, entry, 1, objectors) for entry in entries]
         head, *cells = _aligned([tuple(map(str.capitalize, findings.HEAD)), *(row.cells for row in rows)])
@@ -63,6 +64,8 @@ def _crisis_lines(summary: dict[str, Any], entries: list[dict[str, Any]]) -> Ite
         room = WIDTH - len(GAP + remark)
         yield Line((set_cell_size(_shortened(single_line(row.title), room), room) + GAP + remark).rstrip())
         yield Line(line)
+        if row.detail:
+            yield Line(_shortened(GAP + single_line(row.detail), WIDTH))
     yield Line(findings.crisis_note(rows))
 
 

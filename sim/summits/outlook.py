@@ -2,7 +2,7 @@
 
 from sim.charter.powers import claim_needed, owes_help
 from sim.compiler import rule
-from sim.living.deterrence import chance_of_any_force, chance_of_lead, chance_of_vote, forget_attack, imagine_attack
+from sim.living.deterrence import chance_of_request, chance_of_vote, forget_attack, imagine_attack
 from sim.script.opcodes import DELIMITED, ON_TERRITORY, SELF_INFLICTED
 from sim.vocab import calendars, law
 from sim.vocab.arithmetic import clamp
@@ -100,12 +100,6 @@ def chance_of_rescue(world: WorldRows, setting: SettingRows) -> float:
     crisis = imagine_announced(world, setting)
     if crisis < 0:
         return 0.0
-    record = world.crises[crisis]
-    chance = chance_of_any_force(world, setting, crisis)
-    if claim_needed(world, record.organisation, crisis, record.sought) != law.NO_FUNCTION:
-        upheld = poll_first_vote(world, setting, crisis)
-        record.ruling = law.UPHELD
-        chance += upheld * (chance_of_any_force(world, setting, crisis) - chance)
-    chance *= chance_of_lead(world, setting, record.organisation, record.aggressor, record.target)
+    chance = chance_of_request(world, setting, crisis)
     forget_attack(world, crisis)
     return chance

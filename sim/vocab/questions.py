@@ -1,5 +1,7 @@
 """Vocabulary of the questions that the simulation can put to a user's agent. Numbers are stored in saves: only append."""
 
+from sim.vocab.kinds import T_ANTICIPATION, VOTE_TERMS
+
 MOTIVES = (
     "habit", "need", "modesty", "credibility", "pride", "patron", "grievance", "self_inflicted", "off_territory",
     "between_members", "closedness", "confession", "non_state_enemy", "foreign_hand", "dependence", "solidarity", "distance",
@@ -17,7 +19,13 @@ MOTIVES = (
 ) = range(33)  # fmt: skip
 """The motives of an attack from `REACH` to "opening" are in the order of `history.ATTACK_MOTIVES`."""
 PROSPECTS = MOTIVES.index("prospects")
-ESTRANGEMENT, TURN, DECLINE, SOVEREIGNTY, LEGALITY, ENTRAPMENT = range(42, 48)
+ESTRANGEMENT, TURN, DECLINE = range(42, 45)
+RENAMED = {
+    "shared_threat": "threat", "patrons_pull": "dependence", "ties_to_aggressor": "relations", "cost": "distance",
+    "reciprocity": "grievance",
+}  # fmt: skip
+OF_VOTE_TERM = tuple(MOTIVES.index(RENAMED.get(term, term)) for term in VOTE_TERMS[:T_ANTICIPATION])
+"""The motive under which a contribution lists each term that it takes over from the vote."""
 
 ATTACKS = ("hold", "force", "clash", "war")
 """The options of an attack, numbered as `history.RISKS`."""

@@ -6,11 +6,13 @@ Pools are sized for the worst year and are usually almost empty, so scans stop a
 """
 
 from sim.compiler import rule
+from sim.compiler.row_views import reals_at
 from sim.vocab import calendars, deeds, kinds, law
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import fail, log_event, new_serial, schedule_wakeup
 from sim.world.queries import has_measure, hearing_organisation, help_on_ladder, is_in_voting_body, peacekeeping_union, protects
 from sim.world.row_types import CrisisRow, WorldRows
+from sim.world.vote_terms import FIRST_TERM, TERMS
 from sim.world.yearly_counters import count_crisis
 
 IMAGINED = 2**62
@@ -383,23 +385,9 @@ def clear_vote(vote):
     vote.own_motive = 0.0
     vote.deed, vote.deed_day, vote.on_claim = deeds.NO_DEED, 0, kinds.NO_CHOICE
     vote.front, vote.beneficiary, vote.patron = -1, -1, -1
-    vote.term_habit = 0.0
-    vote.term_solidarity = 0.0
-    vote.term_shared_threat = 0.0
-    vote.term_patrons_pull = 0.0
-    vote.term_ties_to_aggressor = 0.0
-    vote.term_sovereignty = 0.0
-    vote.term_cost = 0.0
-    vote.term_overstretch = 0.0
-    vote.term_opinion = 0.0
-    vote.term_legality = 0.0
-    vote.term_credibility = 0.0
-    vote.term_reciprocity = 0.0
-    vote.term_prospects = 0.0
-    vote.term_entrapment = 0.0
-    vote.term_anticipation = 0.0
-    vote.term_interest = 0.0
-    vote.term_promises = 0.0
+    values = reals_at(vote, FIRST_TERM, TERMS)
+    for term in range(TERMS):
+        values[term] = 0.0
 
 
 @rule

@@ -8,13 +8,14 @@ import pytest
 from sim.compiler import call
 from sim.engine.run import Run
 from sim.game.diplomacy.motion_view import MotionFork
+from sim.judgement import appeal
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.vocab import kinds, law, theatre
 from sim.world.queries import is_member
 
 PAGE = Path(__file__).parents[2] / "docs" / "explanation" / "equations.md"
-EQUATIONS = re.search(r"<!-- equations: vote -->\s+```py\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)[1]
+EQUATIONS = dict(re.findall(r"<!-- equations: (\w+) -->\s+```py\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL))
 
 
 def facts_of(fork, voter):
@@ -71,7 +72,7 @@ def facts_of(fork, voter):
 
 def computed(fork, voter, leaning):
     values = facts_of(fork, voter) | {"leaning": leaning}
-    exec(EQUATIONS, values)
+    exec(EQUATIONS["vote"], values)
     return values
 
 
@@ -103,3 +104,27 @@ def test_the_equations_of_the_manual_give_every_motive_of_a_vote():
                 assert values[name] * values["resolve"] == pytest.approx(vote[f"term_{name}"]), (event, voter, name)
             assert values["utility"] == pytest.approx(vote["utility"]), (event, voter)
     assert events == {"kyrgyz_june_2010", "incursion", "kazakhstan_2022", "armenia_sept_2022"}
+
+
+def test_the_equations_of_the_manual_give_the_appeal():
+    for event, fork in votes_on_troops("afghan-border-2021"):
+        world, crisis = fork.space.world, fork.space.world.crises[fork.crisis]
+        group, target = int(crisis["organisation"]), int(crisis["target"])
+        values = facts_of(fork, target) | {
+            "appeal_habit_of_alliance": world.organisations["appeal_habit"][group] * (crisis["kind"] == kinds.AGGRESSION),
+            "is_armed_group": crisis["kind"] == kinds.INSURGENCY,
+            "is_at_home": crisis["kind"] != kinds.AGGRESSION,
+            "is_covered": crisis["treaty_territory"],
+            "is_member_attacking": False,
+            "self_reliance": call(appeal.share_of_strength, world, group, target),
+            "bilateral_support": call(appeal.bilateral_support, world, group, target),
+            "disloyalty": max(0, 1 - world.theatre_sides["cause"][crisis["theatre"], theatre.HOLDER] / 0.35),
+        }
+        if crisis["aggressor"] >= 0 and crisis["kind"] == kinds.AGGRESSION:
+            armies = world.states["active_military"]
+            values["self_reliance"] *= min(1, armies[target] / armies[crisis["aggressor"]])
+        for measure in (kinds.MATERIAL_AID, kinds.PEACEKEEPERS):
+            values |= {"weight": values[f"weight_{kinds.INSTRUMENTS[measure]}"], "is_for_troops": measure in kinds.TROOPS}
+            exec(EQUATIONS["appeal"], values)
+            utility = call(appeal.utility_of_asking, world, fork.setting, fork.crisis, measure)
+            assert values["asking"] == pytest.approx(utility), event

@@ -78,6 +78,13 @@ def _named(position: pl.Expr, names: Data) -> pl.Expr:
     return position.replace_strict(dict(enumerate(names)), default="nothing", return_dtype=pl.String)
 
 
+def _by_state(rows: pl.LazyFrame, prefix: str, *index: str) -> pl.LazyFrame:
+    """Return a row with `state` and `value` for each column with this prefix. Tables of format 3 lack some and give no rows."""
+    values = rows.with_columns(pl.selectors.starts_with(prefix).cast(pl.String), pl.lit(None, pl.String).alias(prefix))
+    values = values.unpivot(pl.selectors.starts_with(prefix), index=[*CRISIS, *KEY, *index], variable_name="state")
+    return values.drop_nulls("value").with_columns(pl.col("state").str.strip_prefix(prefix))
+
+
 def _counts(crises: pl.LazyFrame, decisions: pl.LazyFrame, forces: pl.LazyFrame, focus: str) -> dict[str, pl.LazyFrame]:
     """Return frames with the columns `KEY`, then what is counted, then the count."""
     is_own = pl.col("organisation") == focus
@@ -92,8 +99,13 @@ def _counts(crises: pl.LazyFrame, decisions: pl.LazyFrame, forces: pl.LazyFrame,
     motions = motions.filter(pl.col("claim").is_not_null() | (_strength("instrument") == pl.col("wanted")))
     first = pl.min_horizontal(pl.when(applies).then(index) for index, applies in enumerate(OBSTACLES.values()))
     refused = motions.group_by(*CRISIS, *KEY, "request").agg(first=first.min()).drop_nulls("first")
-    votes = motions.filter(OBSTACLES["noes"]).unpivot(pl.selectors.starts_with("vote_"), index=[*CRISIS, *KEY, "request"])
-    noes = votes.filter(value="no").unique().with_columns(state=pl.col("variable").str.strip_prefix("vote_"))
+    noes = _by_state(motions.filter(OBSTACLES["noes"]), "vote_", "request", "motion").filter(value="no")
+    why = pl.when(pl.col("claim").is_not_null() & (pl.col("value") == "legality")).then(pl.lit("merits")).otherwise("value")
+    motives = _by_state(motions.filter(OBSTACLES["noes"]), "why_", "request", "claim", "motion").select(
+        *CRISIS, "state", "motion", why=why
+    )
+    reasons = noes.join(motives, on=[*CRISIS, "state", "motion"]).unique([*CRISIS, "state", "why"])
+    senders = _by_state(crises.join(forces.drop("event"), on=CRISIS), "sent_").filter(pl.col("value").cast(pl.Float64) > 0.0)
 
     force = pl.when(is_own).then("instrument").otherwise(pl.lit("others_troops"))
     arrivals = forces.filter(pl.col("arrived").is_not_null()).select(*CRISIS, force=force).unique()
@@ -114,7 +126,9 @@ def _counts(crises: pl.LazyFrame, decisions: pl.LazyFrame, forces: pl.LazyFrame,
         "asked_others": crises.filter("appealed", ~is_own).group_by(KEY).len(),
         "requests": appeals.group_by(*KEY, "request").len(),
         "obstacles": refused.group_by(*KEY, "request", obstacle=_named(pl.col("first"), OBSTACLES)).len(),
-        "objectors": noes.group_by(*KEY, "request", "state").len(),
+        "objectors": noes.unique([*CRISIS, "state"]).group_by(*KEY, "request", "state").len(),
+        "reasons": reasons.group_by(*KEY, "state", "why").len(),
+        "senders": senders.unique([*CRISIS, "state"]).group_by(*KEY, "state").len(),
         "answers": crises.group_by(*KEY, answer=answer).len(),
         "forces": crises.join(arrivals, on=CRISIS).group_by(*KEY, "force").len(),
         "outcomes": crises.drop_nulls("outcome").group_by(*KEY, "outcome").len(),
@@ -142,5 +156,6 @@ def _row(key: tuple[Any, ...], counts: defaultdict[str, Counter[Any]]) -> Data:
             for name, count in ranked("requests").items()
         ],
         "asked_others": counts["asked_others"].total(),
-        **{name: ranked(name) for name in ("answers", "forces", "outcomes")},
+        "reasons": {state: ranked("reasons", state) for state in sorted({state for state, _ in counts["reasons"]})},
+        **{name: ranked(name) for name in ("answers", "forces", "senders", "outcomes")},
     }

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 from sim.batch.council.crisis_totals import HELP
 from sim.presentation.numbers import humanise, number, percentage, with_interval
 from sim.presentation.tables import Block
+from sim.report.positions.motives import MOTIVES
 
 Data = dict[str, Any]
 CLASSES = (
@@ -49,6 +50,8 @@ class CrisisRow(NamedTuple):
     frequency: str
     cells: tuple[str, ...]
     recorded: str
+    detail: str
+    """Who sends troops if they often come, or else why the usual objector votes against them; may be empty."""
 
 
 def has_findings(summary: Data) -> bool:
@@ -160,7 +163,22 @@ def crisis_row(summary: Data, entry: Data, most: int, most_objectors: int) -> Cr
     answers, outcomes = shares(labelled(_answers(entry)), most), shares(labelled(entry["outcomes"]), most)
     year = "~" * (entry["in_that_year"] < MOSTLY * entry["crises"]) + entry["date"][:4]
     cells = (f"{entry['target']} {asked}", blocked, answers, outcomes or "no fighting")
-    return CrisisRow(_title(summary, entry, year), _in_runs(summary, entry["runs"]), cells, _recorded(summary, entry))
+    title, frequency = _title(summary, entry, year), _in_runs(summary, entry["runs"])
+    return CrisisRow(title, frequency, cells, _recorded(summary, entry), _detail(summary, entry))
+
+
+def _detail(summary: Data, entry: Data) -> str:
+    """Name the usual senders of troops, or the commonest reason of the usual objector."""
+    senders = entry.get("senders", {})
+    most = max(senders.values(), default=0)
+    if most >= OFTEN * entry["crises"]:
+        return f"Troops usually come from {', '.join(state for state, count in senders.items() if 2 * count >= most)}."
+    for request in entry["requests"][:1]:
+        for state, noes in [*request["objectors"].items()][:1]:
+            for motive in [*entry.get("reasons", {}).get(state, ())][: noes >= OFTEN * entry["crises"]]:
+                reason = MOTIVES[motive.replace("_", " ")].against.format(patron="the leading power")
+                return f"{summary['names']['states'][state]}'s usual reason: {reason}."
+    return ""
 
 
 def _answers(entry: Data) -> dict[str, int]:
@@ -227,8 +245,9 @@ def crises_block(summary: Data, most: int = 12) -> Block:
         f"{crisis_note(rows)} Requests are those to the organisation in focus. A state blocks if it votes against the usual "
         "request, or against the ruling that it needs, and the motion fails. +N counts others that do so at least half as often."
     )
-    cells = [(row.title, row.frequency, *row.cells, row.recorded) for row in rows]
-    return _with_record(summary, Block("Who asked, who blocked and what came", note, ("crisis", "happens", *HEAD), cells))
+    cells = [(row.title, row.frequency, *row.cells, row.detail, row.recorded) for row in rows]
+    head = ("crisis", "happens", *HEAD, "who or why")
+    return _with_record(summary, Block("Who asked, who blocked and what came", note, head, cells))
 
 
 def appeals_block(summary: Data, most: int = 12) -> Block:

@@ -68,7 +68,7 @@ MOTIVES = {
     ))),
     "merits": Motive("scale", *translatable((
         "the merits", "How far the facts bear out the claim: the scale of the fighting, or the signs of foreign backing.",
-        "the facts bear out the claim", "the facts do not bear out the claim",
+        "the facts bear it out", "the facts fall short",
     ))),
     "credibility": Motive("shield", *translatable((
         "alliance credibility", "What a refusal would do to the alliance's credibility.",

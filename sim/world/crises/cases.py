@@ -1,7 +1,7 @@
 """The legal case of a crisis. The law applies it, and governments know it when they choose what to ask for."""
 
 from sim.compiler import rule
-from sim.vocab import law
+from sim.vocab import kinds, law
 from sim.world.facts import power_in
 from sim.world.queries import is_member
 from sim.world.row_types import WorldRows
@@ -41,3 +41,9 @@ def measures_in_crisis(world: WorldRows, organisation: int, crisis: int) -> tupl
     lawful = world.powers[organisation, power_in(world, organisation, case_of(world, organisation, crisis))].measures
     graver = graver_case(world, organisation, crisis)
     return lawful, world.powers[organisation, power_in(world, organisation, graver)].measures if graver != law.NO_FUNCTION else 0
+
+
+@rule
+def is_futile(kind: int, measure: int) -> bool:
+    """Return True for a mission with nothing to do. It observes two governments, or does police work against trafficking."""
+    return measure == kinds.MISSION and kind != kinds.AGGRESSION and kind != kinds.BORDER_CLASH and kind != kinds.TRAFFICKING
