@@ -4,7 +4,6 @@ Attacks, uprisings, unrest and coups are fought in theatres (`sim.theatre`). Tra
 only decay, faster with help. A crisis that the script opened as a fixed fact is never escalated by a decision.
 """
 
-from sim.charter.powers import standing_refusal
 from sim.compiler import rule
 from sim.dynamics.escalation import ask_attacker, carry_out_escalations, is_attack
 from sim.dynamics.rupture import split_alliances
@@ -13,6 +12,7 @@ from sim.vocab.arithmetic import share
 from sim.world.crises.appeals import has_force, is_losing_rising
 from sim.world.memberships import move_affinity, register_for_decay
 from sim.world.pools import ask_for_appeal, end_crisis, help_received
+from sim.world.queries import is_member
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
 
@@ -77,15 +77,13 @@ def is_desperate_to_ask(world: WorldRows, setting: SettingRows, crisis: CrisisRo
 def ask_target(world, setting, crisis):
     """Let a target appeal again if the crisis is intense and near its peak, it got no troops, and enough time has passed.
 
-    A government that is losing a rising may ask sooner and more often, also after a force has gone home. One whose status
-    barred its request does not ask again until that has changed.
+    A government that is losing a rising may ask sooner and more often, also after a force has gone home. An outsider asks once.
     """
     p = setting.parameters[0]
     record = world.crises[crisis]
-    if record.settled == 1 and record.organisation >= 0 and record.sought != kinds.NO_INSTRUMENT:
-        reason, _ = standing_refusal(world, record.organisation, record.target, record.sought)
-        if reason != kinds.NO_REASON:
-            return
+    has_asked = record.organisation >= 0 and record.sought != kinds.NO_INSTRUMENT
+    if has_asked and not is_member(world, record.organisation, record.target):
+        return
     if record.settled == 1 and is_desperate_to_ask(world, setting, record):
         ask_for_appeal(world, crisis)
         return
