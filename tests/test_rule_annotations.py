@@ -91,7 +91,6 @@ NOT_YET_ANNOTATED = {
     "sim/theatre/marches.py",
     "sim/theatre/consequences.py",
     "sim/theatre/setup.py",
-    "sim/theatre/outlook.py",
     "sim/theatre/plans.py",
     "sim/theatre/prospects.py",
     "sim/theatre/protests.py",

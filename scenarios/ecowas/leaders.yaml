@@ -91,6 +91,7 @@ events:
     occurs: conditioned
     do: [{leader: {state: GNB, stability: 0, born: 1956, name: Raimundo Pereira}}]
   nhamadjo-2012:
+    if: 'outcome(bissau-2012) != "government_fallen"'
     at: 2012-05-11
     occurs: conditioned
     do: [{leader: {state: GNB, stability: 0, regime: interim, born: 1958, name: Manuel Serifo Nhamadjo}}]
@@ -134,6 +135,7 @@ events:
     occurs: conditioned
     do: [{leader: {state: MLI, stability: 0, born: 1948, name: Amadou Toumani Touré}}]
   traore-2012:
+    if: 'outcome(mali-2012) != "government_fallen"'
     at: 2012-04-12
     occurs: conditioned
     do: [{leader: {state: MLI, stability: 0, regime: interim, born: 1942, name: Dioncounda Traoré}}]

@@ -102,7 +102,6 @@ events:
       delimited: false
       until: 1994-05-12
       ends: held
-      unless: "granted(karabakh_1992_94) >= \"peacekeepers\""
       men: 35000
       troops: militia
       cause: 0.6
@@ -148,7 +147,6 @@ events:
       clarity: 0.5
       until: 1997-06-27
       ends: settled
-      unless: "granted(tajik_civil_war) >= \"force\""
       holders: 12000
       loyalty: 0.75
       places:
@@ -212,7 +210,6 @@ events:
       clarity: 0.5
       until: 1994-11-30
       ends: frozen_line
-      unless: "granted(abkhazia_1994) >= \"force\""
       fire: 0.05
       holders: 6000
       places:
@@ -298,7 +295,6 @@ events:
       clarity: 0.75
       until: 1999-10-25
       ends: held
-      unless: "granted(batken_1999) >= \"peacekeepers\""
       men: 800
       holders: 2500
       places:
@@ -415,7 +411,6 @@ events:
       clarity: 0.6
       until: 2010-04-08
       ends: government_fallen
-      unless: "granted(kyrgyz_april_2010) >= \"peacekeepers\""
       men: 12000
       cause: 0.6
       holders: 2000
@@ -534,7 +529,6 @@ events:
       clarity: 0.8
       until: 2014-03-18
       ends: frozen_line   # Ukraine has ceded nothing
-      unless: "granted(crimea_2014) >= \"peacekeepers\""
       fire: 0.001   # some six dead
       men: 25000
       troops: regulars
@@ -695,12 +689,12 @@ events:
       delimited: false
       until: 2020-11-10
       ends: territory_lost
-      unless: "granted(karabakh_2020) >= \"peacekeepers\""
       men: 45000
       troops: modern
       cause: 0.85
       holders: 35000
       loyalty: 0.95
+      fire: 0.42   # fitted to the 7,000 dead on record
       places:
         jabrayil:
           kind: town
@@ -870,7 +864,6 @@ events:
       clarity: 0.6
       until: 2022-01-11
       ends: held
-      unless: "days_since(kazakhstan_2022) >= 4 and granted(kazakhstan_2022) < \"peacekeepers\""
       men: 20000
       cause: 0.43
       holders: 8000
@@ -937,7 +930,6 @@ events:
       clarity: 0.9
       until: 2026-03-11  # it still went on when the record ended; after_2024.yaml opens its end
       ends: frozen_line
-      unless: "granted(ukraine_2022) >= \"peacekeepers\""
       men: 190000
       troops: regulars
       cause: 0.8
@@ -1082,7 +1074,6 @@ events:
       delimited: false
       until: 2023-09-21
       ends: territory_lost
-      unless: "granted(karabakh_2023) >= \"peacekeepers\""
       men: 40000
       troops: modern
       cause: 0.8

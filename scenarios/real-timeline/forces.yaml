@@ -196,6 +196,7 @@ units:
     source: "decisions.yaml: agreed battalion absent by 1999"
 
 # What the Soviet army left stands since before the first day of any scenario that begins here.
+# The `combat` shares are judgements: ground troops count, and the staff of airfields, ships, radars and ranges does not.
 bases:
 
   gyumri:
@@ -204,6 +205,7 @@ bases:
     holder: RUS
     since: 1995-03-16
     personnel: 3500
+    combat: 0.5
     source: "ksor.yaml: 3,083 to 10,000 by source; day by background"
   gyumri-before:
     name: "troops in Armenia before there was a base"
@@ -212,6 +214,7 @@ bases:
     since: 1991-08-01
     until: 1995-03-16
     personnel: 3500
+    combat: 0.5
     source: "states.yaml: border guards from 1992; judgement: the division that became the base"
   base-201:
     name: "201st division, from 2004 a base, at Dushanbe, Bokhtar and Kulob"
@@ -219,6 +222,7 @@ bases:
     holder: RUS
     since: 1991-08-01
     personnel: 6000
+    combat: 0.7
     source: "ksor.yaml: 5,500 or 7,000"
   kant:
     name: "Kant air base (999th)"
@@ -226,6 +230,7 @@ bases:
     holder: RUS
     since: 2003-10-23
     personnel: 500
+    combat: 0
     source: "ksor.yaml: 400 or 700"
   baikonur:
     name: "Baikonur and Sary-Shagan ranges"
@@ -233,6 +238,7 @@ bases:
     holder: RUS
     since: 1991-08-01
     personnel: 1500
+    combat: 0
     source: "states.yaml (lease of 1994); the strength is a judgement"
   hantsavichy:
     name: "Hantsavichy radar and Vileyka station"
@@ -240,6 +246,7 @@ bases:
     holder: RUS
     since: 1995-01-06
     personnel: 1500
+    combat: 0
     source: "states.yaml: about 1,500; day by background"
   belarus-staging:
     name: "Russian forces staged for the invasion of Ukraine"
@@ -256,6 +263,7 @@ bases:
     since: 1991-08-01
     until: 2012-12-10
     personnel: 900
+    combat: 0
     source: "states.yaml; strength and day by background"
   karabakh-peacekeepers:
     name: "Russian peacekeepers in Karabakh, outside the Organization"
@@ -272,6 +280,7 @@ bases:
     since: 1991-08-01
     until: 2007-11-13
     personnel: 8000
+    combat: 0.5
     source: "states.yaml; strength and day by background"
   sevastopol:
     name: "Black Sea Fleet at Sevastopol"
@@ -281,6 +290,7 @@ bases:
     since: 1991-08-01
     until: 2014-03-18
     personnel: 15000
+    combat: 0.15
     source: "states.yaml; strength by background"
   incirlik:
     name: "Incirlik"
@@ -288,6 +298,7 @@ bases:
     holder: USA
     since: 1954-12-01
     personnel: 1500
+    combat: 0
     source: "states.yaml; strength by background"
   manas:
     name: "Manas air base"
@@ -296,6 +307,7 @@ bases:
     since: 2001-12-16
     until: 2014-06-03
     personnel: 1200
+    combat: 0
     source: "ksor.yaml; days and strength by background"
   k2:
     name: "Karshi-Khanabad air base"
@@ -304,6 +316,7 @@ bases:
     since: 2001-11-01
     until: 2005-11-21
     personnel: 1500
+    combat: 0
     source: "ksor.yaml; days and strength by background"
   transit-2021:
     name: "airfield for flights over Afghanistan"
@@ -311,4 +324,5 @@ bases:
     holder: USA
     since: 2024-12-31
     personnel: 800
+    combat: 0
     source: "background, confidence medium: talks of spring 2021. It never opened: the day is the end of the span"

@@ -592,6 +592,18 @@ events:
       - war_effort: {state: UKR, engaged: 0.95}
     source: "regimes.yaml: war year 2024; shares are judgements"
 
+  recruits_2022:
+    at: 2022-09-21
+    if: 'crisis_open(ukraine_2022)'
+    do: [{enlist: {of: ukraine_2022, side: challenger, men: 300000}}, {enlist: {of: ukraine_2022, men: 300000}}]
+    source: "Russia's call-up; that Ukraine had raised as many for the front is a judgement"
+
+  recruits_2024:
+    at: 2024-01-01
+    if: 'crisis_open(ukraine_2022)'
+    do: [{enlist: {of: ukraine_2022, side: challenger, men: 300000}}, {enlist: {of: ukraine_2022, men: 300000}}]
+    source: "judgement: the recruits of 2023"
+
   belarus_staging_2022:
     title: "Russian forces gather in Belarus"
     narrative: "Russian forces gathered in Belarus"

@@ -14,6 +14,8 @@ remove:  # the war in Ukraine is not fought on the map, and these events need it
   - events.donbas_2022
   - events.donbas_2022_offer
   - events.kursk_2024
+  - events.recruits_2022
+  - events.recruits_2024
   - events.kursk_retaken_2025
   - events.ukraine_talks_postponed_2026
   - events.war_goes_on_2024

@@ -119,7 +119,7 @@ STATISTICS: tuple[Statistic, ...] = (
         "troops_peak",
         "persons",
         "mean",
-        "most troops in place or on the way at once",
+        "most troops that had arrived with the forces out at one time",
         lambda d: d.years["troops_peak"].max(axis=1),
     ),
     Statistic("credibility_end", "index", "mean", "credibility at the end", ending("credibility")),

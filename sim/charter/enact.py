@@ -12,9 +12,10 @@ from sim.charter.charter_13_council import hold_due_session, keeps_council, upda
 from sim.charter.charter_17_secretariat import update_secretary
 from sim.charter.charter_19_membership import leave_when_due, log_invitation_answer, take_move
 from sim.charter.charter_24_budget import collect_dues
-from sim.charter.contributions import awaits_contributions, end_mandate, muster, take_contribution
+from sim.charter.contributions import awaits_contributions, muster, take_contribution
 from sim.charter.council import decide
 from sim.charter.organs import next_change, rotate_organs
+from sim.charter.renewal import end_mandate
 from sim.charter.treaty_11_term_and_renewal import process_ratification, process_renewal, renewal_opens_on, take_renewal
 from sim.compiler import rule
 from sim.vocab import kinds
@@ -25,7 +26,7 @@ from sim.world.pools import close_decision, crisis_slot, deployment_slot
 PHASES = (
     ("take_answers", "government decisions: appeals, consents, contributions, renewals, membership changes"),
     ("hold_council", "motions that are due are counted, logged and carried out"),
-    ("end_mandates", "forces whose mandate has expired begin to withdraw"),
+    ("end_mandates", "forces whose mandate has expired withdraw, or go back to the council"),
     ("update_memberships", "ratifications, expiring notices, breaches"),
     ("update_offices", "terms and renewals, chair, secretary general, yearly session"),
     ("settle_annual_dues", "dues and arrears, on 1 January"),
@@ -168,7 +169,7 @@ def hold_council(world, setting):
 
 @rule
 def end_mandates(world):
-    """Begin the withdrawal of forces whose mandate has run out. Clause PK.1."""
+    """Act on the mandates that have run out. Clause PK.1."""
     for force in range(world.now[0].deployments_used):
         if is_under_mandate(world, force) and world.deployments[force].mandate_until <= world.now[0].day:
             end_mandate(world, force)

@@ -9,13 +9,14 @@ from sim.dynamics.economy import MILLION
 from sim.dynamics.voyages import embark, has_waiting, is_waiting
 from sim.vocab import contingents, kinds
 from sim.vocab.calendar import NEVER, WEEK
-from sim.vocab.theatre import GOVERNMENT_FALLEN, HOLDER
+from sim.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT, HOLDER
 from sim.world.chronicle import schedule_wakeup
 from sim.world.crises.expeditions import join_earlier_expedition
 from sim.world.crises.memory import remember_senders
-from sim.world.forces import leader_of, log_contingent, log_return, order_home, release_force
-from sim.world.journeys import days_to_first_echelon, journey, origin_of
+from sim.world.forces import leader_of, log_return, order_home, release_force
+from sim.world.journeys import flow_of, origin_of
 from sim.world.lift import days_by_route
+from sim.world.military.arrivals import days_to_bring, log_arrivals, log_half_strength, troops_there
 from sim.world.pools import crisis_slot
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.yearly_counters import count_days
@@ -25,11 +26,15 @@ from sim.world.yearly_counters import count_days
 def dispatch(world: WorldRows, setting: SettingRows, force: int, state: int) -> None:
     """Set a contingent's route and arrival day, and charge for its airlift. On a declared route it may have to wait."""
     deployment, contingent, today = world.deployments[force], world.contingents[force, state], world.now[0].day
-    contingent.route, days = journey(world, setting, force, state, contingent.troops)
+    contingent.route, days, flow = flow_of(world, setting, force, state, contingent.troops)
     if contingent.route == contingents.SEA and not embark(world, setting, force, state):
         return
-    contingent.arrives = today + days_to_first_echelon(world, setting, force, state, contingent.troops)
-    contingent.complete = today + days
+    first, standby, rate, second_rate, second_lag = flow
+    contingent.first, contingent.standby, contingent.rate = first, standby, rate
+    contingent.second_rate, contingent.second_lag = second_rate, int(second_lag)
+    contingent.notice, contingent.unreported = int(setting.parameters[0].notice_of_others), contingent.troops
+    contingent.arrives = today + days
+    contingent.complete = contingent.arrives + days_to_bring(contingent.troops, flow, contingent.notice)
     if contingent.unit >= 0:
         world.units[contingent.unit].deployment = deployment.serial
     if contingent.lifter >= 0 and contingent.route == contingents.AIR:
@@ -59,7 +64,8 @@ def dispatch_waiting(world: WorldRows, setting: SettingRows, force: int) -> None
                 schedule_wakeup(world, contingent.arrives)
             if not is_needed or contingent.route != contingents.SEA:
                 voyage.deployment, voyage.waiting = 0, 0.0
-    deployment.peak = max(deployment.peak, deployment.troops)
+    if deployment.organisation < 0:
+        deployment.peak = max(deployment.peak, deployment.troops)
     if not is_needed and deployment.arrives == NEVER:
         deployment.stage = kinds.GONE
         log_return(world, force, 0.0)
@@ -73,37 +79,22 @@ def set_out(world, setting, force):
     for state in range(world.states.shape[0]):
         if world.contingents[force, state].answer == 1 and world.contingents[force, state].troops > 0.0:
             dispatch(world, setting, force, state)
-    if setting.resource_counts[0].routes > 0:
-        deployment.peak = 0.0  # fewer troops than were mustered may have found lift
-    deployment.peak = max(deployment.peak, deployment.troops)
     schedule_wakeup(world, deployment.arrives)
     remember_senders(world, setting, force)
     statistics.count_deployment(world, force)
 
 
 @rule
-def troops_arriving(world: WorldRows, setting: SettingRows, force: int, state: int) -> float:
-    """Return the troops of a contingent that arrive today. A large one comes as a first echelon and a main body."""
-    contingent, today = world.contingents[force, state], world.now[0].day
-    first = contingent.troops
-    if contingent.complete > contingent.arrives:
-        first = min(first, setting.parameters[0].first_echelon)
-    if contingent.arrives == today:
-        return first
-    return contingent.troops - first if contingent.complete == today else 0.0
-
-
-@rule
-def receive(world: WorldRows, setting: SettingRows, force: int) -> None:
-    """Log the troops that arrive today. The force counts as in place from the first arrival."""
+def receive(world: WorldRows, force: int) -> None:
+    """Log a contingent's troops on its first and last day of arrival, and when a year closes. Put the force in place."""
     deployment = world.deployments[force]
     today = world.now[0].day
     for state in range(world.states.shape[0]):
         contingent = world.contingents[force, state]
-        is_due = (contingent.arrives == today or contingent.complete == today) and contingent.answer == 1
-        troops = troops_arriving(world, setting, force, state) if is_due else 0.0
-        if troops > 0.0:
-            log_contingent(world, force, state, kinds.E_ARRIVED, troops)
+        if contingent.unreported > 0.0 and today in (contingent.arrives, contingent.complete, world.now[0].close_due):
+            log_arrivals(world, force, state)
+            statistics.note_troops(world)
+    log_half_strength(world, force)
     if deployment.stage == kinds.MOVING and deployment.arrives <= today:
         deployment.stage = kinds.IN_PLACE
 
@@ -124,17 +115,21 @@ def begin_withdrawal(world, setting, force):
             way = setting.roads[origin_of(world, setting, force, state), deployment.host].distance
             longest = max(longest, way / p.lift_speed)
     count_days(world, force, today - 1)
+    statistics.note_troops(world)
     deployment.leaves = today
     deployment.gone = today + int(p.withdrawal_days + longest)
     schedule_wakeup(world, deployment.gone)
 
 
 @rule
-def has_lost_invitation(world: WorldRows, force: int) -> bool:
-    """Return True for a force that is still on its way when the government that it was to help is overthrown."""
+def has_lost_purpose(world: WorldRows, force: int) -> bool:
+    """Return True for a force that is still on its way when the government that it was to help has fallen, or has won alone."""
     deployment = world.deployments[force]
     crisis = crisis_slot(world, deployment.crisis) if deployment.stage == kinds.MOVING and deployment.side == HOLDER else -1
-    return crisis >= 0 and world.crises[crisis].outcome == GOVERNMENT_FALLEN and world.crises[crisis].against == 0
+    if crisis < 0 or world.crises[crisis].against == 1:
+        return False
+    has_won = world.crises[crisis].outcome == HELD_OUT and deployment.arrives > world.now[0].day
+    return has_won or world.crises[crisis].outcome == GOVERNMENT_FALLEN
 
 
 @rule
@@ -146,10 +141,10 @@ def move_force(world, setting, force):
         dispatch_waiting(world, setting, force)
     elif deployment.stage == kinds.MOVING and deployment.arrives == NEVER:
         set_out(world, setting, force)
-    if has_lost_invitation(world, force):
+    if has_lost_purpose(world, force):
         order_home(world, force)
     if deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE:
-        receive(world, setting, force)
+        receive(world, force)
         if deployment.organisation < 0:
             join_earlier_expedition(world, force)
     if deployment.stage == kinds.IN_PLACE and deployment.leaves <= today:
@@ -180,7 +175,7 @@ def charge_upkeep(world, setting, force):
     for state in range(world.states.shape[0]):
         contingent = world.contingents[force, state]
         if contingent.answer == 1 and contingent.arrives <= world.now[0].day:
-            millions = setting.parameters[0].upkeep_cost * WEEK * contingent.troops / MILLION
+            millions = setting.parameters[0].upkeep_cost * WEEK * troops_there(contingent, world.now[0].day) / MILLION
             borne = 0.0
             if leading >= 0 and leading != state:
                 borne = world.charters[deployment.organisation].leader_pays * millions

@@ -8,23 +8,12 @@ from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import year_of
 from sim.vocab.theatre import FROZEN_LINE, GOVERNMENT_FALLEN, SETTLED
 from sim.world.chronicle import log_event, schedule_wakeup
+from sim.world.forces import attach_to_next_crisis
+from sim.world.military.arrivals import force_there
 from sim.world.pools import crisis_slot
 from sim.world.rng import L_SEIZURE, random_uniform
 from sim.world.row_types import CrisisRow, DeploymentRow
 from sim.world.yearly_counters import this_year
-
-
-@rule
-def troops_in_place(world, force):
-    """Return the troops of a deployment that have arrived and not yet left."""
-    deployment = world.deployments[force]
-    total = 0.0
-    if deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE:
-        for state in range(world.states.shape[0]):
-            contingent = world.contingents[force, state]
-            if contingent.answer == 1 and contingent.arrives <= world.now[0].day:
-                total += contingent.troops
-    return total
 
 
 @rule
@@ -35,7 +24,7 @@ def relief(world, setting, force, crisis):
     if crisis.kind == kinds.DISASTER:
         most, half = p.relief_disaster, p.half_force_disaster
     task = world.deployments[force].task
-    troops = troops_in_place(world, force)
+    troops = force_there(world, force, world.now[0].day)
     effect = most * ratio(troops, troops + half * crisis.intensity)
     return effect if task == kinds.CRIME_AND_DRUGS or task == kinds.DISASTER_RELIEF else effect * p.off_task
 
@@ -58,18 +47,6 @@ def wind_down(world, setting, force, watch):
     if leaves < deployment.leaves:
         deployment.leaves = leaves
         schedule_wakeup(world, leaves)
-
-
-@rule
-def attach_to_next_crisis(world, force):
-    """Attach a force that stayed on at its host's request to the host's next theatre crisis."""
-    deployment = world.deployments[force]
-    for crisis in range(world.now[0].crises_used):
-        record = world.crises[crisis]
-        if record.stage == kinds.CRISIS_OPEN and record.target == deployment.host and record.theatre >= 0 and record.against == 0:
-            is_senders = record.aggressor >= 0 and world.contingents[force, record.aggressor].troops > 0.0
-            if deployment.organisation >= 0 or not is_senders:  # an expedition does not fight its own government
-                deployment.crisis = record.serial
 
 
 @rule

@@ -29,17 +29,16 @@ def count_deployment(world, force):
     """Count a departing force if the focus organisation sent it."""
     if world.deployments[force].organisation == world.now[0].focus:
         world.years[this_year(world)].deployments += 1
-        note_troops(world)
 
 
 @rule
 def note_troops(world):
-    """Update the year's peak of the focus organisation's simultaneously deployed troops."""
+    """Update the year's peak of the troops that have arrived with the focus organisation's present forces."""
     out = 0.0
     for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
         if deployment.serial > 0 and deployment.organisation == world.now[0].focus:
-            out += deployment.troops
+            out += deployment.peak
     row = world.years[this_year(world)]
     row.troops_peak = max(row.troops_peak, out)
 

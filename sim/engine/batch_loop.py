@@ -18,7 +18,7 @@ from sim.vocab import deals, kinds
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting, World
 from sim.world.row_types import WorldRows
-from sim.world.vote_terms import deciding_term
+from sim.world.tables.vote_terms import deciding_term
 
 DEALS_READ_DAYS = 365
 """Days between two readings of the table of deals, which reuses the rows of finished ones."""
@@ -26,17 +26,17 @@ DEALS_READ_DAYS = 365
 
 @rule
 def note_step(row, event):
-    """Record an arrival (one event per contingent) or a departure (one event for the whole force) in a deployment row."""
+    """Record an arrival, the day of half strength or a departure in a deployment row."""
     if event.kind == kinds.E_ARRIVED:
         if row.arrived == 0:
             row.arrived = event.day
         row.troops += event.value
-    elif event.kind == kinds.E_LEAVING or event.kind == kinds.E_GONE:
-        if event.kind == kinds.E_LEAVING:
-            row.left = event.day
-        else:
-            row.gone = event.day
-        row.troops = max(row.troops, event.value)
+    elif event.kind == kinds.E_HALF_STRENGTH:
+        row.half_strength = row.decided + int(event.value)
+    elif event.kind == kinds.E_LEAVING:
+        row.left = event.day
+    elif event.kind == kinds.E_GONE:
+        row.gone = event.day
 
 
 @rule
@@ -47,7 +47,7 @@ def note_deployment(kept, senders, run, event):
             row = kept[run.deployments]
             row.serial, row.organisation, row.instrument = event.subject, event.organisation, event.detail
             row.host, row.decided, row.planned = event.who, event.day, event.value
-            row.arrived, row.left, row.gone, row.troops = 0, 0, 0, 0.0
+            row.arrived, row.half_strength, row.left, row.gone, row.troops = 0, 0, 0, 0, 0.0
             for state in range(senders.shape[1]):
                 senders[run.deployments, state] = 0.0
             run.deployments += 1
@@ -69,7 +69,7 @@ def drain_chronicle(world, setting, harvested, number):
     size = world.chronicle.shape[0]
     while now.chronicle_drained < now.chronicle_written:
         event = world.chronicle[now.chronicle_drained % size]
-        if event.kind >= kinds.E_MOBILISED and event.kind <= kinds.E_GONE:
+        if kinds.E_MOBILISED <= event.kind <= kinds.E_GONE or event.kind == kinds.E_HALF_STRENGTH:
             note_deployment(kept, harvested.senders[number], run, event)
         elif event.kind == kinds.E_DEAL:
             run.deals += 1
@@ -116,16 +116,6 @@ def record_deals(world: WorldRows, harvested: Harvest, number: int) -> None:
 
 
 @rule
-def record_troops_in_transit(world, kept, run):
-    """Record the troops of forces still in transit at the end of the run, which no arrival event has reported."""
-    for force in range(world.now[0].deployments_used):
-        deployment = world.deployments[force]
-        for listed in range(run.deployments):
-            if deployment.serial > 0 and kept[listed].serial == deployment.serial:
-                kept[listed].troops = max(kept[listed].troops, deployment.troops)
-
-
-@rule
 def record_statistics(world, harvested, number):
     """Copy the yearly rows and the final status of a finished run into the results."""
     now = world.now[0]
@@ -133,7 +123,6 @@ def record_statistics(world, harvested, number):
     run.fault = now.fault
     run.fault_day = now.fault_day
     run.last_day = now.day - 1
-    record_troops_in_transit(world, harvested.deployments[number], run)
     note_unfinished_crises(world, harvested, number)
     for year in range(world.years.shape[0]):
         harvested.years[number, year] = world.years[year]

@@ -3,39 +3,73 @@
 from sim.bargaining.keeping import answer_deals
 from sim.bargaining.troop_bids import bid_for_troops
 from sim.charter import enact as charter
-from sim.compiler import entry
+from sim.compiler import entry, rule
 from sim.dynamics import logistics
+from sim.engine.calendar_forecasts import force_votes
 from sim.judgement.answers import answer_due
 from sim.judgement.arrangements import arrange_new_forces
 from sim.living.reaction import await_answer, is_fought_by_attacker, weigh_reaction
+from sim.script.triggers import fire_due
+from sim.summits.schedule import appeal_as_planned, charge_refused_ruling
 from sim.theatre.briefing import brief
+from sim.theatre.order_preview import Seen
+from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
-from sim.world.crises.appeals import is_pending
+from sim.world.calendars import is_announced
+from sim.world.crises.appeals import is_before_council
 from sim.world.row_types import SettingRows, WorldRows
 
 LONGEST = 120
 """Days after which an answer that is still pending is left out of a forecast."""
+FREE, REFUSED, GRANTED = range(3)
+"""How the council is made to vote on troops."""
+
+
+@rule
+def fire_known_events(world: WorldRows, setting: SettingRows, theatre: int, joining: Seen, days: int) -> None:
+    """Fire the day's events, and move the troops that they enlist from the theatre to the row `days` of `joining`."""
+    for index in range(words.FIRST[2] if theatre >= 0 else 0):
+        joining[days, index // words.EACH_SIDE] -= world.formations[theatre, index].men
+    fire_due(world, setting)
+    for index in range(words.FIRST[2] if theatre >= 0 else 0):
+        joining[days, index // words.EACH_SIDE] += world.formations[theatre, index].men
+    for index in range(words.FIRST[2] if theatre >= 0 else 0):
+        formation, more = world.formations[theatre, index], joining[days, index // words.EACH_SIDE] / words.EACH_SIDE
+        if more > 0.0:
+            formation.men, formation.ready = formation.men - more, min(1.0, formation.ready + 0.5 * more / formation.men)
 
 
 @entry
-def answer_ahead(world: WorldRows, setting: SettingRows, crisis: int) -> None:
+def answer_ahead(world: WorldRows, setting: SettingRows, crisis: int, verdict: int, joining: Seen) -> None:
     """Decide everything that is pending in a crisis on its due day, tell the theatre, and turn the clock back to today.
 
     The theatre then holds the future dates of the answer and of each arrival, and the odds of the attacker's reaction. Call this
-    on a copy of the world.
+    on a copy of the world. In a calendar's announced crisis, that copy must be without the script but for the fight's own events.
+
+    Args:
+        verdict: `FREE`, `REFUSED` or `GRANTED`.
+        joining: Output of `LONGEST` rows: the troops that those events give the holder and the challenger on each day from today.
     """
     now, record = world.now[0], world.crises[crisis]
-    today, may_react = now.day, is_fought_by_attacker(world, record)
-    while is_pending(world, record.serial) and now.day < today + LONGEST:
-        if may_react:
-            await_answer(world, setting, crisis)
+    today, may_react, has_events = now.day, is_fought_by_attacker(world, record), is_announced(world, setting, record.serial)
+    while now.day < today + LONGEST and (is_before_council(world, record.serial) or (has_events and now.events_due < NEVER)):
+        if has_events:
+            appeal_as_planned(world, setting)
+        if verdict != FREE:
+            force_votes(world, setting, record.serial, verdict == GRANTED)
         answer_deals(world, setting)
         answer_due(world, setting)
         charter.enact(world, setting)
+        if has_events:
+            charge_refused_ruling(world, setting)
+            fire_known_events(world, setting, record.theatre, joining, now.day - today)
         logistics.move(world, setting)
         arrange_new_forces(world, setting)
         bid_for_troops(world, setting)
-        brief(world, setting, record.theatre, crisis)
+        if record.theatre >= 0:
+            brief(world, setting, record.theatre, crisis)
+        if may_react:
+            await_answer(world, setting, crisis)
         now.chronicle_drained, now.rulings_drained = now.chronicle_written, now.rulings_written
         now.day += 1
     if may_react and world.theatres[record.theatre].reacts_on == NEVER:

@@ -17,7 +17,7 @@ def _row(integers: tuple[str, ...], reals: tuple[str, ...] = (), keys: tuple[str
 
 
 DEPLOYMENT_ROW = _row(
-    ("serial", "organisation", "instrument", "host", "decided", "arrived", "left", "gone"), ("planned", "troops")
+    ("serial", "organisation", "instrument", "host", "decided", "arrived", "half_strength", "left", "gone"), ("planned", "troops")
 )
 RUN_ROW = _row(
     (

@@ -38,7 +38,6 @@ from sim.report.theatres import TheatreView, dated_place_names, place_names, see
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.readings import readings_of
 from sim.vocab import calendars, kinds
-from sim.world.buffer import StateBuffer
 from sim.world.layout import World
 
 
@@ -164,19 +163,6 @@ class GameReadings(Bargaining, GameRecord):
         """Return the serials of the open motions."""
         rows = self.space.world.proposals
         return [int(rows["serial"][row]) for row in self.snapshot.open_rows("proposals")]
-
-    def seen_by(self, state: str | None) -> StateBuffer:
-        """Return the world state as a player may see it: with the other players' ballots not yet cast. Do not modify it."""
-        others = [self.names.state(one) for one in self.seats.people if one != state]
-        if state is None or not others:
-            return self.space
-        rows = self.space.world.decisions
-        sealed = (rows["serial"] > 0) & (rows["kind"] == kinds.VOTE) & (rows["option"] >= 0) & np.isin(rows["state"], others)
-        if not sealed.any():
-            return self.space
-        fork = self.space.fork()
-        fork.world.decisions["option"][sealed] = -1
-        return fork
 
     def motion(self, serial: int, seat: str | None = None) -> MotionReading:
         """Return an open motion's decision rule, voters, motives and probability. Raises ValueError for an unknown serial.

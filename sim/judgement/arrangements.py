@@ -23,23 +23,20 @@ def choose_unit(world: WorldRows, setting: SettingRows, force: int, state: int) 
 
 
 @rule
-def soldier_days(world: WorldRows, setting: SettingRows, force: int, state: int) -> float:
-    """Return the troops asked of a state times the days until they arrive."""
-    asked = world.contingents[force, state].asked
-    return asked * travel_days(world, setting, force, state, asked) if asked > 0.0 else 0.0
-
-
-@rule
 def offer_lift(world: WorldRows, setting: SettingRows, force: int, lifter: int, state: int) -> None:
-    """Offer to fly a friend's contingent, unless it goes faster overland or the force as a whole would arrive later."""
+    """Offer to fly a friend's contingent, unless it goes faster overland or would delay the lifter's own by more than a day."""
     contingent = world.contingents[force, state]
     cost = setting.parameters[0].lift_cost * contingent.asked
     if world.pairs[lifter, state].affinity < 0.0 or world.states[lifter].treasury < cost:
         return
-    before = soldier_days(world, setting, force, state) + soldier_days(world, setting, force, lifter)
+    own = world.contingents[force, lifter].asked
+    alone, undelayed = (
+        travel_days(world, setting, force, state, contingent.asked),
+        travel_days(world, setting, force, lifter, own),
+    )
     contingent.lifter = lifter
-    after = soldier_days(world, setting, force, state) + soldier_days(world, setting, force, lifter)
-    if after > before or journey(world, setting, force, state, contingent.asked)[0] != contingents.AIR:
+    route, days = journey(world, setting, force, state, contingent.asked)
+    if route != contingents.AIR or days > alone or travel_days(world, setting, force, lifter, own) > undelayed + 1:
         contingent.lifter = -1
 
 

@@ -165,8 +165,8 @@ def is_hopeless(world, setting, motion):
     """Return True if a crisis motion is so unlikely to pass that its sponsor would prefer to withdraw it."""
     proposal = world.proposals[motion]
     crisis = crisis_slot(world, proposal.crisis)
-    if crisis < 0 or world.crises[crisis].organisation != proposal.organisation:
-        return False  # a mandate is requested whatever the arbiter's likely answer
+    if crisis < 0 or world.crises[crisis].organisation != proposal.organisation or proposal.business == deals.RENEWAL:
+        return False  # a mandate is requested whatever the likely answer
     record_declared_votes(world, motion)
     chance = chance_of_adoption(world, setting, motion) * chance_of_money(world, setting, motion)
     return chance < setting.parameters[0].withdraw_doubt

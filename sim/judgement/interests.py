@@ -24,7 +24,7 @@ def interest(world: WorldRows, setting: SettingRows, motion: int, voter: int, se
             break
         total += goal.weight * bearing(world, motion, voter, goal, served)
     proposal = world.proposals[motion]
-    if proposal.business == deals.NO_BUSINESS or proposal.proposer == voter:
+    if proposal.business in (deals.NO_BUSINESS, deals.RENEWAL) or proposal.proposer == voter:
         return total
     p = setting.parameters[0]
     if proposal.business == deals.AMENDMENT:

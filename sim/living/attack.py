@@ -5,7 +5,7 @@ There are three questions: whether force is used, and if so whether there are de
 
 from sim.compiler import always_inlined, rarely_called, rule
 from sim.living import coefficients
-from sim.living.deterrence import allies_strength, belief_in_help, chance_from_any_ally, imagine_usual_attack
+from sim.living.deterrence import belief_in_help, chance_from_any_ally, imagine_usual_attack
 from sim.living.governments import has_conflict
 from sim.vocab import history, kinds, questions
 from sim.vocab.arithmetic import log, logistic, ratio, share
@@ -13,7 +13,8 @@ from sim.vocab.calendar import DAYS_IN_YEAR
 from sim.world.alignment import estrangement
 from sim.world.chronicle import log_event
 from sim.world.consultation import noted
-from sim.world.queries import strength
+from sim.world.military.at_hand import guests_at_hand, might_of_allies, own_defenders
+from sim.world.queries import appeal_organisation, strength
 from sim.world.row_types import ParameterRow, SettingRows, SituationRow, WorldRows
 
 LONGEST_PEACE = 50.0
@@ -25,7 +26,7 @@ def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, d
     """Write what an attack depends on into `world.situation`, except the target's allies (`assess_allies`)."""
     situation, today = world.situation[0], world.now[0].day
     borders = setting.roads[attacker, target].neighbours
-    own, other = strength(world, attacker), strength(world, target)
+    own, other = strength(world, attacker), own_defenders(world, setting, target)
     situation.land_border = float(borders)
     situation.sea_border = 1.0 if borders == 0 and dispute >= 0 else 0.0
     situation.great_powers = float(world.states[attacker].great_power + world.states[target].great_power)
@@ -57,22 +58,28 @@ def assess_allies(world: WorldRows, setting: SettingRows, attacker: int, target:
 
     `event` is the recorded event that plans the attack, or -1 for a typical war over the two states' dispute.
     """
-    situation, allies = world.situation[0], allies_strength(world, attacker, target)
-    situation.allies_share, situation.belief = ratio(allies, allies + strength(world, attacker) + strength(world, target)), 0.0
-    if allies <= 0.0:
-        return
+    situation, organisation = world.situation[0], appeal_organisation(world, target)
     covered = 1 if dispute < 0 or world.disputes[dispute].off_territory == 0 else 0
-    if event >= 0 and setting.recorded[event].intensity > 0.0:
+    is_planned = event >= 0 and setting.recorded[event].intensity > 0.0
+    if event >= 0:
+        covered = max(0 if is_planned else covered, setting.recorded[event].on_territory)
+    own, guests = strength(world, attacker), guests_at_hand(world, setting, target, attacker, covered)
+    defenders, allies = own_defenders(world, setting, target), 0.0
+    if organisation >= 0:
+        allies = might_of_allies(world, setting, organisation, target, attacker)
+        allies = max(allies, might_of_allies(world, setting, -1, target, attacker))
+    situation.power_share = ratio(own, own + defenders + guests)
+    situation.allies_share, situation.belief = ratio(max(allies, guests), max(allies, guests) + own + defenders), 0.0
+    if allies > 0.0 and is_planned:
         plan = setting.recorded[event]
         situation.belief = belief_in_help(
             world, setting, attacker, target, intensity=plan.intensity, clarity=plan.clarity, delimited=plan.delimited,
-            covered=plan.on_territory,
+            covered=covered,
         )  # fmt: skip
-        return
-    if event >= 0:
-        covered = max(covered, setting.recorded[event].on_territory)
-    crisis = imagine_usual_attack(world, setting, attacker, target, dispute, covered=covered)
-    situation.belief = chance_from_any_ally(world, setting, crisis, is_asked=False)
+    elif allies > 0.0:
+        crisis = imagine_usual_attack(world, setting, attacker, target, dispute, covered=covered)
+        situation.belief = chance_from_any_ally(world, setting, crisis, is_asked=False)
+    situation.belief += (1.0 - situation.belief) * ratio(guests, guests + own)  # those who stand there fight without a vote
 
 
 @rule

@@ -1,19 +1,20 @@
 """An attacker's reaction to the council: it notes what it expects, waits for the answer, and withdraws, holds or presses on.
 
 The reaction is an `ESCALATE` decision that names the organisation. It turns on the troops that are coming, never on a ruling or a
-vote as such. A scripted end of the fight holds unless a council's troops come to fight, and always if the event is a fixed fact.
+vote as such. There is none while a recorded end holds (`sim.theatre.recorded_end`).
 Expeditions are the script's own doing, and no answer of a council.
 """
 
 from sim.compiler import rarely_called, rule
-from sim.dynamics.escalation import OPTIONS, change_course, is_attack, is_fixed
+from sim.dynamics.escalation import OPTIONS, change_course, is_attack
 from sim.judgement.escalation import reaction_odds
 from sim.judgement.terms import is_troops
 from sim.living.deterrence import belief_in_help
 from sim.theatre.briefing import brief
 from sim.theatre.commitment import backing_of, belief_in_announcement
+from sim.theatre.recorded_end import review_recorded_end
 from sim.theatre.standoff import first_relief
-from sim.vocab import history, kinds
+from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
@@ -48,12 +49,6 @@ def await_answer(world: WorldRows, setting: SettingRows, crisis: int) -> None:
 
 
 @rule
-def is_bound_to_script(setting: SettingRows, crisis: CrisisRow) -> bool:
-    """Return True if a crisis is a fixed fact, or its attacker has already agreed to stop."""
-    return crisis.event < 0 or (is_fixed(setting, crisis) and setting.recorded[crisis.event].risk == history.NO_RISK)
-
-
-@rule
 def may_press_on(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> bool:
     """Return True if an attacker has something left to take, and may wage the wider war."""
     has_everything = world.theatres[crisis.theatre].standoff == words.TERRITORY_LOST
@@ -69,11 +64,11 @@ def weight_of_allies(world: WorldRows, crisis: CrisisRow) -> float:
 
 
 @rule
-def has_council_troops(world: WorldRows, theatre: int, must_fight: bool) -> bool:
-    """Return True if troops other than expeditions are in a theatre or coming; with `must_fight`, only those that may attack."""
+def has_council_troops(world: WorldRows, theatre: int) -> bool:
+    """Return True if troops other than expeditions have been sent to a theatre."""
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
-        if guest.guest == 1 and guest.men > 0.0 and (guest.may_assault == 1 or not must_fight):
+        if guest.guest == 1 and guest.men > 0.0 and guest.stationed == 0:
             force = deployment_slot(world, guest.deployment)
             if force < 0 or world.deployments[force].organisation >= 0:
                 return True
@@ -88,16 +83,15 @@ def weigh_reaction(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
     contest = world.theatres[record.theatre]
     brief(world, setting, record.theatre, crisis)
     if record.until < NEVER:
-        is_relieved = first_relief(world, record.theatre) < NEVER and has_council_troops(world, record.theatre, must_fight=True)
-        if not is_relieved or is_bound_to_script(setting, record):
-            contest.reacts_on = 0
-            return False
-        record.until, contest.until, contest.ends = NEVER, NEVER, words.RUNNING
+        review_recorded_end(world, setting, record.theatre, record, 1)
+    if record.until < NEVER:
+        contest.reacts_on = 0
+        return False
     # Until now `feared` was the chance of troops. A full force would have brought the alliance's whole reach.
     feared = contest.feared * belief_in_announcement(setting, contest.shield) * contest.reach
     contest.feared = backing_of(world, setting, record.theatre) if contest.answered > 0 else 0.0
     faced = feared + weight_of_allies(world, record) * (contest.feared - feared)
-    if contest.has_expedition == 1 and not has_council_troops(world, record.theatre, must_fight=False):
+    if contest.has_expedition == 1 and not has_council_troops(world, record.theatre):
         faced = min(faced, feared)  # expeditions can make up for a refusal, but a refusal is no reason to withdraw
     contest.withdraws, contest.presses = reaction_odds(world, setting, crisis, feared, faced=faced)
     if not may_press_on(world, setting, record):

@@ -31,6 +31,7 @@ BY_MANDATE: dict[int, tuple[int, ...]] = {
 """The tasks that the mandate of each kind of force allows."""
 BARRED = ((), (words.ASSAULT,), (words.GUARD, words.PATROL, words.SEPARATE, words.ASSAULT))
 """The tasks that each of `contingents.CAVEATS` forbids."""
+STAYS = Message("the garrison cannot leave; allied guards there free its soldiers for the other formations")
 
 
 def packed(formation: int, place: int) -> float:
@@ -54,13 +55,13 @@ def theatre_of(space: StateBuffer, serial: int) -> int:
 
 
 def commands_of(space: StateBuffer, theatre: int, state: int) -> list[int]:
-    """Return the formations that a state commands in a theatre: its own, and those in a force that it leads."""
+    """Return the formations that a state commands in a theatre: its own that it has sent, and those in a force that it leads."""
     rows = space.world.formations[theatre]
-    columns = zip(*(rows[name].tolist() for name in ("men", "owner", "guest", "deployment")), strict=True)
+    columns = zip(*(rows[name].tolist() for name in ("men", "owner", "guest", "deployment", "stationed")), strict=True)
     return [
         index
-        for index, (men, owner, guest, force) in enumerate(columns)
-        if men > 0.0 and (owner == state or (guest and leads(space, force, state)))
+        for index, (men, owner, guest, force, stationed) in enumerate(columns)
+        if men > 0.0 and not stationed and (owner == state or (guest and leads(space, force, state)))
     ]
 
 
@@ -138,7 +139,7 @@ def check_task(space: StateBuffer, setting: Setting, aimed: Aimed) -> Refusal | 
     elif task in (words.SEPARATE, words.TRAIN):
         return Refusal(None, "a party to the fight cannot do that")
     elif is_bound(space, aimed.theatre, aimed.formation) and (task == words.ASSAULT or aimed.place != formation["place"]):
-        return Refusal(None, "the garrison cannot leave until allied troops arrive there")
+        return Refusal(None, STAYS)
     ours = words.LOST if formation["side"] == words.CHALLENGER else words.HELD
     if task == words.ASSAULT:
         if status == ours:
@@ -153,12 +154,9 @@ def check_task(space: StateBuffer, setting: Setting, aimed: Aimed) -> Refusal | 
 
 
 def is_bound(space: StateBuffer, theatre: int, formation: int) -> bool:
-    """Return whether a formation is an unrelieved garrison. `sim.theatre.losses.is_free` is the equivalent for staff plans."""
+    """Return whether a formation is a party's garrison."""
     row = space.world.formations[theatre, formation]
-    if not row["garrison"] or row["guest"]:
-        return False
-    helped = words.CHALLENGER if space.world.theatres["against"][theatre] else words.HOLDER
-    return not (space.world.theatre_places["guests"][theatre, row["place"]] > 0.0 and row["side"] == helped)
+    return bool(row["garrison"] and not row["guest"])
 
 
 def instrument_of(space: StateBuffer, serial: int) -> int:
@@ -238,7 +236,7 @@ def check_recall(space: StateBuffer, theatre: int, state: int, value: float) -> 
         return Refusal(None, "this formation is not under this state's command")
     rows, is_attacker = space.world.formations[theatre], side_of(space, theatre, state) == words.CHALLENGER
     if is_bound(space, theatre, formation) and not is_attacker:
-        return Refusal(None, "the garrison cannot leave until allied troops arrive there")
+        return Refusal(None, STAYS)
     if int(rows["guest"][formation]):
         return Refusal(None, "only the state that sent these troops can withdraw them")
     mine = (rows["owner"] == state) & (rows["guest"] == 0) & (rows["men"] > 0.0)

@@ -2,9 +2,9 @@
 
 import numpy as np
 
-from sim.report.appeals import vote_words
+from sim.report.appeals import format_delay, vote_words
 from sim.report.history_phrases import ALIENATED
-from sim.report.matters import Matter, MatterGrouper
+from sim.report.matters import A_WEEK, Matter, MatterGrouper
 from sim.report.narrator import with_new_course
 from sim.report.phrases import BETWEEN, FOLDED, OWN_TALKS, RATIFIED, TOPPLED
 from sim.report.script import ending_of, recognitions
@@ -90,6 +90,15 @@ class MatterWriter:
         return "".join(f"; {clause}" for clause in dict.fromkeys(clauses))
 
     def force_words(self, matter: Matter) -> str:
+        """Describe a force, and how long it took to reach half strength if that is over a week."""
+        if matter.days_to_half <= A_WEEK:
+            return self.contingent_words(matter)
+        delay = format_delay(matter.days_to_half, self.language)
+        return translate(
+            "{force}; half of them are there {delay}", self.language, force=self.contingent_words(matter), delay=delay
+        )
+
+    def contingent_words(self, matter: Matter) -> str:
         """Describe a force and its contingents, largest first."""
         first = matter.rows[0]
         came: dict[str, float] = {}

@@ -60,6 +60,8 @@ class Matter:
 
     day: int
     rows: list[np.record]
+    days_to_half: int = field(default=0, kw_only=True)
+    """For a force, the days from the decision until half of it was in place."""
     text: str = ""
     is_open: bool = False
     appeal: AppealSummary | None = None
@@ -160,7 +162,7 @@ class MatterGrouper:
             self.add(row).sentence = sentence
         elif self.is_said(row) or self.is_small(row) or (kind in OF_AN_APPEAL and self.take_appeal(row)):
             return
-        elif kind in (kinds.E_MOBILISED, kinds.E_ARRIVED, kinds.E_LEAVING, kinds.E_GONE):
+        elif kind in (kinds.E_MOBILISED, kinds.E_ARRIVED, kinds.E_HALF_STRENGTH, kinds.E_LEAVING, kinds.E_GONE):
             self.take_force(row)
         elif kind in (kinds.E_CRISIS_ENDED, kinds.E_NO_APPEAL) and (kind, int(row.subject)) in self.said:
             return
@@ -333,6 +335,8 @@ class MatterGrouper:
             self.add(row, is_open=True).unions = {state: union for union, members in self.armies.items() for state in members}
         elif row.kind == kinds.E_ARRIVED and matter is not None:
             matter.rows.append(row)
+        elif row.kind == kinds.E_HALF_STRENGTH and matter is not None:
+            matter.days_to_half = int(row.value)
         elif row.kind == kinds.E_GONE:
             self.forces.pop(int(row.subject), None)
             if matter is not None:

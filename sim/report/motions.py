@@ -96,6 +96,8 @@ def describe_motion(row: np.record, names: Names) -> str:
     matter, subject, target, language = int(row.matter), int(row.subject), int(row.target), names.language
     if row.claim:
         return translate("a ruling that {finding}", language, finding=finding_words(int(row.claim), target, names, language))
+    if row.business == deals.RENEWAL:
+        return translate("a new mandate for the force in {state}", language, state=state_in_sentence(names, target, language))
     if int(row.business) in BUSINESS:
         named = names.text("states", subject) if row.business == deals.STATEMENT else ""
         return translate(BUSINESS[int(row.business)], language, state=names.text("states", target), named=named)

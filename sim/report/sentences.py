@@ -20,6 +20,7 @@ from sim.vocab import deals, kinds
 from sim.vocab.contingents import AFTER_LOSSES
 from sim.vocab.events import EVENTS
 from sim.vocab.number_format import percent
+from sim.vocab.theatre import THOUSANDTHS
 from sim.world.tables.log import CHRONICLE
 
 UNASKED = (kinds.E_SPOKE, kinds.E_TABLED)
@@ -132,6 +133,13 @@ def calendar_text(sort: str) -> Callable[[EventContext], str]:
     return lambda context: context.names.words(sort, str(context.row.subject), context.language)
 
 
+def odds_words(odds: float, language: str) -> str:
+    """Return a ratio of forces as "2.5 to 1" or "1 to 12"."""
+    larger = max(odds, 1.0 / max(odds, 0.001))
+    number = format_number(larger, language, int(larger < 10.0))
+    return translate("{n} to 1", language, n=number) if odds >= 1.0 else translate("1 to {n}", language, n=number)
+
+
 WORDS: dict[str, Callable[[EventContext], object]] = {
     "value": lambda context: context.row.value,
     "who": lambda context: list_names(map(context.state, context.group or (context.row.who,)), context.language),
@@ -166,6 +174,8 @@ WORDS: dict[str, Callable[[EventContext], object]] = {
     "request": lambda context: term_words(int(context.row.detail) % deals.TERM_BASE, context.language),
     "promise": lambda context: term_words(int(context.row.detail), context.language),
     "strength": strength_words,
+    "odds": lambda context: odds_words(float(context.row.value), context.language),
+    "recorded": lambda context: odds_words(int(context.row.detail) / THOUSANDTHS, context.language),
     "share": lambda context: percent(float(context.row.value)),
     "troops": lambda context: format_number(context.row.value, context.language) if context.row.value >= 0.5 else "",
     "clause": lambda context: (

@@ -138,10 +138,14 @@ def _fill_reference(setting: Setting, scenario: Scenario, names: Names) -> None:
 
 
 def _fill_inputs(setting: Setting, reference: ReferenceEntry, names: Names) -> None:
-    """Fill what lets the reference chances follow the parameters. A list that ends early goes on with zeros."""
+    """Fill the balances of forces, and what lets the chances follow the parameters. A list that ends early goes on with zeros."""
     table, years, used = setting.reference_inputs, setting.state_reference.shape[1], 1
     for name in reference.parameters.keys() & set(setting.parameters.dtype.names or ()):
         setting.parameters[name][MEASURED] = reference.parameters[name]
+    for name, balance in reference.balances.items():
+        if names.knows("events", name):
+            for field, value in {"has_balance": 1, **balance.model_dump()}.items():
+                setting.recorded[field][names.event(name)] = value
     for name, inputs in reference.event_inputs.items():
         if names.knows("events", name):
             setting.recorded["inputs"][names.event(name)] = used

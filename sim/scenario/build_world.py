@@ -163,7 +163,7 @@ def _fill_bases(world: World, setting: Setting, scenario: Scenario, names: Names
         held_by_state = names.knows("states", base.holder)
         row.holder = names.state(base.holder) if held_by_state else -2 - names.organisation(base.holder)
         row.since, row.until = base.since.toordinal(), ordinal(base.until, NEVER)
-        row.personnel = base.personnel
+        row.personnel, row.combat = base.personnel, base.combat
         row.piece = NOBODY if base.piece is None else names.place("pieces", base.piece)
         row.status = (
             kinds.BASE_NOT_YET if row.since > first_day else kinds.BASE_CLOSED if row.until <= first_day else kinds.BASE_OPEN

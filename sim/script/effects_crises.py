@@ -24,9 +24,11 @@ from sim.script.opcodes import (
     SPLIT,
     YES_OR_NO,
 )
+from sim.theatre.commands import enlist
+from sim.theatre.recorded_end import open_end
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import ratio, share
+from sim.vocab.arithmetic import share
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.forces import order_home
@@ -147,10 +149,7 @@ def change_crisis(world, step, crisis, amount):
     if step.op == END_CRISIS:
         end_crisis(world, crisis)
     elif step.op == OPEN_END:
-        record.until = NEVER
-        if record.theatre >= 0:
-            world.theatres[record.theatre].ends = 0
-            world.theatres[record.theatre].until = NEVER
+        open_end(world, record)
     elif step.op == INTENSIFY:
         record.intensity = share(record.intensity + amount)
         if record.theatre >= 0:
@@ -166,16 +165,6 @@ def change_crisis(world, step, crisis, amount):
         )
     elif in_force(world, step.a):
         offer_peacekeepers(world, step.a, crisis)
-
-
-@rule
-def enlist(world, theatre, side, men):
-    """Apply `enlist`: divide recruits equally among a side's formations. Half of them count as not ready to attack."""
-    for index in range(words.FIRST[side], words.FIRST[side + 1]):
-        formation = world.formations[theatre, index]
-        more = men / words.EACH_SIDE
-        formation.ready = share(formation.ready - 0.5 * ratio(more, formation.men + more))
-        formation.men += more
 
 
 @rule

@@ -93,6 +93,7 @@ def send_from_nearby(world: WorldRows, setting: SettingRows, line: int, crisis: 
                 move_troops(world, state, source=source, force=force, troops=troops)
                 day = today + max(1, int(road.distance / setting.parameters[0].road_speed))
                 contingent.arrives, contingent.complete, contingent.route = day, day, contingents.ROAD
+                contingent.unreported += troops
                 contingent.caveat = setting.instructions[line + 1].c
                 world.deployments[force].arrives = min(world.deployments[force].arrives, day)
                 sent += troops

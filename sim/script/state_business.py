@@ -79,6 +79,9 @@ def is_about_crisis(world: WorldRows, question: int, serial: int) -> bool:
 @rule
 def leave_theatres(world: WorldRows, state: int) -> None:
     """Remove a state from the theatres that go on without it. Its allied formations leave; rebels that it backed stay."""
+    for crisis in range(world.now[0].crises_used):
+        if world.crises[crisis].stationed_by == state:
+            world.crises[crisis].stationed_by = -1
     for theatre in range(world.theatres.shape[0]):
         if world.theatres[theatre].crisis > 0:
             if world.theatre_sides[theatre, words.CHALLENGER].state == state:

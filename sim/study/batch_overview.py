@@ -36,6 +36,7 @@ def overview_lines(summary: dict[str, Any]) -> list[Line]:
         [findings.missing_text(summary), " ".join(findings.measure_texts(summary)), findings.ending_text(summary)]
     )
     used = sum(len(textwrap.wrap(line.text, WIDTH, break_on_hyphens=False)) or 1 for line in (*above, *below))
+    table: list[Line] = []
     for most in range(HEIGHT // 2, 0, -1):
         entries = findings.main_crises(summary, most)
         table = [*_crisis_lines(summary, entries)] if entries else [Line("No state appeals to the organisation.")]

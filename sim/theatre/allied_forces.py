@@ -1,19 +1,21 @@
 """Allied troops ("guests") in a theatre. Each contingent is a formation, with a task set by its mandate."""
 
 from sim.compiler import rarely_called, rule
-from sim.theatre.commitment import might_of
-from sim.theatre.losses import KILLED
-from sim.theatre.setup import clear_formation, stand_of
+from sim.theatre.battle import troops_by
+from sim.theatre.commitment import engaged_by
+from sim.theatre.losses import KILLED, lethality
+from sim.theatre.setup import clear_formation, deployed_share, skill_of, stand_of
 from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import ratio, share, square_root
+from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
 from sim.world.crises.memory import remember_leaving
-from sim.world.forces import leader_of, stays_to_the_end, withdraw_contingent
-from sim.world.journeys import arrival_without_airhead, readiness_of
+from sim.world.forces import leader_of, withdraw_contingent
+from sim.world.journeys import arrival_without_airhead, garrison, readiness_of
+from sim.world.military.at_hand import might_of, stationed_in
 from sim.world.pools import deployment_slot
-from sim.world.row_types import FormationRow, SettingRows, WorldRows
-from sim.world.troops import commitment_under, side_helped
+from sim.world.row_types import CrisisRow, FormationRow, SettingRows, WorldRows
+from sim.world.troops import side_helped, to_hold
 
 OF_SEVERAL = -1
 """Owner value of the formation that pools the contingents for which no row was free."""
@@ -36,10 +38,11 @@ def row_of(world, theatre, serial, state):
         formation = world.formations[theatre, index]
         if formation.deployment == serial and formation.owner == state:
             return index
-    for index in range(words.FIRST[2], words.FIRST[3]):
+    last = words.FIRST[3] - 1 - world.formations[theatre, words.FIRST[3] - 1].stationed
+    for index in range(words.FIRST[2], last + 1):
         if world.formations[theatre, index].deployment == 0 and world.formations[theatre, index].men == 0.0:
             return index
-    return last_row_of(world, theatre, serial) if world.theatres[theatre].has_expedition == 1 else words.FIRST[3] - 1
+    return last_row_of(world, theatre, serial) if world.theatres[theatre].has_expedition == 1 else last
 
 
 @rule
@@ -104,37 +107,54 @@ def arrive(world, setting, theatre, index, force, state):
     formation.place = stand_of(world, theatre, min(formation.side, 1), index - words.FIRST[2])
     formation.stood = formation.place
     drill = world.organisations[deployment.organisation].interoperability if deployment.organisation >= 0 else 0.0
-    formation.skill = 0.5 + 0.5 * readiness_of(world, force, state) + p.skill_of_drill * drill
+    host = world.theatre_sides[theatre, words.HOLDER].state
+    formation.skill = skill_of(world, setting, state, host, readiness_of(world, force, state)) + p.skill_of_drill * drill
     formation.ready, formation.tempo = p.guests_rested, p.guests_rest
     formation.promised = deployment.decided
 
 
 @rule
-def add_contingent(world: WorldRows, setting: SettingRows, formation: FormationRow, force: int, state: int) -> None:
+def add_contingent(world: WorldRows, setting: SettingRows, formation: FormationRow, force: int, state: int, need: float) -> None:
     """Add a contingent's troops and its government's might to a formation. A pooled one arrives with its larger part."""
     deployment, contingent = world.deployments[force], world.contingents[force, state]
     if contingent.troops > formation.men:
         formation.arrives, formation.complete, formation.by_road = contingent.arrives, contingent.complete, contingent.arrives
+        formation.second_lag, formation.notice = contingent.second_lag, contingent.notice
         if contingent.arrives >= world.now[0].day:
             formation.by_road = arrival_without_airhead(world, setting, force, state)
-    caveat = max(contingent.caveat, contingents.GUARD_ONLY if formation.side == words.BETWEEN else contingents.NO_CAVEAT)
-    pledge = commitment_under(setting, caveat) * square_root(share(ratio(deployment.troops, deployment.planned)))
-    might = might_of(world, setting, state, deployment.host)
-    formation.pledge = ratio(formation.pledge * formation.might + pledge * might, formation.might + might)
-    formation.might += might
+    formation.might += might_of(world, setting, state, deployment.host) * engaged_by(contingent.troops, need)
     formation.men += contingent.troops
-    formation.leaves = NEVER if stays_to_the_end(world, force) else min(deployment.leaves, deployment.mandate_until)
+    formation.first += min(contingent.first, contingent.troops)
+    formation.standby += min(contingent.standby, contingent.troops)
+    formation.rate, formation.second_rate = formation.rate + contingent.rate, formation.second_rate + contingent.second_rate
+    may_stay = deployment.organisation >= 0 and deployment.leaves >= deployment.mandate_until
+    formation.leaves = NEVER if may_stay else min(deployment.leaves, deployment.mandate_until)
+
+
+@rarely_called
+@rule
+def troops_that_commit(world: WorldRows, setting: SettingRows, theatre: int) -> float:
+    """Return the foreign troops that commit their senders in full: enough to hold every location, but at most a full force."""
+    p = setting.parameters[0]
+    most = p.planned_collective_defence * world.theatres[theatre].level
+    return max(1.0, p.first_echelon, min(most, to_hold(world, setting, theatre)))
 
 
 @rule
 def call_guests(world, setting, theatre):
     """Synchronise the allied formations with the contingents that are in the theatre or on their way today."""
+    contest = world.theatres[theatre]
     for index in range(words.FIRST[2], words.FIRST[3]):
-        if world.formations[theatre, index].deployment > 0:  # leave a party's own brigade alone
-            world.formations[theatre, index].men, world.formations[theatre, index].might = 0.0, 0.0
+        formation = world.formations[theatre, index]
+        if formation.deployment > 0:  # leave a party's own brigade alone
+            formation.men, formation.might = 0.0, 0.0
+            formation.first, formation.standby, formation.rate, formation.second_rate = 0.0, 0.0, 0.0, 0.0
     for force in range(world.now[0].deployments_used):
-        if world.deployments[force].organisation < 0 and is_here(world.theatres[theatre], world.deployments[force]):
-            world.theatres[theatre].has_expedition = 1
+        deployment = world.deployments[force]
+        if deployment.serial > 0 and deployment.crisis == contest.crisis and contest.need == 0.0:
+            contest.need = troops_that_commit(world, setting, theatre)
+        if deployment.organisation < 0 and is_here(contest, deployment):
+            contest.has_expedition = 1
     if world.theatres[theatre].has_expedition == 1:
         give_each_force_a_row(world, setting, theatre)
     for force in range(world.now[0].deployments_used):
@@ -151,10 +171,38 @@ def call_guests(world, setting, theatre):
                         arrive(world, setting, theatre, index, force=force, state=state)
                     elif formation.owner != state:
                         formation.owner = OF_SEVERAL
-                    add_contingent(world, setting, formation, force, state)
+                    add_contingent(world, setting, formation, force, state, need=contest.need)
     for index in range(words.FIRST[2], words.FIRST[3]):
         if world.formations[theatre, index].men == 0.0 and world.formations[theatre, index].deployment != 0:
             clear_formation(world.formations[theatre, index])
+
+
+@rarely_called
+@rule
+def call_stationed(world: WorldRows, setting: SettingRows, theatre: int, crisis: CrisisRow) -> None:
+    """Keep a formation for the allies that stand in an attacked state. It defends, and commits nobody to more.
+
+    The attack draws in the share `tripwire` of them, and a council's vote all that its contingent has not taken.
+    """
+    p, index = setting.parameters[0], words.FIRST[3] - 1
+    formation, owner = world.formations[theatre, index], crisis.stationed_by
+    troops, readiness, _ = stationed_in(world, crisis.target, crisis.aggressor)
+    if formation.stationed == 0:
+        if world.theatres[theatre].turn > 0 or formation.men > 0.0:
+            return
+        formation.owner, formation.guest, formation.stationed, formation.caveat = owner, 1, 1, contingents.GUARD_ONLY
+        formation.task, formation.place = words.GUARD, stand_of(world, theatre, words.HOLDER, 0)
+        formation.stood, formation.arrives, formation.promised = formation.place, world.now[0].day, world.now[0].day
+        formation.skill = skill_of(world, setting, owner, crisis.target, readiness)
+        formation.ready, formation.tempo = p.guests_rested, p.guests_rest
+    drawn_in = p.tripwire * deployed_share(world.theatres[theatre].level) * troops
+    for force in range(world.now[0].deployments_used):
+        contingent = world.contingents[force, owner]
+        if is_here(world.theatres[theatre], world.deployments[force]) and contingent.troops > 0.0:
+            is_voted = world.deployments[force].organisation >= 0 and contingent.caveat != contingents.NO_COMBAT
+            taken = min(contingent.troops, garrison(world, crisis.target, owner)) if contingent.unit < 0 else 0.0
+            drawn_in = troops - taken if is_voted else min(drawn_in, troops - taken)
+    formation.men = max(0.0, drawn_in - formation.lost)
 
 
 @rule
@@ -208,7 +256,7 @@ def serve(world, theatre, days):
         if troops.task >= words.EVACUATE and troops.men > 0.0 and troops.arrives <= world.now[0].day:
             side = side_helped(world.theatres[theatre]) if troops.guest == 1 and troops.opposes == 0 else troops.side
             host = world.theatre_sides[theatre, side].state
-            done = min(1.0, troops.men / HELPERS)
+            done = min(1.0, troops_by(troops, world.now[0].day) / HELPERS)
             if troops.task == words.EVACUATE:
                 world.theatre_places[theatre, troops.place].people *= 1.0 - MOVED_OUT * done
             elif troops.task == words.RELIEF and host >= 0:
@@ -236,7 +284,7 @@ def has_lost_patience(world: WorldRows, setting: SettingRows, theatre: int, inde
     force = deployment_slot(world, guest.deployment) if guest.owner >= 0 and guest.men > 0.0 else -1
     if force < 0:
         return False
-    borne = p.patience * (p.patience_unfree - world.states[guest.owner].democracy)
+    borne = p.patience * (p.patience_unfree - world.states[guest.owner].democracy) * lethality(world, setting, theatre)
     if leader_of(world, force) == guest.owner:
         borne *= 2.0
     return ratio(guest.lost, guest.lost + guest.men) > borne

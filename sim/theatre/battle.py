@@ -6,8 +6,9 @@ from sim.vocab import contingents
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
+from sim.world.military.arrivals import flow_after
 from sim.world.rng import uniform_for_key
-from sim.world.row_types import FormationRow, SettingRows
+from sim.world.row_types import FormationRow, SettingRows, TheatreSideRow
 
 DRAW_ASSAULT = 0
 """First RNG index, within a turn, for assaults. The indices used by `plans` follow."""
@@ -17,6 +18,8 @@ DIGGING = 0.1
 """Entrenchment added by each turn in which a location does not change hands."""
 UNSUPPORTED = 0.7
 """Power multiplier for an ordered attack away from the staff's artillery target. An assumption."""
+TOKEN = 0.01
+"""The share of the opposing numbers below which troops are a token presence."""
 EVEN = 4.0
 """Normalises an even fight to 1, since the product of two half shares is a quarter."""
 
@@ -44,12 +47,21 @@ def present(formation: FormationRow) -> float:
 
 
 @rule
-def build_up(setting: SettingRows, formation: FormationRow, today: int) -> None:
-    """Update the share of a large allied formation that is still on its way. It follows its first echelon at an even rate."""
-    formation.en_route = 0.0
-    if formation.arrives <= today < formation.complete < NEVER:
-        later = 1.0 - share(ratio(setting.parameters[0].first_echelon, formation.men))
-        formation.en_route = later * (formation.complete - today) / (formation.complete - formation.arrives)
+def troops_by(formation: FormationRow, day: int) -> float:
+    """Return the troops of a formation that are in the theatre on a day, if it takes no more losses."""
+    if day < formation.arrives:
+        return 0.0
+    if day >= formation.complete or formation.complete == NEVER:
+        return formation.men
+    return formation.men * share(flow_after(formation, day - formation.arrives) / (formation.men + formation.lost))
+
+
+@rule
+def believed_troops(setting: SettingRows, guest: FormationRow, today: int, belief: float) -> float:
+    """Return the allied troops that both sides reckon with: those present, and the share `belief` of those who will be soon."""
+    there, wait = troops_by(guest, today), setting.parameters[0].promise_days
+    soon = 0.5 * (troops_by(guest, today + int(0.5 * wait)) + troops_by(guest, today + int(wait + 0.5 * wait)))
+    return there + belief * (soon - there)
 
 
 @rule
@@ -117,9 +129,14 @@ def gather(world, setting, theatre):
     for index in range(words.FORMATIONS):
         formation = world.formations[theatre, index]
         if formation.men > 0.0 and formation.arrives <= world.now[0].day:
-            build_up(setting, formation, world.now[0].day)
+            formation.en_route = 1.0 - troops_by(formation, world.now[0].day) / formation.men if formation.guest == 1 else 0.0
             guns = support_of(world, theatre, formation)
             take_position(setting, formation, world.theatre_places[theatre, formation.place], guns)
+    rear_guard = setting.parameters[0].rear_guard * world.theatre_sides[theatre, words.CHALLENGER].power
+    for index in range(words.PLACES if world.theatres[theatre].aim == words.LAND else 0):
+        place = world.theatre_places[theatre, index]
+        if place.status == words.LOST:  # so that no platoon retakes it
+            place.guard1 = max(place.guard1, rear_guard)
 
 
 @rule
@@ -144,6 +161,12 @@ def all_in(world, theatre):
     if contest.aim != words.LAND or holder.state < 0 or world.theatre_sides[theatre, words.CHALLENGER].state < 0:
         return 0.0
     return share(ratio(holder.start, world.states[holder.state].active_military))
+
+
+@rule
+def win_ground(side: TheatreSideRow, will: float) -> None:
+    """Add to a side's will for a location that it has won, or a negative amount for a defeat."""
+    side.will, side.moved_by_ground = side.will + will, side.moved_by_ground + will
 
 
 @rule
@@ -173,10 +196,16 @@ def assault(world, setting, theatre, key, index, attacker, attack, defence):
             place.status = words.LOST if is_overrun else place.status - 1
             stake *= 1.0 + p.will_domino * all_in(world, theatre) * ratio(contest.taken, contest.wanted)
         place.dug = 0.0
-        world.theatre_sides[theatre, 1 - attacker].will -= stake
-        world.theatre_sides[theatre, attacker].will += 0.5 * stake
+        win_ground(world.theatre_sides[theatre, 1 - attacker], -stake)
+        win_ground(world.theatre_sides[theatre, attacker], 0.5 * stake)
     else:
-        world.theatre_sides[theatre, attacker].will -= p.will_repulsed * stake
+        win_ground(world.theatre_sides[theatre, attacker], -p.will_repulsed * stake)
+
+
+@rule
+def is_unopposed(men: float, enemies: float) -> bool:
+    """Return True if the enemy at a location is too small to dispute it."""
+    return men > 0.0 and enemies < TOKEN * men
 
 
 @rule
@@ -186,8 +215,8 @@ def walk_in(world, setting, theatre, index, side):
     place.status = words.HELD if side == words.HOLDER else words.LOST
     place.dug = 0.0
     stake = 0.5 * setting.parameters[0].will_place * place.worth  # half of what an assault wins
-    world.theatre_sides[theatre, 1 - side].will -= stake
-    world.theatre_sides[theatre, side].will += 0.5 * stake
+    win_ground(world.theatre_sides[theatre, 1 - side], -stake)
+    win_ground(world.theatre_sides[theatre, side], 0.5 * stake)
 
 
 @rule
@@ -221,9 +250,9 @@ def fight_for(world, setting, theatre, key, index):
         assaults += 1
     elif place.status == words.CONTESTED:
         kept = is_kept(world.theatres[theatre], place)
-        if place.men0 == 0.0 and place.men1 > 0.0 and not kept:
+        if is_unopposed(place.men1, place.men0) and not kept:
             walk_in(world, setting, theatre, index, words.CHALLENGER)
-        elif place.men1 == 0.0 and place.men0 > 0.0 and not kept and not is_rebel_terrain(world.theatres[theatre], place):
+        elif is_unopposed(place.men0, place.men1) and not kept and not is_rebel_terrain(world.theatres[theatre], place):
             walk_in(world, setting, theatre, index, words.HOLDER)
         else:
             skirmish(setting, place)

@@ -1,7 +1,7 @@
 """What a theatre takes from the rest of the world before a turn, and what stands in for that world during a forecast."""
 
 from sim.compiler import entry, rule
-from sim.theatre.allied_forces import call_guests, has_lost_patience
+from sim.theatre.allied_forces import call_guests, call_stationed, has_lost_patience
 from sim.theatre.commitment import hear_answer
 from sim.theatre.entry_points import delayed, is_cut_off
 from sim.theatre.setup import clear_formation
@@ -25,6 +25,8 @@ def brief(world: WorldRows, setting: SettingRows, theatre: int, crisis: int) -> 
     contest.supplied = 1 if is_aided and not is_cut_off(world, theatre) else 0
     if record.granted == kinds.MISSION or record.granted == kinds.MEDIATION:
         contest.mediation = max(contest.mediation, WATCHED)
+    if record.stationed_by >= 0 and record.kind == kinds.AGGRESSION and record.against == 0:
+        call_stationed(world, setting, theatre, record)
     call_guests(world, setting, theatre)
     hear_answer(world, setting, theatre, crisis)
 
@@ -33,7 +35,8 @@ def brief(world: WorldRows, setting: SettingRows, theatre: int, crisis: int) -> 
 def move_guests_alone(world: WorldRows, setting: SettingRows, theatre: int) -> None:
     """Before a turn of a forecast, do to the allied formations what the law and logistics do to their contingents in a run.
 
-    They wait or divert while no airhead is open, and leave when their mandate or their government's patience ends.
+    They wait or divert while no airhead is open, and leave when their term or their government's patience ends. A council is
+    expected to renew their mandate.
     """
     today = world.now[0].day
     for index in range(words.FIRST[2], words.FIRST[3]):

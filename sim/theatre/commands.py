@@ -2,12 +2,12 @@
 
 from sim.compiler import rule
 from sim.theatre.allied_forces import bring_home
-from sim.theatre.losses import is_free
 from sim.theatre.marches import is_in_reach
-from sim.theatre.setup import clear_formation, skill_of
+from sim.theatre.recorded_end import open_end
+from sim.theatre.setup import clear_formation, own_skill
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import share
+from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
 from sim.vocab.contingents import AS_ORDERED
 from sim.world.calendars import charge_office
@@ -42,7 +42,8 @@ def brigade_of(world, theatre, state):
 def free_brigade_row(world, theatre):
     """Return a free formation index for a new brigade, or -1."""
     for index in range(words.FIRST[2], words.BRIGADES):
-        if world.formations[theatre, index].men == 0.0 and world.formations[theatre, index].deployment == 0:
+        formation = world.formations[theatre, index]
+        if formation.men == 0.0 and formation.deployment == 0 and formation.stationed == 0:
             return index
     return -1
 
@@ -59,7 +60,7 @@ def assign(world, setting, theatre, state, place):
     formation.task, formation.ordered = words.GUARD, words.ORDERS_STAND
     formation.place, formation.stood = place, place
     formation.arrives = world.now[0].day + TRAVELS
-    formation.men, formation.skill = men, skill_of(world, setting, state)
+    formation.men, formation.skill = men, own_skill(world, setting, state, world.theatre_sides[theatre, 0].state)
     formation.ready, formation.tempo = setting.parameters[0].rested_first, setting.parameters[0].guests_rest
     world.states[state].readiness = share(world.states[state].readiness - CALL_UP * PART_OF_ARMY)
     side = world.theatre_sides[theatre, formation.side]
@@ -91,15 +92,6 @@ def hold_fire(world, theatre, state):
 
 
 @rule
-def open_end(world, crisis):
-    """Release a crisis from its recorded end, because a player now decides its course."""
-    record = world.crises[crisis]
-    record.until = NEVER
-    world.theatres[record.theatre].until = NEVER
-    world.theatres[record.theatre].ends = words.RUNNING
-
-
-@rule
 def leave_to_staff(world, theatre, state):
     """Cancel a state's standing orders and return command to its General Staff."""
     for index in range(words.FORMATIONS):
@@ -114,7 +106,7 @@ def stand(world, theatre, state, rally):
         formation = world.formations[theatre, index]
         if formation.owner == state and formation.guest == 0 and formation.ordered == 0:
             formation.place, formation.task = formation.stood, words.GUARD
-            if rally >= 0 and is_free(world, theatre, formation) and is_in_reach(world, theatre, formation, rally):
+            if rally >= 0 and formation.garrison == 0 and is_in_reach(world, theatre, formation, rally):
                 formation.place = rally
 
 
@@ -145,6 +137,16 @@ def send_reserves(world, setting, theatre, side, men):
 
 
 @rule
+def enlist(world, theatre, side, men):
+    """Apply `enlist`: divide recruits equally among a side's formations. Half of them count as not ready to attack."""
+    for index in range(words.FIRST[side], words.FIRST[side + 1]):
+        formation = world.formations[theatre, index]
+        more = men / words.EACH_SIDE
+        formation.ready = share(formation.ready - 0.5 * ratio(more, formation.men + more))
+        formation.men += more
+
+
+@rule
 def stay_longer(world, theatre, state, days):
     """Extend the mandate of the force in which a state has troops."""
     for index in range(words.FIRST[2], words.FIRST[3]):
@@ -160,14 +162,14 @@ def stay_longer(world, theatre, state, days):
 def obey_one(world, setting, decision):
     """Apply one order, unless its crisis has ended."""
     crisis = crisis_slot(world, decision.subject)
-    if crisis < 0 or world.crises[crisis].theatre < 0:
+    if crisis < 0 or world.crises[crisis].theatre < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN:
         return
     theatre, option, value = world.crises[crisis].theatre, decision.option, int(decision.value)
     contest = world.theatres[theatre]
     if option == words.STAND:
         stand(world, theatre, decision.state, value - 1)
         return
-    open_end(world, crisis)
+    open_end(world, world.crises[crisis])  # a player now decides its course
     if option == words.LEAD:
         return
     if option == words.STAFF:

@@ -1,17 +1,21 @@
 """How an alliance's public answer changes both sides' resolve, before any of its soldiers has fired a shot.
 
 Both sides begin with an expectation of help, set by the alliance's credibility. Only news moves them: a force raises the
-expectation, and a refusal or a withdrawal removes it. What counts is the strength of the states behind a force, not its own size.
+expectation, and a refusal or a withdrawal removes it. What counts is the strength of the states behind a force, as far as its
+size commits them.
+
 In January 2022 the Kazakh security forces rallied once Russia had taken sides, while its 2,000 men only guarded buildings.
 """
 
 from sim.compiler import rarely_called, rule
+from sim.theatre.battle import believed_troops
 from sim.theatre.prospects import in_all
-from sim.vocab import kinds
+from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import clamp, log, logistic, ratio, share
+from sim.world.military.at_hand import might_of_allies
 from sim.world.pools import help_received
-from sim.world.queries import is_member, keeps_troops_home, strength
+from sim.world.queries import strength
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.troops import side_helped
 
@@ -20,9 +24,10 @@ NEARLY = 0.01
 
 
 @rule
-def might_of(world: WorldRows, setting: SettingRows, state: int, host: int) -> float:
-    """Return the ready soldiers that a state could bring to bear in another, which fall with distance."""
-    return strength(world, state) / (1.0 + setting.roads[state, host].distance / setting.parameters[0].lift_range)
+def engaged_by(troops: float, need: float) -> float:
+    """Return the share of their senders' might that some troops commit: x (2 - x) if they meet the share x of the need."""
+    met = share(ratio(troops, need))
+    return met * (2.0 - met)
 
 
 @rule
@@ -43,11 +48,7 @@ def rival_strength(world: WorldRows, theatre: int) -> float:
 def note_answer(world: WorldRows, setting: SettingRows, theatre: int, crisis: int, day: int) -> None:
     """Record the day of the alliance's first public answer on troops, and the backing that both sides had expected until then."""
     contest, record = world.theatres[theatre], world.crises[crisis]
-    might = 0.0
-    for state in range(world.states.shape[0]):
-        is_third = state != record.target and state != record.aggressor
-        if is_third and is_member(world, record.organisation, state) and not keeps_troops_home(world, state):
-            might += might_of(world, setting, state, record.target)
+    might = might_of_allies(world, setting, record.organisation, record.target, record.aggressor)
     contest.rival = rival_strength(world, theatre)
     contest.answered, contest.reach = day, ratio(might, might + contest.rival)
     contest.expected = contest.shield * contest.reach
@@ -57,7 +58,7 @@ def note_answer(world: WorldRows, setting: SettingRows, theatre: int, crisis: in
 def hear_answer(world: WorldRows, setting: SettingRows, theatre: int, crisis: int) -> None:
     """Tell a theatre whether troops have been voted for it, are still being raised, or were requested and refused."""
     contest, record = world.theatres[theatre], world.crises[crisis]
-    contest.mobilising = 0
+    contest.mobilising = 0.0
     if contest.has_expedition == 1 and contest.rival == 0.0:
         contest.rival = rival_strength(world, theatre)
     if record.organisation < 0:
@@ -68,7 +69,7 @@ def hear_answer(world: WorldRows, setting: SettingRows, theatre: int, crisis: in
             if contest.answered == 0:
                 note_answer(world, setting, theatre, crisis, deployment.decided)
             if deployment.stage == kinds.MOBILISING:
-                contest.mobilising = 1
+                contest.mobilising += deployment.planned
     asked_for_troops = kinds.PEACEKEEPERS <= record.sought <= kinds.COLLECTIVE_DEFENCE
     is_refused = record.appeal == kinds.APPEAL_ANSWERED and asked_for_troops and help_received(record) < kinds.PEACEKEEPERS
     if contest.answered == 0 and is_refused:
@@ -79,16 +80,23 @@ def hear_answer(world: WorldRows, setting: SettingRows, theatre: int, crisis: in
 def backing_of(world: WorldRows, setting: SettingRows, theatre: int) -> float:
     """Return the share of all strength that is believed to stand behind the helped side today, from 0 to 1."""
     contest, today = world.theatres[theatre], world.now[0].day
-    announced = belief_in_announcement(setting, contest.shield)
-    might, believed = 0.0, 0.0
+    p, announced = setting.parameters[0], belief_in_announcement(setting, contest.shield)
+    might, any_troops, guards, fighters = 0.0, 0.0, 0.0, 0.0
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
-        if guest.guest == 1 and guest.opposes == 0 and guest.men > 0.0 and guest.promised <= today:
-            might += guest.might
-            believed += guest.might * guest.pledge * (1.0 if guest.arrives <= today else announced)
+        if guest.guest == 1 and guest.opposes == 0 and guest.stationed == 0 and guest.men > 0.0 and guest.promised <= today:
+            believed = believed_troops(setting, guest, today, announced)
+            might, any_troops = might + guest.might, any_troops + believed
+            guards += believed if guest.caveat != contingents.NO_COMBAT else 0.0
+            fighters += believed if guest.caveat == contingents.NO_CAVEAT and guest.side != words.BETWEEN else 0.0
+    # Each step of freedom adds its own part, so that troops under a caveat never dilute those without one.
+    pledge = p.pledge_no_combat * engaged_by(any_troops, contest.need) + (1.0 - p.pledge_guard) * engaged_by(
+        fighters, contest.need
+    )
+    pledge += (p.pledge_guard - p.pledge_no_combat) * engaged_by(guards, contest.need)
     everybody = ratio(contest.rival, 1.0 - contest.reach)  # members that stay away are counted, and missed
-    backing = ratio(believed, max(everybody, might + contest.rival))
-    return max(backing, announced * contest.reach) if contest.mobilising == 1 else backing
+    backing = pledge * ratio(might, max(everybody, might + contest.rival))
+    return max(backing, announced * contest.reach * engaged_by(contest.mobilising, contest.need))
 
 
 @rule
@@ -98,6 +106,7 @@ def shift_resolve(world: WorldRows, theatre: int, side: int, logits: float) -> N
     cause = clamp(record.cause, NEARLY, 1.0 - NEARLY)
     change = logistic(log(cause / (1.0 - cause)) + logits) - cause
     record.cause, record.will = share(record.cause + change), share(record.will + change)
+    record.moved_by_allies += change
 
 
 @rule

@@ -63,8 +63,13 @@ def received(world, setting, theatre, key, days, outcome):
         return outcome
     if contest.turn < words.DAILY:
         return words.RUNNING if outcome == words.HELD_OUT else outcome
-    if outcome != words.RUNNING or world.theatre_sides[theatre, 1].help > 0.0:
+    if outcome != words.RUNNING:
         return outcome
     p, weeks = setting.parameters[0], days / WEEK
     plotters.will = share(plotters.will - p.coup_isolation * weeks * isolation(world, plotters.state))
-    return words.HELD_OUT if uniform_for_key(key, DRAW_GARRISONS, 1) < p.coup_received * weeks * plotters.will else outcome
+    unopposed = share(1.0 - 2.0 * world.theatre_sides[theatre, words.CHALLENGER].help)  # 0 once foreign troops match its own
+    return (
+        words.HELD_OUT
+        if uniform_for_key(key, DRAW_GARRISONS, 1) < p.coup_received * weeks * plotters.will * unopposed
+        else outcome
+    )

@@ -7,6 +7,8 @@ Insurgency, and Civil War, 2003). Towns offer no such shelter.
 from sim.compiler import rule
 from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.vocab.arithmetic import exp, log
+from sim.world.row_types import TheatreRow
 
 A_FRONT = 3000.0
 """Minimum number of rebels that can hold a front line.
@@ -15,6 +17,14 @@ An assumption: Krajina, Abkhazia and the Sahara had twice as many; the Chittagon
 """
 ROUGH = 1.5
 """Cover at or above which a location can hide rebels: hills and woods, not streets or fields."""
+WIDELY, NARROWLY = 3.0, 1.25
+"""The largest factors by which a fight's threshold differs from the usual one: for a head count, and for a ratio of armies."""
+
+
+@rule
+def around(contest: TheatreRow, usual: float, spread: float) -> float:
+    """Return this fight's own value of a threshold of numbers. Over many fights, one more soldier then changes nothing."""
+    return usual * exp(log(spread) * (2.0 * contest.margin - 1.0)) if contest.margin > 0.0 else usual
 
 
 @rule
@@ -44,7 +54,7 @@ def can_hide(world, theatre):
 def has_front(world, theatre):
     """Return True if the challenger is an army that fully holds a defensible location. Guerrillas have no front."""
     contest, challenger = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER]
-    if challenger.state < 0 and challenger.men < A_FRONT:
+    if challenger.state < 0 and challenger.men < around(contest, A_FRONT, WIDELY):
         return False
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]

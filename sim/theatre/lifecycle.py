@@ -6,6 +6,7 @@ from sim.theatre.briefing import brief
 from sim.theatre.consequences import apply_theatre_consequences
 from sim.theatre.entry_points import hold_back
 from sim.theatre.outcome import count_places, ended_by_others
+from sim.theatre.recorded_end import review_recorded_end
 from sim.theatre.setbacks import lose_security, record_setbacks
 from sim.theatre.setup import has_places, open_theatre
 from sim.theatre.turn import days_of, simulate_turn
@@ -16,6 +17,7 @@ from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
 from sim.world.crises.appeals import is_losing_rising
+from sim.world.forces import attach_to_next_crisis
 from sim.world.pools import crisis_slot, end_crisis
 
 
@@ -64,6 +66,8 @@ def take_turn(world, setting, theatre, crisis):
     contest.until = record.until
     hold_back(world, setting, theatre, days_of(contest.turn))
     brief(world, setting, theatre, crisis)
+    if contest.until < NEVER:
+        review_recorded_end(world, setting, theatre, record, days_of(contest.turn))
     was_paused = contest.standoff != words.RUNNING
     simulate_turn(world, setting, theatre, world.now[0].seed)
     if contest.standoff != words.RUNNING and not was_paused:
@@ -89,6 +93,10 @@ def open_theatres(world, setting):
         if record.stage == kinds.CRISIS_OPEN and record.theatre < 0 and record.opened == world.now[0].day:
             if has_places(record.kind):
                 record.theatre = open_theatre(world, setting, record)
+                for force in range(world.now[0].deployments_used):
+                    deployment = world.deployments[force]
+                    if deployment.serial > 0 and deployment.stage == kinds.IN_PLACE and deployment.crisis == 0:
+                        attach_to_next_crisis(world, force)
 
 
 @rule

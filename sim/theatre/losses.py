@@ -1,12 +1,13 @@
 """Attrition in one turn: casualties, civilian deaths, recruits and rest, and each side's strength for the next assault."""
 
 from sim.compiler import entry, rule
-from sim.theatre.battle import EVEN, power_of, present
+from sim.theatre.battle import EVEN, believed_troops, power_of, present, troops_by
 from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import ratio, share, square_root
+from sim.vocab.arithmetic import clamp, ratio, share, square_root
 from sim.vocab.calendar import WEEK
 from sim.world.layout import World
+from sim.world.row_types import FormationRow, SettingRows, WorldRows
 from sim.world.troops import side_helped
 
 KILLED = 0.35
@@ -35,12 +36,22 @@ PROTECTION = 500.0
 
 
 @rule
-def is_free(world, theatre, formation):
-    """Return True if a formation may leave its location: it is not a garrison, or allied troops have relieved it."""
-    if formation.garrison == 0:
-        return True
-    relieved = world.theatre_places[theatre, formation.place].guests > 0.0
-    return formation.guest == 0 and formation.side == side_helped(world.theatres[theatre]) and relieved
+def relieve_garrison(world: WorldRows, theatre: int) -> None:
+    """Let each allied guard at the helped side's garrison free one of its soldiers for the other formations, until he leaves."""
+    contest = world.theatres[theatre]
+    first, guards = words.FIRST[side_helped(contest)], 0.0
+    garrison = world.formations[theatre, first]
+    for index in range(words.FIRST[2], words.FIRST[3]):
+        guest = world.formations[theatre, index]
+        is_guard = guest.guest == 1 and guest.garrison == 1 and guest.opposes == 0 and guest.caveat != contingents.NO_COMBAT
+        if is_guard and guest.place == garrison.place:
+            guards += troops_by(guest, world.now[0].day)
+    if guards == contest.relieved:
+        return
+    second, third = world.formations[theatre, first + 1], world.formations[theatre, first + 2]
+    freed = clamp(guards - contest.relieved, -2.0 * min(second.men, third.men), garrison.men)
+    contest.relieved = contest.relieved + freed if freed > 0.0 else min(guards, contest.relieved)
+    garrison.men, second.men, third.men = garrison.men - freed, second.men + 0.5 * freed, third.men + 0.5 * freed
 
 
 @rule
@@ -52,16 +63,16 @@ def update_will_for_help(world, setting, theatre, side, sent):
     record.help = part
     record.will += change
     other.will -= 0.5 * change
+    record.moved_by_allies, other.moved_by_allies = record.moved_by_allies + change, other.moved_by_allies - 0.5 * change
 
 
 @rule
-def promise_of(world, theatre, formation):
-    """Return the perceived power of an allied formation. Until it arrives, this is scaled by the alliance's credibility."""
+def promise_of(world: WorldRows, setting: SettingRows, theatre: int, formation: FormationRow) -> float:
+    """Return the perceived power of an allied formation. Troops that are still to come count by the alliance's credibility."""
     today = world.now[0].day
     if formation.guest == 0 or formation.promised > today or formation.caveat == contingents.NO_COMBAT:
         return 0.0
-    believed = 1.0 if formation.arrives <= today else world.theatres[theatre].shield
-    return formation.men * formation.skill * believed
+    return formation.skill * believed_troops(setting, formation, today, world.theatres[theatre].shield)
 
 
 @rule
@@ -83,6 +94,18 @@ def aid_of(contest):
 
 
 @rule
+def is_between_armies(world: WorldRows, theatre: int) -> bool:
+    """Return True for a war between states. Rebels, crowds and border patrols fight among civilians."""
+    return world.theatre_sides[theatre, words.CHALLENGER].state >= 0 and world.theatres[theatre].aim != words.CLASH
+
+
+@rule
+def lethality(world: WorldRows, setting: SettingRows, theatre: int) -> float:
+    """Return the factor on soldiers' losses. Armies have the artillery to kill more, and expect to lose as many more."""
+    return setting.parameters[0].war_losses if is_between_armies(world, theatre) else 1.0
+
+
+@rule
 def apply_casualties(world, setting, theatre, formation, days):
     """Record a formation's casualties and the associated civilian deaths. Return the troops lost."""
     contest, place = world.theatres[theatre], world.theatre_places[theatre, formation.place]
@@ -90,16 +113,19 @@ def apply_casualties(world, setting, theatre, formation, days):
     if toll == 0.0 and not is_pogrom(contest):
         return 0.0  # no losses at this location
     part = toll * BETWEEN_THE_LINES if formation.task == words.SEPARATE else toll
-    most = min(MOST_LOST, days * DAILY_LOSS * square_root(CORPS / max(1.0, formation.men)))
-    lost = present(formation) * min(most, contest.fire * part)
+    most = days * DAILY_LOSS * square_root(CORPS / max(1.0, formation.men))
+    lost = present(formation) * min(MOST_LOST, lethality(world, setting, theatre) * min(most, contest.fire * part))
     dead = KILLED * lost
     formation.lost += lost
     contest.dead += dead
     spared = ratio(PROTECTION, PROTECTION + place.watch)
-    contest.civilians += dead * setting.parameters[0].civilian_losses * place.people * spared
-    if formation.guest == 1:
+    p = setting.parameters[0]
+    contest.civilians += (
+        dead * (p.war_civilian_losses if is_between_armies(world, theatre) else p.civilian_losses) * place.people * spared
+    )
+    if formation.guest == 1 and formation.stationed == 0:
         contest.own_dead += dead if formation.opposes == 0 else 0.0
-    elif formation.owner >= 0:  # a guest's dead are shared among its contingents (`report_losses`)
+    elif formation.owner >= 0:  # a force's dead are shared among its contingents (`report_losses`)
         world.setbacks[formation.owner].soldiers_lost += dead
     if formation.side == words.CHALLENGER and is_pogrom(contest):
         contest.civilians += HUNTED * days * contest.level * contest.level * formation.men * place.people * spared
@@ -154,9 +180,9 @@ def reckon(world, setting, theatre, days):
         if formation.men <= 0.0:
             continue
         if formation.side == words.CHALLENGER:
-            help1 += promise_of(world, theatre, formation)
+            help1 += promise_of(world, setting, theatre, formation)
         else:
-            help0 += promise_of(world, theatre, formation)
+            help0 += promise_of(world, setting, theatre, formation)
         if formation.arrives > world.now[0].day:
             continue
         lost = apply_casualties(world, setting, theatre, formation, days)
@@ -176,7 +202,7 @@ def reckon(world, setting, theatre, days):
             # Guards free the police for the streets, but they do not defeat an army or rebels.
             side.allied += present(formation) * formation.skill
         if formation.ready >= p.assault_ready and (formation.guest == 0 or formation.may_assault == 1):
-            if is_free(world, theatre, formation):
+            if formation.garrison == 0:
                 side.strike += power_of(setting, formation)
     update_will_for_help(world, setting, theatre, words.HOLDER, help0)
     update_will_for_help(world, setting, theatre, words.CHALLENGER, help1)

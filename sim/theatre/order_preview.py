@@ -11,9 +11,10 @@ import numpy as np
 from sim.compiler import entry, rule
 from sim.theatre.allied_forces import serve
 from sim.theatre.briefing import move_guests_alone
+from sim.theatre.commands import enlist, hold_fire
 from sim.theatre.consequences import final_status
-from sim.theatre.outlook import copy_theatre, seed_of
 from sim.theatre.plans import command, plan
+from sim.theatre.setbacks import security_kept
 from sim.theatre.setup import hide
 from sim.theatre.standoff import expect_no_answer
 from sim.theatre.turn import days_of, simulate_turn
@@ -25,7 +26,7 @@ from sim.world.rng import L_COURSE, derive_key, partial_key, uniform_for_key
 Seen = Annotated[np.ndarray, "f8[2]"]
 SEEN = (
     "outcome", "days", "dead", "civilians", "own_dead", "lost", "target", "soon", "ground",
-    "place0", "place1", "place2", "place3", "place4", "kept", "left0", "left1", "left2", "left3", "left4",
+    "place0", "place1", "place2", "place3", "place4", "kept", "left0", "left1", "left2", "left3", "left4", "turns", "security",
 )  # fmt: skip
 """The result columns of one rollout.
 
@@ -35,11 +36,43 @@ SEEN = (
 - soon, ground: the deaths, and the holder's share of the stake (-1 if already over), when an order expires.
 - place0 to place4: each location's status after the next turn (`theatre.STATUSES`).
 - kept, left0 to left4: the holder's share of the stake, and each location's status, at the end.
+- turns: the turns fought by then, in all.
+- security: the factor on the holder's security, if it follows a calendar.
 """
-PLACE, KEPT, LEFT = 9, 14, 15
-"""Column indices of `place0`, `kept` and `left0`."""
+PLACE, KEPT, LEFT, TURNS, SECURITY = 9, 14, 15, 20, 21
+"""Column indices of `place0`, `kept`, `left0`, `turns` and `security`."""
 DRAW_REPORT, GUESSED = 60, 9998
 """RNG index for whether a report is correct, and the turn number that keys it, which no crisis reaches."""
+
+
+@rule
+def seed_of(number):
+    """Convert an integer to an RNG seed."""
+    return np.uint64(number)
+
+
+@rule
+def copy_theatre(world, source, to):
+    """Copy a theatre, with its sides, locations and formations, to another row."""
+    world.theatres[to] = world.theatres[source]
+    for index in range(2):
+        world.theatre_sides[to, index] = world.theatre_sides[source, index]
+    for index in range(words.PLACES):
+        world.theatre_places[to, index] = world.theatre_places[source, index]
+    for index in range(words.FORMATIONS):
+        world.formations[to, index] = world.formations[source, index]
+
+
+@rule
+def prepare_turn(world: World, setting: Setting, theatre: int, offers: int, joining: Seen, since: int, until: int) -> None:
+    """Bring the troops of the rows `since` to `until` of `joining`, repeat the standing offers, and move the allies."""
+    for side in range(2):
+        for day in range(since, min(until + 1, joining.shape[0])):
+            if joining[day, side] > 0.0:
+                enlist(world, theatre, side, joining[day, side])
+        if (offers >> side) & 1 == 1:
+            hold_fire(world, theatre, world.theatre_sides[theatre, side].state)
+    move_guests_alone(world, setting, theatre)
 
 
 @rule
@@ -81,16 +114,21 @@ def settle_places(world, theatre):
 
 
 @entry
-def look_ahead(world: World, setting: Setting, theatre: int, side: int, first: int, longest: int, fog: float, seen: Seen) -> None:
+def look_ahead(
+    world: World, setting: Setting, theatre: int, side: int, first: int, longest: int, fog: float, offers: int, joining: Seen,
+    seen: Seen,
+) -> None:  # fmt: skip
     """Roll a theatre out from one side's point of view, once per row of `seen`.
 
-    Call this on a copy of the world, because it overwrites another row of the theatre pool.
+    Call this on a copy of the world, because it overwrites another row of the theatre pool. A recorded end is certain.
 
     Args:
         side: 0 for the holder, 1 for the challenger.
         first: The first of the consecutive seeds.
         longest: The horizon in days.
         fog: The scale of the resampling of hidden values, from 0 to 1.
+        offers: A bit for each side that offers talks before every turn.
+        joining: The troops that join the holder and the challenger on each day from today.
         seen: Output, with the columns of `SEEN`.
     """
     now, spare = world.now[0], 1 if theatre == 0 else 0
@@ -106,13 +144,14 @@ def look_ahead(world: World, setting: Setting, theatre: int, side: int, first: i
         guess(world, setting, theatre, 1 - side, seed)
         seen[run, 6] = world.theatre_sides[theatre, 1 - side].target
         now.day = max(today, contest.next_turn)
-        turns = 0
+        turns, joined = 0, 0
         seen[run, 8] = -1.0
         while contest.outcome == words.RUNNING and now.day - today < longest:
-            move_guests_alone(world, setting, theatre)
+            prepare_turn(world, setting, theatre, offers, joining, since=joined, until=now.day - today)
+            joined = now.day - today + 1
             simulate_turn(world, setting, theatre, seed)
             serve(world, theatre, float(days_of(contest.turn - 1)))
-            now.day += days_of(contest.turn - 1)
+            now.day = min(now.day + days_of(contest.turn - 1), max(now.day + 1, contest.until))
             turns += 1
             if turns == 1:
                 for index in range(words.PLACES):
@@ -127,6 +166,8 @@ def look_ahead(world: World, setting: Setting, theatre: int, side: int, first: i
         seen[run, 3] = contest.civilians
         seen[run, 4] = contest.own_dead
         seen[run, 5] = world.theatre_sides[theatre, side].lost - lost_before
+        seen[run, TURNS] = contest.turn
+        seen[run, SECURITY] = security_kept(world, setting, theatre)
         settle_places(world, theatre)
         seen[run, KEPT] = ground_of(world, theatre)
         for index in range(words.PLACES):

@@ -2,7 +2,7 @@
 
 from sim.compiler import rule
 from sim.theatre.coups import received
-from sim.theatre.losses import aid_of, is_pogrom
+from sim.theatre.losses import aid_of, is_pogrom, lethality
 from sim.theatre.prospects import (
     ALL,
     STALEMATE,
@@ -15,7 +15,6 @@ from sim.theatre.prospects import (
     is_hopeless,
     let_rebels_recover,
     rebel_defeat_probability,
-    signs,
     stays_on,
     withdraws,
 )
@@ -59,16 +58,17 @@ six days.
 def feel(world, setting, theatre, side, lost_before, days):
     """Update a side's will for losses, weariness and the threat of assault, then move it back towards its cause."""
     p, record = setting.parameters[0], world.theatre_sides[theatre, side]
-    doubt = 1.0 - record.cause
+    doubt, before = 1.0 - record.cause, record.will
     record.cause -= p.cause_weary * doubt
     if side == words.CHALLENGER and has_failed(world, theatre):
         record.cause -= p.cause_of_failure
-    record.will -= p.will_losses * ratio(record.lost - lost_before, record.men + 1.0)
+    record.will -= p.will_losses * ratio(record.lost - lost_before, record.men + 1.0) / lethality(world, setting, theatre)
     threat = max(0.0, world.theatre_sides[theatre, 1 - side].odds - DREADED) * TO_DESPAIR
     if world.theatres[theatre].aim == words.PROTEST:  # unguarded locations are easily retaken
         threat *= ratio(world.theatre_sides[theatre, 1 - side].power, record.power)
     record.will -= p.will_dread * min(1.0, threat) * doubt * doubt
     record.will = share(record.will + min(1.0, p.will_return * days / words.LONG_TURN) * (record.cause - record.will))
+    record.moved_by_losses += record.will - before
 
 
 @rule
@@ -118,19 +118,29 @@ def ended_by_others(world, theatre):
 def outcome_of_rout(world: WorldRows, setting: SettingRows, theatre: int) -> int:
     """Return the outcome of a fight for land in which the holder is beaten, or `RUNNING`.
 
-    A holder that cedes nothing cannot stop an advance by ceasing to fight. Otherwise an early collapse would save its towns.
+    Ceasing to fight stops no advance: the beaten troops scatter, and the challenger takes what the allies cannot hold. A state
+    cedes land to another state, but hardly any since 1945 has recognised the rebels who beat it.
     """
     contest = world.theatres[theatre]
-    if is_border_village(world, theatre):
-        return words.RUNNING
-    if contest.taken > 0.0 and signs(world, setting, theatre):
-        return words.TERRITORY_LOST
     holder, challenger = world.theatre_sides[theatre, words.HOLDER], world.theatre_sides[theatre, words.CHALLENGER]
     has_stalled = contest.turn >= words.WEEKLY and contest.quiet >= STALEMATE
-    is_regrouping = challenger.power > holder.power + holder.allied and not has_stalled
+    is_regrouping = challenger.power > holder.allied and not has_stalled
     if contest.taken < ALL * contest.wanted and (is_regrouping or is_advancing(world, theatre)):
+        for index in range(words.FIRST[words.HOLDER], words.FIRST[words.CHALLENGER]):
+            world.formations[theatre, index].men *= 1.0 - setting.parameters[0].rout_scatters
+        holder.strike, holder.flow = min(holder.strike, holder.allied), 0.0
         return words.RUNNING
-    return words.FROZEN_LINE if contest.taken > 0.0 else words.SETTLED
+    if contest.taken <= 0.0 or is_border_village(world, theatre):
+        return words.SETTLED
+    return words.TERRITORY_LOST if challenger.state >= 0 else words.FROZEN_LINE
+
+
+@rule
+def resistance(world: WorldRows, setting: SettingRows, theatre: int) -> float:
+    """Return how far the holder still gives an invader a reason to talk: 1 up to the odds `talks_odds`, then falling to 0."""
+    holder, challenger = world.theatre_sides[theatre, words.HOLDER], world.theatre_sides[theatre, words.CHALLENGER]
+    defence = setting.parameters[0].talks_odds * (holder.power * holder.will + holder.allied)
+    return share(ratio(defence, challenger.power * challenger.will))
 
 
 @rule
@@ -219,8 +229,9 @@ def ripe_for_talks(world, setting, theatre, days):
     stuck = min(contest.quiet, STALEMATE) / STALEMATE
     ripe = p.talks_ripe * hurt * hurt * (p.talks_fighting + p.talks_stalemate * stuck)
     ripe += p.talks_of_the_weary if contest.turn >= words.WEEKLY else 0.0
-    if contest.aim == words.LAND and challenger.state >= 0 and contest.turn >= words.DAILY:
-        ripe += p.talks_of_others * (1.0 - deployed_share(contest.level))
+    if contest.aim == words.LAND and challenger.state >= 0:
+        ripe += p.talks_of_others * (1.0 - deployed_share(contest.level)) if contest.turn >= words.DAILY else 0.0
+        ripe *= resistance(world, setting, theatre)
     return ripe * readiness_to_talk(world, setting, theatre)
 
 
@@ -261,17 +272,25 @@ def agreed(world, setting, theatre, key, days):
 def verdict(world, setting, theatre, key, days):
     """Return the outcome after this turn (`theatre.OUTCOMES`), or `RUNNING`.
 
-    Before a recorded end date, neither side gives up and talks fail.
+    Before a recorded end date, neither side gives up and talks fail, unless help lets the recorded winner win sooner.
     """
     contest = world.theatres[theatre]
     count_places(world, theatre)
     if contest.until < NEVER:
+        loser = words.CHALLENGER if contest.ends == words.HELD_OUT else words.HOLDER
         for side in range(2):
-            record = world.theatre_sides[theatre, side]
-            record.will = max(HELD_TO_IT, record.will)
-        if world.now[0].day < contest.until:
-            return words.RUNNING
-        return ended_by_others(world, theatre)
+            if contest.is_hastened == 0 or side != loser:
+                world.theatre_sides[theatre, side].will = max(HELD_TO_IT, world.theatre_sides[theatre, side].will)
+        if world.now[0].day >= contest.until:
+            return ended_by_others(world, theatre)
+        is_won = contest.is_hastened == 1 and outcome_of_fighting(world, setting, theatre, key, days) == contest.ends
+        return contest.ends if is_won else words.RUNNING
+    return outcome_of_fighting(world, setting, theatre, key, days)
+
+
+@rule
+def outcome_of_fighting(world: WorldRows, setting: SettingRows, theatre: int, key: int, days: float) -> int:
+    """Return the outcome after this turn of a fight that no record binds, or `RUNNING`."""
     outcome = outcome_of_exhaustion(world, setting, theatre)
     if outcome == words.RUNNING and refuses(world, setting, theatre, key, days):
         outcome = words.GOVERNMENT_FALLEN

@@ -1,14 +1,14 @@
 """Planning for the next turn: each side's target, the opponent's intelligence on it, and the automatic orders."""
 
 from sim.compiler import rule
-from sim.theatre.battle import chance, cover_of, is_kept, power_of
+from sim.theatre.battle import chance, cover_of, is_kept, is_unopposed, power_of
 from sim.theatre.insurgency import is_rebel_terrain
-from sim.theatre.losses import is_free
 from sim.theatre.marches import is_in_reach
 from sim.theatre.standoff import is_on_defensive
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio
 from sim.world.rng import uniform_for_key
+from sim.world.row_types import WorldRows
 from sim.world.troops import side_helped
 
 DRAW_TARGET, DRAW_SIGHT = 16, 32
@@ -23,8 +23,8 @@ def find_gap(world, theatre, side):
     worth, gap = 0.0, -1
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]
-        here = place.men1 if side == words.CHALLENGER else place.men0
-        if place.status == words.CONTESTED and place.worth > worth and here == 0.0:
+        own, enemies = (place.men1, place.men0) if side == words.CHALLENGER else (place.men0, place.men1)
+        if place.status == words.CONTESTED and place.worth > worth and (own == 0.0 or is_unopposed(enemies, own)):
             worth, gap = place.worth, index
     return gap
 
@@ -65,7 +65,7 @@ def strike_at(world, setting, theatre, side, index):
     for row in range(words.FIRST[side], words.FIRST[side + 1]):
         formation = world.formations[theatre, row]
         if formation.men > 0.0 and not is_in_reach(world, theatre, formation, index):
-            if formation.ready >= setting.parameters[0].assault_ready and is_free(world, theatre, formation):
+            if formation.ready >= setting.parameters[0].assault_ready and formation.garrison == 0:
                 strike -= power_of(setting, formation)
     return max(0.0, strike)
 
@@ -135,14 +135,25 @@ def is_surprised(world, theatre, side):
 
 
 @rule
+def left_exposed(world: WorldRows, theatre: int, side: int) -> int:
+    """Return the enemy's reported target if, in a fight for land, an army's assault would leave it without a garrison, or -1."""
+    record, seen = world.theatre_sides[theatre, side], world.theatre_sides[theatre, 1 - side].shown
+    if record.state < 0 or record.target < 0 or seen < 0 or seen == record.target or world.theatres[theatre].aim != words.LAND:
+        return -1
+    return -1 if world.formations[theatre, words.FIRST[side]].place == seen else seen
+
+
+@rule
 def command(world, setting, theatre, side):
     """Order a side's free formations to assault its target or to guard where needed. The last one fills a gap.
 
+    It also stays out of an assault that would leave a threatened location undefended.
     Formations that are surprised or out of range stay put. Those with government orders follow them for a few turns.
     """
     p, record = setting.parameters[0], world.theatre_sides[theatre, side]
     is_awake = not is_surprised(world, theatre, side)
     there = record.target if record.target >= 0 else threatened(world, theatre, side)
+    exposed = left_exposed(world, theatre, side)
     for index in range(words.FORMATIONS):
         formation = world.formations[theatre, index]
         if formation.side != side:
@@ -151,10 +162,12 @@ def command(world, setting, theatre, side):
             formation.ordered -= 1
             if formation.task == words.ASSAULT and formation.ready < p.assault_ready:
                 formation.task, formation.ordered = words.GUARD, 0  # the attack is over; the troops must rest
-        elif formation.men > 0.0 and is_awake and is_free(world, theatre, formation):
+        elif formation.men > 0.0 and is_awake and formation.garrison == 0:
             fit = formation.ready >= p.assault_ready and (formation.guest == 0 or formation.may_assault == 1)
             fills = record.target < 0 and index == words.FIRST[side] + 2 and record.gap >= 0
             goal = record.gap if fills else there
+            if formation.stationed == 1 or (index == words.FIRST[side] + 2 and exposed >= 0):
+                goal, fit = threatened(world, theatre, side), False
             comes = is_in_reach(world, theatre, formation, goal)
             formation.place = goal if comes else formation.place
             formation.task = words.ASSAULT if record.target >= 0 and fit and comes else words.GUARD

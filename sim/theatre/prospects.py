@@ -1,10 +1,10 @@
 """Each side's prospects of winning, which can end a conflict before either side's will is exhausted."""
 
 from sim.compiler import rule
-from sim.theatre.insurgency import can_hide, has_front
+from sim.theatre.insurgency import NARROWLY, WIDELY, around, can_hide, has_front
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import ratio, square_root
+from sim.vocab.arithmetic import log, ratio, square_root
 from sim.world.pools import crisis_slot
 from sim.world.row_types import WorldRows
 
@@ -104,7 +104,9 @@ def is_border_village(world, theatre):
     """
     contest = world.theatres[theatre]
     holder, invader = world.theatre_sides[theatre, 0], world.theatre_sides[theatre, 1]
-    if contest.aim != words.LAND or invader.state < 0 or holder.state < 0 or invader.start > A_WAR:
+    if contest.aim != words.LAND or invader.state < 0 or holder.state < 0 or invader.start > around(contest, A_WAR, WIDELY):
+        return False
+    if invader.start > around(contest, world.states[holder.state].active_military, NARROWLY):  # to so small a state, a war
         return False
     peopled, taken = 0.0, 0.0
     for index in range(words.PLACES):
@@ -142,7 +144,7 @@ def withdraws(world, theatre):
         return True
     if holder < 0 or world.crises[crisis].treaty_territory == 0:
         return False
-    return world.states[invader].active_military < MATCH * world.states[holder].active_military
+    return world.states[invader].active_military < around(contest, MATCH, NARROWLY) * world.states[holder].active_military
 
 
 @rule
@@ -164,7 +166,10 @@ def stays_on(world, theatre):
     holder, invader = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
     if crisis < 0 or holder < 0 or invader < 0 or world.crises[crisis].delimited == 1:
         return False
-    if world.states[invader].active_military <= world.states[holder].active_military:
+    if (
+        world.states[invader].active_military
+        <= around(world.theatres[theatre], 1.0, NARROWLY) * world.states[holder].active_military
+    ):
         return False
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]
@@ -231,25 +236,16 @@ def rebel_defeat_probability(world, setting, theatre):
 
 @rule
 def is_frozen(world, theatre):
-    """Return True for a months-old territorial war with a front line that neither side attacks any more."""
+    """Return True for a months-old territorial war with a front line that neither side attacks any more.
+
+    A war of years outlasts longer lulls, as Korea did from 1951 to 1953. The lull that ends it is exponentially distributed.
+    """
     contest = world.theatres[theatre]
     if contest.turn < words.WEEKLY or contest.quiet < STALEMATE:
+        return False
+    age = (contest.turn - contest.quiet) / words.WEEKLY
+    if contest.margin > 0.0 and contest.quiet < STALEMATE - max(0.0, age * age - 1.0) * log(contest.margin):
         return False
     if world.theatre_sides[theatre, 0].target >= 0 or world.theatre_sides[theatre, 1].target >= 0:
         return False
     return has_line(world, theatre)
-
-
-@rule
-def signs(world, setting, theatre):
-    """Return True if a defeated government formally cedes territory instead of merely ceasing to fight.
-
-    It cedes to another state if it firmly holds none of the disputed locations or a large part of its army was defeated. It never
-    cedes to rebels: hardly any breakaway state since 1945 was recognised by the state it left.
-    """
-    holder = world.theatre_sides[theatre, words.HOLDER]
-    if world.theatre_sides[theatre, words.CHALLENGER].state < 0:
-        return False
-    if holder.state < 0 or not has_whole(world, theatre, words.HELD):
-        return True
-    return holder.start > setting.parameters[0].army_beaten * world.states[holder.state].active_military

@@ -54,15 +54,24 @@ def share_lost(world: WorldRows, theatre: int) -> float:
 
 
 @rule
-def lose_security(world: WorldRows, setting: SettingRows, theatre: int) -> None:
-    """Lower the security of a holder that follows a calendar, by the ground lost and its own dead.
+def security_kept(world: WorldRows, setting: SettingRows, theatre: int) -> float:
+    """Return the share of its security that a fight leaves a holder that follows a calendar, by the ground lost and its own dead.
 
     Ground counts by the square of the intensity, which keeps a skirmish small beside a war. Rebels are its own people.
     """
     p, contest, holder = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, words.HOLDER].state
-    if holder >= 0 and has_calendar(world, holder):
-        gravity, dead = share(contest.level / p.security_war), contest.dead + contest.civilians
-        if world.theatre_sides[theatre, words.CHALLENGER].state >= 0:
-            dead = KILLED * world.theatre_sides[theatre, words.HOLDER].lost + contest.civilians
-        spared = 1.0 - ratio(dead, dead + p.security_dead * world.states[holder].population)
-        world.outcomes[holder].security *= (1.0 - gravity * gravity * share_lost(world, theatre)) * spared
+    if holder < 0 or not has_calendar(world, holder):
+        return 1.0
+    gravity, dead = share(contest.level / p.security_war), contest.dead + contest.civilians
+    if world.theatre_sides[theatre, words.CHALLENGER].state >= 0:
+        dead = KILLED * world.theatre_sides[theatre, words.HOLDER].lost + contest.civilians
+    spared = 1.0 - ratio(dead, dead + p.security_dead * world.states[holder].population)
+    return (1.0 - gravity * gravity * share_lost(world, theatre)) * spared
+
+
+@rule
+def lose_security(world: WorldRows, setting: SettingRows, theatre: int) -> None:
+    """Lower the holder's security to `security_kept`."""
+    holder = world.theatre_sides[theatre, words.HOLDER].state
+    if holder >= 0:
+        world.outcomes[holder].security *= security_kept(world, setting, theatre)

@@ -4,16 +4,19 @@ from sim.compiler import rule
 from sim.theatre.insurgency import can_hide
 from sim.theatre.marches import UNARMED
 from sim.theatre.protests import call_out
+from sim.theatre.recorded_end import compare_armies
 from sim.theatre.resolve import resolve_from_politics
 from sim.theatre.rising_size import rising_scale
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import clamp, ratio, share
+from sim.vocab.arithmetic import clamp, exp, log, ratio, share
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import fail
 from sim.world.garrisons import army_at_home, coup_tilt, loyal_army, loyal_share
+from sim.world.military.at_hand import army_in_country
 from sim.world.queries import hearing_organisation
 from sim.world.rng import L_COURSE, derive_key, partial_key, uniform_for_key
+from sim.world.row_types import SettingRows, WorldRows
 
 DRAW_HIDDEN = 9999
 """The turn number that keys the hidden initial values. No crisis reaches it."""
@@ -65,6 +68,8 @@ SMALL = 0.5
 
 Two or three died at 0.2 (Imia 1996), about 55 at 0.4 and 140 at 0.55 (the Kyrgyz-Tajik border in 2021 and 2022).
 """
+BEST_EQUIPPED = 2.0
+"""The largest factor that equipment puts on a soldier's combat value."""
 A_RISING = 0.5
 """Intensity at or above which an insurgency aims at power. Below it, it only raids."""
 
@@ -128,6 +133,7 @@ def set_side(side, men, cause, flow=0.0, reserve=0.0, state=-1, actor=-1):
     side.flow = flow
     side.reserve = reserve
     side.lost = 0.0
+    side.moved_by_ground, side.moved_by_losses, side.moved_by_allies = 0.0, 0.0, 0.0
     side.strike = 0.0
     side.power = 0.0
     side.help, side.allied = 0.0, 0.0
@@ -138,11 +144,23 @@ def set_side(side, men, cause, flow=0.0, reserve=0.0, state=-1, actor=-1):
 
 
 @rule
-def skill_of(world, setting, state):
-    """Return the skill of a state's soldiers, from its readiness and, for a great power, air support."""
-    p = setting.parameters[0]
-    ready = p.skill_unready + (1.0 - p.skill_unready) * world.states[state].readiness
-    return ready * p.skill_great_power if world.states[state].great_power == 1 else ready
+def skill_of(world: WorldRows, setting: SettingRows, state: int, host: int, readiness: float) -> float:
+    """Return the combat value of a state's soldier in a fight for `host`, as defender, attacker or ally.
+
+    It follows readiness, a great power's aircraft, and equipment, for which income per head relative to the host's stands.
+    """
+    p, own = setting.parameters[0], world.states[state]
+    skill = (p.skill_unready + (1.0 - p.skill_unready) * readiness) * (p.skill_great_power if own.great_power == 1 else 1.0)
+    if host < 0 or host == state:
+        return skill
+    richer = (1.0 + own.gdp * world.states[host].population) / (1.0 + world.states[host].gdp * own.population)
+    return skill * clamp(exp(p.skill_of_income * log(richer)), 1.0 / BEST_EQUIPPED, BEST_EQUIPPED)
+
+
+@rule
+def own_skill(world: WorldRows, setting: SettingRows, state: int, host: int) -> float:
+    """Return `skill_of` for a state's army at its present readiness."""
+    return skill_of(world, setting, state, host, world.states[state].readiness)
 
 
 @rule
@@ -170,8 +188,8 @@ def despair(world, setting, crisis):
 def set_holder(world, setting, theatre, crisis):
     """Initialise the government's side according to the kind of crisis, and return its troops' skill."""
     p, contest, target, record = setting.parameters[0], world.theatres[theatre], crisis.target, world.states[crisis.target]
-    side, army, skill = world.theatre_sides[theatre, 0], record.active_military, skill_of(world, setting, crisis.target)
-    loyal = loyal_army(world, setting, target)
+    side, skill, at_home = world.theatre_sides[theatre, 0], own_skill(world, setting, target, target), 1.0 - crisis.target_away
+    army, loyal = at_home * army_in_country(world, setting, target), at_home * loyal_army(world, setting, target)
     if contest.aim == words.PROTEST:
         men, cause = min(POLICE * loyal, MOST_POLICE), p.police_cause + 0.5 * record.stability
         set_side(side, men, cause, flow=p.police_recruits, reserve=POLICE * loyal, state=target)
@@ -204,15 +222,18 @@ def set_attacker(world, setting, theatre, crisis):
     """Initialise a state that attacks another or starts a border clash, and return its troops' skill."""
     p, contest, side = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, 1]
     state = crisis.aggressor
-    attacker = world.states[state]
+    army, skill = (
+        world.states[state].active_military * (1.0 - crisis.aggressor_away),
+        own_skill(world, setting, state, crisis.target),
+    )
     if contest.aim == words.CLASH:
-        men = min(attacker.active_military, p.clash_odds * BRIGADE * size_of(contest.level))
+        men = min(army, p.clash_odds * BRIGADE * size_of(contest.level))
         set_side(side, men, p.clash_cause_attacker, flow=p.clash_recruits, reserve=p.clash_reserve, state=state)
-        return skill_of(world, setting, state)
-    sent = min(attacker.active_military, p.attack_odds * world.states[crisis.target].active_military)
+        return skill
+    sent = min(army, p.attack_odds * world.states[crisis.target].active_military)
     men, part = p.army_at_front * sent, deployed_share(contest.level)
     set_side(side, men * part, p.attack_cause, flow=ratio(p.war_recruits, part), reserve=0.5 * sent, state=state)
-    return p.skill_unready + p.attack_skill * attacker.readiness
+    return skill
 
 
 @rule
@@ -231,7 +252,7 @@ def set_challenger(world, setting, theatre, crisis):
         men = min(PUTSCHISTS * army, IN_THE_CAPITAL) * contest.level / p.coup_even
         men *= 1.0 - coup_tilt(world, setting, crisis.target)
         set_side(side, men, p.loyalists_cause + p.loyalists_stability * world.states[crisis.target].stability)
-        return skill_of(world, setting, crisis.target)
+        return own_skill(world, setting, crisis.target, crisis.target)
     if crisis.kind == kinds.ATROCITIES:
         set_side(
             side, RAIDERS * FIGHTERS * size_of(contest.level), p.persecuted_cause, flow=p.persecuted_recruits, reserve=fighters
@@ -307,7 +328,9 @@ def clear_formation(formation):
     formation.place, formation.stood, formation.task = 0, 0, words.REST
     formation.promised, formation.arrives, formation.by_road, formation.leaves = NEVER, NEVER, NEVER, NEVER
     formation.complete, formation.en_route = NEVER, 0.0
-    formation.caveat, formation.might, formation.pledge = 0, 0.0, 0.0
+    formation.caveat, formation.stationed, formation.might = 0, 0, 0.0
+    formation.first, formation.rate, formation.standby, formation.notice = 0.0, 0.0, 0.0, 0
+    formation.second_rate, formation.second_lag = 0.0, 0
     formation.men, formation.skill, formation.ready, formation.tempo, formation.lost = 0.0, 0.0, 0.0, 0.0, 0.0
 
 
@@ -342,6 +365,8 @@ def hide(world, setting, theatre, seed, fog):
         for index in range(words.FIRST[side], words.FIRST[side + 1]):
             world.formations[theatre, index].skill *= worth
     contest = world.theatres[theatre]
+    if fog > 0.0:
+        contest.margin = uniform_for_key(key, 2, 1)
     if contest.event < 0 and contest.turn == 0:
         contest.modest = 1 if uniform_for_key(key, 2, 0) < MODEST else 0
 
@@ -379,7 +404,8 @@ def begin_theatre(world, contest, crisis):
     contest.quiet, contest.commands, contest.offer, contest.supplied = 0, 0, 0, 0
     contest.level, contest.fed, contest.mediation, contest.shield = crisis.intensity, 1.0, 0.0, 0.0
     contest.dead, contest.civilians, contest.own_dead = 0.0, 0.0, 0.0
-    contest.answered, contest.mobilising, contest.has_expedition = 0, 0, 0
+    contest.answered, contest.has_expedition = 0, 0
+    contest.mobilising, contest.need, contest.relieved = 0.0, 0.0, 0.0
     contest.rival, contest.reach, contest.expected, contest.surprise = 0.0, 0.0, 0.0, 0.0
     contest.standoff, contest.reacts_on = words.RUNNING, 0
     contest.feared, contest.withdraws, contest.presses = 0.0, 0.0, 0.0
@@ -413,14 +439,15 @@ def bring(side, men):
 
 
 @rule
-def apply_scenario_overrides(world, setting, theatre, ground, skill0, skill1):
+def apply_scenario_overrides(world, setting, theatre, crisis, ground, skill0, skill1):
     """Override each side's defaults with the scenario's values, and create both sides' formations."""
     written = setting.grounds[ground]
     holder, challenger = world.theatre_sides[theatre, 0], world.theatre_sides[theatre, 1]
+    more_holders, more_men = compare_armies(world, setting, theatre, crisis, written)
     if written.holders > 0.0:
-        bring(holder, written.holders * loyal_share(world, setting, holder.state))
+        bring(holder, more_holders * written.holders * loyal_share(world, setting, holder.state))
     if written.men > 0.0:
-        bring(challenger, written.men)
+        bring(challenger, more_men * written.men)
         if world.theatres[theatre].aim == words.PROTEST and written.holders == 0.0 and holder.state >= 0:
             called = min(POLICE * loyal_army(world, setting, holder.state), SOLDIERS_CALLED * written.men)
             bring(holder, max(holder.men, called))
@@ -466,7 +493,7 @@ def open_theatre(world, setting, crisis):
     skill1 = set_challenger(world, setting, theatre, crisis)
     if written.actor >= 0:
         skill1 = lead(world, setting, world.theatre_sides[theatre, 1], written.actor)
-    apply_scenario_overrides(world, setting, theatre, ground, skill0=skill0, skill1=skill1)
+    apply_scenario_overrides(world, setting, theatre, crisis, ground=ground, skill0=skill0, skill1=skill1)
     hide(world, setting, theatre, world.now[0].seed, 1.0)
     taken, wanted = 0.0, 0.0
     for index in range(words.PLACES):

@@ -5,6 +5,7 @@ troops come, it ends as the fight would have ended.
 """
 
 from sim.compiler import rarely_called, rule
+from sim.theatre.commitment import engaged_by
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -21,15 +22,18 @@ DRAW_REACTION = 56
 def first_relief(world: WorldRows, theatre: int) -> int:
     """Return the day on which the first allied troops arrive that may attack for the holder; NEVER if none will.
 
-    The enemy must be a state, or rebels that fight for land. Other rebels have no line on which they could wait.
+    The enemy must be a state, or rebels that fight for land. Other rebels have no line on which they could wait. The chance that
+    the troops are enough to be heeded is the share of their senders' might that they commit.
     """
-    day = NEVER
+    contest, day, men = world.theatres[theatre], NEVER, 0.0
+    if contest.need == 0.0:
+        return NEVER
     if world.theatre_sides[theatre, words.CHALLENGER].state >= 0 or world.theatres[theatre].aim == words.LAND:
         for index in range(words.FIRST[2], words.FIRST[3]):
             guest = world.formations[theatre, index]
             if guest.guest == 1 and guest.men > 0.0 and guest.may_assault == 1 and guest.side == words.HOLDER:
-                day = min(day, guest.arrives)
-    return day
+                day, men = min(day, guest.arrives), men + guest.men + guest.lost
+    return day if engaged_by(men, contest.need) >= contest.margin else NEVER
 
 
 @rule

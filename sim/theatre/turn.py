@@ -5,7 +5,7 @@ from sim.theatre.allied_defaults import employ
 from sim.theatre.battle import fight, gather
 from sim.theatre.commitment import weigh_commitment
 from sim.theatre.coups import declare
-from sim.theatre.losses import reckon
+from sim.theatre.losses import reckon, relieve_garrison
 from sim.theatre.outcome import feel, verdict
 from sim.theatre.plans import command, plan
 from sim.theatre.protests import swell
@@ -53,6 +53,7 @@ def simulate_turn(world, setting, theatre, seed):
     if keeps_standing_off(world, theatre):
         contest.commands, contest.offer, contest.turn = 0, 0, contest.turn + 1
         return
+    relieve_garrison(world, theatre)
     gather(world, setting, theatre)
     contest.quiet = 0 if fight(world, setting, theatre, key) > 0 else contest.quiet + 1
     reckon(world, setting, theatre, days)

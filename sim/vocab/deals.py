@@ -54,10 +54,10 @@ OBSTACLES = (
     TALKS_OVER, ON_A_CALENDAR, CARES_TOO_MUCH,
 ) = range(20)  # fmt: skip
 
-BUSINESS = ("none", "statement", "exercise", "programme", "secretary", "amendment")
+BUSINESS = ("none", "statement", "exercise", "programme", "secretary", "amendment", "renewal")
 """Motions that a member tables outside a crisis: a statement against a rival, a joint exercise on its soil, an aid programme for
-itself, its candidate for secretary general, or a change of the charter."""
-NO_BUSINESS, STATEMENT, EXERCISE, PROGRAMME, SECRETARY, AMENDMENT = range(6)
+itself, its candidate for secretary general, or a change of the charter. The last is the renewal of a force's mandate."""
+NO_BUSINESS, STATEMENT, EXERCISE, PROGRAMME, SECRETARY, AMENDMENT, RENEWAL = range(7)
 
 NEVER_TABLED, WHILE_PLAYED, ALWAYS_TABLED = range(3)
 """Values of the parameter `routine_business`."""

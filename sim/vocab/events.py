@@ -831,6 +831,33 @@ E_LIBERATED = event(
     Hook("state_liberated", "the occupation of a whole country ends"),
 )
 E_EFFECT_SKIPPED = event("effect skipped", "other", "An effect is skipped, because its condition does not hold", is_quiet=True)
+E_HALF_STRENGTH = event(
+    "half strength", "forces",
+    "Half of the force of {organisation} is in {who}; days since the decision: {value:.0f}",
+    is_quiet=True,
+)
+E_MANDATE_RENEWED = event(
+    "mandate renewed", "forces",
+    "{organisation} renews the mandate of its force in {who}",
+    Hook("mandate_renewed", "a council keeps its force in a fight for another term", "the host"),
+)
+E_MANDATE_NOT_RENEWED = event(
+    "mandate not renewed", "forces",
+    "{organisation} does not renew the mandate of its force in {who}, although the fighting goes on",
+    Hook("mandate_not_renewed", "a council lets the mandate of its force end during a fight", "the host"),
+)
+E_END_OPENED = event(
+    "end opened by the armies", "crises",
+    "The fight in {who} need not end as on record, because the armies differ: the odds against it are {odds}, not {recorded}",
+)
+E_END_OPENED_BY_HELP = event(
+    "end opened by help", "crises",
+    "The fight in {who} need not end as on record, because foreign troops came: the odds against it are {odds}, not {recorded}",
+)
+E_END_OPENED_BY_ABSENCE = event(
+    "end opened by missing help", "crises",
+    "The fight in {who} need not end as on record, because its allies are absent: the odds against it are {odds}, not {recorded}",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

@@ -107,3 +107,5 @@ RISING_SCENES = 6
 RISING_LAYOUT = 3
 LAYOUT_OF = (0, 0, 1, 2, 3, 3, 0, 0, 0, 4, 3)
 """The default layout of locations for each of `kinds.CRISIS_KINDS`: 0 war, 1 border, 2 streets, 3 uprising, 4 coup."""
+THOUSANDTHS = 1000.0
+"""The scale on which an event stores odds as a whole number."""

@@ -3,7 +3,7 @@
 from sim.compiler import rule
 from sim.vocab import calendars, kinds
 from sim.world.queries import is_member
-from sim.world.row_types import WorldRows
+from sim.world.row_types import SettingRows, WorldRows
 
 MOST_VISITS = 4
 """The full stock. It is smaller than the number of vetoes in most councils. An assumption."""
@@ -16,6 +16,12 @@ def has_calendar(world: WorldRows, state: int) -> bool:
     """Return True from the day on which a state's calendar opens until it closes."""
     calendar = world.calendar[0]
     return calendar.state == state and (calendar.stage == calendars.OPEN or calendar.stage == calendars.IN_CRISIS)
+
+
+@rule
+def is_announced(world: WorldRows, setting: SettingRows, serial: int) -> bool:
+    """Return True if the crisis with this serial is the one that a calendar has announced, and that calendar is still open."""
+    return world.calendar[0].stage == calendars.IN_CRISIS and serial == world.events[setting.calendar_plan[0].event].crisis
 
 
 @rule

@@ -1,17 +1,21 @@
 """Operations on a deployed force, shared by the law (when a mandate ends) and by the force's own schedule."""
 
 from sim.compiler import rule
-from sim.vocab import kinds, law
+from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
-from sim.world.pools import crisis_slot, free_deployment
+from sim.world.military.arrivals import log_contingent, log_half_strength, stop_flow
+from sim.world.pools import free_deployment
 from sim.world.row_types import WorldRows
 
 
 @rule
 def order_home(world, force):
-    """Begin the withdrawal of a force and log it."""
+    """Begin the withdrawal of a force and log it. Troops that have not arrived stay at home."""
     deployment = world.deployments[force]
+    log_half_strength(world, force)
+    for state in range(world.states.shape[0]):
+        stop_flow(world, force, state)
     deployment.stage = kinds.WITHDRAWING
     if deployment.organisation < 0:  # an expedition is logged when it is home
         return
@@ -34,20 +38,6 @@ def leader_of(world: WorldRows, force: int) -> int:
 
 
 @rule
-def log_contingent(world: WorldRows, force: int, state: int, kind: int, troops: float) -> None:
-    """Log `E_ARRIVED` or `E_BROUGHT_HOME`. An expedition has kinds of its own, so that it never counts as an alliance's help."""
-    deployment = world.deployments[force]
-    if deployment.organisation < 0:
-        own = kinds.E_TROOPS_ARRIVED if kind == kinds.E_ARRIVED else kinds.E_TROOPS_RETURNED
-        log_event(world, own, who=state, whom=deployment.host, subject=deployment.crisis, value=troops)
-    else:
-        log_event(
-            world, kind, who=state, whom=deployment.host, organisation=deployment.organisation, subject=deployment.serial,
-            detail=deployment.instrument, value=troops,
-        )  # fmt: skip
-
-
-@rule
 def log_return(world: WorldRows, force: int, troops: float) -> None:
     """Log that a force of so many troops is home. For an expedition, log what is left of each contingent."""
     deployment = world.deployments[force]
@@ -66,6 +56,7 @@ def log_return(world: WorldRows, force: int, troops: float) -> None:
 def withdraw_contingent(world: WorldRows, force: int, state: int, reason: int) -> None:
     """Take a contingent out of a force today. An expedition logs the `reason`, such as `contingents.AFTER_LOSSES`."""
     contingent, deployment = world.contingents[force, state], world.deployments[force]
+    stop_flow(world, force, state)
     if deployment.organisation < 0:
         log_event(
             world, kinds.E_TROOPS_RETURNED, who=state, whom=deployment.host, subject=deployment.crisis, detail=reason,
@@ -79,20 +70,15 @@ def withdraw_contingent(world: WorldRows, force: int, state: int, reason: int) -
 
 
 @rule
-def stays_to_the_end(world: WorldRows, force: int) -> bool:
-    """Return True for a force that is owed and whose mandate was not cut short. It is renewed while its crisis lasts.
-
-    Collective defence is owed, and so is any force after the council has upheld the host's claim. A force that the host had to
-    ask for again in a rising stays too, as the Commonwealth's did in Tajikistan from 1993 to 2000.
-    """
+def attach_to_next_crisis(world: WorldRows, force: int) -> None:
+    """Attach a force that stayed on at its host's request to the host's next theatre crisis."""
     deployment = world.deployments[force]
-    if deployment.organisation < 0:
-        return False
-    is_whole = deployment.mandate_until - deployment.decided >= int(world.charters[deployment.organisation].mandate_days)
-    crisis = crisis_slot(world, deployment.crisis)
-    is_upheld = crisis >= 0 and world.crises[crisis].ruling == law.UPHELD
-    is_recalled = crisis >= 0 and world.crises[crisis].kind == kinds.INSURGENCY and world.crises[crisis].appeals > 1
-    return is_whole and (is_upheld or is_recalled or deployment.instrument == kinds.COLLECTIVE_DEFENCE)
+    for crisis in range(world.now[0].crises_used):
+        record = world.crises[crisis]
+        if record.stage == kinds.CRISIS_OPEN and record.target == deployment.host and record.theatre >= 0 and record.against == 0:
+            is_senders = record.aggressor >= 0 and world.contingents[force, record.aggressor].troops > 0.0
+            if deployment.organisation >= 0 or not is_senders:  # an expedition does not fight its own government
+                deployment.crisis = record.serial
 
 
 @rule

@@ -6,6 +6,7 @@ from sim.vocab.arithmetic import ratio
 from sim.vocab.calendar import NEVER
 from sim.world.forces import leader_of
 from sim.world.lift import NO_LINK, days_by_route, quickest_route
+from sim.world.military.arrivals import Flow, days_to_bring
 from sim.world.routes import NO_ROAD, flight_length, road_length
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -18,12 +19,12 @@ An assumption: the United States took about half a year to bring half a million 
 
 @rule
 def garrison(world: WorldRows, host: int, state: int) -> float:
-    """Return the personnel that a contributor already has at open bases in the host."""
+    """Return the combat troops that a contributor already has at open bases in the host."""
     total = 0.0
     for base in range(world.bases.shape[0]):
         record = world.bases[base]
         if record.host == host and record.holder == state and record.status == kinds.BASE_OPEN:
-            total += record.personnel
+            total += record.personnel * record.combat
     return total
 
 
@@ -90,23 +91,34 @@ def waiting_for_lift(world: WorldRows, force: int, state: int) -> float:
 
 
 @rule
-def days_by_air(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> float:
-    """Return the days needed to fly troops in. The leading power has more aircraft, and long flights mean fewer sorties."""
+def by_air(world: WorldRows, setting: SettingRows, force: int, state: int) -> tuple[float, float]:
+    """Return the days before a contingent's first flight lands, and the troops flown a day.
+
+    The leading power has more aircraft, and long flights mean fewer sorties.
+    """
     p, carrier = setting.parameters[0], carrier_of(world, force, state)
     way = flight_length(world, setting, force, state, origin_of(world, setting, force, state))
     leads = leader_of(world, force) == carrier
     lift = (p.lift_capacity if leads else p.lift_others) * p.lift_range / max(way, p.lift_range)
     if world.deployments[force].organisation < 0 and world.states[carrier].great_power == 1:
         lift = max(lift, STRATEGIC_LIFT)
-    return way / p.lift_speed + ratio(troops + waiting_for_lift(world, force, state), lift)
+    return way / p.lift_speed + ratio(waiting_for_lift(world, force, state), lift), lift
 
 
 @rule
-def days_by_road(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> float:
-    """Return the days needed to move troops overland, or `NO_ROAD`."""
-    p = setting.parameters[0]
+def days_by_road(world: WorldRows, setting: SettingRows, force: int, state: int) -> float:
+    """Return the days that a contingent's first troops need overland, or `NO_ROAD`."""
     way = road_length(world, setting, force, state, origin_of(world, setting, force, state))
-    return NO_ROAD if way >= NO_ROAD else way / p.road_speed + troops / p.road_capacity
+    return NO_ROAD if way >= NO_ROAD else way / setting.parameters[0].road_speed
+
+
+@rule
+def standby_of(world: WorldRows, setting: SettingRows, force: int, state: int) -> float:
+    """Return the troops that a state can send at once: its units for this force, or else the part of any army that is on call."""
+    assigned = 0.0
+    for unit in range(world.units.shape[0]):
+        assigned += world.units[unit].personnel if is_available(world, force, state, unit) else 0.0
+    return max(assigned, setting.parameters[0].standby_share * world.states[state].active_military)
 
 
 @rule
@@ -118,37 +130,55 @@ def days_to_mobilise(world: WorldRows, setting: SettingRows, force: int, state: 
 
 @rarely_called
 @rule
-def journey(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> tuple[int, int]:
-    """Return a contingent's fastest route (`contingents.ROUTES`) and the days from its government's yes to its arrival.
+def flow_of(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> tuple[int, int, Flow]:
+    """Return the route of a contingent's first troops, the days from its government's yes to their arrival, and its flow.
 
-    Troops at bases in the host arrive the next day, and only the rest have to be moved. Between the ends of a declared route,
-    troops without a road go by that route.
+    The first troops take the faster route, whatever follows them, and the rest both air and road. Troops at bases in the host
+    arrive the next day. Between the ends of a declared route, troops without a road go by that route, all together.
     """
-    host = world.deployments[force].host
-    moved = troops - garrison(world, host, state)
-    if state != host and moved <= 0.0:
-        return contingents.IN_COUNTRY, 1
-    days = days_to_mobilise(world, setting, force, state)
-    if state == host or origin_of(world, setting, force, state) == host:
-        return contingents.IN_COUNTRY, max(1, int(days))
-    air, road = days_by_air(world, setting, force, state, moved), days_by_road(world, setting, force, state, moved)
-    if setting.resource_counts[0].routes > 0 and road >= NO_ROAD:
-        origin = origin_of(world, setting, force, state)
-        if quickest_route(world, setting, origin, host) != NO_LINK:
-            return contingents.SEA, int(days + days_by_route(world, setting, origin, host))
-    return (contingents.AIR if air < road else contingents.ROAD), max(1, int(days + min(air, road)))
+    p, host, origin = setting.parameters[0], world.deployments[force].host, origin_of(world, setting, force, state)
+    based, notice = garrison(world, host, state), days_to_mobilise(world, setting, force, state)
+    standby, at_once = max(based, standby_of(world, setting, force, state)), (troops, troops, 0.0, 0.0, 0.0)
+    if state != host and troops <= based:
+        return contingents.IN_COUNTRY, 1, at_once
+    if state == host or (origin == host and troops <= standby):
+        return contingents.IN_COUNTRY, max(1, int(notice)), at_once
+    road = days_by_road(world, setting, force, state)
+    if setting.resource_counts[0].routes > 0 and road >= NO_ROAD and quickest_route(world, setting, origin, host) != NO_LINK:
+        return contingents.SEA, int(notice + days_by_route(world, setting, origin, host)), at_once
+    air, lift = by_air(world, setting, force, state)
+    overland = p.road_capacity if road < NO_ROAD else 0.0
+    route, rate, second_rate = (contingents.AIR, lift, overland) if air < road else (contingents.ROAD, overland, lift)
+    lead, lag = min(p.first_echelon, standby), float(int(abs(road - air))) if overland > 0.0 else 0.0
+    if based >= lead or origin == host:
+        return route, 1, (standby if origin == host else based, standby, rate, second_rate, lag)
+    return route, max(1, int(notice + min(air, road))), (min(lead, based + rate), standby, rate, second_rate, lag)
+
+
+@rule
+def journey(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> tuple[int, int]:
+    """Return a contingent's route (`contingents.ROUTES`) and the days from its government's yes until all of it has arrived."""
+    route, days, flow = flow_of(world, setting, force, state, troops)
+    return route, days + days_to_bring(troops, flow, int(setting.parameters[0].notice_of_others))
 
 
 @rule
 def travel_days(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> int:
-    """Return the days from a contributor's yes to its arrival by the fastest route."""
+    """Return the days of `journey`."""
     return journey(world, setting, force, state, troops)[1]
 
 
 @rule
+def days_to_half_strength(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> int:
+    """Return the days until half of a contingent has arrived."""
+    _, days, flow = flow_of(world, setting, force, state, troops)
+    return days + days_to_bring(0.5 * troops, flow, int(setting.parameters[0].notice_of_others))
+
+
+@rule
 def days_to_first_echelon(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> int:
-    """Return the days until enough of a contingent has arrived to act. A small one arrives all at once."""
-    return travel_days(world, setting, force, state, min(troops, setting.parameters[0].first_echelon))
+    """Return the days until a contingent's lead battalion has arrived."""
+    return flow_of(world, setting, force, state, troops)[1]
 
 
 @rarely_called
@@ -161,5 +191,5 @@ def arrival_without_airhead(world: WorldRows, setting: SettingRows, force: int, 
     contingent, deployment = world.contingents[force, state], world.deployments[force]
     if contingent.route != contingents.AIR or garrison(world, deployment.host, state) > 0.0:
         return contingent.arrives
-    road = days_by_road(world, setting, force, state, min(contingent.troops, setting.parameters[0].first_echelon))
+    road = days_by_road(world, setting, force, state)
     return NEVER if road >= NO_ROAD else deployment.decided + 1 + int(days_to_mobilise(world, setting, force, state) + road)

@@ -10,9 +10,10 @@ from sim.compiler.row_views import reals_at
 from sim.vocab import calendars, deeds, kinds, law
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import fail, log_event, new_serial, schedule_wakeup
+from sim.world.military.at_hand import note_troops_at_onset
 from sim.world.queries import has_measure, hearing_organisation, help_on_ladder, is_in_voting_body, peacekeeping_union, protects
 from sim.world.row_types import CrisisRow, WorldRows
-from sim.world.vote_terms import FIRST_TERM, TERMS
+from sim.world.tables.vote_terms import FIRST_TERM, TERMS
 from sim.world.yearly_counters import count_crisis
 
 IMAGINED = 2**62
@@ -150,6 +151,7 @@ def open_crisis(
             record.granted_so_far = kinds.NO_INSTRUMENT
             record.first_asked, record.asked_below = -1, 0
             record.ruling = law.UNRULED
+            note_troops_at_onset(world, record)
             record.mandated = 0
             record.host_consents = 0
             record.reviewed = world.now[0].day
@@ -464,7 +466,7 @@ def open_deployment(world, organisation, instrument, crisis, event, host, task, 
             deployment.planned = planned
             deployment.peak = 0.0
             deployment.cost = 0.0
-            deployment.occasion, deployment.side = occasion, 0
+            deployment.occasion, deployment.side, deployment.is_half_there = occasion, 0, 0
             for state in range(world.states.shape[0]):
                 contingent = world.contingents[force, state]
                 contingent.asked = 0.0
@@ -474,6 +476,8 @@ def open_deployment(world, organisation, instrument, crisis, event, host, task, 
                 contingent.answer = 0
                 contingent.caveat, contingent.caveat_ordered, contingent.route = 0, 0, 0
                 contingent.unit, contingent.lifter, contingent.complete = -1, -1, NEVER
+                contingent.first, contingent.rate, contingent.standby, contingent.unreported = 0.0, 0.0, 0.0, 0.0
+                contingent.second_rate, contingent.second_lag, contingent.notice = 0.0, 0, 0
             if organisation < 0:  # each sender of an expedition is logged instead
                 return force
             log_event(

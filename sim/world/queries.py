@@ -167,9 +167,9 @@ def peacekeeping_union(world, state):
 
 @rule
 def strength(world, state):
-    """Return a state's available military strength in persons: ready forces that are not engaged elsewhere."""
+    """Return a state's available military strength in persons: ready forces that are neither abroad nor engaged."""
     record = world.states[state]
-    return record.active_military * record.readiness * (1.0 - record.engaged)
+    return max(0.0, record.active_military - record.troops_abroad) * record.readiness * (1.0 - record.engaged)
 
 
 @rule

@@ -15,7 +15,7 @@ from sim.scenario.reader.renamed_keys import KINDS, REUSED
 from sim.scenario.reader.strict_yaml import read_text
 
 page = cache(format_reference)
-NOT_FOR_AUTHORS = {"Past", "Reference", "Recorded change", "Levels"}
+NOT_FOR_AUTHORS = {"Past", "Reference", "Balance", "Recorded change", "Levels"}
 
 
 def sections() -> dict[str, str]:

@@ -2,7 +2,6 @@
 
 import json
 import re
-from datetime import date, timedelta
 
 import numpy as np
 import polars as pl
@@ -122,17 +121,16 @@ class Tables:
         return float(np.mean([self.series[-1][f"{field}_{state}"] for state in states]))
 
     def troops_at_most(self):
-        """Contingents are promised by the day after the decision and out until the last soldier is home, or until called back."""
-        end, names = date(9999, 1, 1), self.start.names
-        stays = [(force["decided"] + timedelta(days=1), force["gone"] or end, force["troops"]) for force in self.forces]
-        events = Run(self.start, self.seed).finish()[0]
-        decided = {event.subject: date.fromordinal(event.day) for event in events if event.kind == kinds.E_MOBILISED}
-        for event in events:
-            if event.kind == kinds.E_BROUGHT_HOME and names.organisations[event.organisation] == self.start.scenario.focus:
-                day, host = date.fromordinal(event.day), names.states[event.whom]
-                force = next(one for one in self.forces if one["host"] == host and one["decided"] == decided[event.subject])
-                stays.append((day, force["gone"] or end, -event.value))
-        return max((sum(n for begin, gone, n in stays if begin <= day <= gone) for day, _, _ in stays), default=0.0)
+        """Troops count from their arrival until the last soldier of their force is home."""
+        events, focus = Run(self.start, self.seed).finish()[0], self.start.names.organisation(self.start.scenario.focus)
+        out, most = {}, 0.0
+        for event in events[events["organisation"] == focus]:
+            if event.kind == kinds.E_ARRIVED:
+                out[event.subject] = out.get(event.subject, 0.0) + event.value
+            elif event.kind == kinds.E_GONE:
+                out.pop(event.subject, None)
+            most = max(most, sum(out.values()))
+        return most
 
     def told(self):
         """(crises that hit members, tonnes seized) as the chronicle of the same run tells them."""

@@ -26,6 +26,7 @@ CRISIS = {
     "outcome": "territory_lost",
 }
 MOTION = {
+    "motion": 1,
     "claim": "",
     "instrument": "peacekeepers",
     "granted": "none",

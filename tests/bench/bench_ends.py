@@ -16,6 +16,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 import numpy as np
 from scipy.optimize import minimize
 from scipy.stats import norm, qmc
+from theatre.rollouts import COLUMNS, foresee
 
 from sim.calibration.emulator import chances, fit_emulator
 from sim.hindcast.conditional_forecasts import crisis_now, forecast_origins
@@ -23,7 +24,6 @@ from sim.hindcast.conflict_outcomes import LONGEST, YEAR
 from sim.hindcast.questions import FURTHER, history_with, questions_of, read_occasions, record_of, world_with
 from sim.hindcast.scores import scored
 from sim.scenario.build import build
-from sim.theatre.outlook import COLUMNS, foresee
 from sim.vocab.theatre import OUTCOMES
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting

@@ -31,7 +31,8 @@ def start_game(start: str):
     """Return a game in which Kazakhstan's appeal is before a council that decides by consensus."""
     from datetime import date
 
-    from sim.game.battles.battle import HANDED_OVER, led_by
+    from sim.game.battles.battle import led_by
+    from sim.game.core.standing_orders import HANDED_OVER
     from sim.game.session import Game
     from sim.game.turns.table import Table
     from sim.orders.order import Order

@@ -44,7 +44,7 @@
   expect: {admissible: {peacekeepers: true}}
 - id: 21.3-observer-s-appeal-comes-down-to-a-mission
   name: an observer's appeal for aid is refused by this article, and comes down to a mission
-  given: {seats: {UZB: {status: observer}}, crisis: {kind: insurgency, target: UZB, external: 0.9}, appeal: material_aid, live: 4}
+  given: {seats: {UZB: {status: observer}}, crisis: {kind: trafficking, target: UZB, external: 0.9}, appeal: material_aid, live: 4}
   expect: {rulings: ["material_aid: not a member", "mission: adopted"], granted: mission}
 - id: 21.3-outsider-has-not-even-words
   name: a state with no status at all is refused even words, by the treaty

@@ -76,7 +76,6 @@
       - "peacekeepers: vetoed"
       - "peacekeepers: no mandate of the arbiter"
       - "material_aid: not a member"
-      - "mission: not a member"
       - "statement: not a member"
       - "consultation: not a member"
     granted: none
@@ -93,7 +92,7 @@
 - id: 6.3-no-arbiter-no-mandate
   name: without an arbiter nobody can give the mandate
   given: {law: {arbiter: -1}, crisis: {kind: insurgency, target: UKR, asked: false}, offer: true, live: 10}
-  expect: {mandates_sought: 0, granted: none, told: {appeal inadmissible: 5}}
+  expect: {mandates_sought: 0, granted: none, told: {appeal inadmissible: 4}}
 - id: 6.3-arbiter-without-members
   name: an arbiter without members cannot decide
   given: {law: {arbiter: SCO}, crisis: {kind: insurgency, target: UKR, asked: false}, offer: true, live: 10}

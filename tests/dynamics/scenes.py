@@ -40,12 +40,12 @@ def with_force(
     slot = call(open_deployment, world, 0, kinds.PEACEKEEPERS, crisis.serial, -1, VICTIM, task, troops, 60.0, 77)
     assert slot == 0
     world.deployments["stage"][0] = kinds.IN_PLACE if in_place else kinds.MOVING
-    world.deployments["troops"][0] = world.deployments["peak"][0] = troops
+    world.deployments["troops"][0], world.deployments["peak"][0] = troops, troops * in_place
     for sender in senders:
         world.contingents["answer"][0, sender] = 1
         world.contingents["troops"][0, sender] = troops / len(senders)
         if in_place:
-            world.contingents["arrives"][0, sender] = world.now["day"][0] - 1
+            world.contingents["arrives"][0, sender] = world.contingents["complete"][0, sender] = world.now["day"][0] - 1
             world.states["troops_abroad"][sender] = troops / len(senders)
     if in_place:
         world.deployments["arrives"][0] = world.now["day"][0] - 1

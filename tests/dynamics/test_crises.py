@@ -8,7 +8,6 @@ from sim.compiler import call
 from sim.dynamics import crises, escalation
 from sim.vocab import kinds
 from sim.vocab.calendar import is_week_start
-from sim.world.forces import stays_to_the_end
 
 
 def after(small, weeks=1):
@@ -169,13 +168,6 @@ def test_a_government_that_is_losing_asks_again_unless_a_force_is_there():
     assert not asks(faded_rising(0.2, rebels_will=0.15))
     assert not asks(faded_rising(0.2, appeals=5))
     assert not asks(with_force(faded_rising(0.2), kinds.GUARD))
-
-
-@pytest.mark.parametrize(("appeals", "stays"), [(1, False), (2, True)])
-def test_a_force_that_had_to_be_asked_for_again_stays_while_the_rising_lasts(appeals, stays):
-    small = with_force(faded_rising(0.2, appeals=appeals), kinds.GUARD)
-    small.world.charters["mandate_days"] = 60.0
-    assert bool(call(stays_to_the_end, small.world, 0)) == stays
 
 
 def test_a_crisis_of_today_does_not_run_yet():

@@ -4,10 +4,9 @@ import pytest
 from dynamics.dynamics_world import FAR, FRIEND, LEADER, MONDAY, SMALL, VICTIM, small_world
 from dynamics.scenes import told, with_crisis, with_force
 
-from sim.charter.contributions import end_mandate
 from sim.compiler import call
 from sim.dynamics import logistics, operations, statistics
-from sim.vocab import kinds, law
+from sim.vocab import kinds
 from sim.vocab.calendar import NEVER, ordinal
 from sim.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT, SETTLED
 from sim.world import journeys
@@ -36,10 +35,12 @@ def test_a_base_in_the_country_spares_the_way():
     small = small_world()
     before = days(small, FAR, 2_000.0)
     base = small.world.bases[0]
-    base.host, base.holder, base.status, base.personnel = VICTIM, FAR, 1, 2_000.0
+    base.host, base.holder, base.status, base.personnel, base.combat = VICTIM, FAR, 1, 2_000.0, 1.0
     assert days(small, FAR, 2_000.0) < before
     base.personnel = 50.0
-    assert before - 1 <= days(small, FAR, 2_000.0) <= before, "advisers are there, the contingent is not"
+    assert before - 2 <= days(small, FAR, 2_000.0) <= before, "advisers are there, the contingent is not"
+    base.personnel, base.combat = 2_000.0, 0.0
+    assert days(small, FAR, 2_000.0) == before, "the staff of a radar is no infantry"
 
 
 def test_a_unit_sets_out_from_where_it_stands():
@@ -83,14 +84,14 @@ def test_a_force_sets_out_arrives_leaves_and_is_gone():
     assert world.deployments["serial"][0] == 0
     assert (world.states["troops_abroad"] == 0.0).all()
     events = [kind for kind in told(small) if kind in (kinds.E_ARRIVED, kinds.E_LEAVING, kinds.E_GONE)]
-    assert events == [kinds.E_ARRIVED, kinds.E_ARRIVED, kinds.E_LEAVING, kinds.E_GONE]
+    assert events == [*[kinds.E_ARRIVED] * 4, kinds.E_LEAVING, kinds.E_GONE], "the lead battalion and the rest of each"
     assert world.years["deployments"].sum() == 1
-    assert world.years["troops_peak"].max() == 2_000.0
+    assert world.years["troops_peak"].max() == pytest.approx(2_000.0, rel=0.02), "the last few stay at home"
     assert world.years["deployment_days"].sum() > 5.0
 
 
-@pytest.mark.parametrize(("outcome", "lands"), [(GOVERNMENT_FALLEN, False), (HELD_OUT, True)])
-def test_a_force_turns_back_if_its_host_is_overthrown_before_it_lands(outcome, lands):
+@pytest.mark.parametrize(("outcome", "lands"), [(GOVERNMENT_FALLEN, False), (HELD_OUT, False), (SETTLED, True)])
+def test_a_force_turns_back_if_its_host_has_fallen_or_won_before_it_lands(outcome, lands):
     small = with_force(with_crisis(kinds.UNREST, aggressor=-1), kinds.GUARD, senders=(LEADER, FAR), in_place=False)
     call(logistics.move, small.world, small.setting)
     small.world.crises[0].stage, small.world.crises[0].outcome = kinds.CRISIS_ENDED, outcome
@@ -212,13 +213,3 @@ def test_peacekeepers_watch_over_the_peace_that_ends_a_long_war_at_home(kind, ou
         small.world.now["day"] = today + 7 * week
         call(operations.work, small.world, small.setting, 0)
         assert force.leaves == today + stays
-
-
-@pytest.mark.parametrize(("ruling", "stays"), [(law.UPHELD, True), (law.UNRULED, False)])
-def test_a_mandate_is_renewed_after_an_upheld_ruling(ruling, stays):
-    small = with_force(with_crisis(kinds.INSURGENCY, aggressor=-1), kinds.GUARD)
-    force = small.world.deployments[0]
-    small.world.crises[0].ruling, small.world.charters[0].mandate_days = ruling, 30
-    force.decided, force.mandate_until = MONDAY - 30, MONDAY
-    call(end_mandate, small.world, 0)
-    assert (force.stage == kinds.IN_PLACE) == stays

@@ -163,7 +163,7 @@ def test_s2_a_brigade_that_stands_in_krasnoyarsk_comes_a_month_later() -> None:
     far = [arrival(life, "SIB") for life in lived(at_home, seeds=30)]
     both = [(a, b) for a, b in zip(near, far, strict=True) if a is not None and b is not None]
     assert len(both) > 15
-    assert all(a <= b for a, b in both), both
+    assert [(a, b) for a, b in both if b < min(a, PACIFIC_DAYS)] == [], "only a brigade that is busy elsewhere is as late"
     assert sum(a <= 10 and b >= PACIFIC_DAYS for a, b in both) > 0.7 * len(both), both
 
 

@@ -6,8 +6,9 @@ from pathlib import Path
 
 from gui.stage import Stage
 
-from sim.game.battles.battle import HANDED_OVER, led_by
+from sim.game.battles.battle import led_by
 from sim.game.core.branch import GameBranch
+from sim.game.core.standing_orders import HANDED_OVER
 from sim.game.session import Game
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.orders.order import Order

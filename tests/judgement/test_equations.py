@@ -25,7 +25,8 @@ def facts_of(fork, voter):
     crisis, states, pairs, group = world.crises[fork.crisis], world.states, world.pairs[voter], int(motion["organisation"])
     target, attacker, leader = int(crisis["target"]), int(crisis["aggressor"]), int(world.organisations["leading"][group])
     members = [state for state in range(len(states)) if call(is_member, world, group, state)]
-    armies = states["active_military"] * states["readiness"] * (1 - states["engaged"])
+    armies = (states["active_military"] - states["troops_abroad"]) * states["readiness"] * (1 - states["engaged"])
+    distances = fork.setting.roads["distance"][:, target]
     is_war, is_unrest = crisis["kind"] == kinds.AGGRESSION, crisis["kind"] == kinds.UNREST
     is_raid = crisis["theatre"] >= 0 and world.theatres["aim"][crisis["theatre"]] == theatre.RAID
     seat, vote = world.seats[group, voter], world.votes[fork.slot, voter]
@@ -57,9 +58,10 @@ def facts_of(fork, voter):
         "support": seat["opinion"],
         "disaffection": seat["grievance"],
         "burden": motion["burden"],
-        "defenders": armies[target],
+        "defenders": armies[target] + p["tripwire"] * crisis["stationed"] * is_war,
+        "own_stationed": crisis["stationed"] * (voter == crisis["stationed_by"]),
         "attackers": armies[attacker],
-        "allies": sum(armies[state] for state in members if state != target),
+        "allies": sum(armies[state] / (1 + distances[state] / p["lift_range"]) for state in members if state != target),
         "own_army": armies[voter],
         "can_block": True,  # the CSTO decides by consensus
         "word": 0,

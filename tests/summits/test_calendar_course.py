@@ -56,7 +56,7 @@ def test_allies_who_come_save_security(alone):
 
 
 def test_troops_that_were_sent_away_are_missed():
-    before = Play().answer("visit:pledge:EST").reach("call")
+    before = Play("events.war.crisis.men=6000").answer("visit:pledge:EST").reach("call")
     at_home = before.view.stakes().result().alone.security
     assert before.answer("call:keep").view.stakes().result().alone.security < at_home
 

@@ -7,10 +7,10 @@ from typing import NamedTuple
 import numpy as np
 import yaml
 from small_world import Small, make
+from theatre.rollouts import COLUMNS, foresee
 
 from sim.compiler import call
 from sim.theatre import setup
-from sim.theatre.outlook import COLUMNS, foresee
 from sim.utils.fast_yaml import LOADER
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -84,7 +84,7 @@ def laid_out(name: str) -> Small:
         guest.side, guest.guest, guest.garrison = words.SIDES.index(side), 1, 1
         guest.men, guest.skill, guest.ready, guest.tempo = men, skill, 0.9, 0.1
         guest.promised, guest.arrives = today + max(0, arrives - 2), today + arrives
-        guest.place = guest.stood = place
+        guest.place, guest.stood, guest.leaves, guest.by_road = place, place, NEVER, guest.arrives
         guest.task = words.FORMATION_TASKS.index(task)
     return small
 

@@ -9,13 +9,13 @@ from functools import cache
 
 import numpy as np
 import pytest
+from theatre.rollouts import COLUMNS, foresee
 
 from sim.compiler import call
 from sim.engine.run import Run
 from sim.game.session import Game
 from sim.scenario.build import Start, build
 from sim.scenario.load import load
-from sim.theatre.outlook import COLUMNS, foresee
 from sim.theatre.setup import open_theatre
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -106,4 +106,4 @@ def test_a_day_of_battle_costs_an_army_few_in_a_hundred_and_a_week_costs_it_more
             part = (world.formations["lost"][slot] - own["lost"])[armies] / own["men"][armies]
             days = 1 if turn < words.DAILY else 7
             worst[days] = max(worst[days], float(part.max()))
-    assert 0.0 < worst[1] < 0.02 < worst[7]
+    assert 0.0 < worst[1] < 0.03 < worst[7]

@@ -163,12 +163,12 @@ def test_an_advancing_attacker_ignores_the_defender_s_offer_and_a_stalled_one_he
         (0.5, 0.0, 1, words.FROZEN_LINE),
         (2.0, 0.0, 4, words.FROZEN_LINE),
     ],
-    ids=["advancing", "regrouping", "weaker", "stalled"],
+    ids=["advancing", "regrouping", "weaker than the allies", "stalled"],
 )
 def test_a_collapse_freezes_the_line_only_if_the_rebels_cannot_go_on(power, odds, quiet, outcome):
     small = laid_out(KARABAKH)
     theatre, (holder, rebels) = small.world.theatres[0], small.world.theatre_sides[0]
     theatre.turn, theatre.quiet, theatre.taken, theatre.wanted = words.WEEKLY, quiet, 0.25, 1.0
-    holder.will, holder.power, holder.allied = 0.05, 1.0, 0.0
+    holder.will, holder.power, holder.allied = 0.05, 3.0, 1.0
     rebels.state, rebels.will, rebels.power, rebels.odds, rebels.target = -1, 0.8, power, odds, 1 if odds else -1
     assert call(verdict.outcome_of_exhaustion, small.world, small.setting, 0) == outcome

@@ -46,7 +46,7 @@ def test_who_would_fly_waits_while_the_airport_is_lost_and_neighbours_come_by_ro
     assert days_to_arrive(small, today) == {FRIEND: 1, FAR: 2}
     assert small.world.deployments["arrives"][0] == today + 1
     base = small.world.bases[0]
-    base.host, base.holder, base.status, base.personnel = VICTIM, FAR, 1, 7_000.0
+    base.host, base.holder, base.status, base.personnel, base.combat = VICTIM, FAR, 1, 7_000.0, 1.0
     small, today = besieged(words.LOST)
     small.world.bases[0] = base
     assert days_to_arrive(small, today)[FAR] == 1, "a division in the country does not fly in"

@@ -4,10 +4,10 @@ from functools import cache
 
 import numpy as np
 import pytest
+from theatre.rollouts import COLUMNS, foresee
 from theatre.test_casualties import morning, world
 
 from sim.compiler import call
-from sim.theatre.outlook import COLUMNS, foresee
 from sim.theatre.setup import open_theatre
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER

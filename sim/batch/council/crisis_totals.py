@@ -105,7 +105,7 @@ def _counts(crises: pl.LazyFrame, decisions: pl.LazyFrame, forces: pl.LazyFrame,
         *CRISIS, "state", "motion", why=why
     )
     reasons = noes.join(motives, on=[*CRISIS, "state", "motion"]).unique([*CRISIS, "state", "why"])
-    senders = _by_state(crises.join(forces.drop("event"), on=CRISIS), "sent_").filter(pl.col("value").cast(pl.Float64) > 0.0)
+    senders = _by_state(crises.join(forces, on=CRISIS), "sent_").filter(pl.col("value").cast(pl.Float64) > 0.0)
 
     force = pl.when(is_own).then("instrument").otherwise(pl.lit("others_troops"))
     arrivals = forces.filter(pl.col("arrived").is_not_null()).select(*CRISIS, force=force).unique()

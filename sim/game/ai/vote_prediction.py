@@ -34,13 +34,17 @@ class Rehearsal:
         """Fork the game's world state, or `space` with `setting` if given."""
         self.space, self.setting = (space or game.space).fork(), setting or game.setting
         self.beginning, self.names, self.scenario, self.setup = game.beginning, game.names, game.scenario, game.setup
-        self.branch, self.readings = game.branch, game.reading_place
+        self.branch, self.readings, self.past_orders = game.branch, game.reading_place, game.past_orders
         self.order_log = Desk(self.space, self.setting, self.names, Orders())
 
     @property
     def day(self) -> int:
         """Today as an ordinal."""
         return int(self.space.world.now["day"][0])
+
+    def seen_by(self, state: str | None) -> StateBuffer:
+        """Return the fork. Whoever made it has hidden what its viewer may not know."""
+        return self.space
 
     def waiting(self, state: str) -> list[OpenDecision]:
         """Return the open decisions of a state."""

@@ -1,27 +1,25 @@
 """A theatre from its commander's viewpoint at the start of a turn: the available orders and their expected effects.
 
-The player is asked only if some order clearly beats the local commanders' plan. A fight left to the General Staff gets the best
-order of each turn that costs no influence. Forecasts come from `sim.game.forecasting.crisis_outcomes`.
+The player is asked only if some order clearly beats the plan of the General Staff, which is `sim.theatre.plans` for players
+and computer states alike. Forecasts come from `sim.game.forecasting.crisis_outcomes`.
 """
 
 from datetime import date
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, cast
 
 import numpy as np
 
-from sim.compiler import call
-from sim.game.battles.outlook import GROUND, Outlook
+from sim.game.battles.outlook import Outlook
 from sim.game.core.forks import fork_with_orders
 from sim.game.core.position import GamePosition
+from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER, given, is_suing, own_commands
 from sim.game.diplomacy.available_orders import refusal_of
 from sim.game.forecasting.crisis_outcomes import LIVES, Fight
 from sim.orders.card_actions import POINT
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.orders.troop_orders import Aimed, check_task, commands_of, free_orders, packed, side_of, theatre_of
-from sim.report.standoffs import read_standoff
-from sim.theatre.commands import obey
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -36,19 +34,10 @@ MATTERS = 3.0
 """Points by which the best order must beat the commanders' own plans for the player to be asked."""
 INFLUENCE = 3.0 / POINT
 """The opportunity cost of the influence that an extra order takes, if a whole card point is worth 3 points (a judgement)."""
-HANDED_OVER, TAKEN_OVER = "staff", "lead"
-"""The orders that delegate a fight to the General Staff and take back command."""
-STAYS, HARDLY = "stand", 0.5
-"""The order by which the staff drops its plan, and the minimum gain in points for it."""
-CLEARLY = 2.0
-"""The final gain in points required for the staff to abandon a threatened location without a fight."""
 TASKS = ("guard", "assault", "evacuate")
 """The tasks that `Battle.choices` tries at each location."""
-STAFF_MAY = (*TASKS, "reinforce")
 HELPS = 0.03
 """The minimum gain in a location's probability that justifies an order for it."""
-STAFF_ACTS = 1.0
-"""The minimum gain in points for the General Staff to give an order."""
 RESERVES = 0.25
 """The fraction of the reserves called up by one order."""
 
@@ -86,35 +75,9 @@ def pending_commands(space: StateBuffer, serial: int, option: int) -> np.ndarray
     return rows[(rows["serial"] > 0) & (rows["kind"] == kinds.COMMAND) & (rows["subject"] == serial) & (rows["option"] == option)]
 
 
-def own_commands(game: GamePosition, serial: int, state: str) -> list[dict[str, Any]]:
-    """Return the log entries of the player's own commands in a fight so far on this branch, oldest first."""
-    course = game.branch
-    past = course.entries[: course.orders_before(game.day) + game.given_today]
-    return [
-        entry for entry in past
-        if entry["kind"] == "command" and entry["state"] == state and entry["subject"] == serial and entry["by"] == "person"
-    ]  # fmt: skip
-
-
-def given(game: GamePosition, serial: int, state: str) -> list[str]:
-    """Return the options of `own_commands`."""
-    return [entry["option"] for entry in own_commands(game, serial, state)]
-
-
 def days_of_commands(game: GamePosition, serial: int, state: str) -> set[int]:
     """Return the days of `own_commands`."""
     return {date.fromisoformat(entry["day"]).toordinal() for entry in own_commands(game, serial, state)}
-
-
-def is_commanded(game: GamePosition, serial: int, state: str) -> bool:
-    """Return whether a player has taken command of a fight, and has not given it back. Reserves and talks take no command."""
-    orders = [option for option in given(game, serial, state) if option not in ("reinforce", "talks")]
-    return bool(orders) and orders[-1] != HANDED_OVER
-
-
-def is_suing(game: GamePosition, serial: int, state: str) -> bool:
-    """Return whether the last word of a player who leaves a fight to the General Staff was an offer of talks."""
-    return given(game, serial, state)[-1:] == ["talks"] and not is_commanded(game, serial, state)
 
 
 def suing_enemy(game: GamePosition, serial: int, state: str) -> str:
@@ -149,11 +112,6 @@ def led_by(game: GamePosition, state: str) -> list[int]:
     return sorted(mine, key=lambda serial: (next_turn(game, serial), serial))
 
 
-def has_dropped(space: StateBuffer, serial: int) -> bool:
-    """Return whether the staff has dropped its plan for the next turn (`steady`)."""
-    return len(pending_commands(space, serial, words.STAND)) > 0
-
-
 class Battle:
     """One fight on one day from one state's viewpoint. It copies the world state, so it can be used in a background thread."""
 
@@ -165,10 +123,6 @@ class Battle:
             raise ValueError(f"{state} has no units in crisis {serial}")
         self.fight = cast(Fight, Fight.of(game, serial, state))
         self.space, self.slot = self.fight.space, theatre_of(game.space, serial)
-        self.has_dropped = has_dropped(self.space, serial)
-        """Whether the side's commanders have dropped their plan. The side's orders so far then apply in `space` already."""
-        if self.has_dropped:
-            call(obey, self.space.world, self.setting)  # evaluate the plan that is now in force
         world = self.space.world
         self.side, self.is_party = self.fight.side, side_of(self.space, self.slot, self.place) >= 0
         self.units = commands_of(self.space, self.slot, self.place)
@@ -269,66 +223,10 @@ class Battle:
         tried = sorted(self.choices(before), key=lambda order: -self.gain((*before, order), before, FEW))
         return self.surest(tried[:3], before)
 
-    def staff_order(self, may: tuple[str, ...] = STAFF_MAY) -> Order | None:
-        """Return the General Staff's order, if any.
-
-        It gives only tasks and reserves, never one that costs influence or ends the fight.
-        """
-        free = [order for order in self.choices() if order.option in may and self.price((order,)) == 0]
-        tried = sorted(free, key=lambda order: -self.gain((order,), (), FEW))
-        plans = [(order,) for order in tried[:3]]
-        sound = self.sound([(), *plans, *((*plan, *self.to_stand()) for plan in plans if self.abandons(plan))])
-        order, gain = self.surest([plan[0] for plan in plans if plan in sound], ())
-        return order if gain >= STAFF_ACTS else None
-
     @property
     def threatened(self) -> int:
         """The location that the enemy is reported to target, or -1."""
         return int(self.space.world.theatre_sides["shown"][self.slot, 1 - self.side])
-
-    def to_stand(self) -> tuple[Order, ...]:
-        """Return the order to stand at the threatened location, or () if it would be refused."""
-        there = self.order(STAYS, self.threatened + 1.0)
-        return () if self.refusal(there) else (there,)
-
-    def abandons(self, orders: tuple[Order, ...] = ()) -> bool:
-        """Return whether the orders leave the threatened location undefended although it is not yet lost."""
-        target, lost = self.threatened, words.LOST if self.side == words.HOLDER else words.HELD
-        if target < 0 or not self.is_for_land or int(self.space.world.theatre_places["status"][self.slot, target]) == lost:
-            return False
-        fork = self.with_orders(orders)
-        call(obey, fork.world, self.setting)
-        rows, today = fork.world.formations[self.slot], int(fork.world.now["day"][0])
-        there = (rows["men"] > 0.0) & (rows["place"] == target) & (rows["arrives"] <= today)
-        return not (there & (rows["side"] != 1 - self.side)).any()
-
-    def given_up(self) -> int:
-        """Return the location that the staff abandons by choice for a better final result (`sound`), or -1."""
-        return self.threatened if self.is_party and self.abandons() and not self.abandons(self.to_stand()) else -1
-
-    def in_the_end(self, orders: tuple[Order, ...]) -> float:
-        """Return the value of the outcome and the final ground, from 0 to 100, ignoring deaths."""
-        outlook = self.outlook(orders)
-        return (1.0 - GROUND) * outlook.worth + GROUND * outlook.kept
-
-    def sound(self, tried: list[tuple[Order, ...]]) -> list[tuple[Order, ...]]:
-        """Return the acceptable plans: those that defend the threatened location, or clearly end better by abandoning it."""
-        stands = [orders for orders in tried if not self.abandons(orders)]
-        least = max((self.in_the_end(orders) + CLEARLY for orders in stands), default=-np.inf)  # or none can defend it
-        return [orders for orders in tried if orders in stands or self.in_the_end(orders) > least]
-
-    def steadiest(self, is_left: bool) -> tuple[Order, ...]:
-        """Return the orders that replace the staff's plan if it is unacceptable or worse than standing or falling back; else ().
-
-        If the fight `is_left` to the staff, it may also revoke its own orders. Allies and a standoff have no such plans.
-        """
-        if not self.is_party or self.has_dropped or read_standoff(self.space.world, self.slot) is not None:
-            return ()
-        again = (self.order(HANDED_OVER),) if is_left else ()
-        tried = [(*again, self.order(STAYS, value)) for value in (0.0, *(place + 1.0 for place in self.places))]
-        sound = self.sound([(), *(orders for orders in tried if not self.refusal(orders[-1]))])
-        best = max(sound, key=self.gain)
-        return best if () not in sound or self.gain(best) > HARDLY else ()
 
     def answer_to(self, place: int) -> Order | None:
         """Return the task that most helps a threatened location, or None if none helps."""
@@ -352,12 +250,6 @@ class Battle:
 def battle_of(game: "Game", serial: int, state: str) -> Battle:
     """Return the one `Battle` of the game's present position, so that its outlooks are computed once."""
     return game.cached((Battle, serial, state), partial(Battle, game, serial, state))
-
-
-def steady(game: "Game", serial: int, state: str) -> None:
-    """Make a state's commanders drop their plan for the next turn if a simpler one is better."""
-    for order in battle_of(game, serial, state).steadiest(is_left(game, serial, state)):
-        game.give(order._replace(by="policy"))
 
 
 def fight(game: "Game", serial: int, state: str, orders: tuple[Order, ...]) -> Refusal | None:

@@ -11,12 +11,9 @@ from sim.orders.order import Order
 class BattleEvaluator:
     """A battle with its background evaluation thread."""
 
-    def __init__(self, battle: Battle, by_staff: tuple[str, ...] = (), advises: bool = True) -> None:
-        """Start searching for the best order, or for the General Staff's among the kinds `by_staff`.
-
-        Unless it `advises`, it seeks no order.
-        """
-        self.battle, self.by_staff = battle, by_staff
+    def __init__(self, battle: Battle, advises: bool = True) -> None:
+        """Start searching for the best order, if it `advises`."""
+        self.battle = battle
         self.best: tuple[Order | None, float] | None = None
         """The best order and its gain in points; None until it is known."""
         self.wanted: deque[tuple[Order, ...]] = deque()
@@ -28,7 +25,7 @@ class BattleEvaluator:
     def find(self) -> None:
         """Find the best order."""
         self.battle.outlook()
-        self.best = (self.battle.staff_order(self.by_staff), 0.0) if self.by_staff else self.battle.best()
+        self.best = self.battle.best()
 
     def live(self) -> None:
         """Evaluate the most recently requested orders."""

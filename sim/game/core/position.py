@@ -8,6 +8,8 @@ from datetime import date
 from itertools import islice
 from typing import Any, TypeVar, final
 
+import numpy as np
+
 from sim.engine.run import Run, drain
 from sim.game.core.branch import GameBranch, Keyframe
 from sim.game.core.end_condition import Ending, can_end, end_of_states, ending_of
@@ -17,7 +19,9 @@ from sim.game.core.standings import Standing, Standings
 from sim.orders.dispatch import OpenDecision, open_decisions
 from sim.orders.meter_readings import Meters, read_meters
 from sim.scenario.models.name_index import Names
+from sim.vocab import kinds
 from sim.vocab.calendars import CLOSED
+from sim.world.buffer import StateBuffer
 
 T = TypeVar("T")
 
@@ -46,6 +50,24 @@ class GamePosition:
         self.revision = 0
         self.on_change: Callable[[], None] | None = None
         self._cache: dict[Hashable, Any] = {}
+
+    @property
+    def past_orders(self) -> list[dict[str, Any]]:
+        """The log entries of the orders that have been given so far on this branch, oldest first."""
+        return self.branch.entries[: self.branch.orders_before(self.day) + self.given_today]
+
+    def seen_by(self, state: str | None) -> StateBuffer:
+        """Return the world state as a player may see it: with the other players' ballots not yet cast. Do not modify it."""
+        others = [self.names.state(one) for one in self.seats.people if one != state]
+        if state is None or not others:
+            return self.space
+        rows = self.space.world.decisions
+        sealed = (rows["serial"] > 0) & (rows["kind"] == kinds.VOTE) & (rows["option"] >= 0) & np.isin(rows["state"], others)
+        if not sealed.any():
+            return self.space
+        fork = self.space.fork()
+        fork.world.decisions["option"][sealed] = -1
+        return fork
 
     @property
     def course(self) -> GameBranch:

@@ -1,6 +1,6 @@
 """The protocol through which the AI uses a game: the real one, or a rehearsal in a fork of its world state."""
 
-from typing import Protocol
+from typing import Any, Protocol
 
 from sim.game.core.branch import GameBranch
 from sim.game.core.setup import GameStart, Setup
@@ -27,6 +27,15 @@ class Played(Protocol):
     @property
     def day(self) -> int:
         """Today as an ordinal."""
+        ...
+
+    @property
+    def past_orders(self) -> list[dict[str, Any]]:
+        """The log entries of the orders that have been given so far on this branch, oldest first."""
+        ...
+
+    def seen_by(self, state: str | None) -> StateBuffer:
+        """Return the world state as a player may see it."""
         ...
 
     def waiting(self, state: str) -> list[OpenDecision]:

@@ -1,6 +1,7 @@
 """The methods with which a game shows wants, offers, deals and the motions that a state can table."""
 
 from sim.engine import quotes
+from sim.game.core.position import GamePosition
 from sim.game.diplomacy import deal_view
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, influence_price
 from sim.game.diplomacy.deal_view import Deal, Promise, Want
@@ -10,34 +11,23 @@ from sim.game.diplomacy.tabling import clause_motions
 from sim.orders.order import Order
 from sim.report.deals import BUSINESS
 from sim.report.names import describe_clause
-from sim.scenario.models.name_index import Names
 from sim.utils.translation import translate
 from sim.vocab import deals as terms
 from sim.vocab import kinds
-from sim.world.buffer import StateBuffer
 from sim.world.business import RULE_CLAUSES
 from sim.world.law import FIRST_DECLARED
-from sim.world.layout import Setting
 
 SIDES = {"yes": terms.YES, "no": terms.NO}
 
 
-class Bargaining:
+class Bargaining(GamePosition):
     """The bargaining part of `sim.game.session.Game`. States are given by id, and motions by serial.
 
     Every method raises ValueError for a motion that is not pending.
     """
 
-    space: StateBuffer
-    setting: Setting
-    names: Names
-
     def aims(self, serial: int, seat: str | None = None) -> Aims:
         """Return how far the AI's goals determine the votes on a motion."""
-        raise NotImplementedError
-
-    def seen_by(self, state: str | None) -> StateBuffer:
-        """Return the world state with the other players' sealed votes hidden."""
         raise NotImplementedError
 
     def wants(self, state: str, motion: int | None = None) -> list[Want]:

@@ -16,7 +16,7 @@ from sim.orders.order import Order
 from sim.utils.messages import Message
 from sim.vocab import contingents as words
 from sim.vocab import kinds
-from sim.world.journeys import days_to_first_echelon, garrison, is_available, journey, origin_of
+from sim.world.journeys import days_to_first_echelon, days_to_half_strength, garrison, is_available, journey, origin_of
 from sim.world.lift import quickest_route
 from sim.world.routes import closed_airspace
 
@@ -45,6 +45,8 @@ class Contingent(NamedTuple):
     """The day of arrival, provided that there is somewhere to land."""
     complete: date
     """The day on which the last troops arrive, which is later for a large contingent."""
+    half_there: date
+    """The day on which half of them have arrived."""
     carried: float | None = None
     """On a declared route, the troops for which lift is free today: 0 if it would have to wait. Otherwise None."""
 
@@ -90,6 +92,7 @@ def contingent_of(game: GamePosition, force: int, state: int, troops: float | No
         states[closed] if closed >= 0 else None,
         date.fromordinal(leaves + int(call(days_to_first_echelon, world, setting, force, state, troops))),
         date.fromordinal(leaves + int(days)),
+        date.fromordinal(leaves + int(call(days_to_half_strength, world, setting, force, state, troops))),
         carried_by_route(game, origin, force, state, troops) if route == words.SEA else None,
     )
 

@@ -2,6 +2,7 @@
 
 A forecast rolls the theatre out with seeds that depend only on the game, the day and the crisis. Forecasts of one day therefore
 differ only by what they assume, and can be compared rollout by rollout. None knows a recorded end or the enemy's true plan.
+Votes that are still open are sampled, and offers of talks that stand are repeated.
 """
 
 from collections.abc import Callable
@@ -11,23 +12,26 @@ import numpy as np
 
 from sim.batch.intervals import Estimate, share
 from sim.compiler import call
-from sim.engine.council_days import answer_ahead
+from sim.engine.council_days import FREE, LONGEST, answer_ahead
 from sim.game.core.protocols import Played
-from sim.game.forecasting.hidden_information import fork_rng_key, seeds_of
+from sim.game.core.standing_orders import standing_offers
+from sim.game.forecasting.hidden_information import fork_rng_key, fork_without_script, seeds_of
 from sim.orders.prices import open_crisis_index, rows_of
 from sim.orders.troop_orders import commands_of, side_of, theatre_of
 from sim.theatre.briefing import brief
 from sim.theatre.commands import obey
 from sim.theatre.order_preview import SEEN, look_ahead
-from sim.vocab import kinds
+from sim.vocab import calendars, kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.buffer import StateBuffer
+from sim.world.calendars import is_announced
+from sim.world.crises.appeals import is_before_council
 from sim.world.layout import Setting
 
 LIVES = 300
 """Rollouts per forecast."""
-DRAWS = 15
+DRAWS = 20
 """Draws of the votes and contingents that are still open. The rollouts are divided among them."""
 LOOKED_AHEAD = 3650
 """The rollout horizon in days. A fight that lasts longer counts as `running`."""
@@ -68,6 +72,22 @@ class FightForecast(NamedTuple):
         return {end: chance.value for end, chance in ranked if chance.value >= RARE}
 
 
+class Rollouts(NamedTuple):
+    """The rollouts of a forecast, each with a row or an item of these arrays.
+
+    Attributes:
+        seen: The columns of `order_preview.SEEN`.
+        granted: The highest instrument that the council has granted.
+        scores: A calendar's `calendars.OUTCOMES` after the council's answer, but before the fight is counted.
+        reactions: The probabilities that the attacker withdraws, and that it presses on.
+    """
+
+    seen: np.ndarray
+    granted: np.ndarray
+    scores: np.ndarray
+    reactions: np.ndarray
+
+
 class Fight(NamedTuple):
     """A fight as one side sees it today. To forecast some orders, replace `space` by a fork in which they were given."""
 
@@ -78,6 +98,8 @@ class Fight(NamedTuple):
     """0 for the holder, 1 for the challenger."""
     first: int
     """The first of the consecutive seeds."""
+    offers: int = 0
+    """A bit for each side whose offer of talks stands."""
     is_spare: bool = False
     """Whether `space` serves for one forecast only, which may then overwrite it."""
 
@@ -87,63 +109,76 @@ class Fight(NamedTuple):
 
         It holds a copy of the world state, which for a `state` lacks the enemy's planned moves and today's orders.
         """
-        slot = theatre_of(game.space, serial)
-        if slot < 0:
-            return None
-        side = words.HOLDER if state is None else side_seen_by(game.space, slot, game.names.state(state))
+        return cls.of_crisis(game, serial, state) if theatre_of(game.space, serial) >= 0 else None
+
+    @classmethod
+    def of_crisis(cls, game: Played, serial: int, state: str | None = None) -> "Fight":
+        """Return `of` for any open crisis. In one without a theatre, only the council's answer is forecast."""
+        slot, space, setting = theatre_of(game.space, serial), game.seen_by(state), game.setting
+        side = words.HOLDER if state is None or slot < 0 else side_seen_by(space, slot, game.names.state(state))
         first = fork_rng_key(game.setup.seed, game.branch.number, game.day, f"operations {serial}") >> 2
-        space = game.space.fork()
-        if state is not None:
+        is_scored = call(is_announced, space.world, setting, serial)
+        space, setting = fork_without_script(space, setting) if is_scored else (space.fork(), setting)
+        if state is not None and slot >= 0:
             rows = space.world.decisions
             for row in np.flatnonzero(rows_of(space, kinds.COMMAND) & (rows["subject"] == serial)):
                 if side_seen_by(space, slot, int(rows["state"][row])) != side:
                     rows["serial"][row] = 0
             troops = space.world.formations[slot]  # a planned march would decide what is in reach when a rollout plans again
             troops["place"] = np.where(troops["side"] == 1 - side, troops["stood"], troops["place"])
-        return cls(space, game.setting, serial, side, first)
+        return cls(space, setting, serial, side, first, standing_offers(game, serial))
 
     def rollouts(self, lives: int = LIVES, fresh: int = 0, votes: Votes | None = None) -> np.ndarray:
-        """Return one row of `order_preview.SEEN` per rollout, without changing the world.
+        """Return the `Rollouts.seen` of `simulate`."""
+        return self.simulate(lives, fresh, votes).seen
 
-        Troops that have been voted are raised first. Motions are left undecided, unless `votes` says how they are decided.
+    def simulate(self, lives: int = LIVES, fresh: int = 0, votes: Votes | None = None, verdict: int = FREE) -> Rollouts:
+        """Let the council answer and the fight run, without changing the world.
 
         Args:
+            lives: The number of rollouts.
             fresh: Selects an independent set of seeds.
+            votes: Casts the votes on an open motion. The members' own judgement casts all others.
+            verdict: How the council is made to vote on troops (`sim.engine.council_days`).
         """
-        return self._simulate(lives, fresh, votes)[0]
-
-    def _simulate(self, lives: int, fresh: int, votes: Votes | None) -> tuple[np.ndarray, np.ndarray]:
-        """Return the `rollouts`, and the number of them in which the attacker is expected to (withdraw, press on)."""
         slot, crisis = theatre_of(self.space, self.serial), open_crisis_index(self.space, self.serial)
-        forces = self.space.world.deployments
-        is_raised = (forces["serial"] > 0) & (forces["crisis"] == self.serial) & (forces["stage"] == kinds.MOBILISING)
-        is_open = votes is not None or bool(is_raised.any())
-        first, seen = self.first + fresh * SEEDS_APART, np.zeros((lives, len(SEEN)))
+        known, first = self.space.world, self.first + fresh * SEEDS_APART
+        is_scored, today = call(is_announced, known, self.setting, self.serial), known.now["day"].item(0)
+        is_open = bool(votes is not None or is_scored or call(is_before_council, known, self.serial))
+        longest = self.setting.calendar_plan["last_day"].item(0) + 1 - today if is_scored else LOOKED_AHEAD
         fork = self.space if self.is_spare and not is_open else self.space.fork()
         world, draws = fork.world, min(DRAWS, lives) if is_open else 1
-        theatre, reactions = world.theatres[slot], np.zeros(2)
+        found = Rollouts(np.zeros((lives, len(SEEN))), np.zeros(lives), np.zeros((lives, 3)), np.zeros((lives, 2)))
         for draw, seed in enumerate(seeds_of(first, draws)):
             if draw > 0:
                 np.copyto(fork.buffer, self.space.buffer)
+            rows, joining = slice(draw * lives // draws, (draw + 1) * lives // draws), np.zeros((LONGEST * is_open, 2))
             call(obey, world, self.setting)
-            world.crises["until"][crisis] = world.theatres["until"][slot] = NEVER
-            world.theatres["ends"][slot], world.now["seed"] = words.RUNNING, seed
+            world.crises["until"][crisis] = world.theatres["until"] = NEVER
+            world.theatres["ends"], world.now["seed"] = words.RUNNING, seed
             if votes is not None:
                 votes(fork, draw)
             if is_open:
-                answer_ahead(world, self.setting, crisis)
+                answer_ahead(world, self.setting, crisis, verdict, joining)
+            found.granted[rows] = world.crises["granted"][crisis]
+            found.scores[rows] = [world.outcomes[name][world.calendar["state"][0]] for name in calendars.OUTCOMES]
+            if slot < 0:
+                found.seen[rows, [SEEN.index(name) for name in ("outcome", "kept", "security")]] = words.HELD_OUT, 1.0, 1.0
+                continue
             brief(world, self.setting, slot, crisis)
-            low, high = draw * lives // draws, (draw + 1) * lives // draws
-            if 0 < theatre["reacts_on"] < NEVER:
-                reactions += (high - low) * np.array((theatre["withdraws"], theatre["presses"]))
-            look_ahead(world, self.setting, slot, self.side, first + low, LOOKED_AHEAD, STILL_HIDDEN, seen[low:high])
-        return seen, reactions
+            if 0 < world.theatres["reacts_on"][slot] < NEVER:
+                found.reactions[rows] = world.theatres["withdraws"][slot], world.theatres["presses"][slot]
+            look_ahead(
+                world, self.setting, slot, self.side, first + rows.start, longest, STILL_HIDDEN, self.offers, joining,
+                found.seen[rows],
+            )  # fmt: skip
+        return found
 
     def forecast(self, votes: Votes | None = None) -> FightForecast:
         """Return the forecast as things stand, or with the open motion decided by `votes`."""
-        seen, (withdraws, presses) = self._simulate(LIVES, 0, votes)
-        reactions = None if votes is None else (share(round(withdraws), LIVES), share(round(presses), LIVES))
-        return FightForecast.of(seen)._replace(reactions=reactions)
+        found = self.simulate(votes=votes)
+        withdraws, presses = (share(round(total), LIVES) for total in found.reactions.sum(axis=0))
+        return FightForecast.of(found.seen)._replace(reactions=None if votes is None else (withdraws, presses))
 
     def mediated(self) -> "Fight":
         """Return the fight after one successful mediation."""

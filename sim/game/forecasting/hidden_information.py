@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.engine.day import OF_NOBODY, simulate_until
 from sim.script.opcodes import BY_DATE, BY_EVENT, BY_HOOK
 from sim.script.triggers import cut
 from sim.vocab import calendars, kinds
@@ -131,3 +132,13 @@ def cut_series(series: np.ndarray, today: int) -> None:
     ahead = np.arange(days.shape[1]) >= coming[:, None]
     days[rows] = np.where(ahead, NEVER, days[rows])
     days[rows, coming] = today
+
+
+def troops_before_turn(space: StateBuffer, setting: Setting, slot: int) -> np.ndarray:
+    """Return the formations of a theatre after today's orders and the known rules of its fight, but before any fighting."""
+    fork, known = fork_without_script(space, setting)
+    now, tomorrow = fork.world.now, space.world.now["day"].item(0) + 1
+    now["seed"], now["chronicle_drained"], now["rulings_drained"] = 0, now["chronicle_written"], now["rulings_written"]
+    fork.world.theatres["next_turn"][slot] = tomorrow
+    simulate_until(fork.world, known, tomorrow, OF_NOBODY)
+    return fork.world.formations[slot].copy()

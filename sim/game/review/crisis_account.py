@@ -3,8 +3,8 @@
 from typing import NamedTuple
 
 from sim.compiler import call
-from sim.game.battles.battle import given
 from sim.game.battles.battle_summary import Aftermath, aftermath, closed_row, ended_fights, fate_of, fates_of
+from sim.game.core.standing_orders import given
 from sim.game.session import Game
 from sim.game.view.calendar import Calendar
 from sim.orders.troop_orders import theatre_of

@@ -40,6 +40,8 @@ ABOUT_EVENTS = (
 """Kinds of chronicle rows whose subject is the index of a scripted event."""
 WANTED_CLAUSES = {"promises": "term", "interests": "kind"}
 """Tables whose subject is the number of a clause wherever this field is `deals.CLAUSE`."""
+OLD_ECHELON = 2000.0
+"""The troops that arrived first, up to release 0.3.0."""
 
 Tables = dict[str, np.ndarray]
 
@@ -72,6 +74,8 @@ class LayoutMigration:
             ValueError: If a vocabulary or the ids were reordered, which only a migration could undo.
         """
         self.index, self.start, self.fresh = index, start, fresh
+        self.today = 0
+        """The day of the world state that is being converted."""
         for sort, ids in index.ids.items():
             # Loading a scenario generates some events, and later versions may generate more.
             if ids != [one for one in getattr(start.names, sort) if sort != "events" or one in ids]:
@@ -109,6 +113,7 @@ class LayoutMigration:
 
     def convert(self, tables: Tables, space: StateBuffer) -> None:
         """Fill `space`, which holds the first day, from the tables of a saved world state."""
+        self.today = int(tables["now"]["day"][0])
         for name, old in tables.items():
             if name in self._fields and name not in DERIVED_TABLES:
                 self.copy_table(name, old, getattr(space.world, name))
@@ -159,6 +164,12 @@ class LayoutMigration:
             new["left_course_on"] = np.where(new["on_course"], NEVER, old["diverged_on"])
         if name == "crises" and "first_asked" not in saved:  # a target had only one organisation to turn to
             new["first_asked"] = new["organisation"]
+        if name == "contingents" and "first" not in saved:  # a main body followed its first echelon all together
+            new["first"], new["standby"] = np.minimum(new["troops"], OLD_ECHELON), new["troops"]
+            is_coming, has_begun = new["complete"] >= self.today, new["arrives"] < self.today
+            new["unreported"] = is_coming * (new["troops"] - has_begun * new["first"])
+        if name == "deployments" and "is_half_there" not in saved:
+            new["is_half_there"] = new["arrives"] < self.today
         if not self.same_clauses and name in ("chronicle", "proposals", "rulings"):
             self._renumber_clauses(name, new, saved)
         if not self.same_clauses and name in WANTED_CLAUSES:

@@ -53,7 +53,7 @@ def describe_positions(field: Battlefield) -> Description:
     title = Message("Fight ({})", theatre.title) if theatre.title else Message("Fight")
     role = Message("{}: you attack, against {}.") if field.is_challenger else Message("{}: you defend, against {}.")
     turn = Message("Turn {}, {:,.0f} dead so far.", theatre.turn + 1, field.dead)
-    lines = [join_messages(" ", (role.fill(title, theatre.sides[1 - field.battle.side].name), turn))]
+    lines = [join_messages(" ", (role.fill(title, theatre.sides[1 - field.battle.side].name), turn)), field.morale]
     if theatre.standoff is not None:
         lines.append(Message("Standoff: {}. Nobody fights meanwhile, unless a side orders an assault.", theatre.standoff.text))
     places, units, given = [], [], [*map(command_id, field.given)]

@@ -1,9 +1,9 @@
-"""Which turns of a fight are put to a player, and what commanders and the General Staff do in the others."""
+"""Which turns of a fight are put to a player."""
 
 from collections.abc import Callable, Iterator
 from functools import partial
 
-from sim.game.battles.battle import MATTERS, STAFF_MAY, Battle, commands_today, fights_of, is_left, next_turn, steady
+from sim.game.battles.battle import MATTERS, Battle, fights_of, is_left, next_turn
 from sim.game.session import Game
 from sim.game.turns.questions import FIGHT, Turn
 from sim.orders.order import Order
@@ -27,7 +27,6 @@ class Fights:
     def __init__(self, game: Game) -> None:
         """Start with no turn seen."""
         self.game = game
-        self.steadied: set[tuple[int, int, Turn]] = set()
         self.asked: set[tuple[int, int, Turn]] = set()
         self.lost: dict[tuple[int, int, Turn], frozenset[int]] = {}
         """The locations that the seat's side had lost at the start of each turn, by (branch, day, turn)."""
@@ -45,33 +44,17 @@ class Fights:
         """Return the day of the next turn in any fight of some seats, or `NEVER`."""
         return min((next_turn(self.game, int(turn.subject)) for turn in self.of_players(seats)), default=NEVER)
 
-    def is_prepared(self, turn: Turn) -> bool:
-        """Return whether `prepare` has been called for a turn today."""
-        return (self.game.branch.number, self.game.day, turn) in self.steadied
-
-    def prepare(self, turn: Turn) -> None:
-        """Have the commanders drop a plan that is worse than holding position, once a turn."""
-        if not self.is_prepared(turn):
-            self.steadied.add((self.game.branch.number, self.game.day, turn))
-            steady(self.game, int(turn.subject), turn.seat)
-
     def needs_player(self, turn: Turn, battle: Battle, best: Best | None = None) -> bool:
-        """Return whether a prepared turn is put to its player. In a delegated fight, the General Staff gives its order instead.
+        """Return whether a turn is put to its player, which none of a delegated fight is.
 
         A turn is put if the outcome is open or many will die, and either an order beats the commanders' plans or the turn is
         grave: the seat's own war has begun, has just cost it a location, or is in its first deadly turns. Of a standoff,
-        only the first turn is put, and only to a party; the General Staff never breaks one.
+        only the first turn is put, and only to a party.
         """
         game, serial = self.game, int(turn.subject)
-        is_paused = read_standoff(battle.space.world, battle.slot) is not None
         if is_left(game, serial, turn.seat):
-            if is_paused:
-                return False
-            order = best()[0] if best is not None else battle.staff_order()
-            has_ordered = any(one.option in STAFF_MAY for one in commands_today(game, serial, turn.seat, "policy"))
-            if order is not None and not has_ordered:  # a reloaded game must not give a second
-                game.give(order._replace(by="policy"))
             return False
+        is_paused = read_standoff(battle.space.world, battle.slot) is not None
         key = (game.branch.number, game.day, turn)
         if key in self.asked:
             return True

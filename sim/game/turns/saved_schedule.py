@@ -22,6 +22,7 @@ class SavedSchedule(BaseModel):
     closed: list[Key]
     worth: list[tuple[Key, bool]]
     steadied: list[Key]
+    """Part of the format, but always empty since release 0.4.0."""
     asked: list[Key]
     lost: list[tuple[Key, list[int]]]
 
@@ -43,7 +44,7 @@ def note_schedule(schedule: Schedule) -> None:
         "ask": sorted(schedule.ask),
         "closed": sorted((key for key in schedule.closed if key[1] >= today), key=repr),
         "worth": [item for item in schedule.worth.items() if item[0][1] >= today],
-        "steadied": sorted((key for key in fights.steadied if key[1] >= today), key=repr),
+        "steadied": [],
         "asked": sorted(fights.asked, key=repr),
         "lost": [(key, sorted(places)) for key, places in fights.lost.items()],
     }
@@ -56,5 +57,5 @@ def restore_schedule(schedule: Schedule, name: str) -> None:
     if saved is not None:
         schedule.ask, schedule.closed, schedule.worth = frozenset(saved.ask), set(saved.closed), dict(saved.worth)
         fights = schedule.fights
-        fights.steadied, fights.asked = set(saved.steadied), set(saved.asked)
+        fights.asked = set(saved.asked)
         fights.lost = {key: frozenset(places) for key, places in saved.lost}

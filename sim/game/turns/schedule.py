@@ -2,9 +2,10 @@
 
 from collections.abc import Collection, Iterable, Iterator
 
-from sim.game.battles.battle import is_commanded, next_turn
+from sim.game.battles.battle import next_turn
 from sim.game.cards import dealing
 from sim.game.core.position import next_month
+from sim.game.core.standing_orders import is_commanded
 from sim.game.session import AN_ANSWER, AT_THE_DAY, AdvanceResult, Game
 from sim.game.turns.fights import Fights
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn

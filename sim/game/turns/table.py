@@ -265,7 +265,6 @@ class Table:
             return moves.card_moves(cards, card), partial(descriptions.cards, cards, card)
         serial = int(turn.subject)
         if turn.kind == FIGHT:
-            self.schedule.fights.prepare(turn)
             fights = Fights(game, turn.seat)
             field = fights.battlefield(serial)
             listed = moves.fight_moves(fights, serial) if self.schedule.fights.needs_player(turn, field.battle) else ()

@@ -6,7 +6,8 @@ commands, and the record of orders therefore says what has been asked.
 
 from collections.abc import Iterable
 
-from sim.game.battles.battle import commands_today, days_of_commands, is_suing, next_turn, suing_enemy
+from sim.game.battles.battle import commands_today, days_of_commands, next_turn, suing_enemy
+from sim.game.core.standing_orders import is_suing
 from sim.game.session import Game
 from sim.game.turns.questions import RESERVES, TERMS, Turn
 from sim.game.view.wars import Wars

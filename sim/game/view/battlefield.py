@@ -6,9 +6,10 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.compiler import call
 from sim.game.battles.battle import MATTERS, battle_of, commands_today
 from sim.game.battles.outlook import Outlook
-from sim.game.forecasting.war_rehearsals import troops_before_turn
+from sim.game.forecasting.hidden_information import troops_before_turn
 from sim.game.session import Game
 from sim.game.view.stakes import TITLES
 from sim.orders.order import Order
@@ -17,6 +18,7 @@ from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
 from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.crises import Enlist
+from sim.theatre.losses import lethality
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
 from sim.vocab import kinds, law
@@ -41,6 +43,15 @@ NAMED = {
     "territory_lost": (("lost", "given_up"), Message("Territory is ceded")),
 }
 """The fates (`battle_summary.FATES`) of the location that an outcome is named after, and its title if there is none."""
+MORALE_CAUSES = {
+    "moved_by_ground": (Message("lowered by lost ground and failed attacks"), Message("raised by the ground that you have won")),
+    "moved_by_losses": (Message("lowered by losses and fear"), Message("recovering")),
+    "moved_by_allies": (Message("lowered by what other states do"), Message("raised by your allies")),
+}
+"""What has lowered or raised a side's will, by its field of `theatre_sides`."""
+NOTICED = 0.03
+"""The least change of will that is worth a cause."""
+ENEMY_MORALE = (Message("The enemy's is low."), Message("The enemy's is fair."), Message("The enemy's is high."))
 
 
 class Location(NamedTuple):
@@ -103,7 +114,7 @@ class Battlefield:
         self.battle = battle = battle_of(game, serial, seat)
         self._game, self._world = game, battle.space.world
         self._theatre, self._plans = self._world.theatres[battle.slot], self._world.formations[battle.slot]
-        self._troops = game.space.world.formations[battle.slot].copy()  # before today's orders, which `battle` may have obeyed
+        self._troops = game.space.world.formations[battle.slot].copy()
         self.is_challenger, self.target = battle.side == words.CHALLENGER, battle.threatened
         self.dead = float(self._theatre["dead"] + self._theatre["civilians"])
         self.free_orders = max(0, free_orders(game.space, battle.slot, battle.place))
@@ -164,6 +175,7 @@ class Battlefield:
             sentence = Message("Against you: {}, about {:,.0f} people. Your side has {:,.0f}. Dead so far: {:,.0f}.")
         sentences = [sentence.fill(self.theatre.sides[1 - self.battle.side].name, round(enemy, -1), round(own, -1), self.dead)]
         ours, theirs = (round(men, -1) for men in self.joining)
+        sentences += [self.morale]
         sentences += [Message("{:,.0f} more are joining you.", ours)] if ours else []
         sentences += [Message("{:,.0f} are joining the enemy.", theirs)] if theirs else []
         forces = self._world.deployments
@@ -203,6 +215,8 @@ class Battlefield:
 
     def unit_name(self, row: int) -> str:
         """Return a unit's name from the scenario, or else a generic one for its role."""
+        if self._troops["stationed"][row]:
+            return Message("Stationed allies")
         if row < words.FIRST[2]:
             return UNIT_NAMES.get(int(self._theatre["aim"]), UNIT_NAMES[words.LAND])[row % words.EACH_SIDE]
         owner, force = (int(self._troops[column][row]) for column in ("owner", "deployment"))
@@ -238,6 +252,7 @@ class Battlefield:
         if owner >= 0:
             share = parameters["patience"] * (parameters["patience_unfree"] - world.states["democracy"][owner])
             share *= 2.0 if force["organisation"] >= 0 and world.organisations["leading"][force["organisation"]] == owner else 1.0
+            share *= call(lethality, world, self.battle.setting, self.battle.slot)
             limit = max(1, round(share * (troops["men"] + troops["lost"])))
         sent = np.flatnonzero((contingents["answer"] == 1) & (contingents["troops"] > 0.0))
         senders = tuple(self.battle.names.states[state] for state in sent)
@@ -257,13 +272,24 @@ class Battlefield:
 
     @property
     def assumption(self) -> str:
-        """What an outlook assumes while a council has yet to answer, unlike the stakes of the vote; otherwise empty."""
+        """What an outlook assumes while a council has yet to answer; otherwise empty."""
         motions = self._world.proposals
         is_tabled = ((motions["crisis"] == self.battle.serial) & (motions["stage"] == kinds.PROPOSAL_OPEN)).any()
         is_awaited = is_tabled or self._theatre["reacts_on"] == NEVER
         if is_awaited and self.is_ruled_out:
-            return Message("The council may yet grant lesser help; this forecast assumes none.")
-        return Message("The council has yet to answer; this forecast assumes no help from it.") if is_awaited else ""
+            return Message("The council may yet grant lesser help; this forecast allows for it.")
+        return Message("The council has yet to answer; this forecast allows for any answer.") if is_awaited else ""
+
+    @property
+    def morale(self) -> Message:
+        """The morale of the seat's side with its largest cause, and the enemy's as far as it shows."""
+        own, enemy = (self._world.theatre_sides[self.battle.slot, side] for side in (self.battle.side, 1 - self.battle.side))
+        cause = max(MORALE_CAUSES, key=lambda field: abs(own[field]))
+        sentence = Message("Your morale is {:.0f} of 100.", 100.0 * own["will"])
+        if abs(own[cause]) >= NOTICED:
+            why = MORALE_CAUSES[cause][bool(own[cause] > 0.0)]
+            sentence = Message("Your morale is {:.0f} of 100, {}.", 100.0 * own["will"], why)
+        return join_messages(" ", (sentence, ENEMY_MORALE[min(2, int(3.0 * enemy["will"]))]))
 
     def end_title(self, outlook: Outlook, end: str) -> str:
         """Return the title of an outcome as an outlook expects it to come about."""

@@ -9,11 +9,11 @@ import numpy as np
 
 from sim.engine import calendar_forecasts
 from sim.game.ai.calendar_planner import EVEN, FUTURES, Aim, CalendarPlanner
-from sim.game.battles.battle import is_suing
 from sim.game.core.story_readings import Indicator
+from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.forecasting.crisis_rehearsals import CrisisStakes, Rehearsed, forecast_crisis
+from sim.game.forecasting.fight_scores import scores_of
 from sim.game.forecasting.hidden_information import fork_without_script
-from sim.game.forecasting.war_rehearsals import WarPlan, rehearse_war
 from sim.game.view.calendar_indicators import indicator_changes
 from sim.game.view.calendar_records import Ally, Answer, AskView, Consequence, Odds, Outcomes, Outlook, Prospects, Step
 from sim.game.view.situation import localise
@@ -23,6 +23,7 @@ from sim.orders.calendar_orders import ask_of_member, can_be_dialled
 from sim.orders.dispatch import OpenDecision
 from sim.orders.initiatives import OPTIONS
 from sim.orders.order import Order
+from sim.orders.prices import open_crisis_index
 from sim.scenario.models.calendars import AllyEntry, BillEntry, CalendarEntry, PlotEntry
 from sim.utils.messages import Message
 from sim.vocab import calendars, kinds, law
@@ -294,15 +295,16 @@ class Calendar(Subject):
     @slow_query
     def crisis_forecast(self) -> Callable[[], Rehearsed | None]:
         """Return what the crisis will cost if ministers and commanders take over today; None unless it is under way."""
-        space, setting, is_under_way = self.game.seen_by(self.seat).fork(), self.game.setting, self.stage == "crisis"
-        names, seat, crisis, office = self.game.names, str(self.seat), self.crisis(), self.outcomes().office
-        plan = WarPlan((), Order(seat, "command", "talks", crisis) if is_suing(self.game, crisis, seat) else None)
+        is_under_way = self.stage == "crisis" and open_crisis_index(self.game.space, self.crisis()) >= 0
+        if not is_under_way:
+            return lambda: None
+        fight, office = Fight.of_crisis(self.game, self.crisis(), self.seat), self.outcomes().office
 
         def compute() -> Rehearsed:
-            (ends,) = rehearse_war(fork_without_script(space, setting), names, crisis, [plan])
-            return Rehearsed(float(ends.security.mean()), office - float(ends.office.mean()))
+            scores = scores_of(fight.simulate(), fight.setting)
+            return Rehearsed(float(scores.security.mean()), office - float(scores.office.mean()))
 
-        return compute if is_under_way else lambda: None
+        return compute
 
     def _answers_in(self, space: StateBuffer, orders: Mapping[str, tuple[Order, str]]) -> tuple[Answer, ...]:
         answers, setting = [], self.game.setting

@@ -2,13 +2,11 @@
 
 from collections.abc import Callable
 from datetime import date
-from functools import partial
 from typing import NamedTuple
 
 import numpy as np
 
 from sim.compiler import call
-from sim.game.battles.battle import battle_of, is_left
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy import contingents
 from sim.game.diplomacy.contingents import CAVEAT_TITLES as CAVEAT_TITLES
@@ -51,16 +49,8 @@ class Fights(Subject):
         """Return the commands that the seat can give and pay for in a fight, each with its price in influence."""
         field, cabinet = self.battlefield(crisis), self.game.cabinets.get(str(self.seat))
         battle, orders = field.battle, field.battle.choices()
-        if battle.has_dropped:  # the battle has obeyed today's orders, but the game has not
-            orders = filter(set(battle.valid_orders(self.game.space)).__contains__, orders)
         influence = np.inf if cabinet is None else max(0, cabinet.funds.whole_points)
         return {order: price for order in orders if order not in field.given and (price := battle.price((order,))) <= influence}
-
-    @slow_query
-    def plan_correction(self, crisis: int) -> Callable[[], tuple[Order, ...]]:
-        """The orders by which the seat's commanders drop a bad plan before a turn (`sim.game.battles.battle.steady`)."""
-        game, seat = self.game, str(self.seat)
-        return partial(battle_of(game, crisis, seat).steadiest, is_left(game, crisis, seat))
 
     def relief(self, crisis: int) -> Relief:
         """Return the allied troops that an attacker faces when it reacts to a council's answer."""
@@ -125,7 +115,8 @@ class Fights(Subject):
         is_flown = contingent.route == "air"
         sentences = [Message("Arrives by air on {}.", day) if is_flown else Message("Arrives overland on {}.", day)]
         if contingent.complete > contingent.arrives:
-            sentences.append(Message("Complete on {}.", format_day(contingent.complete)))
+            half, whole = format_day(contingent.half_there), format_day(contingent.complete)
+            sentences.append(Message("Half strength on {}, complete on {}.", half, whole))
         if contingent.lifter is not None and is_flown:
             sentences.append(Message("Flown by {}.", names.text("states", names.state(contingent.lifter))))
         if contingent.closed_airspace is not None:

@@ -1,17 +1,18 @@
 """The three questions of a war, as one seat knows them: reserves, terms, and the appeal in a calendar's announced crisis."""
 
-from collections.abc import Callable, Mapping
-from operator import attrgetter
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
 import numpy as np
 
 from sim.compiler import call
-from sim.game.battles.battle import HANDED_OVER, RESERVES, is_suing, suing_enemy
+from sim.engine.council_days import FREE, GRANTED, REFUSED
+from sim.game.battles.battle import RESERVES, suing_enemy
 from sim.game.core.forks import fork_with_orders
+from sim.game.core.standing_orders import HANDED_OVER, is_suing
 from sim.game.diplomacy.available_orders import answer_order
-from sim.game.forecasting.hidden_information import fork_without_script
-from sim.game.forecasting.war_rehearsals import WarEnds, WarPlan, is_announced, rehearse_war
+from sim.game.forecasting.crisis_outcomes import Fight
+from sim.game.forecasting.fight_scores import scores_of
 from sim.game.view.calendar import Calendar, Outcomes
 from sim.game.view.calendar_records import ENOUGH
 from sim.game.view.slow_query import slow_query
@@ -23,9 +24,11 @@ from sim.orders.troop_orders import side_of, theatre_of
 from sim.report.law import RuleInForce, rule_in_force
 from sim.report.ruling_view import RulingView
 from sim.theatre.commands import obey
+from sim.theatre.order_preview import SEEN
 from sim.utils.messages import Message, join_messages
 from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.world.calendars import is_announced
 from sim.world.crises.cases import measures_in_crisis
 
 TOPICS = ("appeal", "reserves", "terms")
@@ -89,12 +92,36 @@ class NightCall(NamedTuple):
     price: Mapping[Any, str] | None
 
 
+def _forecast(fight: Fight, order: Order, chance: float | None, is_scored: bool) -> WarForecast:
+    """Return the forecast of an answer. Given the exact `chance` of troops, it weighs the fights without and with them."""
+    asked = kinds.INSTRUMENTS.index(order.option) if order.kind == "appeal" else None
+    weights = {FREE: 1.0} if chance is None or asked not in (None, *kinds.TROOPS) else {REFUSED: 1.0 - chance, GRANTED: chance}
+    cases = [fight.simulate(verdict=verdict) for verdict in weights]
+    scores = [scores_of(case, fight.setting) for case in cases]
+
+    def mean(values: Iterable[np.ndarray]) -> float:
+        return float(np.dot([*weights.values()], [one.mean() for one in values]))
+
+    kept, dead = (mean(case.seen[:, SEEN.index(name)] for case in cases) for name in ("kept", "dead"))
+    settled, granted = mean(case.seen[:, SEEN.index("outcome")] == words.SETTLED for case in cases), None
+    if asked:
+        granted = chance if len(cases) > 1 else mean(case.granted >= min(kinds.PEACEKEEPERS, asked) for case in cases)
+    outcomes = Outcomes(*(mean(getattr(one, name) for one in scores) for name in Outcomes._fields)) if is_scored else None
+    stakes = (float(scores[0].security.mean()), float(scores[1].security.mean())) if len(cases) > 1 else None
+    falls, defeat = is_scored * mean(one.falls for one in scores), is_scored * mean(one.security < ENOUGH for one in scores)
+    return WarForecast(
+        kept if fight.side == words.HOLDER else 1.0 - kept, dead, settled, outcomes, falls, granted, stakes, defeat
+    )
+
+
 class Wars(Subject):
     """A seat's answers to the questions of a war, and their forecasts. Crises are given by serial."""
 
     def is_announced(self, crisis: int) -> bool:
         """Return whether a crisis is the one that the seat's calendar has announced, and is still under way."""
-        return is_announced(self.game.space, self.game.setting, crisis) and Calendar(self.game, self.seat).exists
+        return (
+            bool(call(is_announced, self.game.space.world, self.game.setting, crisis)) and Calendar(self.game, self.seat).exists
+        )
 
     def appeal(self) -> OpenDecision | None:
         """Return the seat's open decision on an appeal to its alliance in the announced crisis, or None."""
@@ -144,52 +171,18 @@ class Wars(Subject):
     @slow_query
     def rehearse(self, topic: str, crisis: int) -> Callable[[], dict[str, WarForecast]]:
         """Return the forecast of each of the `options` by its id."""
-        game, answers = self.game, self.options(topic, crisis)
-        space, setting, names, slot = self.sealed_world().fork(), game.setting, game.names, theatre_of(game.space, crisis)
-        is_challenger = slot >= 0 and side_of(space, slot, names.state(self.seat)) == words.CHALLENGER
-        is_scored, known = self.is_announced(crisis), self._chance_of_troops(crisis)
-        cases = [self._cases(answer.order, crisis, known) for answer in answers]
+        answers, known = self.options(topic, crisis), self._chance_of_troops(crisis)
+        fight = Fight.of_crisis(self.game, crisis, self.seat) if answers else None
+        fights = {answer: self._after(fight, answer.order) for answer in answers if fight is not None}
+        is_scored = self.is_announced(crisis)
+        return lambda: {answer.id: _forecast(after, answer.order, known, is_scored) for answer, after in fights.items()}
 
-        def summarise(answer: WarAnswer, weights: list[float], ends: list[WarEnds]) -> WarForecast:
-            def mean(read: Callable[[WarEnds], np.ndarray]) -> float:
-                return float(np.dot(weights, [read(one).mean() for one in ends]))
-
-            granted, ground = None, mean(attrgetter("ground"))
-            if answer.order.kind == "appeal" and answer.order.option != "none":
-                asked = min(kinds.PEACEKEEPERS, kinds.INSTRUMENTS.index(answer.order.option))
-                granted = known if len(ends) > 1 else mean(lambda one: one.granted >= asked)
-            outcomes = Outcomes(*(mean(attrgetter(name)) for name in Outcomes._fields)) if is_scored else None
-            settled, falls = mean(lambda one: one.outcome == words.SETTLED), is_scored * mean(lambda one: one.office <= 0.0)
-            stakes = (float(ends[0].security.mean()), float(ends[1].security.mean())) if len(ends) > 1 else None
-            defeat = is_scored * mean(lambda one: one.security < ENOUGH)
-            ground = 1.0 - ground if is_challenger else ground
-            return WarForecast(ground, mean(attrgetter("dead")), settled, outcomes, falls, granted, stakes, defeat)
-
-        def compute() -> dict[str, WarForecast]:
-            plans = [plan for weighted in cases for plan in weighted]
-            ends = iter(rehearse_war(fork_without_script(space, setting), names, crisis, plans) if plans else [])
-            return {
-                answer.id: summarise(answer, [*weighted.values()], [next(ends) for _ in weighted])
-                for answer, weighted in zip(answers, cases, strict=True)
-            }
-
-        return compute
-
-    def _cases(self, order: Order, crisis: int, chance: float | None) -> dict[WarPlan, float]:
-        """Return an answer's plan with a weight of 1 or, given the `chance` of troops, the plans without and with them."""
-        plan = self._plan(order, crisis)
-        asks_less = order.kind == "appeal" and kinds.INSTRUMENTS.index(order.option) not in kinds.TROOPS
-        if chance is None or asks_less:
-            return {plan: 1.0}
-        return {plan._replace(is_helped=False): 1.0 - chance, plan._replace(is_helped=True): chance}
-
-    def _plan(self, order: Order, crisis: int) -> WarPlan:
-        """Return what the seat does after an answer. An offer of terms stands until it is withdrawn."""
-        talks, enemy = self._command("talks", crisis), suing_enemy(self.game, crisis, str(self.seat))
-        theirs = talks._replace(state=enemy) if enemy else None
+    def _after(self, fight: Fight, order: Order) -> Fight:
+        """Return the fight after an answer. An offer of terms stands until it is withdrawn."""
         if order.kind == "command" and order.option != "reinforce":
-            return WarPlan((), talks if order == talks else None, theirs)
-        return WarPlan((order,), talks if is_suing(self.game, crisis, str(self.seat)) else None, theirs)
+            own = 1 << fight.side
+            return fight._replace(offers=fight.offers | own if order.option == "talks" else fight.offers & ~own)
+        return fight._replace(space=fork_with_orders(fight.space, fight.setting, self.game.names, (order,)))
 
     def _is_barred(self, crisis: int, measure: str) -> bool:
         """Return whether the alliance's charter bars a measure in a crisis as it stands."""

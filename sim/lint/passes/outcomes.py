@@ -17,6 +17,8 @@ from sim.scenario.models.schema import EventEntry
 
 CODE = "presumed-outcome"
 WITHOUT_OUTCOME = ("trafficking", "disaster", "pressure")
+AT_WAR = 0.5
+"""The share of its forces from which a state is taken to be still at war."""
 AFTERMATH_DAYS = 90
 """A change of leader this soon after a crisis, and conditional on it, is taken to be its result."""
 
@@ -30,11 +32,12 @@ def presumed_outcomes(view: LintContext) -> None:
         crisis = event.crisis
         if crisis is None or crisis.kind in WITHOUT_OUTCOME:
             continue
-        is_open = crisis.ends is None or crisis.unless is not None or name in reopened
+        may_outlast = crisis.unless is not None or (event.occurs != "fixed" and view.scenario.history == "living")
+        is_open = crisis.ends is None or may_outlast or name in reopened
         if is_open or event.requires is not None or event.at is None:
             _check_map(view, name, event, crisis)
         for other, follower in events.items() if is_open else ():
-            deed = None if other == name else _presumption(name, event, crisis, follower)
+            deed = None if other == name else _presumption(name, event, crisis, follower, may_outlast)
             if deed is not None:
                 ends = crisis.ends or ("territory_lost" if crisis.kind == "aggression" else "government_fallen")
                 hint = f'add a condition such as if: outcome({name}) == "{ends}"'
@@ -47,7 +50,7 @@ def _reads(event: EventEntry, name: str) -> set[str]:
     return {function for _, text in conditions_of(event) if text and name in text for function in call.findall(text)}
 
 
-def _presumption(name: str, event: EventEntry, crisis: CrisisEffect, follower: EventEntry) -> str | None:
+def _presumption(name: str, event: EventEntry, crisis: CrisisEffect, follower: EventEntry, may_outlast: bool) -> str | None:
     """Describe what `follower` does that only the outcome of the event's crisis can decide, or return None."""
     reads = _reads(follower, name)
     follows = follower.after == name or "fired" in reads
@@ -63,9 +66,15 @@ def _presumption(name: str, event: EventEntry, crisis: CrisisEffect, follower: E
             return f"changes the leader of {crisis.target}"
         if isinstance(body, Cede | Occupy) and body.piece in pieces:
             return f"hands over {body.piece}"
-        if isinstance(body, WarEffort) and body.state == crisis.target and is_last_day and crisis.unless is not None:
+        is_peace = isinstance(body, WarEffort) and body.state == crisis.target and _is_lowered(body)
+        if is_peace and is_last_day and may_outlast:
             return f"ends the war effort of {crisis.target} on the day of the recorded end"
-    return "happens on the day of the recorded end" if follows and is_last_day and crisis.unless is not None else None
+    return "happens on the day of the recorded end" if follows and is_last_day and may_outlast else None
+
+
+def _is_lowered(effort: WarEffort) -> bool:
+    """Return False for a war effort so large that it ends nothing."""
+    return not isinstance(effort.engaged, float) or effort.engaged < AT_WAR
 
 
 def _check_map(view: LintContext, name: str, event: EventEntry, crisis: CrisisEffect) -> None:

@@ -75,6 +75,16 @@ class RecordedChangeEntry(Strict):
     shifts: float = Field(0.0, description="the sum of its lasting shifts")
 
 
+class BalanceEntry(Strict):
+    """The forces in a recorded crisis of the unchanged scenario. Help is the logarithm of its factor on the holder's odds."""
+
+    defenders: Annotated[float, Field(ge=0.0, le=1e9)] = Field(0.0, description="the target's ready troops at the onset")
+    attackers: Annotated[float, Field(ge=0.0, le=1e9)] = Field(0.0, description="those of an attacking state")
+    least_help: Amount = Field(0.0, description="the low end of what foreign troops added")
+    usual_help: Amount = Field(0.0, description="the low end where troops came, if the end rests on them; else 0")
+    most_help: Amount = Field(0.0, description="the high end")
+
+
 class ReferenceEntry(Strict):
     """The model's yearly chances in the unchanged scenario. The program measures it, and variants inherit it."""
 
@@ -91,6 +101,9 @@ class ReferenceEntry(Strict):
         default_factory=dict, description="the events that change a leader, or shift an affinity or a dependence for good"
     )
     events: dict[Identifier, Share] = Field(default_factory=dict, description="the chance of each conditioned event's risk")
+    balances: dict[Identifier, BalanceEntry] = Field(
+        default_factory=dict, description="the forces in each conditioned event's crisis; its recorded end holds only near them"
+    )
     force: dict[str, list[Share]] = Field(default_factory=dict, description="for `A-B`, the chance that A uses force against B")
     war: dict[str, list[Share]] = Field(default_factory=dict, description="for `A-B`, the chance that A starts a war against B")
     fall: dict[Identifier, list[Share]] = Field(default_factory=dict, description="the chance that a state's government falls")

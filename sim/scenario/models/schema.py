@@ -207,6 +207,7 @@ class BaseEntry(Strict):
     since: Day
     until: Day | None = None
     personnel: Positive = 0.0
+    combat: Share = Field(1.0, description="the share of its personnel that are combat troops; 0 for a radar or a test range")
     source: str | None = None
 
 

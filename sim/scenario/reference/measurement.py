@@ -31,6 +31,8 @@ PARAMETERS = (
     "war_dispute",
 )  # fmt: skip
 """The parameters that `sim.living.reference` adjusts the chances to."""
+DECISIVE_HELP = 0.25
+"""The median help, as the logarithm of its factor on the odds, from which a recorded end rests on it."""
 LEAST_WAR = 0.0005
 """The yearly chance of war below which a pair's deterrence is not stored, because no weight would make it matter."""
 
@@ -59,7 +61,8 @@ def measure_reference(start: BuiltScenario, runs: int = RUNS, until: date | None
         "turn_if_faster": replay_record(record, 1, until, FASTER),
     }
     attacks, at_home = np.stack([one.pairs for one in replays]), np.stack([one.states for one in replays])
-    fired = np.any([one.fired for one in replays], axis=0)
+    ends = np.stack([one.ends for one in replays])
+    fired = ends["fired"].sum(axis=0) > 0
     weighed = sorted({event for one in replays for event in one.events})
     events = {event: np.array([[one.events.get(event, np.nan)] for one in replays]) for event in weighed}
     pairs = {f"{names.states[a]}-{names.states[b]}": (a, b) for a, b in np.argwhere(attacks["force"].any(axis=(0, 3))).tolist()}
@@ -76,6 +79,11 @@ def measure_reference(start: BuiltScenario, runs: int = RUNS, until: date | None
         "regimes": {state: history.REGIMES[regime] for state, regime in zip(names.states, regimes, strict=True)},
         "changes": {name: change for name, change in changes_of(start.setting, names).items() if fired[names.event(name)]},
         "events": {names.events[event]: _rounded(np.nanquantile(events[event], QUANTILE), np.floor) for event in weighed},
+        "balances": {
+            name: _balance(ends[:, names.event(name)])
+            for name, event in start.scenario.events.items()
+            if event.occurs != "fixed" and event.crisis is not None and ends["crisis"][:, names.event(name)].any()
+        },
         **{risk: {key: _series(attacks[risk][:, a, b]) for key, (a, b) in pairs.items()} for risk in ("force", "war")},
         **{
             risk: {state: _series(at_home[risk][:, row]) for row, state in enumerate(names.states)}
@@ -86,6 +94,16 @@ def measure_reference(start: BuiltScenario, runs: int = RUNS, until: date | None
         "pair_inputs": {key: inputs for key, inputs in pair_inputs.items() if inputs},
         "state_inputs": {key: inputs for key, inputs in state_inputs.items() if inputs},
     })  # fmt: skip
+
+
+def _balance(ends: np.ndarray) -> dict[str, float]:
+    """Return the balance of forces of an event, from its rows of `events` in all runs."""
+    fought = ends[ends["crisis"] > 0]
+    least, median, most = np.quantile(fought["help"], (QUANTILE, 0.5, 1.0 - QUANTILE))
+    usual = np.quantile(fought["help"][fought["help"] > 0.0], QUANTILE) if median >= DECISIVE_HELP else 0.0
+    help = np.round((least, usual, most), 2).tolist()
+    troops = {side: round(float(np.median(fought[side]))) for side in ("defenders", "attackers")}
+    return troops | dict(zip(("least_help", "usual_help", "most_help"), help, strict=True))
 
 
 def _without_reference(start: BuiltScenario, until: date) -> RecordStart:
@@ -154,6 +172,8 @@ def reference_yaml(reference: ReferenceEntry, command: str) -> str:
     for name, change in reference.changes.items():
         parts = [f"regime: {change.regime}"] * bool(change.regime) + [f"shifts: {number(change.shifts)}"] * bool(change.shifts)
         lines.append(f'    "{name}": {{{", ".join(parts)}}}')
+    lines.append("  balances:" if reference.balances else "  balances: {}")
+    lines += [f'    "{name}": {flow(one.model_dump(exclude_defaults=True))}' for name, one in reference.balances.items()]
     chances = ("events", "force", "war", "fall", "rising", "coup")
     for section in (*chances, "parameters", "event_inputs", "pair_inputs", "state_inputs"):
         entries = getattr(reference, section)

@@ -41,8 +41,8 @@ class Replay(NamedTuple):
     states: np.ndarray
     inputs: dict[Subject, np.ndarray]
     """Rows of `reference_inputs`."""
-    fired: np.ndarray
-    """Whether each scripted event happened."""
+    ends: np.ndarray
+    """The table `events` on the last day."""
 
 
 def replay_record(start: RecordStart, seed: int, until: date, habituation: float = 1.0) -> Replay:
@@ -83,7 +83,7 @@ def replay_record(start: RecordStart, seed: int, until: date, habituation: float
     rows |= {(state,): states["inputs"][state] for state in range(len(states))}
     rows |= {(a, b): pairs["inputs"][a, b] for a, b in np.argwhere(pairs["force"].any(axis=2)).tolist()}
     inputs = {subject: readings.reference_inputs[indices] for subject, indices in rows.items()}
-    return Replay(chances, pairs, states, inputs, run.space.world.events["fired"] > 0)
+    return Replay(chances, pairs, states, inputs, run.space.world.events.copy())
 
 
 def _drain_chances(run: Run) -> dict[int, float]:

@@ -21,5 +21,7 @@ UNUSED_PARAMETERS = (
     Parameter("deterrence_charter_cases", 4.0, 0.5, 16.0, "cases", NO_EFFECT, RETIRED),
     Parameter("deterrence_plain_reading", 0.5, 0.0, 1.0, "probability", NO_EFFECT, RETIRED),
     Parameter("fidelity_half_life", 10.0, 1.0, 100.0, "years", NO_EFFECT, RETIRED),
+    Parameter("army_beaten", 0.1, 0.0, 1.0, "share", NO_EFFECT, RETIRED),
+    Parameter("attack_skill", 1.0, 0.0, 2.0, "factor", NO_EFFECT, RETIRED),
     *ONCE_SAMPLED,
 )

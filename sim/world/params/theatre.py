@@ -16,6 +16,7 @@ CROWDS = (
 )
 REBELS = "estimate: so that rebels lose in two of five wars for power, and win or settle in the others (Toft, 2010)"
 ARMIES = "estimate: so that unequal wars are over in days, and equal ones rarely move a border (Zacher, 2001)"
+TOLLS = "estimate: so that six recorded wars keep their totals, and about a third of the dead are civilians"
 
 ENDS: tuple[Parameter, ...] = (
     assumed(
@@ -196,9 +197,9 @@ ENDS: tuple[Parameter, ...] = (
         "assault success probability above which a place is taken in one attack",
         ARMIES,
     ),
-    assumed(
-        "army_beaten", 0.1, 0.0, 1.0, "share", "share of an army that must be defeated before a state cedes territory", ARMIES
-    ),
+    assumed("rout_scatters", 0.5, 0.1, 1.0, "a turn", "share of a beaten army that leaves the field"),
+    assumed("talks_odds", 4.0, 1.0, 10.0, "ratio", "odds beyond which an invader has less and less reason to talk", ARMIES),
+    assumed("rear_guard", 0.1, 0.0, 0.3, "share", "least share of its power with which an attacker defends captured land"),
     assumed("army_of_giants", 8.0, 1.0, 100.0, "ratio", "ratio of enemy to own army above which a state despairs", ARMIES),
     assumed(
         "despair", 0.35, 0.0, 1.0, "index", "determination that an army without allies loses against a far stronger enemy", ARMIES
@@ -218,7 +219,7 @@ SIDES: tuple[Parameter, ...] = (
         "skill_great_power", 1.6, 1.0, 3.0, "factor", "combat value that aircraft and artillery add to a great power's soldier"
     ),
     assumed("war_recruits", 0.02, 0.0, 0.2, "per week", "recruits of an army at war, as a share of its initial strength"),
-    assumed("cause_of_stability", 0.4, 0.0, 1.0, "index", "determination that full stability adds to a governforcest's forces"),
+    assumed("cause_of_stability", 0.4, 0.0, 1.0, "index", "determination that full stability adds to a government's forces"),
     assumed("police_cause", 0.36, 0.0, 1.0, "index", "determination of the police of an unstable state against a crowd"),
     assumed("police_recruits", 0.2, 0.0, 1.0, "per week", "police reinforcements, as a share of the initial strength"),
     assumed("crowd_cause", 0.38, 0.0, 1.0, "index", "determination of a crowd"),
@@ -238,7 +239,7 @@ SIDES: tuple[Parameter, ...] = (
     assumed("defence_cause", 0.5, 0.0, 1.0, "index", "determination of an unstable state's defenders against another state"),
     assumed("attack_odds", 3.0, 0.5, 10.0, "factor", "maximum soldiers that an attacker sends, per defending soldier"),
     assumed("attack_cause", 0.7, 0.0, 1.0, "index", "determination of a state that attacks"),
-    assumed("attack_skill", 1.0, 0.0, 2.0, "factor", "combat value that full readiness adds to an attacker's soldier"),
+    assumed("skill_of_income", 0.1, 0.0, 0.3, "elasticity", "rise of a soldier's combat value with income per head"),
     assumed(
         "junta_cause", 0.45, 0.0, 1.0, "index", "determination of coup leaders or perpetrators of atrocities in an unstable state"
     ),
@@ -273,6 +274,10 @@ THEATRE_PARAMETERS: tuple[Parameter, ...] = (
     assumed("fight_losses", 0.0411, 0.0, 0.5, "a turn", "losses per unit of opposing power in an even fight", SEARCHED),
     assumed("skirmish_losses", 0.0693, 0.0, 1.0, "share", "share of those losses when there is no assault", SEARCHED),
     assumed("civilian_losses", 6.90, 0.0, 40.0, "factor", "civilians killed per fighter where all are exposed", SEARCHED),
+    assumed("war_losses", 2.4, 0.5, 6.0, "factor", "soldiers' losses in a war between armies, relative to other fights", TOLLS),
+    assumed(
+        "war_civilian_losses", 1.4, 0.0, 40.0, "factor", "civilians killed per soldier in such a war, if all are exposed", TOLLS
+    ),
     assumed("will_losses", 3.40, 0.0, 20.0, "index", "will lost per share of personnel lost", SEARCHED),
     assumed("will_place", 0.230, 0.0, 2.0, "index", "will lost with a place that represents the whole stake", SEARCHED),
     assumed("will_return", 0.231, 0.0, 1.0, "in 28 days", "share of the gap to its cause that will recovers", SEARCHED),

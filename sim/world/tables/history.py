@@ -127,6 +127,12 @@ RECORDED = Table(
         integer("regime", "0..6", "the regime that the event brings in the record; 0 for no change"),
         flag("in_record", "whether its changes of leader and its lasting shifts are those of the record"),
         index("sequel_of", "the recorded war, or sequel of one, with which it moves to another date"),
+        flag("has_balance", "whether the reference has measured the balance of forces in its crisis"),
+        real("defenders", "persons", "0..", "the median of `events.defenders` in the unchanged scenario"),
+        real("attackers", "persons", "0..", "the median of `events.attackers`"),
+        real("least_help", "logit", "", "the low end of `events.help`"),
+        real("usual_help", "logit", "", "its low end where troops came, if the recorded end rests on them; else 0"),
+        real("most_help", "logit", "", "the high end of `events.help`"),
         INPUTS,
     ),
 )

@@ -69,7 +69,7 @@ RULINGS = Table(
         day("asked_on", "day on which the motion was tabled"),
         index("subject", "what the motion is about: the status of a member, a clause, a base, a state"),
         real("value", "", "", "the new text of a clause, or how far a statement falls short"),
-        integer("business", "0..5", "its kind, if it is routine business (`deals.BUSINESS`)"),
+        integer("business", "0..6", "its kind, if it is routine business or a renewal (`deals.BUSINESS`)"),
         integer("claim", "0..13", "in a ruling, the case that the crisis is claimed to be (`law.CASES`, from 1); otherwise 0"),
     ),
 )

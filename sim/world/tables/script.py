@@ -22,6 +22,9 @@ EVENTS = Table(
         integer("chosen", "-1..", "option last chosen in its choice; -1 for none"),
         integer("granted", "0..15", "the highest instrument granted so far for the crises it opened"),
         integer("outcome", "0..5", "how the latest crisis that it opened ended (`theatre.OUTCOMES`); 0 until then"),
+        real("defenders", "persons", "0..", "the target's ready troops when that crisis began, if the event is no fixed fact"),
+        real("attackers", "persons", "0..", "the same for an attacking state"),
+        real("help", "logit", "", "the most that foreign troops added to the holder's odds before the recorded end"),
     ),
 )
 

@@ -1,6 +1,7 @@
 """Layout of theatres (crises fought over map locations) with their sides, locations and formations, and of armed groups."""
 
 from sim.world.fields import UNIT, Table, day, flag, identity, index, integer, real
+from sim.world.tables.polity import FLOW
 
 ACTORS = Table(
     "actors",
@@ -53,7 +54,12 @@ THEATRES = Table(
         real("shield", "index", UNIT, "how strongly the alliance is expected to intervene"),
         integer("answered", "0..", "day on which the alliance publicly granted or refused troops; 0 if it has not"),
         flag("has_expedition", "whether a third state has sent troops on its own"),
-        flag("mobilising", "whether troops have been voted and are still being raised"),
+        real("mobilising", "persons", "0..", "troops that have been voted and are still being raised"),
+        real("need", "persons", "0..", "the foreign troops that would commit their senders in full; 0 until some are voted"),
+        real("margin", "share", UNIT, "hidden draw that spreads every threshold of numbers, so that none is a step"),
+        real("relieved", "persons", "0..", "soldiers that allied guards have freed from the helped side's garrison"),
+        real("changed_odds", "logit", "", "what both armies' changes from the record add to the holder's odds"),
+        flag("is_hastened", "whether the recorded winner has more help than on record, and may win before the recorded day"),
         real("rival", "persons", "0..", "the whole strength of the helped side's enemy, on the day of that answer"),
         real("reach", "share", UNIT, "the alliance's share of its own and that strength"),
         real("expected", "share", UNIT, "the backing that both sides expected before the answer"),
@@ -80,6 +86,9 @@ THEATRE_SIDES = Table(
         index("actor", "the armed group that leads it, -1 for none"),
         real("will", "index", UNIT, "will to continue; a side with none left gives up"),
         real("cause", "index", UNIT, "the baseline that will reverts to"),
+        real("moved_by_ground", "index", "", "what assaults and locations have added to its will so far"),
+        real("moved_by_losses", "index", "", "the same for losses, fear and recovery"),
+        real("moved_by_allies", "index", "", "the same for other states' troops and answers"),
         real("men", "persons", "0..", "strength"),
         real("start", "persons", "0..", "initial strength"),
         real("reserve", "persons", "0..", "recruits left"),
@@ -139,6 +148,7 @@ FORMATIONS = Table(
         integer("deployment", "0..", "serial of the collective force that allied troops belong to"),
         integer("side", "0..2", "whose side it is on (`theatre.SIDES`)"),
         flag("guest", "whether it was sent by an alliance, or by a third state on its own"),
+        flag("stationed", "whether it stood in the country before the fight, and only defends"),
         flag("opposes", "whether it is a guest of the side that an alliance would act against"),
         flag("may_assault", "whether its mandate lets it attack"),
         flag("garrison", "whether it is bound to its place"),
@@ -149,14 +159,14 @@ FORMATIONS = Table(
         day("promised", "day on which it was promised"),
         day("arrives", "day of arrival"),
         day("complete", "day on which the last of the allied troops arrive"),
+        *FLOW,
         real("en_route", "share", UNIT, "share of the allied troops that is still on its way in this turn"),
         day("by_road", "day on which allied troops arrive if no airport is open"),
-        day("leaves", "day on which the mandate of allied troops ends"),
+        day("leaves", "day on which allied troops leave; far in the future if their mandate may be renewed"),
         integer("caveat", "0..2", "what the government of allied troops forbids them (`contingents.CAVEATS`)"),
-        real("might", "persons", "0..", "the strength that the senders of allied troops could bring to bear"),
-        real("pledge", "share", UNIT, "how fully these troops commit that strength, given their number and caveat"),
+        real("might", "persons", "0..", "the strength of their senders that allied troops commit, by their number"),
         real("men", "persons", "0..", "strength; 0 for a free row"),
-        real("skill", "factor", "0..2", "combat value of one soldier; 1 is a trained regular"),
+        real("skill", "factor", "0..", "combat value of one soldier; 1 is a trained regular"),
         real("ready", "share", UNIT, "how rested it is"),
         real("tempo", "a day", "0..1", "its recovery rate"),
         real("lost", "persons", "0..", "killed and wounded"),

@@ -42,15 +42,8 @@ def weigh(battle: Battle) -> tuple[Order, ...]:
     return (order,) if order is not None and gain > 1.0 else ()
 
 
-def staff(battle: Battle) -> tuple[Order, ...]:
-    """What the General Staff orders where the fight is left to it."""
-    order = battle.staff_order()
-    return (order,) if order is not None else ()
-
-
 RULES: dict[str, Rule] = {
-    "General Staff": staff,
-    "Local commanders only": lambda battle: (),
+    "General Staff": lambda battle: (),
     "Weigh every order": weigh,
     "Always guard": always("guard"),
     "Always attack": always("assault"),

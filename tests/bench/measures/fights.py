@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 import numpy as np
 from bench.measures.figure import Figure, interval, scaled, table
+from theatre.rollouts import COLUMNS, foresee
 
 from sim.hindcast import baselines
 from sim.hindcast.conditional_forecasts import crisis_now, forecast_origins
@@ -15,7 +16,6 @@ from sim.hindcast.hindsight import without_hindsight
 from sim.hindcast.questions import history_with, questions_of, read_occasions, record_of, world_with
 from sim.hindcast.scores import paired_losses, scored
 from sim.scenario.build import build
-from sim.theatre.outlook import COLUMNS, foresee
 from sim.vocab import history
 from sim.vocab.theatre import OUTCOMES
 

@@ -1,73 +1,49 @@
-"""What a player's commanders plan by themselves is never clearly worse than to stay where they are."""
+"""One General Staff commands for players and computer states."""
 
 from datetime import date
 
 import numpy as np
-import pytest
 
-from sim.game.battles.battle import LIVES, Battle, fights_of, has_dropped, next_turn, steady
+from sim.game.battles.battle import Battle, fights_of, next_turn
 from sim.game.cards.dealing import called
 from sim.game.session import Game
 from sim.game.storage import saves
+from sim.game.turns.table import Table
 from sim.orders.order import Order
+from sim.orders.troop_orders import theatre_of
 from sim.vocab import theatre as words
 
-NOISE = 2.0
-"""Points by which two outlooks of 300 lives may differ by luck alone."""
+
+def test_a_player_who_orders_nothing_fights_the_war_of_a_computer_state():
+    ends = []
+    for order in ("lead", "staff"):
+        game = Game.start("real-timeline", 2, {"ARM": "person"}, bookmark="forty-four-days")
+        serial = fights_of(game.space, game.cabinet.state_index)[0]
+        assert game.give(Order("ARM", "command", order, serial)) is None
+        table = Table(game, ask=("fight",))
+        while table.question is not None and table.question.day < date(2020, 10, 20):
+            table.play("pass")
+        game.pass_time(date(2020, 11, 30).toordinal(), answers=False)
+        assert not [entry for entry in game.past_orders if entry["kind"] == "command" and entry["by"] == "policy"]
+        ends.append(
+            [(event.day, event.value) for event in game.events if event.kind == "crisis decided" and event.subject == serial]
+        )
+    assert ends[0] == ends[1] != []
 
 
-@pytest.mark.parametrize(
-    ("world", "bookmark", "state", "days", "seed", "least"),
-    [
-        ("real-timeline", "forty-four-days", "ARM", 60, 2, 2),
-        ("real-timeline", "four-nights-in-june", "KGZ", 12, 1, 1),
-        ("ecowas", "telephone-in-conakry", "SLE", 25, 2, 2),
-    ],
-)
-def test_no_plan_is_worse_than_to_stay(world, bookmark, state, days, seed, least):
-    game = Game.start(world, seed, {state: "person"}, bookmark=bookmark)
-    game.cabinet.deal()
-    game.cabinet.close()
-    dropped, worse = 0, []
-    for _ in range(days):
-        for serial in fights_of(game.space, game.cabinet.state_index):
-            if next_turn(game, serial) != game.day or not Battle(game, serial, state).is_party:
-                continue
-            steady(game, serial, state)
-            battle = Battle(game, serial, state)
-            dropped += has_dropped(game.space, serial)
-            stays = battle.gain((Order(state, "command", "stand", serial),), (), LIVES, 1)  # under other luck than the staff's
-            worse += [(game.today, stays)] if stays > NOISE else []
-        game.pass_time(game.day + 1, answers=False)
-    assert dropped >= least, "there were plans to be dropped"
-    assert not worse
-
-
-@pytest.mark.parametrize(("led_by", "seeds"), [("lead", range(1, 9)), ("staff", (2, 5))])
-def test_no_place_that_the_enemy_goes_for_is_left_without_a_shot_unless_more_is_ours_in_the_end(led_by, seeds):
-    """The war of 2020 in many lives, led by a government that orders nothing, and by its General Staff alone."""
-    threatened, left, worse = 0, 0, []
-    for seed in seeds:
+def test_the_staff_leaves_no_threatened_place_empty_for_an_assault_elsewhere():
+    exposed = 0
+    for seed in range(1, 9):
         game = Game.start("real-timeline", seed, {"ARM": "person"}, bookmark="forty-four-days")
         serial = fights_of(game.space, game.cabinet.state_index)[0]
-        assert game.give(Order("ARM", "command", led_by, serial)) is None
-        while fights_of(game.space, game.cabinet.state_index) and game.today < date(2020, 12, 1):
-            if next_turn(game, serial) == game.day:
-                steady(game, serial, "ARM")
-                order = Battle(game, serial, "ARM").staff_order() if led_by == "staff" else None
-                if order is not None:
-                    game.give(order._replace(by="policy"))
-                battle = Battle(game, serial, "ARM")
-                target = int(battle.space.world.theatre_sides["shown"][battle.slot, words.CHALLENGER])
-                there = battle.order("stand", target + 1.0)
-                if target >= 0 and not battle.refusal(there):
-                    threatened += 1
-                    left += battle.abandons()
-                    loses = battle.in_the_end((there,)) - battle.in_the_end(())
-                    worse += [(seed, game.today, loses)] if battle.abandons() and loses > 0.0 else []
-            game.pass_time(game.day + 1, answers=False)
-    assert threatened >= 3 * len(seeds) and left < threatened / 2
-    assert not worse
+        while (slot := theatre_of(game.space, serial)) >= 0:
+            world = game.space.world
+            threatened, own = world.theatre_sides["shown"][slot, words.CHALLENGER], world.formations[slot, : words.EACH_SIDE]
+            if threatened >= 0 and world.theatres["turn"][slot] > words.DAILY:
+                exposed += world.theatre_sides["target"][slot, words.HOLDER] not in (-1, threatened)
+                assert threatened in own["place"]
+            game.pass_time(next_turn(game, serial) + 1, answers=False)
+    assert exposed > 0
 
 
 def test_a_dropped_plan_binds_nobody_to_lead_the_fight():
@@ -91,7 +67,7 @@ def test_a_war_with_dropped_plans_and_a_signature_is_the_same_when_it_is_loaded(
     while game.today < date(2020, 10, 25):
         for serial in fights_of(game.space, cabinet.state_index):
             if next_turn(game, serial) == game.day:
-                steady(game, serial, "ARM")
+                game.give(Order("ARM", "command", "stand", serial, by="policy"))
         name = called(cabinet)
         if name:
             cabinet.put(name)
@@ -110,6 +86,6 @@ def test_where_neighbours_hunt_neighbours_the_staff_counts_lives():
     for day in (12, 13):
         game.advance(date(2010, 6, day), answers=False)
         battle = Battle(game, fights_of(game.space, game.cabinet.state_index)[0], "KGZ")
-        advice = battle.staff_order()
+        advice, _ = battle.best()
         assert advice is not None and battle.outlook((advice,)).dead < 0.95 * battle.outlook().dead
         assert not battle.is_for_land

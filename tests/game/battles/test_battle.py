@@ -4,12 +4,12 @@ import os
 import subprocess
 from datetime import date
 from pathlib import Path
-from unittest.mock import Mock
 
 import pytest
 from brief import python
 
-from sim.game.battles.battle import HANDED_OVER, Battle, fight, given, is_left, led_by, next_turn
+from sim.game.battles.battle import Battle, fight, is_left, led_by, next_turn
+from sim.game.core.standing_orders import HANDED_OVER, given
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.orders.card_actions import POINT
@@ -38,7 +38,7 @@ def threatened() -> Battle:
     places, slot = game.space.world.theatre_places, battle_of(game).slot
     for side in ("latitude", "longitude"):
         places[side][slot, CAPITAL] = places[side][slot, 0] + 0.2
-    game.advance(date(2022, 1, 11), answers=False)
+    game.advance(date(2022, 1, 8), answers=False)
     troops = game.space.world.formations[slot]
     for column in ("place", "stood"):  # the police and their allies are all still in Almaty
         troops[column][troops["side"] == words.HOLDER] = 0
@@ -193,7 +193,7 @@ from sim.compiler import call
 from sim.theatre.order_preview import SEEN, look_ahead
 
 small, seen = laid_out("Karabakh 2020"), np.zeros((3, len(SEEN)))
-call(look_ahead, small.world, small.setting, 0, 0, 5, 90, 0.5, seen)
+look_ahead(small.world, small.setting, 0, 0, 5, 90, 0.5, 0, np.zeros((0, 2)), seen)
 print(hashlib.sha256(seen.tobytes()).hexdigest())
 """
 
@@ -212,8 +212,3 @@ def test_a_state_that_only_watches_leads_nothing():
     assert not led_by(game, "BLR")
     with pytest.raises(ValueError, match="no units in crisis"):
         Battle(game, 1, "BLR")
-
-
-def test_the_staff_keeps_a_plan_when_every_plan_loses_everything() -> None:
-    hopeless = Mock(abandons=lambda orders: True, in_the_end=lambda orders: 0.0)
-    assert Battle.sound(hopeless, [()]) == [()]

@@ -7,7 +7,7 @@ import pytest
 import yaml
 from calendar_game import ENEMIES, FIVE, FRIENDS
 
-from sim.game.battles.battle import TAKEN_OVER
+from sim.game.core.standing_orders import TAKEN_OVER
 from sim.game.turns.baselines import planner
 from sim.game.turns.questions import KINDS, STAFF_KINDS, WAR_KINDS
 from sim.game.turns.table import Table
@@ -19,7 +19,7 @@ from sim.vocab import kinds
 
 @pytest.fixture(autouse=True)
 def few_rehearsals(monkeypatch):
-    monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 12)
+    monkeypatch.setattr("sim.game.forecasting.crisis_outcomes.DRAWS", 4)
 
 
 def at_the_appeal(*overrides: str, ask=None) -> Table:

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from sim.game.battles.battle import Battle, fights_of, has_dropped
+from sim.game.battles.battle import Battle, fights_of
 from sim.game.turns.table import Table
 from sim.orders.order import Order
 from sim.orders.troop_orders import commands_of, theatre_of
@@ -18,7 +18,7 @@ def test_a_save_of_that_moment_opens_and_plays_on():
     table = Table.load(SAVE)
     game, day = table.game, table.game.day
     cuba = game.names.state("CUB")
-    assert has_dropped(game.space, CRISIS) and commands_of(game.space, theatre_of(game.space, CRISIS), cuba)
+    assert commands_of(game.space, theatre_of(game.space, CRISIS), cuba)
     assert CRISIS not in fights_of(game.space, cuba)
     assert all(turn.seat != "CUB" for turn in table.schedule.due_fights())
     while table.question.day.toordinal() == day:

@@ -13,7 +13,6 @@ from sim.game.turns.copies import copy_of
 from sim.game.turns.table import Table
 from sim.game.view import battlefield
 from sim.game.view.seat import SeatView
-from sim.orders.order import Order
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 
@@ -97,18 +96,9 @@ def test_the_listed_orders_are_those_that_pass_every_check(world, seat, bookmark
         table.play(choose(question.answers))
 
 
-def test_the_text_shows_the_plan_in_force_after_the_commanders_have_dropped_theirs():
+def test_a_forecast_says_that_it_weighs_the_councils_answer():
     game, _, crisis = before_the_vote(("KAZ",))
-    troops = game.space.world.formations[Battle(game, crisis, "KAZ").slot]
-    troops["task"][1], troops["place"][1] = words.ASSAULT, 1
-    assert game.give(Order("KAZ", "command", "stand", crisis, by="policy")) is None
-    facts = Table(game, ask=("fight",)).question.matter.facts["fight"]
-    assert facts["units"][1]["task"] == "guard" and facts["units"][1]["place"] == facts["places"][troops["stood"][1]]["name"]
-
-
-def test_a_forecast_says_that_it_leaves_out_the_councils_answer():
-    game, _, crisis = before_the_vote(("KAZ",))
-    assert "assumes no help" in Table(game, ask=("fight",)).question.text
+    assert "allows for any answer" in Table(game, ask=("fight",)).question.text
     game, crisis = after_the_vote("yes", ("KAZ",))
     assert not SeatView(game, "KAZ").fights.battlefield(crisis).assumption
 

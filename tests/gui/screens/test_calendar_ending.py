@@ -35,7 +35,7 @@ SEAT = "ARM"
 def own_home(tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     monkeypatch.setattr("sim.game.review.calendar_review.MINISTERS_GAMES", 3)
-    monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 4)
+    monkeypatch.setattr("sim.game.forecasting.crisis_outcomes.DRAWS", 4)
 
 
 def new_game() -> Game:

@@ -88,7 +88,7 @@ def test_opening_the_council_and_making_an_offer_forecasts_nothing_while_drawing
             view.background.wait()
             stage.step()
 
-    for owner, name in ((Ticket, "live"), (Fight, "_simulate"), (MotionFork, "chance")):
+    for owner, name in ((Ticket, "live"), (Fight, "simulate"), (MotionFork, "chance")):
         record_thread(owner, name)
     view, stage.app.waits_for_queries = stage.app.top.view, False
     view.open("council", serial := view.motions()[0])
@@ -97,7 +97,7 @@ def test_opening_the_council_and_making_an_offer_forecasts_nothing_while_drawing
     settle()
     assert view.game.deals("KAZ")[-1].subject == serial and stage.has("Order returns to Almaty")
     drawing = threading.current_thread()
-    assert all(threads.values()) and drawing not in threads["live"] + threads["_simulate"]
+    assert all(threads.values()) and drawing not in threads["live"] + threads["simulate"]
     assert threads["chance"].count(drawing) <= 2, "only the motion's own chance, before and after the offer"
 
 

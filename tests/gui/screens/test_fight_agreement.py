@@ -20,14 +20,14 @@ from sim.gui.screens.flow.game_screen import GameScreen
 @pytest.fixture
 def open_window(monkeypatch):
     """Open a game in a window that uses its background threads, and in which a fight's rollouts fail on the drawing thread."""
-    stages, simulate = [], Fight._simulate
+    stages, simulate = [], Fight.simulate
 
-    def simulate_in_background(*arguments):
+    def simulate_in_background(*arguments, **keywords):
         assert threading.current_thread() is not threading.main_thread()
-        return simulate(*arguments)
+        return simulate(*arguments, **keywords)
 
     def open_game(game, ask):
-        monkeypatch.setattr(Fight, "_simulate", simulate_in_background)
+        monkeypatch.setattr(Fight, "simulate", simulate_in_background)
         stages.append(stage := Stage(size=(1920, 1080)))
         stage.app.waits_for_queries = False
         stage.app.push(GameScreen(stage.app, game))

@@ -10,7 +10,7 @@ from sim.vocab import kinds
 
 
 def test_units_of_a_contingent_are_with_the_force_until_it_is_home():
-    game = Game.start("tutorial", 1, {})
+    game = Game.start("tutorial", 2, {})
     seen = False
     while not game.is_over:
         game.advance(game.day + 7, answers=False)

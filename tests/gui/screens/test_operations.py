@@ -7,7 +7,8 @@ import pygame
 import pytest
 from gui.stage import Stage, presses
 
-from sim.game.battles.battle import given, is_left, led_by
+from sim.game.battles.battle import is_left, led_by
+from sim.game.core.standing_orders import given
 from sim.game.session import Game
 from sim.game.turns.questions import FIGHT
 from sim.gui.screens.battle.screen import PANEL

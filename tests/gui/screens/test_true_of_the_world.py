@@ -21,7 +21,7 @@ Show = Callable[[Game], Stage]
 def show(monkeypatch: pytest.MonkeyPatch) -> Iterator[Show]:
     """Return a function that opens a game in a small window."""
     monkeypatch.setattr("sim.game.forecasting.crisis_rehearsals.forecast_crisis.__defaults__", (2,))
-    monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 2)
+    monkeypatch.setattr("sim.game.forecasting.crisis_outcomes.DRAWS", 4)
     stages = []
 
     def show(game: Game) -> Stage:
@@ -39,7 +39,7 @@ def kazakhstan() -> Game:
 
 def test_the_map_of_a_war_in_an_occupied_country(show: Show) -> None:
     game = Game.start(str(Path(__file__).parents[2] / "worlds" / "gulf"), 1, {})
-    game.pass_time(date(1991, 1, 25), answers=False)
+    game.pass_time(date(1991, 1, 20), answers=False)
     stage = show(game)
     ground = stage.app.top.ground
     ground.wait()

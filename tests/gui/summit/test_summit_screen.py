@@ -22,7 +22,7 @@ from sim.vocab.number_format import percent
 def begin(monkeypatch):
     """Return a function that opens the Armenian start, in which every pledge is called and forecasts are small."""
     monkeypatch.setattr("sim.game.forecasting.crisis_rehearsals.forecast_crisis.__defaults__", (2,))
-    monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 2)
+    monkeypatch.setattr("sim.game.forecasting.crisis_outcomes.DRAWS", 4)
     stages = []
 
     def begin(**settings) -> Stage:

@@ -4,7 +4,7 @@ import pytest
 from calendar_game import ENEMIES, FIVE, FRIENDS, Play
 from gui.stage import Stage
 
-from sim.game.battles.battle import given
+from sim.game.core.standing_orders import given
 from sim.game.turns.table import Table
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.voting.council import blocker_text, rule_words
@@ -16,7 +16,7 @@ NEEDS_RULING = "organisations.PACT.charter.in_case_of.border=statement"
 
 
 def test_the_crisis_asks_three_things_and_reveals_the_vote_with_the_pledges(monkeypatch):
-    monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 2)
+    monkeypatch.setattr("sim.game.forecasting.crisis_outcomes.DRAWS", 4)
     table = Table.start(FIVE, "CEL", "eve", 1, ("decision",), overrides=[ENEMIES, NEEDS_RULING, "parameters.calendar_call=1"])
     while (answers := table.question.answers)[-1].category != "appeal":
         table.play(next((move for move in answers if move.option in ("pledge", "break")), "pass"))
@@ -70,7 +70,7 @@ def test_the_crisis_asks_three_things_and_reveals_the_vote_with_the_pledges(monk
 
 @pytest.mark.parametrize(("deterrence", "title"), [(0, "They have come"), (6, "The attacker backs down")])
 def test_a_won_vote_follows_the_amended_rule_and_shows_the_troops_before_the_ending(monkeypatch, deterrence, title):
-    monkeypatch.setattr("sim.game.forecasting.war_rehearsals.REHEARSALS", 2)
+    monkeypatch.setattr("sim.game.forecasting.crisis_outcomes.DRAWS", 4)
     overrides = f"parameters.escalate_deterrence={deterrence}", "parameters.contribute_habit=4"
     play = Play(FRIENDS, NEEDS_RULING, *overrides).answer("summit:table:one-veto")
     while play.table.question.answers[-1].category != "appeal":

@@ -279,12 +279,7 @@ def summary(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> 
         y += 22
     if not front.orders:
         ui.text(box.x, y, translate("No orders"), 15, c.text, "medium", most=box.w)
-        if room >= 2 and front.given_up >= 0:
-            text = translate(
-                "Your commanders give up {place} to hold more in the end.", place=front.location_name(front.given_up)
-            )
-            ui.paragraph(Box(box.x, y + 20, box.w, 36), text, 13, c.gold)
-        elif room >= 2:
+        if room >= 2:
             advice(ui, front, Box(box.x, y + 22, box.w, 36))
     elif room > len(front.orders):
         plain, ordered = front.plain, front.ordered

@@ -2,8 +2,8 @@
 
 from datetime import date
 
-from sim.game.battles.battle import HANDED_OVER
 from sim.game.battles.battle_summary import Aftermath, Ally, aftermath, ended_fights
+from sim.game.core.standing_orders import HANDED_OVER
 from sim.game.review.alternatives import play_on_from_commands
 from sim.game.review.calendar_review import graded_seat
 from sim.game.view.battlefield import end_title

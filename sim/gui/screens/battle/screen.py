@@ -7,9 +7,9 @@ can watch it here. In hot-seat games, each player gives orders in turn before th
 from collections.abc import Callable, Hashable
 from typing import Any
 
-from sim.game.battles.battle import HANDED_OVER, TAKEN_OVER, Battle, fight, fights_of, is_left, next_turn
+from sim.game.battles.battle import Battle, fight, fights_of, is_left, next_turn
+from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER
 from sim.game.turns.questions import FIGHT, Turn
-from sim.game.view.fights import Fights
 from sim.gui.date_format import translate_refusal
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
@@ -130,9 +130,10 @@ class Operations:
             return
         self.face(*found)
         front, turn = self.front, self.turn(*found)
-        if front is None or front.weighing.best is None or turn in self.opened:
+        best = None if front is None else (None, 0.0) if front.is_left and not front.is_watched else front.weighing.best
+        if front is None or best is None or turn in self.opened:
             return
-        asked, best = Turn(front.state, FIGHT, front.serial), front.weighing.best
+        asked = Turn(front.state, FIGHT, front.serial)
         if view.panel != PANEL and not view.schedule.fights.needs_player(asked, front.battle, lambda: best):
             view.schedule.close(asked)
         elif front.state != view.seat:
@@ -145,18 +146,11 @@ class Operations:
             view.app.ui.sounds.append("drum")
 
     def face(self, serial: int, state: str) -> None:
-        """Load today's state of a battle, after its commanders have dropped any plan that is worse than holding position."""
-        view, due = self.view, Turn(state, FIGHT, serial)
+        """Load today's state of a battle."""
+        view = self.view
         if view.schedule.is_with_staff(state, serial):
             self.follow(serial, state)
             return
-        if next_turn(view.game, serial) <= view.game.day and not view.game.is_past and not view.schedule.fights.is_prepared(due):
-            view.latest(correction := Fights(view.game, state).plan_correction(serial))
-            if correction.job().is_done:
-                view.schedule.fights.prepare(due)  # the rollouts that it needs are now known
-            elif view.panel != PANEL:
-                self.close()
-                return
         turn = self.turn(serial, state)
         if self.front is not None and self.front_of == (turn, view.game.revision):
             return
@@ -193,8 +187,6 @@ class Operations:
         if front is None:
             return
         turn, is_due = Turn(front.state, FIGHT, front.serial), next_turn(view.game, front.serial) <= view.game.day
-        if is_due:
-            view.schedule.fights.prepare(turn)  # in case the player was quicker than the background
         refusal = fight(view.game, front.serial, front.state, front.orders)
         if refusal is not None:
             view.tell(translate_refusal(refusal.text), "refusal")

@@ -348,8 +348,8 @@ def ends(ui: Ui, front: BattleView, box: Box, plain: Outlook | None, ordered: Ou
     n = next(iter(plain.ends.values())).n
     ui.text(box.right, y, translate("{n} simulations", n=n), 13, c.third, align="right", most=box.w * 0.5)
     y += 24
-    if front.omission:
-        y += ui.paragraph(Box(box.x, y - 4, box.w, 36), translate_term(front.omission), 13, c.gold)
+    if front.assumption:
+        y += ui.paragraph(Box(box.x, y - 4, box.w, 36), translate_term(front.assumption), 13, c.gold)
     found = front.ends()
     high = min(74.0, (box.bottom - y) / max(1, len(found)))
     fits = max(1, int((box.bottom - y) // max(30.0, high)))

@@ -2,9 +2,10 @@
 
 from typing import NamedTuple
 
-from sim.game.battles.battle import STAFF_MAY, is_left, is_suing
+from sim.game.battles.battle import is_left
 from sim.game.battles.outlook import Outlook
 from sim.game.battles.worker import BattleEvaluator
+from sim.game.core.standing_orders import is_suing
 from sim.game.session import Game
 from sim.game.view.battlefield import Battlefield, Unit, likely_ends
 from sim.gui.i18n import translate, translate_term
@@ -12,7 +13,6 @@ from sim.gui.number_format import format_number
 from sim.gui.screens.common.battle_text import ORDER_ICONS, ORDER_TITLES, ORDERS, TASK_ICONS, TASK_TITLES
 from sim.orders.order import Order
 from sim.report.theatres import POGROM
-from sim.utils.messages import Message
 from sim.vocab import theatre as words
 
 FEARED, UNLIKELY = 0.1, 0.05
@@ -42,7 +42,7 @@ class BattleView(Battlefield):
         self.serial, self.state = serial, state
         self.is_left, self.is_watched = is_left(game, serial, state), is_watched
         self.is_suing = is_watched and is_suing(game, serial, state)
-        self.weighing = BattleEvaluator(self.battle, STAFF_MAY if self.is_left else (), not is_watched)
+        self.weighing = BattleEvaluator(self.battle, not is_watched and not self.is_left)
         self.orders: tuple[Order, ...] = ()
         self.chosen = ""
         """The order kind (from `ORDERS`) whose options are shown; empty while the six kinds are shown."""
@@ -53,14 +53,8 @@ class BattleView(Battlefield):
         self.unit = max(mobile, key=lambda unit: (unit.ready, -unit.row)).row if mobile else -1
         self.place = self.target if self.target >= 0 else self.battle.places[0]
         self.attended = self.target >= 0
-        self.given_up = -1 if is_watched else self.battle.given_up()
 
     # -- what there is ------------------------------------------------------------------------------------------------
-    @property
-    def omission(self) -> str:
-        """What the outlook leaves out: a council's answer, or else an offer of terms that stands."""
-        return self.assumption or (Message("This forecast leaves out your later offers of terms.") if self.is_suing else "")
-
     def status(self, place: int) -> int:
         """Return a location's status for the player's side: 0 lost, 1 contested, 2 held."""
         return self.locations[place].status

@@ -1,6 +1,7 @@
 """The crisis panel: the parties, the intensity, the legal grounds for an appeal, and what was requested and granted."""
 
-from sim.game.battles.battle import TAKEN_OVER, fights_of, is_left
+from sim.game.battles.battle import fights_of, is_left
+from sim.game.core.standing_orders import TAKEN_OVER
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui

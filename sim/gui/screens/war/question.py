@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from sim.game.battles.battle import TAKEN_OVER
+from sim.game.core.standing_orders import TAKEN_OVER
 from sim.game.view.battlefield import Battlefield
 from sim.game.view.calendar_records import ENOUGH
 from sim.game.view.wars import HEADINGS, WarAnswer, WarForecast

@@ -1,0 +1,28 @@
+"""What a calendar scores when the fight of its announced crisis ends as in some rollouts."""
+
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.game.forecasting.crisis_outcomes import Rollouts
+from sim.theatre.order_preview import SEEN
+from sim.vocab import theatre as words
+from sim.world.layout import Setting
+
+
+class Scores(NamedTuple):
+    """The expected scores in each rollout, and the chance that it leaves the government no office at all."""
+
+    security: np.ndarray
+    office: np.ndarray
+    independence: np.ndarray
+    falls: np.ndarray
+
+
+def scores_of(found: Rollouts, setting: Setting) -> Scores:
+    """Count each rollout as `sim.summits.schedule.close_calendar` would."""
+    p, (security, office, independence) = setting.parameters[0], found.scores.T
+    outcome, security = found.seen[:, SEEN.index("outcome")], security * found.seen[:, SEEN.index("security")]
+    office = np.maximum(0.0, office - p["calendar_defeat"] * np.maximum(0.0, p["calendar_safe"] - security))
+    deposed = (outcome == words.GOVERNMENT_FALLEN) + p["mark_ousted"] * (outcome == words.TERRITORY_LOST)
+    return Scores(security, (1.0 - deposed) * office, independence, np.maximum(deposed, office <= 0.0))

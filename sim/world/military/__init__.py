@@ -1,0 +1,1 @@
+"""Where troops stand and how they arrive."""
