@@ -414,6 +414,12 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "write the number as shown in the message",
     ),
     CodeInfo(
+        "absurd-strength",
+        "meaning",
+        "a unit or base has more troops than its owner's army, or an army or a side of a crisis more than its population",
+        "write the number of persons",
+    ),
+    CodeInfo(
         "swapped-coordinates",
         "meaning",
         "the latitude and longitude of a capital, town, base, place or outline are swapped",

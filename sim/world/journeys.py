@@ -131,9 +131,9 @@ def days_to_mobilise(world: WorldRows, setting: SettingRows, force: int, state: 
 @rarely_called
 @rule
 def flow_of(world: WorldRows, setting: SettingRows, force: int, state: int, troops: float) -> tuple[int, int, Flow]:
-    """Return the route of a contingent's first troops, the days from its government's yes to their arrival, and its flow.
+    """Return the main route of a contingent's lead battalion, the days from its government's yes to its arrival, and the flow.
 
-    The first troops take the faster route, whatever follows them, and the rest both air and road. Troops at bases in the host
+    The lead battalion arrives as one body, whatever follows it, and the rest by both air and road. Troops at bases in the host
     arrive the next day. Between the ends of a declared route, troops without a road go by that route, all together.
     """
     p, host, origin = setting.parameters[0], world.deployments[force].host, origin_of(world, setting, force, state)
@@ -148,11 +148,14 @@ def flow_of(world: WorldRows, setting: SettingRows, force: int, state: int, troo
         return contingents.SEA, int(notice + days_by_route(world, setting, origin, host)), at_once
     air, lift = by_air(world, setting, force, state)
     overland = p.road_capacity if road < NO_ROAD else 0.0
-    route, rate, second_rate = (contingents.AIR, lift, overland) if air < road else (contingents.ROAD, overland, lift)
+    rate, second_rate = (lift, overland) if air < road else (overland, lift)
     lead, lag = min(p.first_echelon, standby), float(int(abs(road - air))) if overland > 0.0 else 0.0
+    route = contingents.AIR if air + lead / lift < road + lead / p.road_capacity else contingents.ROAD
     if based >= lead or origin == host:
         return route, 1, (standby if origin == host else based, standby, rate, second_rate, lag)
-    return route, max(1, int(notice + min(air, road))), (min(lead, based + rate), standby, rate, second_rate, lag)
+    first = min(lead, based + rate)
+    gathers = days_to_bring(min(troops, lead), (first, standby, rate, second_rate, lag), 0)
+    return route, max(1, int(notice + min(air, road))) + gathers, (lead, standby, rate, second_rate, max(0.0, lag - gathers))
 
 
 @rule

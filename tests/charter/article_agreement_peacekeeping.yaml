@@ -6,7 +6,7 @@
     crisis: {kind: unrest, target: KAZ, intensity: 0.8}
     appeal: peacekeepers
     live: 2022-01-08
-  expect: {granted: peacekeepers, deployment: {stage: moving, task: guard, planned: 2400.0, troops: 2400.0, peak: 2400.0}}
+  expect: {granted: peacekeepers, deployment: {stage: moving, task: guard, planned: 2400.0, troops: 2400.0, peak: 0.0}}
 - id: PK.1-without-a-request
   name: without a request there is nothing to decide
   given: {law: {in_case_of: {revolt: peacekeepers, terror: force}}, crisis: {kind: unrest, target: KAZ, asked: false}}

@@ -21,6 +21,7 @@ def small():
     call(open_crisis, world, kinds.AGGRESSION, VICTIM, FOE, 0.7, 1.0, 0.6, 1, 1, NEVER, 0.1, -1, -1, 7)
     call(open_deployment, world, 0, kinds.RAPID_REACTION_FORCE, int(world.crises["serial"][0]), -1, VICTIM, 0, 2000.0, 60.0, 7)
     world.contingents["asked"][0, [FAR, LEADER]] = 1500.0, 500.0
+    small.setting.parameters["lift_others"] = 50.0  # so that its lead battalion is quicker overland
     roads["distance"], roads["neighbours"] = 4000.0, 0
     for end in (FAR, VICTIM):
         roads[end, PATRON] = roads[PATRON, end] = (2000.0, 1)
@@ -51,6 +52,7 @@ def test_the_enemy_never_grants_transit_and_a_member_always_does(small):
 def test_the_leading_powers_lift_speeds_a_contingent_delays_its_own_and_makes_a_yes_likelier(small):
     world, setting = small.world, small.setting
     log_vote(small, 0, FAR)
+    world.contingents["asked"][0, FAR] = 600.0  # a larger one would cost the leading power more than a day
     own, chance = call(journeys.travel_days, world, setting, 0, LEADER, 500.0), call(willingness, world, setting, 0, FAR)
     days = journey(small)[1]
     world.states["treasury"][LEADER], world.pairs["affinity"][LEADER, FAR] = 100.0, 0.3

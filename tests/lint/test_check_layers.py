@@ -85,6 +85,9 @@ CASES = (
     ("no-successor", changed("{state: BET, stab", "{state: ALF, stab", LIVING)
         + "reference: {version: 2, since: 2000-01-01, until: 2001-12-31, regimes: {BET: democracy}}\n"),
     ("wrong-unit", re.sub(r"(?m)^    gdp: .*", "    gdp: 20", MINIMAL, count=1)),
+    ("absurd-strength", changed("crisis: {kind: unrest,", "crisis: {men: 1000000000000, kind: unrest,")),
+    ("absurd-strength", changed("active_military: 150000", "active_military: 90000000")),
+    ("absurd-strength", re.sub(r"personnel: \d+", "personnel: 90000000", MINIMAL, count=1)),
     ("swapped-coordinates", changed("latitude: 55.0, longitude: 37.0", "latitude: 42, longitude: 47")
         + "map: {shown_as: {ALF: [RU-ROS]}}\n"),
     ("land-of-two", MINIMAL + "map: {shown_as: {BET: [RU-ROS], GAM: [RU-STA, RU-ROS]}}\n"),

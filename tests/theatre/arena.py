@@ -53,12 +53,17 @@ def arena(fight, crisis=None, victim=None, attacker=None, **help):
     return {"span": span, "focus": "PACT", "states": states, "organisations": {"PACT": pact}, "events": events}
 
 
+def write_world(world, folder):
+    """Write a world into a folder, and return its path."""
+    file = Path(folder, "arena.yaml")
+    file.write_text(json.dumps({"format": 4, "id": "arena", "title": "Arena", **world}, indent=1), encoding="utf-8")
+    return file
+
+
 def run(world, runs, *tables):
     """Run a world with seeds from 1, and return these result tables."""
     with TemporaryDirectory() as folder:
-        file = Path(folder, "arena.yaml")
-        file.write_text(json.dumps({"format": 4, "id": "arena", "title": "Arena", **world}, indent=1), encoding="utf-8")
-        lab.batch(file, runs=runs, seed=1, jobs=1, out=Path(folder, "out"))
+        lab.batch(write_world(world, folder), runs=runs, seed=1, jobs=1, out=Path(folder, "out"))
         return [pl.read_parquet(Path(folder, "out", f"{table}.parquet")) for table in tables]
 
 

@@ -218,6 +218,7 @@ def test_a_government_brings_its_soldiers_home_when_a_tenth_has_died_an_unfree_o
     state, democracy, dead, leaves
 ):
     small = fought(words.RUNNING)
+    dead *= small.setting.parameters["war_losses"][0]  # a war between armies is expected to cost so much more
     world, left = small.world, 1000.0 - dead
     force = call(open_deployment, world, 0, kinds.PEACEKEEPERS, world.crises["serial"][0], -1, ARM, 0, 1000.0, 60.0, 7)
     guest = world.formations[0, words.FIRST[2]]

@@ -47,7 +47,7 @@ from sim.lint.passes.seizures import seizures_without_crisis
 from sim.lint.passes.stray_keys import keys_without_effect
 from sim.lint.passes.texts import answers_that_read_the_same, texts_without_words, threads_of_nothing, unknown_placeholders
 from sim.lint.passes.translations import missing_translations, unused_entries
-from sim.lint.passes.units import figures_in_another_unit
+from sim.lint.passes.units import absurd_strengths, figures_in_another_unit
 from sim.scenario.errors import Diagnostic
 
 PASSES: tuple[Callable[[LintContext], None], ...] = (
@@ -87,6 +87,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     verdicts_of_players,
     overrides_of_expectations,
     figures_in_another_unit,
+    absurd_strengths,
     payments_in_dollars,
     payments_to_oneself,
     lands_of_the_map,

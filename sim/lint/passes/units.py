@@ -1,8 +1,10 @@
-"""Detect state figures written in the wrong unit, such as GDP in billions or population in millions."""
+"""Detect figures of the wrong size, such as GDP in billions or a unit that is larger than its army."""
 
 from sim.lint.context import LintContext
 from sim.lint.finding import LIKELY
+from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.common import Series
+from sim.scenario.models.effects.operands import MOST_TROOPS
 from sim.scenario.models.series import numbers_in
 from sim.scenario.reader.document import KeyPath
 
@@ -12,6 +14,8 @@ POOREST, RICHEST = 20.0, 1e6
 """Plausible bounds of annual GDP per capita in USD, far outside the observed 100 to 250,000 (current prices; World Bank)."""
 MOST_SOLDIERS = 0.5
 """Maximum plausible number of soldiers per inhabitant, far above any observed value."""
+SMALL_STATE = 1e5
+"""A population that is more often meant in persons than in thousands."""
 UNITS = {1e3: "thousands", 1e6: "millions", 1e9: "billions"}
 
 
@@ -31,6 +35,39 @@ def figures_in_another_unit(view: LintContext) -> None:
                 _tell(view, (*path, "gdp", *gdp_at), gdp, unit, "USD")
 
 
+def absurd_strengths(view: LintContext) -> None:
+    """Report armies that their people could not raise, and troops that their army could not supply."""
+    scenario = view.scenario
+    people = {name: _largest(state.population) for name, state in scenario.states.items()}
+    armies = {name: _largest(state.active_military) for name, state in scenario.states.items()}
+
+    def compare(path: KeyPath, troops: float | None, most: float, source: str) -> None:
+        if troops is not None and troops > most > 0:
+            message = f"{troops:,.0f} is more than {source} ({most:,.0f})"
+            view.tell("absurd-strength", path, message, "write the number of persons, and check its zeros", confidence=LIKELY)
+
+    for name, state in scenario.states.items():
+        if _unit_of_people(_first(state.population)[1], _first(state.active_military)[1], _first(state.gdp)[1]) is None:
+            at = max(numbers_in(state.active_military), key=lambda number: number[1], default=((), 0.0))[0]
+            compare(("states", name, "active_military", *at), armies[name], people[name], "the whole population")
+    for name, unit in scenario.units.items():
+        compare(("units", name, "personnel"), unit.personnel, armies.get(unit.owner, 0.0), f"the army of {unit.owner}")
+    for name, base in scenario.bases.items():
+        compare(("bases", name, "personnel"), base.personnel, armies.get(base.holder, 0.0), f"the army of {base.holder}")
+    for name, group in scenario.actors.items():
+        compare(("actors", name, "men"), group.men, MOST_TROOPS, "any army has had")
+    for name, event in scenario.events.items():
+        if (crisis := event.crisis) is not None:
+            home = attacker_of(scenario, crisis) or crisis.target
+            for key, troops, state in (("men", crisis.men, home), ("holders", crisis.holders, crisis.target)):
+                compare(("events", name, "crisis", key), troops, people.get(state, 0.0), f"the population of {state}")
+
+
+def _largest(series: Series) -> float:
+    """Return the largest number in a series."""
+    return max((number for _, number in numbers_in(series)), default=0.0)
+
+
 def _first(series: Series) -> tuple[KeyPath, float]:
     """Return the relative path and the value of the first number in a series."""
     return next(iter(numbers_in(series)), ((), 0.0))
@@ -42,6 +79,8 @@ def _unit_of_people(people: float, soldiers: float, gdp: float) -> float | None:
         return None
     if people < FEWEST:
         return 1e6
+    if people >= SMALL_STATE and POOREST * people <= gdp <= RICHEST * people:  # the GDP bears it out, so the army is wrong
+        return None
     return next((one for one in (1e3, 1e6) if soldiers <= MOST_SOLDIERS * people * one and gdp <= RICHEST * people * one), None)
 
 

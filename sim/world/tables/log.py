@@ -18,7 +18,7 @@ YEARS = Table(
         integer("granted_force", "0..", "appeals answered by troops", "count"),
         integer("refused", "0..", "appeals that brought no more than consultation", "count"),
         integer("deployments", "0..", "forces deployed", "count"),
-        real("troops_peak", "persons", "0..", "peak number of troops deployed or en route"),
+        real("troops_peak", "persons", "0..", "most troops that had arrived with the forces out at one time"),
         real("deployment_days", "days", "0..", "days deployed until the order to withdraw, summed over forces"),
         real("credibility", "index", UNIT, "credibility on 31 December"),
         real("cohesion", "index", UNIT, "cohesion on 31 December"),

@@ -221,3 +221,14 @@ def test_a_save_with_other_clause_numbers_keeps_what_governments_want_and_promis
     migration.convert(old, space)
     for rows in (space.world.promises, space.world.interests):
         assert clause_name(int(rows[0, 0]["subject"])) == "council.use_of_force.rule"
+
+
+@pytest.mark.parametrize("is_new", [False, True])
+def test_a_fight_that_is_open_in_a_released_save_keeps_its_scripted_end(is_new):
+    game = saves.load(RELEASED / "7c13c6b" / "saves" / "hot-seat.article4")
+    theatres = game.space.world.theatres
+    (slot,) = np.flatnonzero(theatres["until"] == date(2020, 11, 10).toordinal())
+    theatres["changed_odds"][slot] = 3.0
+    theatres["margin"][slot] += 0.5 * is_new  # only fights that these rules have opened have one
+    game.advance(date(2020, 11, 20).toordinal(), answers=False)
+    assert any(one.kind == "end opened by the armies" for one in game.events) == is_new

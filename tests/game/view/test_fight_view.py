@@ -108,3 +108,11 @@ def test_a_numeric_player_pays_for_no_words_in_a_fight(monkeypatch):
     monkeypatch.setattr(battlefield, "seen_theatre", None)
     environment.reset(seed=1)
     assert np.count_nonzero(environment.observe("KAZ")["action_mask"]) > 10
+
+
+def test_a_seat_sees_its_morale_with_a_cause_and_the_enemys_as_a_band():
+    game, _, crisis = before_the_vote(("KAZ",))
+    sides = game.space.world.theatre_sides[Battle(game, crisis, "KAZ").slot]
+    sides["will"], sides["moved_by_ground"][words.HOLDER] = (0.42, 0.91), -0.3
+    morale = str(SeatView(copy_of(game), "KAZ").fights.battlefield(crisis).morale)
+    assert morale == "Your morale is 42 of 100, lowered by lost ground and failed attacks. The enemy's is high."
