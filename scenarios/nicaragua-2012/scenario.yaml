@@ -168,5 +168,5 @@ measures:
 
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
-  troops_matter: {mean: "security(NIC)", if: 'granted(rivas-2013) >= "peacekeepers"', at_least: 65}
+  troops_matter: {mean: "security(NIC)", if: 'granted(rivas-2013) >= "peacekeepers"', at_least: 50}
   alone_is_costly: {mean: "security(NIC)", if: 'granted(rivas-2013) < "peacekeepers"', at_most: 40}

@@ -13,8 +13,9 @@ from sim.vocab.calendar import NEVER, WEEK
 from sim.world.chronicle import log_event
 from sim.world.crises.appeals import is_before_council
 from sim.world.garrisons import loyal_army
+from sim.world.pools import deployment_slot
 from sim.world.rng import L_COURSE, random_uniform
-from sim.world.row_types import CrisisRow, GroundRow, SettingRows, TheatreRow, WorldRows
+from sim.world.row_types import CrisisRow, FormationRow, GroundRow, SettingRows, TheatreRow, WorldRows
 from sim.world.troops import commitment_under
 
 DRAW_RECORD = 9997
@@ -46,6 +47,13 @@ def is_conditioned(world: WorldRows, setting: SettingRows, crisis: CrisisRow) ->
     if crisis.event < 0 or world.events[crisis.event].crisis != crisis.serial:
         return False
     return setting.script[crisis.event].decided == 1 or setting.recorded[crisis.event].risk != history.NO_RISK
+
+
+@rule
+def depends_on_help(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> bool:
+    """Return True if foreign troops can release a crisis. They also can if a variant has fixed a conditioned event."""
+    is_latest = crisis.event >= 0 and world.events[crisis.event].crisis == crisis.serial
+    return is_conditioned(world, setting, crisis) or (is_latest and setting.recorded[crisis.event].has_balance == 1)
 
 
 @rule
@@ -82,12 +90,19 @@ def compare_armies(
 
 
 @rule
-def tilt_of_guests(world: WorldRows, setting: SettingRows, theatre: int, day: int, must_fight: bool) -> float:
+def is_councils_fighter(world: WorldRows, guest: FormationRow) -> bool:
+    """Return True for troops that a council has sent and that may attack. Unlike a script's own, they are new to its story."""
+    force = deployment_slot(world, guest.deployment)
+    return guest.may_assault == 1 and force >= 0 and world.deployments[force].organisation >= 0
+
+
+@rule
+def tilt_of_guests(world: WorldRows, setting: SettingRows, theatre: int, day: int, is_measured: bool) -> float:
     """Return what the foreign troops that are in place on a day add to the logarithm of the holder's odds."""
     for_holder, for_challenger = 0.0, 0.0
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
-        if guest.guest == 1 and guest.men > 0.0 and (guest.may_assault == 1 or not must_fight):
+        if guest.guest == 1 and guest.men > 0.0 and (is_measured or is_councils_fighter(world, guest)):
             power = troops_by(guest, day) * guest.skill * commitment_under(setting, guest.caveat)
             for_holder += 0.0 if guest.side == words.CHALLENGER else power
             for_challenger += power if guest.side == words.CHALLENGER else 0.0
@@ -120,11 +135,10 @@ def review_recorded_end(world: WorldRows, setting: SettingRows, theatre: int, cr
     """Before a turn of so many days, release a recorded end that today's balance no longer supports.
 
     Recorded help is missed in the last week, once it is known who will be there by the end. Help that the record's winner did not
-    have lets it win sooner. Without a measured balance, only troops that may attack
-    another state's army count.
+    have lets it win sooner. Without a measured balance, only a council's troops that may attack another state's army count.
     """
     contest, today = world.theatres[theatre], world.now[0].day
-    if contest.margin == 0.0 or not is_conditioned(world, setting, crisis):  # a fight from an earlier release has no margin
+    if contest.margin == 0.0 or not depends_on_help(world, setting, crisis):  # a fight from an earlier release has no margin
         return
     recorded, event = setting.recorded[crisis.event], world.events[crisis.event]
     is_measured = recorded.has_balance == 1 or setting.history[0].mode == history.REPLAYED
@@ -132,7 +146,7 @@ def review_recorded_end(world: WorldRows, setting: SettingRows, theatre: int, cr
         return
     is_last = today + days >= contest.until or (today + WEEK >= contest.until and is_help_known(world, theatre))
     expected_by = today + max(days, int(2.0 * setting.parameters[0].promise_days))
-    tilt = tilt_of_guests(world, setting, theatre, day=min(contest.until, expected_by), must_fight=not is_measured)
+    tilt = tilt_of_guests(world, setting, theatre, day=min(contest.until, expected_by), is_measured=is_measured)
     event.help = tilt if abs(tilt) > abs(event.help) else event.help
     if setting.history[0].mode == history.REPLAYED:
         return

@@ -150,7 +150,7 @@ def test_a_scenario_that_does_not_opt_in_generates_nothing():
 
 def test_a_variant_of_format_2_inherits_living_history_and_its_format():
     scenario = variant("").scenario
-    assert (scenario.history, scenario.format) == ("living", 4)
+    assert (scenario.history, scenario.format) == ("living", 5)
 
 
 @pytest.mark.parametrize(
