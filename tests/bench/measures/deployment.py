@@ -26,7 +26,7 @@ from sim.hindcast.questions import world_with
 from sim.orders.troop_orders import theatre_of
 from sim.scenario.build import Start, build
 from sim.scenario.reader.discovery import shipped
-from sim.theatre.commands import open_end
+from sim.theatre.recorded_end import open_end
 from sim.theatre.setup import hide
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -127,7 +127,7 @@ def endings(case: Case, setting: Setting, force: int, is_granted: bool, runs: in
         np.copyto(space.buffer, case.space.buffer)
         world.now["seed"] = seed
         call(hide, world, setting, row, np.uint64(seed), STILL_HIDDEN)
-        call(open_end, world, case.crisis)
+        call(open_end, world, world.crises[case.crisis])
         answer(case, space, setting, force, is_granted)
         while world.theatres["crisis"][row] == serial and world.now["day"][0] <= last and not world.now["fault"][0]:
             run_until(space, setting, max(int(world.now["day"][0]), min(last, int(world.theatres["next_turn"][row]))) + 1)
