@@ -62,11 +62,11 @@ def test_every_group_has_its_function_and_its_rows():
 
 
 def test_a_group_is_written_between_its_markers_with_version_and_method(manual, capsys):
-    figures.main(["bargaining", "--scale", "0.003"])
+    figures.main(["bargaining", "--scale", "0.03"])
     text = manual.read_text(encoding="utf-8")
     assert text.startswith("Before \\1.\n\n<!-- figures: deals -->\n") and text.endswith(f"Between.\n\n{block('other', 'Ж')}")
-    assert "old" not in text and re.search(r"\| Deals \| 0\.00 \| [1-9]", text)
-    assert f"Version {__version__}, `python tests/bench/figures.py bargaining`. Means of 3 runs" in text
+    assert "old" not in text and re.search(r"\| Deals \| 0\.00 \| (?!0\.00)\d", text)
+    assert f"Version {__version__}, `python tests/bench/figures.py bargaining`. Means of 30 runs" in text
     figures.main(["bargaining", "--scale", "0.002", "--dry-run"])
     assert "Means of 2 runs" in capsys.readouterr().out and manual.read_text(encoding="utf-8") == text
 

@@ -80,7 +80,7 @@ bookmarks:
     day: 2012-03-19
     until: 2013-10-31
     title: "Before the Rains"
-    summary: "Your ally is 25 days away. The rebels walk."
+    summary: "Your ally is 25 days away. The rebels need only walk."
     briefing: >-
       The joint force is back in Cuba. In May 2013 the sons of the Contras will walk out of Nicoya to seize Rivas, and their
       junta in exile is already touring your allies. Siberia is 25 days away, Cuba four and the Dominicans five. Each can veto.

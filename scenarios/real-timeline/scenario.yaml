@@ -50,5 +50,10 @@ include:
   - map.yaml
 span: {from: 1992-05-15, to: 2024-12-31}
 focus: CSTO
+watch:
+  seed: 1262
+  course: >-
+    granted(kyrgyz_june_2010) < "peacekeepers" and granted(kazakhstan_2022) >= "peacekeepers" and fired(armenia_sept_2022)
+    and granted(armenia_sept_2022) < "peacekeepers" and status(ARM, CSTO) == "frozen" and not member(UZB, CSTO)
 history: living
 capacity: {crises: 48, proposals: 24, decisions: 256, deployments: 8}

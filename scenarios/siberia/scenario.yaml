@@ -53,6 +53,12 @@ include:
 history: living
 span: {from: 2009-12-12, to: 2020-12-31}
 focus: CSTO
+watch:
+  seed: 114
+  at: 2012-01-01
+  course: >-
+    members(CSTO) == 4 and member(SIB, CSTO) and member(CUB, CSTO) and member(NIC, CSTO) and member(DOM, CSTO)
+    and status(CRI, CSTO) == "observer" and granted(rebels-nicaragua) >= "peacekeepers" and fired(hand-over) and heads(DOM, CSTO)
 # What earlier versions had. A scenario that extends this one and names any of them gets a warning.
 retired:
   events: [cuban-candidate, cuban-own-bid, cuban-bid-fails, troops-or-oil, cuban-tankers-return, dominican-tankers-return]

@@ -45,6 +45,7 @@ TOPICS = (
 GROUPS: dict[str, tuple[CommandEntry, ...]] = {
     "Play": (
         CommandEntry("play", "play", "Play, watch or replay a scenario in a window."),
+        CommandEntry("watch", "window.watch", "Watch an alliance decide, crisis by crisis, in a window."),
         CommandEntry("scenarios", "scenarios", "List the shipped and installed scenarios."),
         CommandEntry("article", "article", "Write a saved game or a run as an encyclopedia article."),
         CommandEntry("replay", "replay", "Replay a saved game and verify that it reaches the saved state."),

@@ -107,6 +107,8 @@ class App(ScreenStack):
             raise NoDisplayError(f"no display is available ({error}); {remedy}") from None
         self.density = 1.0 if headless else display.density()
         """Pixels per point of the screen that the window is on."""
+        self.is_filled = False
+        """Whether the present scale is that of a screen which fills the window."""
         self.ui = self.new_ui()
         self.sounds = Sounds(0.0 if headless else self.settings.volume)
         self.above: list[Callable[[Ui], None]] = []
@@ -130,7 +132,16 @@ class App(ScreenStack):
 
     def theme(self) -> Theme:
         """Return the theme for the current settings and window."""
-        return fit_theme(self.settings, self.surface, self.density)
+        return fit_theme(self.settings, self.surface, self.density, self.is_filled)
+
+    def _follow_top_screen(self) -> None:
+        """Change the scale if the topmost screen has begun or ceased to fill the window (`Screen`)."""
+        is_filled = self.unsaved is None and getattr(self.top, "fills_window", False)
+        if is_filled != self.is_filled:
+            self.is_filled, before = is_filled, self.ui.theme.scale
+            self.ui.theme = self.theme()
+            self.ui.place = (self.ui.place[0] * before / self.ui.theme.scale, self.ui.place[1] * before / self.ui.theme.scale)
+            self.ui.layers.forget()
 
     def apply(self) -> None:
         """Apply changed settings and save them."""
@@ -163,6 +174,7 @@ class App(ScreenStack):
             self._fonts = ALPHABET.fonts
             forget_measurements()
             ui.cache.clear()
+        self._follow_top_screen()
         ui.begin(passed, now)
         self.draw_top(ui)
         for draw in self.above if self.unsaved is None else ():

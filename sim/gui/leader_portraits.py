@@ -14,6 +14,7 @@ from sim.scenario.models.portraits import PortraitEntry
 from sim.scenario.models.schema import Scenario
 from sim.utils.grammar import Person
 from sim.vocab import history
+from sim.world.layout import World
 
 
 class Incumbent(NamedTuple):
@@ -40,11 +41,15 @@ def scripted_incumbent(scenario: Scenario, state: str, day: date) -> Incumbent:
 
 def incumbent(game: Game, state: str) -> Incumbent:
     """Return who leads a `state` today in a `game`."""
-    index, world = game.names.state(state), game.space.world
-    government = world.governments[index]
-    age = date.fromordinal(game.day).year - date.fromordinal(max(1, int(government["leader_born"]))).year
-    since = int(world.states["leader_since"][index]) - game.scenario.span.first.toordinal()
-    return Incumbent(game.leader_name(state), age, history.REGIMES[government["regime"]] == "military", since)
+    return incumbent_in(game.space.world, game.scenario, game.names.state(state), game.leader_name(state))
+
+
+def incumbent_in(world: World, scenario: Scenario, state: int, name: Name | None) -> Incumbent:
+    """Return the leader of this `name` who governs the state with this index in a `world`."""
+    government = world.governments[state]
+    age = date.fromordinal(int(world.now["day"][0])).year - date.fromordinal(max(1, int(government["leader_born"]))).year
+    since = int(world.states["leader_since"][state]) - scenario.span.first.toordinal()
+    return Incumbent(name, age, history.REGIMES[government["regime"]] == "military", since)
 
 
 @lru_cache(maxsize=512)

@@ -54,13 +54,16 @@ _SCRIPTED: dict[tuple[int, str, str, Mood], tuple[str, str]] = {}
 """The results of `government_of`, which reads every event, for as long as their scenario lives. A scenario is not hashable."""
 
 
-def _government(scenario: Scenario, state: str, leader: Incumbent, mood: Mood) -> tuple[str, str]:
+def government_under(scenario: Scenario, state: str, leader: Incumbent, mood: Mood) -> tuple[str, str]:
+    """Return the face of a state's `leader` in a `mood`, and the name of the state's colour."""
     return face_key(leader_portrait(scenario, state, leader), mood), HUES[[*scenario.states].index(state) % len(HUES)]
 
 
 def government_in(game: Game, state: str, mood: Mood = "neutral") -> tuple[str, str]:
     """Return the face of a state's present leader in a `mood`, and the name of the state's colour."""
-    return game.cached(("leader's face", state, mood), lambda: _government(game.scenario, state, incumbent(game, state), mood))
+    return game.cached(
+        ("leader's face", state, mood), lambda: government_under(game.scenario, state, incumbent(game, state), mood)
+    )
 
 
 def government_of(scenario: Scenario, state: str, bookmark: str = "", mood: Mood = "neutral") -> tuple[str, str]:
@@ -68,7 +71,7 @@ def government_of(scenario: Scenario, state: str, bookmark: str = "", mood: Mood
     key = id(scenario), state, bookmark, mood
     if key not in _SCRIPTED:
         day = scenario.bookmarks[bookmark].day if bookmark in scenario.bookmarks else scenario.span.first
-        _SCRIPTED[key] = _government(scenario, state, scripted_incumbent(scenario, state, day), mood)
+        _SCRIPTED[key] = government_under(scenario, state, scripted_incumbent(scenario, state, day), mood)
         weakref.finalize(scenario, _SCRIPTED.pop, key)
     return _SCRIPTED[key]
 

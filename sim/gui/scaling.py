@@ -9,6 +9,8 @@ from sim.gui.settings import Settings
 
 LEAST_LAYOUT = (1060, 640)
 """The smallest size, in logical pixels, for which screens are laid out."""
+FILLED_LAYOUT = (1280, 720)
+"""The size for which a screen is laid out that asks one question and so fills any window."""
 LEAST_SCALE = 0.5
 """The scale below which text is illegible. A window that is too small for it shows a part of the layout."""
 NEARLY = 0.92
@@ -23,11 +25,16 @@ def usual_scale(height: int) -> float:
     return max(scale, LEGIBLE[1]) if height >= LEGIBLE[0] else scale
 
 
-def fit_theme(settings: Settings, window: pygame.Surface, density: float) -> Theme:
-    """Return the theme for the settings, scaled down if the window is small. `density` is in pixels per point."""
+def fit_theme(settings: Settings, window: pygame.Surface, density: float, is_filled: bool = False) -> Theme:
+    """Return the theme for the settings, scaled down if the window is small. `density` is in pixels per point.
+
+    With `is_filled`, the scale is that at which `FILLED_LAYOUT` just fits the window.
+    """
     width, height = (round(pixels / density) for pixels in window.get_size())
     fitting = max(LEAST_SCALE, min(width / LEAST_LAYOUT[0], height / LEAST_LAYOUT[1]))
     scale = min(settings.scale if settings.scale > 0 else usual_scale(height), fitting)
+    if is_filled:
+        scale = max(LEAST_SCALE, min(width / FILLED_LAYOUT[0], height / FILLED_LAYOUT[1]))
     return Theme(scale * density, settings.text_factor, settings.palette, settings.reduced_motion)
 
 

@@ -40,7 +40,10 @@ class UnsavedNotice:
 
 
 class Screen(Protocol):
-    """A screen on the stack. Only the topmost is drawn and receives input. One that shows a game has it as `game`."""
+    """A screen on the stack. Only the topmost is drawn and receives input. One that shows a game has it as `game`.
+
+    While its `fills_window` is true, it is drawn at the scale of `sim.gui.scaling.FILLED_LAYOUT`.
+    """
 
     def draw(self, ui: Ui) -> None:
         """Draw one frame and handle its input."""

@@ -11,7 +11,7 @@ from sim.gui.screens.flow.featured_starts import featured_starts
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screenshot_cards import with_a_fight, with_cards, with_ending
-from sim.gui.screenshot_games import ScreenshotRequest, bookmark_in, game_of
+from sim.gui.screenshot_games import ScreenshotRequest, bookmark_in, game_of, with_watching
 from sim.gui.screenshot_subjects import check_subject
 from sim.gui.screenshot_tutorial import tutorial_step
 from sim.gui.settings import Settings
@@ -38,10 +38,11 @@ PANELS = (
     "charts",
 )
 DIALOGS = ("menu", "settings", "save", "load", "decision", "amend", "count", "handover", "rules")
-SCREENS = ("featured", "opening", "start", "briefing", "tutorial")
-"""Full screens: the featured starts, free play, the list of scenarios, a briefing, and a tutorial step.
+SCREENS = ("featured", "opening", "start", "briefing", "tutorial", "watch")
+"""Full screens: the start page, free play, the list of scenarios, a briefing, a tutorial step, and the spectator's scene.
 
-The briefing of a scenario that is not a featured start is free play with its first day selected.
+The briefing of a scenario that is not a featured start is free play with its first day selected. The scene is also the
+default for a day of a grave crisis in a new game without a player. `watch:BEAT` selects a beat of the latest crisis.
 """
 CARDS = ("table", "card", "ending", "downfall", "operations", "aftermath", "calendar")
 """Screens of a card game, whose bookmark is named after a colon.
@@ -89,6 +90,9 @@ def render_screen(wanted: ScreenshotRequest) -> App:
         return with_cards(app, wanted, name, about)
     if name == "tutorial":
         return tutorial_step(app, about or "stakes")
+    if name == "watch" or (not name and wanted.seat is None and wanted.save is None and wanted.day is not None):
+        if with_watching(app, wanted, about, is_asked_for=bool(name)):
+            return app
     game = game_of(wanted)
     if name == "verdict":
         return with_ending(app, game)

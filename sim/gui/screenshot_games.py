@@ -1,14 +1,24 @@
-"""The request for a screenshot, and the game that it asks for: new or saved, on the requested day."""
+"""The request for a screenshot, and the game or watched history that it asks for, on the requested day."""
 
 from datetime import date
 from pathlib import Path
 from typing import NamedTuple
 
 from sim.game.core.bookmarks import bookmarks_of
+from sim.game.core.setup import Setup
 from sim.game.session import THE_END, Game
 from sim.game.storage.saves import load
+from sim.game.watch.history import History
+from sim.gui.app import App
+from sim.gui.screens.flow.watching import WatchExits, load_history
+from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
+from sim.gui.screens.watch.screen import WatchScreen
 from sim.scenario.load import outlines
 from sim.scenario.models.schema import Scenario
+
+BEATS = {"appeal": APPEAL, "vote": ROLL_CALL, "deployment": DEPLOYMENT, "outcome": OUTCOME}
+RECENT = 7
+"""The days after a beat for which it is the spectator's screen."""
 
 
 class ScreenshotRequest(NamedTuple):
@@ -70,7 +80,7 @@ def go_to_day(game: Game, day: str | None) -> None:
         game.advance(date_in(game, day), answers=False)
 
 
-def date_in(game: Game, day: str) -> date:
+def date_in(game: Game | History, day: str) -> date:
     """Parse an ISO date. Raises ValueError if it is invalid or outside the game's span."""
     try:
         found = date.fromisoformat(day)
@@ -79,3 +89,36 @@ def date_in(game: Game, day: str) -> date:
     if not game.first_day <= found.toordinal() <= game.last_day:
         raise ValueError(f"{day} lies outside the span, {date.fromordinal(game.first_day)} to {date.fromordinal(game.last_day)}")
     return found
+
+
+def with_watching(app: App, wanted: ScreenshotRequest, beat: str, is_asked_for: bool) -> bool:
+    """Show the latest beat before the requested day, or the named `beat` of its crisis; before any crisis, the opening.
+
+    Returns:
+        Whether it is shown. Unless it `is_asked_for`, it must be recent.
+
+    Raises:
+        ValueError: If the day or the beat does not exist.
+    """
+    if beat and beat not in BEATS:
+        raise ValueError(f"there is no beat {beat!r}; there are {', '.join(BEATS)}")
+    history = load_history(Setup(wanted.scenario, wanted.seed), has_seed=True)
+    day = history.first_day if wanted.day is None else date_in(history, wanted.day).toordinal()
+    moments = []
+    for act, episode in enumerate(history.episodes):
+        moments.append((episode.day, 0, act, APPEAL))
+        moments += [(int(episode.ending["day"]), 1, act, OUTCOME)] if episode.ending is not None else []
+        moments += [(int(force["day"]) + 1, 2, act, DEPLOYMENT) for force in episode.forces[:1]]
+        moments += [(int(episode.roll_call.ruling.day), 3, act, ROLL_CALL)] if episode.roll_call is not None else []
+    latest = max((moment for moment in moments if moment[0] < day), default=None)
+    if latest is None and beat and moments:
+        latest = moments[0]
+    if not is_asked_for and (latest is None or day - latest[0] > RECENT):
+        return False
+    screen = WatchScreen(app, history, WatchExits(app))
+    screen.is_paused = True
+    if latest is not None:
+        screen.go_to(latest[2], BEATS.get(beat, latest[3]))
+    app.push(screen)
+    app.settle(3)
+    return True

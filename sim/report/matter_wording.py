@@ -7,7 +7,7 @@ from sim.report.history_phrases import ALIENATED
 from sim.report.matters import A_WEEK, Matter, MatterGrouper
 from sim.report.narrator import with_new_course
 from sim.report.phrases import BETWEEN, FOLDED, OWN_TALKS, RATIFIED, TOPPLED
-from sim.report.script import ending_of, recognitions
+from sim.report.script import outcome_to_tell, recognitions
 from sim.report.sentences import EventContext, describe_event, fill_first_complete
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
@@ -71,13 +71,8 @@ class MatterWriter:
             context = EventContext(first, self.names, language=self.language, group=group)
             return fill_first_complete((RATIFIED[int(first.kind)],), context)
         if first.kind == kinds.E_OUTCOME and begun is not None:
-            first = first.copy()
-            serial = int(first.subject)
-            first.detail = (
-                TOPPLED if serial in self.grouper.fallen else ending_of(begun, first, serial in self.grouper.fought_over)
-            )
-            if begun.detail not in (kinds.AGGRESSION, kinds.BORDER_CLASH):
-                first.whom = -1  # an internal conflict, even if it had a foreign sponsor
+            first = outcome_to_tell(begun, first, is_open_land=int(first.subject) in self.grouper.fought_over)
+            first.detail = TOPPLED if int(first.subject) in self.grouper.fallen else first.detail
         return describe_event(EventContext(first, self.names, "", False, self.language, group))
 
     def motive_words(self, matter: Matter) -> str:

@@ -84,7 +84,7 @@ def plain_reason(ruling: Ruling, voter: int, vote: VoteReason, names: Names, lan
     if vote.chosen_by in ("agent", kinds.DECIDERS[kinds.BY_PERSON]):
         return translate("its agent decided" if vote.chosen_by == "agent" else "its player decided", language)
     row, is_for = ruling.ruling, vote.utility > 0.0 if vote.choice == "none" else vote.choice == "yes"
-    parties = Parties(voter, int(row.aggressor), int(row.crisis_kind))
+    parties = Parties(voter, int(row.aggressor), int(row.crisis_kind), int(row.target))
     return reason_for(ruling.votes[voter], vote.terms, is_for, parties, names, language)
 
 

@@ -77,6 +77,15 @@ HELD = {
 """The ending to report, by crisis kind, when the original holder keeps its positions."""
 
 
+def outcome_to_tell(begun: np.record, ended: np.record, is_open_land: bool) -> np.record:
+    """Return a copy of a crisis's `E_OUTCOME` row whose sentence fits its kind. The arguments are those of `ending_of`."""
+    row = ended.copy()
+    row.detail = ending_of(begun, ended, is_open_land)
+    if begun.detail not in (kinds.AGGRESSION, kinds.BORDER_CLASH):
+        row.whom = -1  # an internal conflict, even if it had a foreign sponsor
+    return row
+
+
 def ending_of(begun: np.record, ended: np.record, is_open_land: bool = False) -> int:
     """Return the ending to report for a crisis: a theatre outcome, or one of the additional endings in `sim.report.phrases`.
 

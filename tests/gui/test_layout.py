@@ -20,7 +20,7 @@ SIZES = {
     "1280x720": ((1280, 720), 0.0),
     "2x": ((3840, 2160), 2.0),
 }
-PARTS = ("panel", "stakes", "outliner", "top", "log", "legend", "decision", "menu", "settings", "save", "load", "amend", "count")
+PARTS = ("panel", "stakes", "outliner", "top", "log", "legend", "decision", "menu", "settings", "save", "load", "amend")
 NEAR = 2.0
 """Logical pixels by which the boxes of two lines may meet: letters do not fill their box."""
 
@@ -72,7 +72,7 @@ def explained(stage, cut: Note) -> bool:
     return False
 
 
-PLACES = (*screenshot.PANELS, "menu", "settings", "save", "load", "amend", "count")
+PLACES = (*screenshot.PANELS, "menu", "settings", "save", "load", "amend")
 
 
 @pytest.mark.parametrize("place", PLACES)
@@ -82,7 +82,7 @@ def test_no_text_lies_on_another_or_beyond_its_part(stage, place):
     view.dialog = view.count = None
     screenshot.open_place(stage.app.top, place, "")
     stage.step(count=4)
-    assert view.panel or view.dialog or view.count or place == "force"
+    assert view.panel or view.dialog or place == "force"
     notes, seen = stage.ui.notes, 0
     for part in PARTS:
         ground = next((note.box for note in reversed(notes) if note.id == part and note.kind == "ground"), None)

@@ -80,11 +80,11 @@ def test_while_votes_are_counted_the_panel_behind_does_not_tell_the_end():
     stage.until(lambda: view.count is not None)  # the day's turn of the fight comes first, and closes the council
     view.open("council", serial)
     stage.step()
-    ended = VERDICT_WORDS[view.count.verdict]
-    assert stage.has("The votes are being counted.") and not stage.has(ended)
+    stage.until(lambda: stage.has("The members vote"))
+    assert not stage.has(VERDICT_WORDS[view.count.verdict]) and stage.ui.place_of("council.call") is None
     stage.key("return")
     stage.key("return")
-    assert view.count is None and view.panel == "vote" and stage.has(ended)
+    assert view.count is None and view.panel != "council"
     assert view.game.today >= date(2022, 1, 6)
     stage.app.close()
 

@@ -18,7 +18,7 @@ from sim.gui.view_state import View
 WORDS = {
     "start": "Choose your country", "briefing": "Begin as Valden", "tutorial": "What is coming", "handover": "Hand over to",
     "settings": "UI scale", "load": "There are no saved games yet.", "save": "Name of the save", "menu": "Continue",
-    "council": "COMPACT COUNCIL", "verdict": "YOUR HISTORY", "count": "aye", "decision": "Do we", "ledger": "LEDGER",
+    "council": "COMPACT COUNCIL", "verdict": "YOUR HISTORY", "count": "Roll call", "decision": "Do we", "ledger": "LEDGER",
     "charts": "CHARTS",
 }  # fmt: skip
 """What some of them say; every one of them says something."""

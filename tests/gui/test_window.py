@@ -25,7 +25,7 @@ def player(tmp_path, display):
 
 
 def test_menu_save_and_load_in_a_real_window(player, tmp_path):
-    player.wait("What will you pledge now")
+    player.wait("Who comes?")
     player.click("opening.tutorial", until="#briefing.begin [")
     player.click("briefing.begin", until="#tutorial.next [")
     player.key("Escape", until="#table.calendar [")

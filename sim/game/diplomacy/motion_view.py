@@ -180,7 +180,7 @@ class MotionFork:
         if self.crisis < 0:
             return Parties(voter)
         crisis = self.space.world.crises[self.crisis]
-        return Parties(voter, int(crisis["aggressor"]), int(crisis["kind"]))
+        return Parties(voter, int(crisis["aggressor"]), int(crisis["kind"]), int(crisis["target"]))
 
     def is_seated(self, state: int) -> bool:
         """Return whether the state with this index sits in the body that votes, even if it is barred from this vote."""

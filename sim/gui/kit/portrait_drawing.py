@@ -178,11 +178,8 @@ def _head(person: PortraitEntry, mood: Mood, hair: str) -> list[str]:
     ]
 
 
-def render_portrait(person: PortraitEntry, mood: Mood, hue: Colour, side: int, is_close: bool = False) -> pygame.Surface:
-    """Return the round portrait of a `person` in a `mood` on a ground of `hue`, `side` pixels wide, with premultiplied alpha.
-
-    `is_close` crops the shoulders, so that a small face stays legible.
-    """
+def _figure(person: PortraitEntry, mood: Mood, hue: Colour, *ground: str) -> PortraitCanvas:
+    """Return a canvas with a person's head and shoulders over the shapes of a `ground`."""
     parts, head, is_woman = portrait_asset("parts"), HEADS[person.head], person.sex == "female"
     jaw, chin = (head.jaw - 1.5, head.chin - 2) if is_woman else (head.jaw, head.chin)
     cheek = f"C21 54 {jaw + 3} 60 {jaw} 65.5 C{jaw - 3} 71 {chin} 76.5 0 76.5"
@@ -191,7 +188,7 @@ def render_portrait(person: PortraitEntry, mood: Mood, hue: Colour, side: int, i
     canvas = PortraitCanvas(colours, {"cheek": cheek, "jaw": f"{cheek} {left}"})
     hair = person.hair or ("bob" if is_woman else "short")
     pose = f"translate(0 52) rotate({EXPRESSIONS[mood].tilt}) scale({1.04 * head.across} {1.02 * head.down}) translate(0 -52)"
-    canvas.draw("ground M-51 -1 H51 V101 H-51Z", f"hue/.2 {_circle(-5, 42, 42)}", f"hue/.16 {_circle(-5, 42, 33)}")
+    canvas.draw(*ground)
     if person.hat not in ("headscarf", "mask"):
         with canvas.transformed(pose):
             canvas.draw(*parts["hair behind"].get(hair, ()))
@@ -199,6 +196,23 @@ def render_portrait(person: PortraitEntry, mood: Mood, hue: Colour, side: int, i
         canvas.draw(*parts["body"]["shoulders"], *parts["dress"][person.dress or ("jacket" if is_woman else "suit")])
     with canvas.transformed(pose):
         canvas.draw(*_head(person, mood, hair))
+    return canvas
+
+
+def render_bust(person: PortraitEntry, mood: Mood, hue: Colour, side: int) -> pygame.Surface:
+    """Return the head and shoulders of `render_portrait` without a ground."""
+    image = pygame.Surface((side, side), pygame.SRCALPHA)
+    image.blit(_figure(person, mood, hue).render(side), (0, 0))
+    return image.premul_alpha()
+
+
+def render_portrait(person: PortraitEntry, mood: Mood, hue: Colour, side: int, is_close: bool = False) -> pygame.Surface:
+    """Return the round portrait of a `person` in a `mood` on a ground of `hue`, `side` pixels wide, with premultiplied alpha.
+
+    `is_close` crops the shoulders, so that a small face stays legible.
+    """
+    ground = ("ground M-51 -1 H51 V101 H-51Z", f"hue/.2 {_circle(-5, 42, 42)}", f"hue/.16 {_circle(-5, 42, 33)}")
+    canvas = _figure(person, mood, hue, *ground)
     image = pygame.Surface((side, side), pygame.SRCALPHA)
     image.blit(canvas.render(side, CLOSE_UP if is_close else WHOLE), (0, 0))
     disc = PortraitCanvas({"white": (255, 255, 255)}, {})

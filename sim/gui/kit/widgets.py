@@ -64,11 +64,11 @@ def button(
         ui.box(box, fill, 6 if box.h > 24 else 4, edge)
     hint = "Enter" if default else ui.hint(action)
     room = box.w - ui.text_width(text, size, "bold") - (size + 7 if icon else 0)
-    hint = hint if box.h >= 36 and text and room > 2 * ui.text_width(hint, 13, "medium") + 20 else ""
+    hint = hint if box.h >= 36 and text and room > 2 * ui.text_width(hint, 14, "medium") + 20 else ""
     face(ui, box, text, icon, ink, size, align)
     if hint:
         ui.text(
-            box.right - 6, box.bottom - 17, hint, 11, with_alpha(mix_colours(ink, fill or c.panel, 0.35), 255), "medium", "right"
+            box.right - 6, box.bottom - 19, hint, 14, with_alpha(mix_colours(ink, fill or c.panel, 0.35), 255), "medium", "right"
         )
     ui.focus_ring(id, box)
     if reason:

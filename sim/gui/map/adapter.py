@@ -84,7 +84,7 @@ def marks(
     """
     names, world = snapshot.names, snapshot.world
     present = [state for place, state in enumerate(names.states) if world.states["present"][place]]
-    crises = tuple(_crises(snapshot, territory, capitals, placed, countries))
+    crises = tuple(crisis_markers(snapshot, territory, capitals, placed, countries))
     scenes = {one.id: one.at for one in crises}
     return Marks(
         capitals=tuple(Capital(state, *capitals[state]) for state in present if state in capitals and state not in landless),
@@ -191,7 +191,9 @@ def _progress(row, arrives: int, day: int) -> float:
     return float(np.clip((day - begins) / max(1, ends - begins), 0.02, 0.98))
 
 
-def _crises(snapshot: Snapshot, territory: Territory, capitals: dict, placed: frozenset[str], countries: Mapping[int, str]):
+def crisis_markers(
+    snapshot: Snapshot, territory: Territory, capitals: dict, placed: frozenset[str], countries: Mapping[int, str]
+):
     """Yield the open crises, each at a distinct location in the affected territory."""
     names, crises = snapshot.names, snapshot.world.crises
     owners = territory.for_markers(snapshot)

@@ -31,11 +31,12 @@ DEEDS = translatable({
 
 
 class Parties(NamedTuple):
-    """The voter, the aggressor or -1, and the kind of crisis."""
+    """The voter, the aggressor or -1, the kind of crisis, and its target or -1."""
 
     voter: int
     aggressor: int = -1
     kind: int = kinds.NO_CRISIS
+    target: int = -1
 
 
 def deciding_motive(terms: Terms, is_for: bool) -> str | None:
@@ -73,8 +74,20 @@ def _motive_words(motive: str, vote: np.record, is_for: bool, parties: Parties, 
         return motive  # an agent's own
     patron = state_in_sentence(names, vote["patron"], language) or translate("the leading power", language)
     general = translate(MOTIVES[motive].in_favour if is_for else MOTIVES[motive].against, language, patron=patron)
-    exact = _of_circumstances(motive, vote, is_for, parties.voter, names, language)
+    exact = _of_crisis(motive, vote, is_for, parties, language)
+    exact = exact or _of_circumstances(motive, vote, is_for, parties.voter, names, language)
     return exact or _of_aggressor(motive, is_for, parties, names, language) or general
+
+
+def _of_crisis(motive: str, vote: np.record, is_for: bool, parties: Parties, language: str) -> str:
+    """Return a clause on the voter's own part in a crisis, or on what it makes of a claim; otherwise ""."""
+    if motive == "solidarity" and is_for and parties.kind != kinds.NO_CRISIS and vote["beneficiary"] == parties.voter:
+        return translate("it is the one in need" if parties.voter == parties.target else "the proposal is its own", language)
+    if motive == "merits" and parties.kind in (kinds.AGGRESSION, kinds.BORDER_CLASH):
+        return translate("it sees an armed attack" if is_for else "it sees only a border incident", language)
+    if motive == "merits":
+        return translate("it sees a foreign hand" if is_for else "it sees no foreign hand", language)
+    return ""
 
 
 def _of_circumstances(motive: str, vote: np.record, is_for: bool, voter: int, names: Names, language: str) -> str:

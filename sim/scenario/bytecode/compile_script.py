@@ -183,6 +183,8 @@ class _ScriptCompiler:
                 text = getattr(sentence, key)
                 if text is not None:
                     self.compiled(text, ("expect", name, "if" if key == "given" else key), sorts)
+        if self.scenario.watch is not None and self.scenario.watch.course is not None:
+            compile_condition(self.scenario.watch.course, self.lookup, ("watch", "course"))
 
     def calendar(self) -> CompiledCalendar:
         """Compile the scenario's calendar, and resolve the ids that it names."""

@@ -27,7 +27,7 @@ from sim.utils.escaping import for_terminal
 from sim.utils.fast_yaml import DUMPER
 from sim.utils.gc_control import gc_paused
 
-MERGED_AWAY = tuple(key for key in OWN_KEYS if key not in ("format", "id", "title"))
+MERGED_AWAY = tuple(key for key in OWN_KEYS if key not in ("format", "id", "title", "watch"))
 """Keys that are omitted from a flattened scenario."""
 
 

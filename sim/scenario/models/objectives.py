@@ -111,6 +111,14 @@ class MeasureEntry(Strict):
     )
 
 
+class WatchEntry(Strict):
+    """The history that a spectator sees first, and what it means for a history to follow the scenario's source."""
+
+    seed: Annotated[int, Field(ge=0, lt=2**63)] = Field(description="its seed")
+    course: Expression | None = Field(None, description="condition that holds in a history that follows the source")
+    at: Day | None = Field(None, description="the day on whose morning `course` is read; defaults to the end")
+
+
 class ExpectEntry(Strict):
     """A test of the scenario over many seeds: a share or a mean must lie within bounds."""
 

@@ -39,7 +39,7 @@ from sim.scenario.models.facts import FactEntry
 from sim.scenario.models.flags import FlagEntry
 from sim.scenario.models.history_entries import ExplainsEntry, GovernmentEntry, Pair, Reference, RiskEntry
 from sim.scenario.models.maps import MapEntry
-from sim.scenario.models.objectives import Difficulty, ExpectEntry, MeasureEntry, ObjectiveEntry
+from sim.scenario.models.objectives import Difficulty, ExpectEntry, MeasureEntry, ObjectiveEntry, WatchEntry
 from sim.scenario.models.portraits import PortraitEntry
 from sim.scenario.models.resources import Amount, BudgetEntry, GarrisonEntry, RouteEntry, StockEntry, SupplyEntry
 from sim.scenario.models.rungs import StandingForce
@@ -411,6 +411,7 @@ class Scenario(Strict):
     diverges: Day | None = Field(
         None, description="the first day on which the historical record, usually a parent's, is no longer this scenario's history"
     )
+    watch: WatchEntry | None = Field(None, description="the history that a spectator sees first; variants do not inherit it")
     calendar: CalendarEntry | None = None
     bookmarks: dict[Identifier, BookmarkEntry] = Field(default_factory=dict, description="dates on which a game can start")
     cards: dict[Identifier, CardEntry] = Field(default_factory=dict, description="decisions presented to a government")

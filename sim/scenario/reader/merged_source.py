@@ -54,7 +54,7 @@ NOT_INCLUDED = {
 }
 SPREAD = ("goals", "objectives", "members")
 """Keys of an entry whose own entries may also be spread over several files."""
-OWN_KEYS = ("format", "id", "title", "extends", "include", "remove", "replace", "retired")
+OWN_KEYS = ("format", "id", "title", "extends", "include", "remove", "replace", "retired", "watch")
 """Keys that describe the file itself, and are therefore not inherited."""
 MAX_FILES = 40
 MAX_NODES_IN_ALL = 400_000

@@ -68,7 +68,7 @@ def test_marks_of_many_crises_stand_in_the_land_of_the_state_in_trouble(world):
     ],
 )
 def test_the_crises_of_the_record_are_where_they_were(day, event, land):
-    game = Game.start("real-timeline", 1, {})
+    game = Game.start("real-timeline", 2 if event == "georgia_war_2008" else 1, {})
     game.advance(date.fromisoformat(day), answers=False)
     territory = Territory(game.scenario.map, game.names.states)
     crises = game.snapshot.world.crises

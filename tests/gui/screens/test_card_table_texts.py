@@ -55,7 +55,7 @@ def test_the_news_waits_for_the_end_of_a_count(stage, monkeypatch):
     view, game = stage.app.top.view, stage.app.top.game
     result = ChronicleEvent(1, game.day, "proposal failed", "council", "COMPACT", None, None, 1, 0, 0.0, "It failed.", False)
     monkeypatch.setattr(Game, "events", [*game.events, result])
-    monkeypatch.setattr("sim.gui.screens.flow.game_screen.draw_count", lambda *_: None)
+    monkeypatch.setattr("sim.gui.screens.flow.game_screen.CountScene.draw", lambda *_: None)
     view.show_count(RulingView(*[None] * len(RulingView._fields))._replace(day=game.day))
     put_cards_away(stage)
     assert not stage.has("It failed.")

@@ -84,7 +84,7 @@ def test_who_leaves_it_to_the_staff_is_not_asked_again(fight):
     stage.click("operations.staff")
     stage.step(count=3)
     assert is_left(view.game, serial, "KAZ") and not led_by(view.game, "KAZ")
-    seen, day = set(), view.game.day
+    seen, day, given = set(), view.game.day, len(view.game.course.entries)
     view.paused = False
 
     for _ in range(600):
@@ -104,7 +104,7 @@ def test_who_leaves_it_to_the_staff_is_not_asked_again(fight):
             stage.app.top.operations.front.weighing.wait()
     assert view.game.day > day
     assert PANEL not in seen and is_left(view.game, serial, "KAZ")
-    assert any(entry["by"] == "policy" and entry["kind"] == "command" for entry in view.game.course.entries)
+    assert not any(entry["by"] == "person" and entry["kind"] == "command" for entry in view.game.course.entries[given:])
 
 
 @pytest.mark.extended

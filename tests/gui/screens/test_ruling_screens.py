@@ -27,7 +27,7 @@ def test_the_council_shows_a_ruling_and_its_count():
     view.show_count(next(ruling for ruling in table.game.rulings if ruling.serial == serial))
     view.count_since = -1e9
     stage.until(lambda: stage.has("Claim upheld"))
-    assert stage.has("Next, the council votes on sending them")
+    assert "Next, the council votes on sending them" in " ".join(stage.ui.texts())
 
 
 def test_the_crisis_and_the_battle_show_a_standoff():

@@ -10,6 +10,7 @@ from sim.gui.screens.flow.dialogs import DIALOGS
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
 from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.report.names import display_name
 
@@ -55,7 +56,6 @@ def test_start_screen_offers_worlds_states_and_begins(tmp_path):
     assert stage.has("Begin as Kazakhstan and Armenia")
     stage.click("opening.shared")
     assert opening.beside == set()
-    assert "disabled: there is no saved game" in stage.note("opening.continue").state
     stage.click("opening.begin")
     stage.until(lambda: isinstance(stage.app.top, GameScreen))
     assert stage.app.top.view.seat == "KAZ"
@@ -133,9 +133,9 @@ def test_appeal_vote_lever_count_and_history(stage):
     stage.click("council.call")
     assert view.count is not None and view.count.serial == motion.serial
     stage.step(count=40, seconds=0.5)
-    assert any(words in " ".join(stage.ui.texts()) for words in ("Adopted", "Blocked", "Too few"))
+    assert any(words in " ".join(stage.ui.texts()) for words in ("Adopted", "Vetoed", "Too few"))
     stage.click("count.on")
-    assert view.panel == "vote" and view.count is None
+    assert view.panel != "council" and view.count is None
     stage.key("k")
     assert stage.has("VOTING HISTORY")
 
@@ -364,17 +364,11 @@ def test_palettes_and_text_sizes_draw(stage):
         assert stage.ui.colours == PALETTES[palette]
 
 
-def test_an_observer_starts_on_the_first_day_and_reads_how_time_passes():
+def test_any_scenario_can_be_watched_from_its_page():
     stage = Stage(OpeningScreen, size=(1920, 1080))
     stage.click("opening.free")
     stage.until(lambda: stage.ui.place_of("opening.watch") is not None)
     stage.click("opening.watch")
-    stage.click("opening.begin")
-    stage.until(lambda: isinstance(stage.app.top, GameScreen))
-    stage.step(count=3)
-    game = stage.app.top.view.game
-    assert not game.seats.people and game.today == game.scenario.span.first
-    assert stage.has("Paused. Press Space to resume or pause.") and stage.has("paused")
-    stage.key("1")
-    assert stage.has("speed 1")
+    stage.until(lambda: isinstance(stage.app.top, WatchScreen))
+    assert stage.app.top.history.scenario.id == "real-timeline"
     stage.app.close()

@@ -49,7 +49,7 @@ def test_a_motion_for_troops_says_how_many_from_whom_and_for_how_long(game, moti
 
 def test_each_member_gives_the_reason_for_its_likely_vote(motion):
     said = {voter.state: voter.reason for voter in motion.voters}
-    assert said["KAZ"] == "it is its own case" and all(said.values())
+    assert said["KAZ"] == "it is the one in need" and all(said.values())
 
 
 def test_where_one_nay_is_enough_the_likeliest_nay_is_the_doubtful_one(motion):

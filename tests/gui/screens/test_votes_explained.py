@@ -1,9 +1,8 @@
 """What is shown as the reasons of a vote speaks for that vote, or what is missing has a name."""
 
-import pytest
 from gui.games import stage_on
 
-from sim.gui.screens.voting.vote_count import UNSAID, undisclosed_motive, vote_tip, weighed
+from sim.gui.screens.voting.vote_count import UNSAID, undisclosed_motive, vote_tip
 from sim.report.rulings import VoteReason
 
 TERMS = (("solidarity", 2.0), ("cost", -0.9), ("legality", 0.4), ("habit", 0.3))
@@ -12,11 +11,6 @@ TERMS = (("solidarity", 2.0), ("cost", -0.9), ("legality", 0.4), ("habit", 0.3))
 def vote(choice: str, utility: float, chosen_by: str = "judgement") -> VoteReason:
     """A vote of Armenia for the reasons above."""
     return VoteReason("ARM", choice, chosen_by, 0.86, utility, TERMS, "")
-
-
-@pytest.mark.parametrize(("choice", "reasons"), [("yes", ["solidarity", "legality"]), ("no", ["cost"]), ("abstain", None)])
-def test_a_ballot_shows_the_reasons_that_spoke_for_it(choice, reasons):
-    assert weighed(vote(choice, 1.8)) == (reasons or ["solidarity", "cost", "legality"])
 
 
 def test_a_vote_against_all_reasons_names_what_is_missing(tmp_path, monkeypatch):

@@ -5,9 +5,9 @@ from gui.stage import Stage
 
 from sim.gui.kit.painter import CUT
 from sim.gui.place_names import localised_name
-from sim.gui.screens.flow import featured_page, main_menu
+from sim.gui.screens.flow import main_menu, start_page
 from sim.gui.screens.flow.briefing import Briefing
-from sim.gui.screens.flow.featured_starts import CAMPAIGNS, featured_starts
+from sim.gui.screens.flow.featured_starts import featured_starts
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.main_menu import OpeningScreen
@@ -22,10 +22,10 @@ def cut_texts(stage: Stage) -> list[str]:
     return [note.text for note in stage.ui.notes if note.state == CUT]
 
 
-def test_enter_opens_the_first_briefing_and_then_its_game():
+def test_play_opens_the_first_briefing_and_then_its_game():
     stage = Stage(OpeningScreen, size=(1280, 720))
     assert stage.app.top.thread is None and stage.note("opening.start.armenia-2020").state == "on"
-    stage.key("return")
+    stage.click("opening.play.real-timeline")
     assert isinstance(stage.app.top, Briefing) and stage.has("6 visits")
     assert "the council must call it aggression" in " ".join(stage.ui.texts())
     briefing = stage.app.top
@@ -52,40 +52,23 @@ def test_no_text_is_cut(monkeypatch, language):
     stage = Stage(OpeningScreen, size=(1280, 720), language=language)
     assert not cut_texts(stage)
     for start in featured_starts():
-        if start.campaign:
-            stage.click(f"opening.campaign.{start.campaign}")
-            assert not cut_texts(stage)
-        stage.click(f"opening.start.{start.world.id}" + (".play" if language == "en" else ""))  # the button, or its card
+        stage.click(f"opening.start.{start.world.id}")
+        assert not cut_texts(stage)
+        stage.click(f"opening.play.{start.campaign or 'real-timeline'}")
         assert stage.has(localised_name(start.crisis.title)) and not cut_texts(stage)
         assert ("CC BY-SA" in " ".join(stage.ui.texts())) == (start.campaign == "siberia")
         stage.key("escape")
-        if start.campaign:
-            stage.key("escape")
-
-
-def test_a_campaign_shows_its_own_seats_and_leads_to_its_whole_length(monkeypatch):
-    monkeypatch.setattr(main_menu.OpeningScreen, "_load", lambda _: None)
-    stage = Stage(OpeningScreen, size=(1280, 720))
-    for campaign in CAMPAIGNS:
-        seats = [start for start in featured_starts() if start.campaign == campaign]
-        assert len(seats) == 2 and not any(stage.has(localised_name(start.crisis.title)) for start in seats)
-        stage.click(f"opening.campaign.{campaign}")
-        assert all(stage.note(f"opening.start.{start.world.id}") for start in seats)
-        stage.click(f"opening.world.{campaign}")
-        assert (stage.app.top.world, stage.app.top.is_featuring) == (campaign, False)
-        stage.click("opening.featured")
-        stage.click("opening.back")
 
 
 def test_free_play_stays_within_reach_of_a_damaged_start(monkeypatch):
     def damaged():
         raise ValueError("calendar.yaml is damaged")
 
-    monkeypatch.setattr(featured_page, "featured_starts", damaged)
+    monkeypatch.setattr(start_page, "featured_starts", damaged)
     monkeypatch.setattr(main_menu.OpeningScreen, "_load", lambda _: None)
     stage = Stage(OpeningScreen, size=(1280, 720))
     assert stage.has("calendar.yaml is damaged")
     stage.click("opening.free")
     assert stage.has("The real timeline")
     stage.click("opening.featured")
-    assert stage.has("Free play")
+    assert stage.has("Other scenarios")

@@ -279,7 +279,7 @@ def ally_row(ui: Ui, view: View, ally: Ally, nth: int, box: Box) -> None:
     spare = max(room * 0.42, room - 14 - ui.text_width(ally_deed(ally), text - 1))
     name = ui.text(x, y, view.state_name(ally.state), text + 1, c.text, "medium", most=spare)
     ui.text(x + name + 14, y + 1, ally_deed(ally), text - 1, hue, most=room - name - 14)
-    ui.text(x, box.y + size / 2 + 1, ally_line(ally, nth), text - 1, c.second, most=room)
+    ui.text(x, box.y + size / 2 + 1, translate("Envoy: {line}", line=ally_line(ally, nth)), text - 1, c.second, most=room)
 
 
 def marks(ui: Ui, after: Aftermath, box: Box) -> None:

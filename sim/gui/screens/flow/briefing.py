@@ -50,7 +50,7 @@ def rules_of(start: FeaturedStart) -> list[tuple[str, str, str]]:
     ]
 
 
-class Briefing(Loading):
+class Briefing(Loading[Game]):
     """Shows a featured start until the player begins it, and then the progress of whatever is left to load."""
 
     def __init__(self, app: "App", start: FeaturedStart) -> None:
@@ -79,9 +79,9 @@ class Briefing(Loading):
             self.draw_rule(ui, *rule, part)
         self.draw_score(ui, Box(page.x, rules.bottom + 12 * k, wide, 96 * k))
         back, *_, begin = Box(page.x, page.bottom - 50 * k, wide, 50 * k).columns(4, GAP)
-        if self.start.campaign and (credit := localised_name(world_title(self.start.campaign).credit)):
-            between = Box(back.right + GAP, back.y, begin.x - back.right - 2 * GAP, back.h)
-            draw_fitted(ui, between, credit, 13 * k, ui.colours.third)
+        credit = localised_name(world_title(self.start.campaign).credit) if self.start.campaign else ""
+        note = credit or translate("This start departs from the record. Its scenes and all that is said in them are invented.")
+        draw_fitted(ui, Box(back.right + GAP, back.y, begin.x - back.right - 2 * GAP, back.h), note, 13 * k, ui.colours.second)
         if button(ui, "briefing.back", back, translate("Back"), "arrow-left", size=17 * k) or ui.take("escape"):
             self.app.pop()
         if button(ui, "briefing.begin", begin, translate("Begin"), "play", primary=True, default=True, size=19 * k):

@@ -31,10 +31,10 @@ from sim.gui.screens.hud.sound_cues import SoundTriggers
 from sim.gui.screens.hud.topbar import HEIGHT, top_bar
 from sim.gui.screens.inspectors.ledger import widened
 from sim.gui.screens.inspectors.registry import PANELS
+from sim.gui.screens.scene.count import CountScene
 from sim.gui.screens.summit.screen import SummitScreen
 from sim.gui.screens.voting.council import council_panel
 from sim.gui.screens.voting.stakes_panel import stakes_panel
-from sim.gui.screens.voting.vote_count import draw_count
 from sim.gui.screens.war.screen import WarScreen
 from sim.gui.view_state import CALENDAR, WAR, View
 
@@ -59,6 +59,7 @@ class GameScreen:
         self.endings = BattleEndWatcher(self.view, self.operations.before)
         self.summit = SummitScreen(self.view)
         self.war = WarScreen(self.view, self.operations)
+        self.count = CountScene(self.view)
         self.last = app.now
         self.outliner_open: bool | None = None
         self.tutorial = tutorial
@@ -78,6 +79,11 @@ class GameScreen:
         return self.view.game
 
     @property
+    def fills_window(self) -> bool:
+        """Whether a vote is shown in the council scene."""
+        return self.view.count is not None and self.war.scene is None and self.view.handing is None
+
+    @property
     def table(self) -> CardTable | None:
         """The current player's card table, or None in a game without cards."""
         return self.tables.get(self.view.seat or "")
@@ -87,6 +93,7 @@ class GameScreen:
         for table in self.tables.values():
             table.close()
         self.operations.close()
+        self.count.close()
         self.view.quit()
         self.ground.close()
 
@@ -172,6 +179,8 @@ class GameScreen:
         ui.layers.are_covered = view.dialog is not None and view.dialog[0] == AFTERMATH
         if self.war.scene is not None:
             self.war.draw(ui)
+        elif view.count is not None:
+            self.count.draw(ui, view.count)
         elif self.summit.is_shown:
             self.summit.draw(ui)
         else:
@@ -180,9 +189,7 @@ class GameScreen:
                 self.panels(ui, places)
             self.operations.way_back(ui)
         ui.layers.are_covered = False
-        if self.war.scene is None and view.count is not None:
-            draw_count(ui, view)
-        elif self.war.scene is None and view.dialog is not None and view.dialog[0] != WAR:
+        if self.war.scene is None and view.count is None and view.dialog is not None and view.dialog[0] != WAR:
             draw_dialog(ui, view)  # a war's question that this frame's input has raised gets its scene in the next
         self.hearing.listen(ui, self.table)
         if self.war.scene is None and (not self.summit.is_shown or view.dialog is not None):  # the calendar has its own line

@@ -4,13 +4,14 @@ import math
 import traceback
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from sim.compiler.sources import rules_digest
 from sim.engine.compiling import ABOUT_SECONDS, compile_rules, is_compiled
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.save_file import SaveError
+from sim.game.watch.history import History
 from sim.gui.background import start_background_thread
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
@@ -25,6 +26,7 @@ from sim.gui.screens.common.card_text import scenario_text, story_text
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.flow.tutorial import resume_tutorial
+from sim.history.recorded_decisions import RecordError
 from sim.scenario.errors import ScenarioError
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.result_cache import forget
@@ -56,16 +58,19 @@ def compile_progress(seconds: float, ready: float) -> float:
     return min(1.0 - 0.1 ** (max(0.0, seconds) / ABOUT_SECONDS), 0.1 + 0.9 * ready)
 
 
-class Loading:
-    """Creates a game in a background thread, then shows the next screen."""
+Loaded = TypeVar("Loaded", Game, History)
+
+
+class Loading(Generic[Loaded]):
+    """Creates a game or a history in a background thread, then shows the next screen."""
 
     def __init__(
-        self, app: "App", make: Callable[[], Game], show: Callable[[Game], Any], mark: BookmarkEntry | None = None
+        self, app: "App", make: Callable[[], Loaded], show: Callable[[Loaded], Any], mark: BookmarkEntry | None = None
     ) -> None:
         """Start `make` in the background; `show` builds the next screen. The bookmark `mark` is displayed meanwhile."""
         self.mark = mark
         self.app, self.make, self.show = app, make, show
-        self.loaded: Game | None = None
+        self.loaded: Loaded | None = None
         self.fault = ""
         self.told = translate("Loading …")
         self.ready = 1.0
@@ -76,10 +81,10 @@ class Loading:
         self.compiles = False
         self.thread = start_background_thread(self._work, "loading")
 
-    @classmethod
-    def of_save(cls, app: "App", path: Path) -> "Loading":
+    @staticmethod
+    def of_save(app: "App", path: Path) -> "Loading[Game]":
         """Load a saved game."""
-        return cls(app, lambda: saves.load(path), lambda game: game_screen(app, game, resume_tutorial(app.settings, game)))
+        return Loading(app, lambda: saves.load(path), lambda game: game_screen(app, game, resume_tutorial(app.settings, game)))
 
     def _work(self) -> None:
         """Compile the simulation if needed, then create the game. Errors are shown on the screen."""
@@ -94,9 +99,10 @@ class Loading:
             scene_of(
                 framing_of(game.scenario).kind, game.scenario.map.regions
             )  # preload, or the first map would appear seconds late
-            _ = rules_digest(), game.beginning.scenario_text, game.place_names, game.events  # each takes longer than a frame
+            if isinstance(game, Game):
+                _ = rules_digest(), game.beginning.scenario_text, game.place_names, game.events  # each takes longer than a frame
             self.loaded = game
-        except (ScenarioError, SaveError, ValueError, OSError) as error:
+        except (ScenarioError, RecordError, SaveError, ValueError, OSError) as error:
             self.fault = str(error)
         except Exception as error:
             traceback.print_exc()

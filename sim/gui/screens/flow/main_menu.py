@@ -1,4 +1,4 @@
-"""The opening screen, with the featured starts and, under free play, any world, start, game length and states."""
+"""The opening screen: its start page and, under other scenarios, any world, start, game length and states."""
 
 import secrets
 import threading
@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from sim.engine.compiling import is_compiled
 from sim.game.core.bookmarks import FIRST_DAY, LENGTHS, begun_at, bookmarks_of, last_day
 from sim.game.core.players import DIFFICULTIES, seats_for
-from sim.game.core.setup import start_of
+from sim.game.core.setup import Setup, start_of
 from sim.game.session import Game
 from sim.game.storage.saves import SaveInfo
 from sim.gui.background import start_background_thread
@@ -27,15 +27,15 @@ from sim.gui.kit.widgets import button
 from sim.gui.save_slots import cards_seen
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.map_preview import Previews
-from sim.gui.screens.flow.featured_page import draw_featured_page
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.main_menu_countries import details, options_dialog, stars
-from sim.gui.screens.flow.main_menu_entries import menu
 from sim.gui.screens.flow.routes import RunningGameScreen, game_screen
 from sim.gui.screens.flow.save_dialogs import draw_load, list_saves
 from sim.gui.screens.flow.scenario_loader import ScenarioList, ScenarioSummary, world_of
 from sim.gui.screens.flow.scenario_picker import FEATURED, WORLD, all_worlds, featured_worlds, language_choice, world_map
 from sim.gui.screens.flow.settings_dialog import draw_settings
+from sim.gui.screens.flow.start_page import draw_start_page
+from sim.gui.screens.flow.watching import watching
 from sim.gui.settings import won_on
 from sim.history.recorded_decisions import RecordError
 from sim.scenario.errors import ScenarioError
@@ -69,8 +69,8 @@ class OpeningScreen:
         self.app = app
         self.is_featuring = not (world or bookmark)
         """Whether the featured starts are shown instead of free play. No scenario is loaded for them."""
-        self.campaign = ""
-        """The alternate world whose featured starts are shown; empty for those of the real timeline."""
+        self.seats: dict[str, str] = {}
+        """The id of the featured start that is chosen in each world of the start page."""
         world = world or WORLD
         self.read: dict[str, Scenario] = {}
         """The loaded scenarios by id."""
@@ -85,8 +85,6 @@ class OpeningScreen:
         """Whether several people take turns at this screen."""
         self.beside: set[str] = set()
         """The states of the other hot-seat players."""
-        self.watching = False
-        """Whether nobody plays. An observer sees the whole scenario, from its first day."""
         self.length = LENGTHS[0]
         kept_rivals = app.settings.rivals
         self.rivals = [*DIFFICULTIES].index(kept_rivals) if kept_rivals in DIFFICULTIES else 0
@@ -152,13 +150,13 @@ class OpeningScreen:
     def choose_world(self, world: str) -> None:
         """Select a scenario and show its starts."""
         if world != self.world:
-            self.world, self.chosen, self.seat, self.beside, self.watching = world, "", "", set(), False
+            self.world, self.chosen, self.seat, self.beside = world, "", "", set()
         self.is_listing = self.is_featuring = False
 
     def choose_start(self, bookmark: str) -> None:
         """Select a bookmark of the selected scenario."""
         if bookmark != self.chosen:
-            self.chosen, self.seat, self.beside, self.watching = bookmark, "", set(), False
+            self.chosen, self.seat, self.beside = bookmark, "", set()
 
     def close(self) -> None:
         """Stop the loading threads after their current scenario."""
@@ -170,19 +168,22 @@ class OpeningScreen:
     # -- a frame ------------------------------------------------------------------------------------------------------
     def draw(self, ui: Ui) -> None:
         """Draw one frame."""
-        screen = ui.screen
-        draw_night(ui)
-        left = max(230.0, min(312.0, screen.w * 0.162))
-        menu(ui, self, Box(EDGE, 40, left, screen.h - 64))
-        page = Box(EDGE + left + GAP, 40, screen.w - 2 * EDGE - left - GAP, screen.h - 76)
         if self.is_featuring:
-            draw_featured_page(ui, self, page)
+            draw_start_page(ui, self)
         else:
-            self.free_play(ui, page)
+            draw_night(ui)
+            self.free_play(ui, Box(EDGE, 40, ui.screen.w - 2 * EDGE, ui.screen.h - 76))
         if self.dialog == "options" and options_dialog(ui, self):
             self.dialog = ""
         if (self.dialog == "settings" and draw_settings(ui, self.app)) or (self.dialog == "load" and draw_load(ui, self.app)):
             self.dialog = ""
+        elif not self.is_featuring and not self.dialog and ui.take("escape"):
+            self.is_featuring = True
+
+    @property
+    def fills_window(self) -> bool:
+        """Whether the start page is shown."""
+        return self.is_featuring
 
     def free_play(self, ui: Ui, page: Box) -> None:
         """Draw the choice of any world, start and state."""
@@ -190,7 +191,7 @@ class OpeningScreen:
         if self.thread is None or (is_missing and not self.thread.is_alive()):
             self.thread = start_background_thread(self._load, "opening")
         screen = ui.screen
-        right = max(300.0, min(413.0, screen.w * 0.218))
+        right = max(380.0, min(460.0, screen.w * 0.26))
         middle = page._replace(w=page.w - right - GAP, h=screen.h - 64)
         chosen = page._replace(x=page.right - right, w=right)
         row = middle._replace(h=84.0 if screen.h > 900 else 56.0)
@@ -253,9 +254,6 @@ class OpeningScreen:
             if button(ui, f"opening.mark.{FIRST_DAY}", bar, words, "calendar", on=self.chosen == FIRST_DAY, size=16):
                 self.choose_start(FIRST_DAY)
             y += 54
-        if self.watching:
-            ui.text(box.x, y, translate("You watch; the computer governs every state."), 17, c.second, most=box.w)
-            return
         if scenario.calendar is not None and scenario.calendar.state in (self.seat, *self.beside):
             self.length = LENGTHS[0]
             ui.text(box.x, y, translate("The game ends with its announced crisis."), 17, c.second, most=box.w)
@@ -344,14 +342,20 @@ class OpeningScreen:
         """Begin the chosen game."""
         if self.scenario is None:
             return
-        states, people = tuple(self.scenario.states), () if self.watching else (self.seat, *sorted(self.beside))
+        states, people = tuple(self.scenario.states), (self.seat, *sorted(self.beside))
         make = partial(
             Game.start, self.world, int(self.seed) if self.seed else secrets.randbelow(10**9),
             seats_for(states, people, DIFFICULTIES[self.rivals], states).governors, CRISES_MODES[self.crises], self.uncertain,
-            bookmark="" if self.watching else self.chosen, length=self.length,
+            bookmark=self.chosen, length=self.length,
         )  # fmt: skip
         mark = bookmarks_of(self.scenario)[self.chosen]
         self.app.push(Loading(self.app, lambda: make(known=cards_seen()), self._show, mark))
+
+    def watch(self) -> None:
+        """Watch the chosen scenario, from the first crisis of the chosen start on."""
+        if self.scenario is not None:
+            setup = Setup(self.world, int(self.seed or 0), crises=CRISES_MODES[self.crises], uncertain=self.uncertain)
+            self.app.push(watching(self.app, setup, bool(self.seed), bookmarks_of(self.scenario)[self.chosen].day))
 
     def _show(self, game: Game) -> RunningGameScreen:
         """Return the screen of a new game. Without cards to start with, say how the clock runs."""

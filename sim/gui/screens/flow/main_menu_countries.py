@@ -2,7 +2,7 @@
 
 import re
 
-from sim.game.core.bookmarks import FIRST_DAY, bookmarks_of, last_day, with_seats
+from sim.game.core.bookmarks import bookmarks_of, last_day, with_seats
 from sim.game.core.players import DIFFICULTIES
 from sim.gui.date_format import format_day, format_month
 from sim.gui.game_reader import to_come
@@ -56,7 +56,7 @@ def details(ui: Ui, opening: MenuState, written: Scenario, world: ScenarioSummar
     title = scenario_text(mark.title, "")
     ui.text(inner.x, inner.y + 22, title, ui.fitting(title, 30, inner.w, "bold", 17), c.text, "bold", most=inner.w)
     credit = localised_name(scenario.credit)
-    aims = {} if opening.watching else mark.seats[opening.seat].aims
+    aims = mark.seats[opening.seat].aims
     foot = 82.0 + 24 + 28 * len(aims) + 20 + HIGH + 6 + 44
     below = 24 + 42 * len(shown) + 44 + 48 + 74 + (CREDIT if credit else 0.0)
     y = story(ui, story_text(mark), Box(inner.x, inner.y + 68, inner.w, inner.h - 82 - below)) + 14
@@ -99,7 +99,7 @@ def details(ui: Ui, opening: MenuState, written: Scenario, world: ScenarioSummar
     options = translate("Choose crises and seed")
     if button(ui, "opening.options", Box(start.right + 8, start.y, 46, 66), icon="dices", tell=lambda: Tip(options)):
         opening.dialog = "options"
-    words = translate("Watch only") if opening.watching else translate("Begin as {state}", state=re.sub("^The ", "the ", name))
+    words = translate("Begin as {state}", state=re.sub("^The ", "the ", name))
     if button(
         ui,
         "opening.begin",
@@ -136,22 +136,22 @@ def credit_lines(ui: Ui, text: str, box: Box) -> float:
 
 
 def other_seats(ui: Ui, opening: MenuState, world: ScenarioSummary, box: Box) -> None:
-    """Draw the list of all the scenario's states, and the switch for watching."""
-    words = translate("Watch only")
+    """Draw the list of all the scenario's states, and the button for watching."""
+    words = translate("Watch")
     wide = min(box.w * 0.45, 50.0 + ui.text_width(words, 14, "medium"))
     names = [translate("Or any other state"), *(name for _, name in world.states)]
     if picked := drop_down(ui, "opening.others", box._replace(w=box.w - wide - 8), names, 0):
         press_seat(opening, world.states[picked - 1][0])
-    if button(ui, "opening.watch", Box(box.right - wide, box.y, wide, box.h), words, "eye", on=opening.watching, size=14):
-        opening.chosen, opening.watching = FIRST_DAY, not opening.watching
+    if button(ui, "opening.watch", Box(box.right - wide, box.y, wide, box.h), words, "eye", size=14):
+        opening.watch()
 
 
 def press_seat(opening: MenuState, code: str) -> None:
     """Select a state or, in hot-seat mode, add or remove it."""
-    if opening.shared and code != opening.seat and not opening.watching:
+    if opening.shared and code != opening.seat:
         opening.beside ^= {code}
     else:
-        opening.seat, opening.watching = code, False
+        opening.seat = code
 
 
 def options_dialog(ui: Ui, opening: MenuState) -> bool:
@@ -182,7 +182,7 @@ def seat_box(
 ) -> None:
     """Draw the tile of a playable state."""
     c, seat = ui.colours, mark.seats[code]
-    on = not opening.watching and (code == opening.seat or code in opening.beside)
+    on = code == opening.seat or code in opening.beside
     name = localised_name(scenario.states[code].name)
     flag = flag_code(code, svg_of(scenario.states[code].flag), mark.day)
     hit = ui.hit(f"opening.seat.{code}", box, text=name, state="on" if on else "", group="opening.seats")

@@ -22,14 +22,13 @@ class MenuState(Protocol):
     seat: str
     shared: bool
     beside: set[str]
-    watching: bool
     rivals: int
     seed: str
     crises: int
     uncertain: bool
     is_listing: bool
     is_featuring: bool
-    campaign: str
+    seats: dict[str, str]
     dialog: str
 
     @property
@@ -40,6 +39,7 @@ class MenuState(Protocol):
     def is_aside(self) -> bool: ...
     def choose_world(self, world: str) -> None: ...
     def begin(self) -> None: ...
+    def watch(self) -> None: ...
     def leave(self) -> None: ...
 
 

@@ -40,7 +40,7 @@ def featured_worlds(ui: Ui, opening: MenuState, box: Box) -> None:
     if opening.world not in ids:
         ids = [*ids[: len(FEATURED) - 1], opening.world]
     back = box._replace(w=40)
-    if button(ui, "opening.featured", back, icon="arrow-left", tell=lambda: Tip(translate("Featured starts"))):
+    if button(ui, "opening.featured", back, icon="arrow-left", tell=lambda: Tip(translate("Back to the start screen"))):
         opening.is_featuring = True
     *parts, last = box._replace(x=back.right + 10, w=box.w - back.w - 10).columns(len(ids) + 1, 10)
     for id, part in zip(ids, parts, strict=True):

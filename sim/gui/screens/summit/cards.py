@@ -9,7 +9,6 @@ from sim.gui.illustration_choice import scene_of
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.common.card_text import format_budget, speaker_of
 from sim.gui.screens.summit.board import Board
-from sim.gui.screens.summit.members import quote
 from sim.gui.screens.summit.tiles import Tile
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
@@ -19,7 +18,7 @@ from sim.vocab.number_format import percent
 def scene_tile(view: View, card: DealtCard) -> Tile:
     """Return what has happened, under the speaker and the title."""
     entry, line = card.entry, card.entry.speaker.line
-    words = " ".join(filter(None, (card.say(card.entry.text), quote(card.say(line)) if line else "")))
+    words = " ".join(filter(None, (card.say(card.entry.text), translate("“{line}”", line=card.say(line)) if line else "")))
     scene = entry.picture or scene_of(entry.title, entry.text, entry.calls, card.name, view.game.today.year, card.spot)
     return Tile(f"{speaker_of(view, card)}: {card.say(card.entry.title)}", words, weight=1.7, hue="blue", scene=scene)
 

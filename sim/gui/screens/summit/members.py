@@ -34,8 +34,8 @@ RELATION_HUES = {"friend": "good", "betrayed": "danger"}
 
 
 def quote(line: str) -> str:
-    """Put a line in quotation marks. An empty one stays empty."""
-    return translate("“{line}”", line=line) if line else ""
+    """Give a line to an envoy, because no real leader has said it. An empty one stays empty."""
+    return translate("Envoy: “{line}”", line=line) if line else ""
 
 
 def line_of(board: Board, state: str) -> str:

@@ -14,7 +14,7 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import button, choice_chip, explain
 from sim.gui.office_holders import secretary_text
 from sim.gui.screens.common.icons import dollars, men
-from sim.gui.screens.common.panel import body, empty_panel, head, headline
+from sim.gui.screens.common.panel import body, head, headline
 from sim.gui.screens.voting.council_balance import ballot_text, draw_tally
 from sim.gui.screens.voting.council_members import SURE, draw_column_titles, draw_member, row_height, vote_words
 from sim.gui.screens.voting.council_offers import draw_bids
@@ -63,10 +63,6 @@ def council_panel(ui: Ui, view: View, box: Box) -> None:
     serial = view.shown if isinstance(view.shown, int) else None
     if serial not in pending:
         old = next((ruling for ruling in reversed(view.game.rulings) if ruling.serial == serial), None)
-        if old is not None and view.count is not None:
-            counted = translate("The votes are being counted.")  # showing the ruling would reveal the result
-            empty_panel(ui, view, box, "gavel", council_name(view, old.organisation), counted)
-            return
         if old is not None:
             view.panel, view.shown = "vote", serial
             return

@@ -1,0 +1,45 @@
+"""`python -m assets.recipe.animation`: record the README's animation of one crisis, `assets/pictures/watch.gif`."""
+
+from pathlib import Path
+
+import pygame
+from PIL import Image
+
+from sim.game.core.setup import Setup
+from sim.gui.app import App
+from sim.gui.screens.flow.watching import WatchExits, load_history
+from sim.gui.screens.watch.beats import APPEAL
+from sim.gui.screens.watch.screen import WatchScreen
+from sim.gui.settings import Settings
+
+FILE = Path(__file__).parents[1] / "pictures" / "watch.gif"
+SIZE, STEP, FRAME_MS = (960, 540), 0.25, 170
+"""The animation's size, the scene's seconds between two of its frames, and the milliseconds for which each is shown."""
+
+
+def main() -> None:
+    """Record January 2022 in Kazakhstan, which has all four beats."""
+    history = load_history(Setup("real-timeline"), has_seed=False)
+    act = next(act for act, one in enumerate(history.episodes) if history.names.states[one.target] == "KAZ")
+    app = App((1280, 720), headless=True, settings=Settings())
+    app.push(screen := WatchScreen(app, history, WatchExits(app)))
+    screen.go_to(act, APPEAL)
+    app.settle(8)
+    frames = []
+    while screen.act == act:
+        picture = Image.frombytes("RGB", app.surface.get_size(), pygame.image.tobytes(app.surface, "RGB"))
+        frames.append(picture.resize(SIZE, Image.Resampling.LANCZOS))
+        app.settle(1, app.now + STEP)
+    app.close()
+    samples = frames[:: len(frames) // 8]
+    sheet = Image.new("RGB", (SIZE[0], SIZE[1] * len(samples)))
+    for index, frame in enumerate(samples):
+        sheet.paste(frame, (0, SIZE[1] * index))
+    colours = sheet.quantize(255, method=Image.Quantize.MAXCOVERAGE, kmeans=2)  # one palette, so that only changes are stored
+    first, *others = (frame.quantize(palette=colours, dither=Image.Dither.NONE) for frame in frames)
+    first.save(FILE, save_all=True, append_images=others, duration=FRAME_MS, loop=0, optimize=True)
+    print(f"{FILE.name} {FILE.stat().st_size / 1e6:.2f} MB")
+
+
+if __name__ == "__main__":
+    main()

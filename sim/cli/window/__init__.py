@@ -1,0 +1,1 @@
+"""Opening the window from the command line."""

@@ -1,0 +1,190 @@
+"""One crisis as its council met it: the appeal, the deciding vote, the troops and the outcome, all read from a run's logs."""
+
+from collections.abc import Sequence
+from typing import Literal, NamedTuple
+
+import numpy as np
+
+from sim.charter.appeals import BY_STRENGTH
+from sim.engine.run import Ruling
+from sim.vocab import deals, kinds
+from sim.vocab.theatre import RUNNING
+
+Answer = Literal["troops", "promised", "blocked", "ruled out", "aid", "mission", "words", "nothing", "no appeal"]
+"""What came of a crisis at the council. `blocked` and `ruled out` are refusals of troops, by members and by the charter."""
+ADOPTED = (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
+LESSER_HELP: dict[int, Answer] = {kinds.MATERIAL_AID: "aid", kinds.MISSION: "mission"}
+
+
+class Contingent(NamedTuple):
+    """The troops of one state that arrived, with the days on which the first and the last of them did."""
+
+    state: int
+    troops: float
+    first_day: int
+    last_day: int
+
+
+class Episode(NamedTuple):
+    """A crisis before one council.
+
+    Attributes:
+        opening: The chronicle's row of its outbreak.
+        council: The organisation that it is told of.
+        appeal: The row of the target's strongest appeal to that council, or None.
+        rulings: The council's decisions in it, without renewals of a mandate.
+        forces: The rows that mobilised the council's forces.
+        contingents: Who came, largest first.
+        ending: The row of its outcome, or of its end if it was not fought out. None if it outlasts the logs.
+    """
+
+    opening: np.record
+    council: int
+    appeal: np.record | None
+    rulings: tuple[Ruling, ...]
+    forces: tuple[np.record, ...]
+    contingents: tuple[Contingent, ...]
+    ending: np.record | None
+
+    @property
+    def serial(self) -> int:
+        """The serial of the crisis."""
+        return int(self.opening["subject"])
+
+    @property
+    def day(self) -> int:
+        """The day of the outbreak."""
+        return int(self.opening["day"])
+
+    @property
+    def target(self) -> int:
+        """The state in crisis."""
+        return int(self.opening["who"])
+
+    @property
+    def kind(self) -> int:
+        """The kind of crisis."""
+        return int(self.opening["detail"])
+
+    @property
+    def asked(self) -> int:
+        """The measure that the target asked for, or `NO_INSTRUMENT`."""
+        return kinds.NO_INSTRUMENT if self.appeal is None else int(self.appeal["detail"])
+
+    @property
+    def granted(self) -> int:
+        """The strongest measure that the council adopted, or `NO_INSTRUMENT`."""
+        adopted = (int(one.ruling.instrument) for one in self.rulings if one.ruling.verdict in ADOPTED)
+        return max(adopted, key=BY_STRENGTH.index, default=kinds.NO_INSTRUMENT)
+
+    @property
+    def roll_call(self) -> Ruling | None:
+        """The vote that decided most: for troops, else against them or their claim, else on the request, else on anything."""
+        held = [one for one in self.rulings if has_stands(one)]
+
+        def rank(one: Ruling) -> tuple[bool, ...]:
+            row, is_troops = one.ruling, one.ruling.instrument in kinds.TROOPS
+            is_adopted, is_counted = row.verdict in ADOPTED, row.verdict != kinds.WITHDRAWN
+            return is_troops and is_adopted, is_troops, bool(row.claim), row.instrument == self.asked, is_counted
+
+        return max(held, key=rank, default=None)
+
+    @property
+    def bar(self) -> int:
+        """Why the charter ruled out the request (`kinds.REASONS`), or `NO_REASON`."""
+        return next((int(one.ruling.reason) for one in self.rulings if one.ruling.instrument == self.asked), kinds.NO_REASON)
+
+    @property
+    def answer(self) -> Answer:
+        """What came of it at the council."""
+        vote = self.roll_call
+        if self.granted in kinds.TROOPS:
+            return "troops" if self.contingents else "promised"
+        if vote is not None and is_about_troops(vote) and vote.ruling.verdict not in ADOPTED:
+            return "blocked"
+        if self.asked in kinds.TROOPS and self.bar:
+            return "ruled out"
+        if self.appeal is None and self.granted not in LESSER_HELP:
+            return "no appeal"
+        return LESSER_HELP.get(self.granted, "words" if self.granted else "nothing")
+
+    @property
+    def outcome(self) -> int | None:
+        """How the fight ended (`sim.vocab.theatre.OUTCOMES`); None for a crisis that ended without one."""
+        if self.ending is None:
+            return RUNNING
+        return int(self.ending["detail"]) if self.ending["kind"] == kinds.E_OUTCOME else None
+
+    @property
+    def undecided_on(self) -> int:
+        """The last morning on which its council has yet to decide anything: that after the outbreak, if possible."""
+        return min([self.day + 1, *(int(one.ruling.day) for one in self.rulings)])
+
+
+def is_about_troops(one: Ruling) -> bool:
+    """Return whether a decision is on troops, or on the claim that would make them lawful."""
+    return bool(one.ruling.claim) or one.ruling.instrument in kinds.TROOPS
+
+
+def has_stands(one: Ruling) -> bool:
+    """Return whether members voted on a motion, or were sounded out before it was withdrawn."""
+    if one.ruling.verdict == kinds.WITHDRAWN:
+        return bool((one.votes["utility"] != 0.0).any())
+    return bool(one.ruling.verdict != kinds.NO_VERDICT and (one.votes["choice"] != kinds.NO_CHOICE).any())
+
+
+def rows_of(events: np.ndarray, kind: int, subject: int) -> list[np.record]:
+    """Return the chronicle's rows of one kind about one crisis or force."""
+    return [events[index] for index in np.flatnonzero((events["kind"] == kind) & (events["subject"] == subject))]
+
+
+def council_of(opening: np.record, events: np.ndarray, rulings: Sequence[Ruling], focus: int) -> int:
+    """Return whose story a crisis is: the organisation in focus, unless only another was asked or sent troops."""
+    serial = int(opening["subject"])
+    asked = [int(row["organisation"]) for row in rows_of(events, kinds.E_APPEAL, serial)]
+    senders = [
+        int(one.ruling.organisation)
+        for one in rulings
+        if one.ruling.crisis == serial and one.ruling.instrument in kinds.TROOPS and one.ruling.verdict in ADOPTED
+    ]
+    return focus if focus in (*asked, *senders) else next(iter(asked), focus)
+
+
+def read_episode(opening: np.record, council: int, events: np.ndarray, rulings: Sequence[Ruling]) -> Episode:
+    """Return the episode of a crisis before a council, from logs that begin no later than its `opening` row."""
+    serial = int(opening["subject"])
+    appeals = [row for row in rows_of(events, kinds.E_APPEAL, serial) if row["organisation"] == council]
+    own = tuple(
+        one
+        for one in rulings
+        if one.ruling.crisis == serial and one.ruling.organisation == council and one.ruling.business != deals.RENEWAL
+    )
+    sent_on = [int(one.ruling.day) for one in own if one.ruling.instrument in kinds.TROOPS and one.ruling.verdict in ADOPTED]
+    is_force = (events["kind"] == kinds.E_MOBILISED) & (events["organisation"] == council) & (events["who"] == opening["who"])
+    forces = tuple(events[index] for index in np.flatnonzero(is_force & np.isin(events["day"], sent_on)))
+    endings = rows_of(events, kinds.E_OUTCOME, serial) or rows_of(events, kinds.E_CRISIS_ENDED, serial)
+    appeal = max(appeals, key=lambda row: BY_STRENGTH.index(int(row["detail"])), default=None)
+    return Episode(opening, council, appeal, own, forces, _contingents(forces, events), next(iter(endings), None))
+
+
+def _contingents(forces: Sequence[np.record], events: np.ndarray) -> tuple[Contingent, ...]:
+    arrivals: dict[int, list[np.record]] = {}
+    for force in forces:
+        for row in rows_of(events, kinds.E_ARRIVED, int(force["subject"])):
+            arrivals.setdefault(int(row["who"]), []).append(row)
+    found = (
+        Contingent(
+            state,
+            troops=sum(float(row["value"]) for row in rows),
+            first_day=min(int(row["day"]) for row in rows),
+            last_day=max(int(row["day"]) for row in rows),
+        )
+        for state, rows in arrivals.items()
+    )
+    return tuple(sorted((one for one in found if round(one.troops) > 0), key=lambda one: -one.troops))
+
+
+def find_again(episode: Episode, events: np.ndarray, rulings: Sequence[Ruling]) -> Episode | None:
+    """Return the same crisis in the logs of another history, or None if it does not break out there."""
+    is_same = np.all([events[field] == episode.opening[field] for field in ("kind", "day", "who", "whom", "detail")], axis=0)
+    return next((read_episode(events[index], episode.council, events, rulings) for index in np.flatnonzero(is_same)), None)

@@ -1,0 +1,185 @@
+"""A whole run without players, with its grave crises. Any of its days is simulated again when it is needed."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from functools import cached_property
+from typing import Any, NamedTuple
+
+import numpy as np
+
+from sim.engine.run import Drained, Ruling, Run
+from sim.game.core.players import PERSON
+from sim.game.core.setup import GameStart, Setup
+from sim.game.core.story_readings import NamedEnding, named_ending_of
+from sim.game.session import Game
+from sim.game.watch.episodes import Episode, council_of, is_about_troops, read_episode
+from sim.hindcast.questions import history_with
+from sim.history.recorded_decisions import Occasion, crises_of
+from sim.orders.order_log import EDIT_KEYS, EDIT_KIND, Desk, OrderRefused, Orders
+from sim.report.invented_names import Name
+from sim.report.leaders import Leaders
+from sim.report.narrator import FOLLOWED
+from sim.report.script import WITHOUT_FIGHT
+from sim.report.sentences import EventContext
+from sim.vocab import kinds
+from sim.world.layout import World
+
+SERIOUS, GRAVE = 0.4, 0.6
+"""The intensities from which a member's fight is told if it appeals, and even if it does not."""
+CRISIS_MATTERS = ("use_of_force", "aid", "statement")
+"""The matters whose voting rule a replay changes."""
+
+
+class RuleChange(NamedTuple):
+    """A spectator's amendment: from the morning of `day`, a council decides crises by simple majority, or by consensus."""
+
+    day: int
+    organisation: str
+    is_ballot: bool
+
+    def edits(self) -> list[dict[str, Any]]:
+        """Return it as entries of an order log."""
+        values = {"rule": kinds.SIMPLE_MAJORITY if self.is_ballot else kinds.CONSENSUS, "majority": 0.5}
+        return [
+            _edit(self.day, "procedures", [self.organisation, matter], field, value)
+            for matter in CRISIS_MATTERS
+            for field, value in values.items()
+        ]
+
+
+def _edit(day: int, table: str, row: list[str], field: str, value: float) -> dict[str, Any]:
+    values = (date.fromordinal(day).isoformat(), PERSON, EDIT_KIND, table, row, field, float(value))
+    return dict(zip(EDIT_KEYS, values, strict=True))
+
+
+def logs_of(parts: Sequence[Drained]) -> tuple[np.ndarray, list[Ruling]]:
+    """Return the events and rulings of some drains of a run, of which there must be at least one."""
+    events = np.frombuffer(b"".join(part.events.tobytes() for part in parts), parts[0].events.dtype)
+    return events, [ruling for part in parts for ruling in part.rulings]
+
+
+class History:
+    """A scenario's course under one seed. Without `changes` it is the run that `article4 run` prints.
+
+    Attributes:
+        events, rulings: Its logs.
+        names: The scenario's names, with all renamings of this history.
+        digest: That of its last day.
+        ending: The scenario's named ending that holds then, or None.
+    """
+
+    def __init__(self, setup: Setup, changes: tuple[RuleChange, ...] = ()) -> None:
+        """Simulate the whole history. Of `setup`, players and bookmark are ignored.
+
+        Raises:
+            ScenarioError: The scenario is invalid.
+            ValueError: The seed is out of range, or the run fails.
+        """
+        self.setup, self.changes = Setup(setup.scenario, setup.seed, {}, setup.crises, setup.uncertain, setup.overrides), changes
+        self.start = GameStart(self.setup).start
+        self.scenario = self.start.scenario
+        run = Run(self.start, setup.seed)
+        self.first_day, self.last_day = run.day, run.last_day
+        self.focus = int(run.space.world.now["focus"][0])
+        self.events, self.rulings = logs_of([*self._live(run, self.last_day + 1)])
+        if run.fault is not None:
+            raise ValueError(f"seed {setup.seed} fails on {date.fromordinal(run.day)} ({run.fault}): try another seed")
+        self.names = self.start.names.with_renames(self.events)
+        self.digest = run.space.digest()
+        self.ending: NamedEnding | None = named_ending_of(self.start, run.space.world, date.fromordinal(self.last_day))
+
+    def _live(self, run: Run, day: int) -> Iterator[Drained]:
+        """Simulate from the first day to the morning of `day`, making the changes of that morning too."""
+        for change in (change for change in self.changes if change.day <= day):
+            yield from run.live(change.day)
+            desk = Desk(run.space, run.setting, self.start.names, Orders())
+            for entry in change.edits():
+                if (refusal := desk.give(entry)) is not None:
+                    raise OrderRefused(refusal)
+        yield from run.live(min(day, self.last_day + 1))
+
+    def morning_of(self, day: int) -> tuple[Run, list[Drained]]:
+        """Return a new run that stands at the start of a day of this history, and its logs so far."""
+        run = Run(self.start, self.setup.seed)
+        return run, [*self._live(run, day)]
+
+    def changed(self, change: RuleChange) -> "History":
+        """Return the history with the same draws and another voting rule. Changes from that day on are dropped."""
+        return History(self.setup, (*(one for one in self.changes if one.day < change.day), change))
+
+    @cached_property
+    def episodes(self) -> tuple[Episode, ...]:
+        """The grave crises of the alliance in focus, in order of their outbreak."""
+        found = []
+        for index in np.flatnonzero(self.events["kind"] == kinds.E_CRISIS_OPENED):
+            opening = self.events[index]
+            episode = read_episode(opening, council_of(opening, self.events, self.rulings, self.focus), self.events, self.rulings)
+            if _is_grave(episode) and self._concerns_alliance(episode, self.morning_of(episode.day)[0].space.world):
+                found.append(episode)
+        return tuple(found)
+
+    def include(self, episode: Episode) -> None:
+        """Count a crisis of this history among its `episodes`, however grave it is."""
+        others = (one for one in self.episodes if one.serial != episode.serial)
+        self.episodes = tuple(sorted((*others, episode), key=lambda one: one.serial))
+
+    def _concerns_alliance(self, episode: Episode, world: World) -> bool:
+        """Return whether the alliance voted on troops in a crisis, or its target is a member or one of its future founders.
+
+        A crisis that another council heard, or that came before the treaty took effect, counts only if troops were at issue.
+        """
+        vote, status = episode.roll_call, int(world.seats["status"][self.focus, episode.target])
+        is_on_troops = episode.asked in kinds.TROOPS or (vote is not None and is_about_troops(vote))
+        if episode.council == self.focus and is_on_troops:
+            return True
+        if world.organisations["in_force"][self.focus] > episode.day:
+            return is_on_troops and self.names.states[episode.target] in self.scenario.organisations[self.scenario.focus].members
+        return status in kinds.BELONGING and (is_on_troops or episode.council == self.focus)
+
+    @cached_property
+    def record(self) -> dict[str, Occasion]:
+        """The scenario's recorded crises by the id of their event. Raises RecordError for a damaged record."""
+        return {occasion.event: occasion for occasion in crises_of(history_with(self.setup.scenario, ()))[::-1]}
+
+    @cached_property
+    def _successions(self) -> list[tuple[int, list[Name | None]]]:
+        """Every state's leader from the first day, and after each day on which one changed."""
+        leaders = Leaders(self.scenario, self.start.names, self.setup.seed, self.start.space.world)
+        found = [(self.first_day - 1, [*leaders.current])]
+        for index in np.flatnonzero(np.isin(self.events["kind"], [*FOLLOWED])):
+            row = self.events[index]
+            leaders.follow(EventContext(row, self.names))
+            found += [(int(row["day"]), [*leaders.current])] if [*leaders.current] != found[-1][1] else []
+        return found
+
+    def leaders_on(self, day: int) -> list[Name | None]:
+        """Return the name of each state's leader on the morning of a day, as the chronicle has it."""
+        return next(names for since, names in reversed(self._successions) if since < day)
+
+    def game_on(self, day: int, seat: str | None = None) -> Game:
+        """Return this history as a game on the morning of a day. From then on, a person plays `seat`.
+
+        Raises:
+            ValueError: The seat's game has ended before that day.
+        """
+        setup = self.setup
+        game = Game.start(
+            setup.scenario, setup.seed, {seat: PERSON} if seat else {}, setup.crises, setup.uncertain, setup.overrides
+        )
+        edits = [entry for change in self.changes if change.day <= day for entry in change.edits()]
+        if seat:
+            edits = [_edit(self.first_day, "states", [seat], "played", 0), *edits, _edit(day, "states", [seat], "played", 1)]
+        for entry in edits:
+            game.pass_time(date.fromisoformat(entry["day"]), answers=False)
+            if (refusal := game.give_logged(entry)) is not None:
+                raise OrderRefused(refusal)
+        game.pass_time(day, answers=False)
+        return game
+
+
+def _is_grave(episode: Episode) -> bool:
+    """Return whether troops were at issue in a crisis, or it was a war or a serious fight."""
+    if episode.asked in kinds.TROOPS or any(one.ruling.reason == 0 and is_about_troops(one) for one in episode.rulings):
+        return True
+    intensity, is_fight = float(episode.opening["value"]), episode.kind not in WITHOUT_FIGHT
+    return episode.kind == kinds.AGGRESSION or (is_fight and intensity >= (GRAVE if episode.appeal is None else SERIOUS))

@@ -1,0 +1,108 @@
+"""The ways into and out of watching: loading a history, its full map, and taking a seat in it."""
+
+import secrets
+from dataclasses import replace
+from datetime import date
+from functools import partial
+from typing import TYPE_CHECKING
+
+from sim.game.core.setup import Setup, start_of
+from sim.game.session import Game
+from sim.game.watch.history import History
+from sim.gui.i18n import translate
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.widgets import button
+from sim.gui.screens.flow.loading import Loading
+from sim.gui.screens.flow.routes import RunningGameScreen, game_screen
+from sim.gui.screens.flow.settings_dialog import draw_settings
+from sim.gui.screens.watch.screen import WatchScreen
+
+if TYPE_CHECKING:
+    from sim.gui.app import App
+
+STRIP = 52.0
+"""The height of the way back below the full map."""
+
+
+def load_history(setup: Setup, has_seed: bool) -> History:
+    """Simulate a history and find its crises. Without `has_seed`, it is the scenario's own to watch, or else that of seed 1.
+
+    Raises:
+        ScenarioError, RecordError: The scenario or its record is invalid.
+        ValueError: The seed is out of range, or the run fails.
+    """
+    if not has_seed:
+        own = start_of(setup.scenario, setup.overrides, setup.crises, setup.uncertain).scenario.watch
+        setup = replace(setup, seed=1 if own is None else own.seed)
+    history = History(setup)
+    _ = history.episodes, history.record, history.leaders_on(history.first_day)  # each takes longer than a frame
+    return history
+
+
+def watching(app: "App", setup: Setup, has_seed: bool = True, since: date = date.min) -> Loading[History]:
+    """Return the screen that loads a history, as `load_history` does, and then shows it, without the crises before `since`."""
+
+    def show(history: History) -> WatchScreen:
+        screen = WatchScreen(app, history, WatchExits(app))
+        if past := sum(episode.day < since.toordinal() for episode in history.episodes):
+            screen.go_to(past)
+        return screen
+
+    return Loading(app, partial(load_history, setup, has_seed), show)
+
+
+class FullMap:
+    """A watched history in the game's screen, above the way back to the council. It has no `game`, so leaving saves nothing."""
+
+    def __init__(self, app: "App", game: Game) -> None:
+        self.app, self.inner = app, game_screen(app, game)
+
+    def close(self) -> None:
+        """Stop the game's threads."""
+        self.inner.close()
+
+    def draw(self, ui: Ui) -> None:
+        """Draw one frame. The key that opened the map closes it."""
+        view = self.inner.view
+        is_left = ui.action("minimap") or (not view.panel and view.dialog is None and ui.take("escape"))
+        with ui.without_foot(STRIP) as strip:
+            self.inner.draw(ui)
+        ui.fill(strip, ui.colours.bar)
+        label = translate("Back to the council ({key})", key=ui.hint("minimap"))
+        box = Box(strip.centre[0] - 190.0, strip.y + 6.0, 380.0, STRIP - 12.0)
+        if (button(ui, "watch.council", box, label, "landmark", primary=True, size=19) or is_left) and self.app.top is self:
+            self.app.pop()
+
+
+class WatchExits:
+    """Opens the screens to which a `WatchScreen` leads."""
+
+    def __init__(self, app: "App") -> None:
+        self.app = app
+
+    def open_map(self, history: History, day: int) -> None:
+        """Show the full map on a day."""
+        self.app.push(Loading(self.app, partial(history.game_on, day), partial(FullMap, self.app)))
+
+    def take_seat(self, history: History, day: int, state: str) -> None:
+        """Let the spectator play a state from a day on."""
+
+        def show(game: Game) -> RunningGameScreen:
+            screen = game_screen(self.app, game)
+            screen.view.paused = False  # until the crisis breaks out, on this very day
+            return screen
+
+        self.app.push(Loading(self.app, partial(history.game_on, day, state), show))
+
+    def watch_another(self, history: History) -> None:
+        """Show the same scenario with a random seed."""
+        self.app.replace(watching(self.app, replace(history.setup, seed=secrets.randbelow(10**6))))
+
+    def open_settings(self, ui: Ui) -> bool:
+        """Draw the settings, and return whether they were closed."""
+        return draw_settings(ui, self.app)
+
+    def leave(self) -> None:
+        """Return to the screen below."""
+        self.app.pop()

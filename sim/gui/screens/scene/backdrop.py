@@ -1,0 +1,193 @@
+"""The map behind the table: a camera that keeps the crisis clear of heads and panels, its places, and moving contingents."""
+
+import math
+from collections.abc import Sequence
+from functools import partial
+
+import numpy as np
+import pygame
+
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.painter import overlap
+from sim.gui.kit.scenes import NIGHT
+from sim.gui.kit.widgets import explain
+from sim.gui.map import arcs, render
+from sim.gui.map.camera import Camera
+from sim.gui.map.projections import EARTH, Projection, place_on
+from sim.gui.map.worker import Worker
+from sim.gui.screens.scene.stage import Journey, MapView, Spot, Stage
+
+NARROWEST = 1500.0
+"""The least kilometres across the part of the map that nothing covers."""
+FADE = 0.5
+"""Seconds in which one map gives way to the next."""
+SHADE = (205, 205, 212)
+"""Dims the map, so that the table and the panels stand out."""
+TAG_HIGH, DOT_GAP, LAST_STOP = 28.0, 11.0, 58.0
+"""The height of a contingent's tag, the gap between the dots of the way ahead, and how near to the crisis a tag comes."""
+Wanted = tuple[MapView, Camera]
+
+
+def course_on(kind: Projection, journey: Journey) -> np.ndarray:
+    """Return a journey on the plane of a projection."""
+    return arcs.way_on(kind, *journey.course) if len(journey.course) == 2 else arcs.course_on(kind, journey.course)
+
+
+def camera_for(ui: Ui, view: MapView, box: Box, free: Box) -> Camera:
+    """Return the camera of a picture that fills `box` and has the view's subject within `free`."""
+    points = np.array([place_on(view.kind, place) for place in view.subject])
+    (left, low), (right, top) = points.min(axis=0), points.max(axis=0)
+    inner, s = free.inset(36.0, 26.0), ui.theme.scale
+    scale = min(inner.w / max(right - left, NARROWEST / EARTH), inner.h / max(top - low, 1e-9)) * s
+    across, down = (s * (inner.centre[axis] - box.centre[axis]) / scale for axis in (0, 1))
+    return Camera(float(left + right) / 2 - across, float(low + top) / 2 + down, float(scale), *ui.device(box).size)
+
+
+def render_view(view: MapView, camera: Camera, density: float) -> pygame.Surface:
+    """Render a view's map. It takes tenths of a second."""
+    scene = render.scene_of(view.kind, view.ground.regions)
+    surface = render.picture(scene, view.ground, camera, density, finest=2 if density < 1.25 else 1).surface
+    surface.fill(SHADE, special_flags=pygame.BLEND_RGB_MULT)
+    return surface
+
+
+def _blend(surface: pygame.Surface, image: pygame.Surface, at: tuple[int, int], alpha: int) -> None:
+    image.set_alpha(alpha)
+    surface.blit(image, at)
+    image.set_alpha(None)
+
+
+class Backdrop:
+    """Renders maps in a thread, those of the coming stages ahead of time, and draws the present one with its marks."""
+
+    def __init__(self) -> None:
+        self._worker = Worker("scene map")
+        self._pictures: dict[Wanted, pygame.Surface] = {}
+        self._shown: pygame.Surface | None = None
+        self._before: pygame.Surface | None = None
+        self._shown_at = 0.0
+
+    def close(self) -> None:
+        """Stop the thread."""
+        self._worker.close()
+
+    def _fetch(self, ui: Ui, wanted: Sequence[Wanted], is_patient: bool) -> None:
+        """Keep only the `wanted` pictures, and have the first missing one rendered."""
+        is_idle = self._worker.idle
+        self._pictures = {key: self._pictures[key] for key in wanted if key in self._pictures} | (self._worker.take() or {})
+        missing = next((key for key in wanted if key not in self._pictures), None)
+        if missing is not None and is_idle and (missing == wanted[0] or not is_patient):
+            density = ui.theme.scale
+            self._worker.want(lambda: {missing: render_view(*missing, density)})
+        if is_patient and wanted[0] not in self._pictures:
+            self._pictures |= self._worker.finish() or {}
+
+    def draw(
+        self, ui: Ui, box: Box, free: Box, stage: Stage, coming: Sequence[MapView], progress: float, is_patient: bool
+    ) -> bool:
+        """Draw a stage's map, and return whether it was ready. Until then, the previous map stays.
+
+        Args:
+            free: The part of `box` that nothing covers.
+            coming: The maps of the next stages.
+            progress: How far the contingents have come, from 0 to 1.
+            is_patient: Wait for the map, as a screenshot must.
+        """
+        wanted = [(view, camera_for(ui, view, box, free)) for view in (stage.map, *coming)]
+        self._fetch(ui, wanted, is_patient)
+        picture, area = self._pictures.get(wanted[0]), ui.device(box)
+        if picture is not None and picture is not self._shown:
+            self._before, self._shown, self._shown_at = self._shown, picture, ui.instant
+        share = 1.0 if ui.theme.reduced_motion or is_patient else (ui.instant - self._shown_at) / FADE
+        below = self._before if share < 1.0 else self._shown
+        if below is not None and below.get_size() == area.size:
+            ui.blit(below, area, 0, solid=True)
+        else:
+            ui.fill(box, NIGHT)
+        if share < 1.0 and self._shown is not None:
+            ui.stroke(area, _blend, self._shown, area.topleft, round(255 * share))
+        if picture is not None:
+            with ui.clip(box):
+                _draw_marks(ui, stage, partial(_on_screen, ui, box, wanted[0][1]), free, progress)
+        return picture is not None
+
+
+def _on_screen(ui: Ui, box: Box, camera: Camera, points: np.ndarray) -> np.ndarray:
+    return np.column_stack(camera.to_screen(points[:, 0], points[:, 1])) / ui.theme.scale + (box.x, box.y)
+
+
+def _draw_marks(ui: Ui, stage: Stage, on_screen: "partial[np.ndarray]", free: Box, progress: float) -> None:
+    kind = stage.map.kind
+    ways = [on_screen(course_on(kind, journey)) for journey in stage.journeys]
+    shares = [min(1.0, progress / journey.arrives) for journey in stage.journeys]
+    for way, share in zip(ways, shares, strict=True):
+        _draw_way(ui, way, share)
+    taken: list[Box] = []
+    for spot in stage.spots:
+        x, y = on_screen(np.array([place_on(kind, spot.at)]))[0].tolist()
+        _draw_spot(ui, spot, x, y, free, taken)
+    for index, (journey, way, share) in enumerate(zip(stage.journeys, ways, shares, strict=True)):
+        if journey.troops:
+            _draw_tag(ui, f"scene.journey.{index}", journey, way, share, free, taken)
+
+
+def _length(way: np.ndarray) -> float:
+    return float(np.hypot(*np.diff(way, axis=0).T).sum())
+
+
+def _draw_way(ui: Ui, way: np.ndarray, share: float) -> None:
+    """Draw the part of a way that has been covered as a line, and the rest as dots."""
+    c, dots = ui.colours, max(2, int(_length(way) / DOT_GAP))
+    points = np.array([arcs.point_along(way, step / dots) for step in range(dots + 1)])
+    covered = round(share * dots) + 1
+    arcs.stroke(ui, points[:covered], c.good, 2.2)
+    for x, y in points[covered:].tolist():
+        ui.circle(x, y, 2.0, c.good)
+    x, y = way[0].tolist()
+    ui.circle(x, y, 5.0, NIGHT)
+    ui.circle(x, y, 3.6, c.text)
+
+
+def _draw_spot(ui: Ui, spot: Spot, x: float, y: float, free: Box, taken: list[Box]) -> None:
+    """Draw a place with its label on the first side where there is room. A place without an icon needs that room."""
+    c, tone, size = ui.colours, getattr(ui.colours, spot.tone), 17.0 if spot.icon else 15.0
+    reach, wide = 26.0 if spot.icon else 9.0, ui.text_width(spot.label, size, "bold") + 12.0
+    mark = Box(x - reach, y - reach, 2 * reach, 2 * reach).inset(4.0)
+    corners = ((x + reach, y - 12.0), (x - reach - wide, y - 12.0), (x - wide / 2, y + reach), (x - wide / 2, y - reach - 24.0))
+    labels = [Box(left, top, wide, 24.0) for left, top in corners]
+    clear = [label for label in labels if label.within(free) == label and not any(overlap(label, other) for other in taken)]
+    if not spot.icon and (not clear or any(overlap(mark, other) for other in taken)):
+        return
+    if spot.icon:
+        pulse = 0.5 if ui.theme.reduced_motion else round(ui.instant % 2.0 * 8.0) / 16.0
+        ui.circle(x, y, 17.0 + 22.0 * pulse, (*tone, round(150 * (1.0 - pulse))), 1.6)
+        ui.circle(x, y, 24.0, (*tone, 60))
+    ui.circle(x, y, 16.5 if spot.icon else 5.5, NIGHT)
+    ui.circle(x, y, 14.5 if spot.icon else 4.0, tone if spot.icon else c.text)
+    if spot.icon:
+        ui.icon(spot.icon, x, y, 18, (255, 255, 255), centre=True)
+    label = next(iter(clear), labels[0].within(free))
+    if spot.label:
+        ui.box(label, (*NIGHT, 170), 6)
+        ui.middle_text(label, spot.label, size, c.text if spot.icon else tone, "bold")
+    taken += [mark, label]
+
+
+def _draw_tag(ui: Ui, id: str, journey: Journey, way: np.ndarray, share: float, free: Box, taken: list[Box]) -> None:
+    """Draw a contingent's flag, number and vehicle as near to its head as the other marks allow."""
+    c, length = ui.colours, max(1.0, _length(way))
+    wide, head = ui.text_width(journey.troops, 15, "bold") + 66.0, min(share, max(0.0, 1.0 - LAST_STOP / length))
+    points = [arcs.point_along(way, max(0.0, head - step * 6.0 / length)) for step in range(30)]
+    x, y = points[0]
+    points += [(x + 2 * radius * math.cos(turn), y + radius * math.sin(turn)) for radius in (34, 64, 94) for turn in range(1, 7)]
+    boxes = [Box(x - wide / 2, y - TAG_HIGH / 2, wide, TAG_HIGH).within(free) for x, y in points]
+    box = next((box for box in boxes if not any(overlap(box.inset(-2.0), other) for other in taken)), boxes[0])
+    taken.append(box)
+    ui.box(box, c.panel, 6, c.good, 1.4)
+    with ui.clip(Box(box.x + 7.0, box.y, 24.0, box.h)):
+        ui.flag(journey.flag, box.x + 7.0, box.y + 7.0, 14)
+    ui.text(box.x + 34.0, box.centre[1] - ui.line_height(15) / 2, journey.troops, 15, c.text, "bold")
+    ui.icon("check" if share >= 1.0 else journey.icon, box.right - 15.0, box.centre[1], 16, c.good, centre=True)
+    ui.hit(id, box, focusable=False)
+    explain(ui, id, box, lambda: journey.tip)

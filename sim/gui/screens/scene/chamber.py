@@ -1,0 +1,152 @@
+"""A council on one day, from which stages are built: its members with their faces, its law in words, and its map."""
+
+import re
+from collections.abc import Callable, Iterable, Mapping
+from datetime import date
+
+from sim.compiler import call
+from sim.game.core.snapshot import Snapshot
+from sim.gui.i18n import chosen, translate
+from sim.gui.kit.flags import flag_code
+from sim.gui.kit.portrait_drawing import Mood
+from sim.gui.kit.tooltips import Tip
+from sim.gui.leader_portraits import incumbent_in
+from sim.gui.map import adapter
+from sim.gui.map.base_layer import BaseLayer
+from sim.gui.map.blocs import united_in
+from sim.gui.map.framing import framing_of
+from sim.gui.map.marker_data import Place
+from sim.gui.map.projections import degrees_apart
+from sim.gui.map.territory import Territory
+from sim.gui.map.territory_styles import WASTELAND, Look, membership
+from sim.gui.place_names import capitals_on
+from sim.gui.portrait_choice import government_under
+from sim.gui.screens.scene.stage import MapView, Seat, Spot
+from sim.report.invented_names import Name, spell
+from sim.report.names import sentence_case, state_in_sentence
+from sim.scenario.models.name_index import Names
+from sim.scenario.models.schema import Scenario
+from sim.utils.translation import list_names
+from sim.vocab import kinds, law
+from sim.world.buffer import StateBuffer
+from sim.world.facts import power_in
+from sim.world.layout import Setting
+
+ENEMY = Look("enemy", "", (176, 58, 48))
+TARGET = Look("target", "", (104, 168, 240))
+CRISIS_ICONS = {
+    kinds.UNREST: "flame", kinds.TERROR: "bomb", kinds.TRAFFICKING: "package", kinds.DISASTER: "waves", kinds.PRESSURE: "zap",
+}  # fmt: skip
+NEIGHBOURS = 3
+"""The states that are named on the map beside the parties."""
+NUMBERED = re.compile(r".* (\d+)")
+
+
+class Chamber:
+    """What the scene reads of one organisation on one morning.
+
+    Attributes:
+        council: The organisation's index.
+        names: The names of that day, in the language of the screens.
+    """
+
+    def __init__(
+        self, scenario: Scenario, names: Names, space: StateBuffer, setting: Setting, council: int,
+        leader_name: Callable[[int], Name | None],
+    ) -> None:  # fmt: skip
+        """Read `space`, which must not change while this is in use. `leader_name` takes a state's index."""
+        self.scenario, self.space, self.setting, self.council = scenario, space, setting, council
+        self.day = int(space.world.now["day"][0])
+        self.names, self._leader_name = names.on(self.day), leader_name
+        self.snapshot = Snapshot(space, self.names)
+        self.capitals = capitals_on(scenario, date.fromordinal(self.day))
+        self._territory = Territory(scenario.map, names.states)
+
+    # -- words --
+    def name_of(self, state: int) -> str:
+        """Return a state's name, as a label."""
+        return self.names.text("states", state)
+
+    def in_sentence(self, *states: int) -> str:
+        """Return the names of some states for the middle of a sentence."""
+        return list_names([state_in_sentence(self.names, state, chosen["language"]) for state in states], chosen["language"])
+
+    def flag_of(self, state: int) -> str:
+        """Return the code of a state's flag."""
+        code = self.names.states[state]
+        return flag_code(code, self.names.words("flags", code), date.fromordinal(self.day))
+
+    @property
+    def called(self) -> str:
+        """The organisation's name for the middle of a sentence."""
+        return self.names.called(self.council, self.day)
+
+    @property
+    def article(self) -> str:
+        """The name of the article on collective defence, such as "Article 4"; a description if the charter cites none."""
+        cited = NUMBERED.fullmatch(self.names.article(self.council, law.ATTACK, self.day))
+        return translate("Article {n}", n=cited[1]) if cited else translate("the defence clause")
+
+    def allows_defence(self, case: int) -> bool:
+        """Return whether the charter allows collective defence in a legal case (`sim.vocab.law`)."""
+        world = self.space.world
+        return bool(
+            world.powers["measures"][self.council, call(power_in, world, self.council, case)] >> kinds.COLLECTIVE_DEFENCE & 1
+        )
+
+    # -- members --
+    @property
+    def members(self) -> tuple[int, ...]:
+        """The members; before the treaty takes effect, the signatories too."""
+        status, present = self.space.world.seats["status"][self.council], self.space.world.states["present"]
+        return tuple(state for state, seat in enumerate(status) if present[state] and seat in (*kinds.BELONGING, kinds.SIGNATORY))
+
+    def seats(self, states: Iterable[int], moods: Mapping[int, Mood], worried: int = -1) -> tuple[Seat, ...]:
+        """Return the seats of some states, with the `moods` that go with their stances. One state may be `worried` throughout."""
+        return tuple(
+            self._seat(state, *(("worried", "worried") if state == worried else ("neutral", moods.get(state, "neutral"))))
+            for state in states
+        )
+
+    def _seat(self, state: int, before: Mood, after: Mood) -> Seat:
+        code, name = self.names.states[state], self._leader_name(state)
+        leader = incumbent_in(self.space.world, self.scenario, state, name)
+        (face, hue), (face_after, _) = (government_under(self.scenario, code, leader, mood) for mood in (before, after))
+        tip = Tip(" · ".join(filter(None, (self.name_of(state), spell(name, chosen["language"])))), flag=self.flag_of(state))
+        return Seat(code, sentence_case(self.name_of(state)), self.flag_of(state), face, face_after, hue, tip)
+
+    # -- the map --
+    def capital_of(self, state: int) -> Place:
+        """Return where a state's capital is."""
+        return self.capitals[self.names.states[state]][1]
+
+    def spots_of(self, crisis: int, target: int, enemy: int, kind: int) -> tuple[Spot, ...]:
+        """Return the place of the crisis with this serial, or else its target's capital, and the capitals around it."""
+        countries, placed = self.snapshot.crisis_countries(self.setting), adapter.with_places(self.scenario)
+        markers = adapter.crisis_markers(self.snapshot, self._territory, self.capitals, placed, countries)
+        at = next((marker.at for marker in markers if marker.id == str(crisis)), self.capital_of(target))
+        place = Spot(at, sentence_case(self.name_of(target)), CRISIS_ICONS.get(kind, "swords"), "danger")
+        present, ground = self.space.world.states["present"], self.scenario.states
+        others = [state for state, code in enumerate(self.names.states) if present[state] and ground[code].territory]
+        others = sorted(set(others) - {target, enemy}, key=lambda state: degrees_apart(at, self.capital_of(state)))[:NEIGHBOURS]
+        tones = dict.fromkeys([enemy] if enemy >= 0 else [], "danger") | dict.fromkeys(others, "second")
+        return (
+            place,
+            *(Spot(self.capital_of(state), sentence_case(self.name_of(state)), tone=tone) for state, tone in tones.items()),
+        )
+
+    def alliance_map(self, palette: str) -> MapView:
+        """Return the map that shows all members, or all states if there are none."""
+        return self.map_of([self.capital_of(state) for state in self.members or range(len(self.names.states))], palette)
+
+    def map_of(self, subject: Iterable[Place], palette: str, target: int = -1, enemy: int = -1) -> MapView:
+        """Return the map around some places, with the members, the `target` and its `enemy` in their own colours."""
+        looks, states, entry = membership(palette), self.names.states, self.scenario.map
+        allied = frozenset(states[state] for state in self.members)
+        styles = dict.fromkeys(entry.wastelands, WASTELAND) | dict.fromkeys(allied, looks["member"])
+        styles |= {states[state]: look for state, look in ((target, TARGET), (enemy, ENEMY)) if state >= 0}
+        ground = BaseLayer(
+            *self._territory.in_run(self.snapshot), tuple(sorted(styles.items())), looks["neutral"], allied,
+            regions=entry.regions, united=united_in(self.snapshot, self._territory.union),
+        )  # fmt: skip
+        return MapView(framing_of(self.scenario).kind, ground, tuple(subject))

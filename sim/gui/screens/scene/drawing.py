@@ -1,0 +1,89 @@
+"""Draw a `Stage` between a header and the controls of whichever screen shows it."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.screens.common.emblem import emblem
+from sim.gui.screens.scene.backdrop import Backdrop
+from sim.gui.screens.scene.panels import draw_card, draw_tally
+from sim.gui.screens.scene.stage import MapView, Stage
+from sim.gui.screens.scene.table import BUST, CURVE, MOST_SEATS, Table
+
+HEADER, EDGE, CARD, TALLY, SEATS = 56.0, 24.0, 372.0, 262.0, 142.0
+"""The header's height, the margin, the widths of card and tally, and the height of the members' names, stances and reasons."""
+BALLOT_SECONDS, MANY_BALLOTS_SECONDS = 0.85, 6.0
+"""The time for each member in a roll call, and for all of them if they are grouped."""
+
+
+class Moment(NamedTuple):
+    """How far a stage has played: the members that have been called, and the contingents' progress from 0 to 1."""
+
+    called: int
+    progress: float = 1.0
+
+
+class Drawn(NamedTuple):
+    """Whether the stage's map was ready, and the member that was pressed, if any."""
+
+    is_ready: bool
+    pressed: str
+
+
+def ballot_seconds(stage: Stage) -> float:
+    """Return the time between two members of a roll call."""
+    return BALLOT_SECONDS if len(stage.seats) <= MOST_SEATS else MANY_BALLOTS_SECONDS / len(stage.seats)
+
+
+def draw_header(ui: Ui, title: str, subtitle: str, most: float) -> None:
+    """Draw the bar at the top, with texts that are no wider than `most`."""
+    c = ui.colours
+    ui.fill((0, 0, ui.screen.w, HEADER), c.bar)
+    ui.line(0, HEADER - 1, ui.screen.w, HEADER - 1)
+    emblem(ui, EDGE + 16.0, HEADER / 2 - 1.0, 0.95)
+    ui.text(EDGE + 46.0, 6.0, title, ui.fitting(title, 18, most, "bold", 14), c.text, "bold", most=most)
+    ui.text(EDGE + 46.0, 30.0, subtitle, 14, c.second, most=most)
+
+
+class CouncilScene:
+    """The scene's drawing, with the pictures that it keeps from frame to frame."""
+
+    def __init__(self, is_patient: bool) -> None:
+        """With `is_patient`, a frame waits for its map."""
+        self.is_patient = is_patient
+        self._backdrop, self._table = Backdrop(), Table()
+        self._called = 0
+
+    def close(self) -> None:
+        """Stop the map's thread."""
+        self._backdrop.close()
+
+    def draw(
+        self, ui: Ui, stage: Stage, moment: Moment, foot: float, selected: str = "", coming: Sequence[MapView] = ()
+    ) -> Drawn:
+        """Draw a stage below the header, and ring each ballot as it is shown.
+
+        Args:
+            foot: The height at the bottom of the window that the caller fills.
+            selected: The member to highlight while nobody is being called.
+            coming: The maps of the next stages, which are prepared meanwhile.
+        """
+        screen = ui.screen
+        table = Box(0, screen.h - foot - SEATS, screen.w, SEATS)
+        card = Box(EDGE, HEADER + 16.0, CARD, table.y - BUST + 30.0 - HEADER - 16.0)
+        tally = card._replace(x=screen.w - EDGE - TALLY, w=TALLY)
+        free = Box(card.right + 8.0, HEADER + 6.0, tally.x - card.right - 16.0, table.y - BUST + 8.0 - HEADER)
+        behind = Box(0, HEADER, screen.w, table.y + CURVE + 4.0 - HEADER)
+        is_ready = self._backdrop.draw(ui, behind, free, stage, coming, moment.progress, self.is_patient)
+        hidden, is_counting = stage.call_order[moment.called :], bool(stage.call_order) and moment.called <= len(stage.call_order)
+        speaker = stage.call_order[moment.called - 1] if is_counting and moment.called else ""
+        if is_counting and moment.called > self._called:
+            ui.sounds.append("ballot")
+        self._called = moment.called
+        pressed = self._table.draw(ui, table, stage.seats, hidden, speaker or selected)
+        draw_card(ui, stage.card, card)
+        stances = {seat.state: seat.stance for seat in stage.seats}
+        ballots = [None if state in hidden else stances[state] for state in stage.call_order]
+        draw_tally(ui, stage.tally_before if is_counting else stage.tally, ballots, tally)
+        return Drawn(is_ready, pressed)

@@ -1,0 +1,1 @@
+"""Watching a history in the council scene, crisis by crisis."""

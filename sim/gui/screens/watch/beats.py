@@ -1,0 +1,311 @@
+"""A crisis in four beats: the appeal, the roll call, the deployment and the outcome."""
+
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.compiler import call
+from sim.game.watch.episodes import Contingent, Episode
+from sim.game.watch.history import History
+from sim.gui.date_format import format_day
+from sim.gui.i18n import chosen, translate, translate_plural
+from sim.gui.illustration_choice import in_climate
+from sim.gui.kit.tooltips import Tip, TipRow
+from sim.gui.map.adapter import VEHICLES
+from sim.gui.map.marker_data import Place
+from sim.gui.map.sea_lanes import course_of
+from sim.gui.number_format import format_number
+from sim.gui.place_names import translated
+from sim.gui.screens.scene.chamber import Chamber
+from sim.gui.screens.scene.roll_call import roll_call_stage
+from sim.gui.screens.scene.stage import Block, Card, Journey, Stage, Stance
+from sim.gui.screens.watch import results
+from sim.report.appeals import MANY
+from sim.report.names import instrument_words, sentence_case
+from sim.report.phrases import BECAUSE
+from sim.report.positions.reasons import DEEDS
+from sim.report.ruling_view import decided
+from sim.report.rulings import leanings
+from sim.report.script import crises_off_land, outcome_to_tell
+from sim.report.sentences import EventContext, describe_event
+from sim.vocab import contingents, deeds, kinds, law
+from sim.vocab.theatre import HELD_OUT, SETTLED
+from sim.world.crises.cases import case_of, measures_in_crisis
+
+BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, OUTCOME = "bridge", "appeal", "roll call", "deployment", "outcome"
+PICTURES = {
+    kinds.AGGRESSION: "column", kinds.BORDER_CLASH: "border", kinds.UNREST: "square", kinds.INSURGENCY: "pass",
+    kinds.TRAFFICKING: "border", kinds.DISASTER: "ward", kinds.PRESSURE: "pipes", kinds.COUP: "square",
+}  # fmt: skip
+TROOP_MEASURES = sum(1 << measure for measure in kinds.TROOPS)
+MOST_MEMORIES, LEAST_MEMORY = 3, 0.25
+"""How many members' memories of the target an appeal shows, and the least entry in a ledger that counts as one."""
+MOST_TAGS = 4
+"""The contingents whose numbers and days are printed. Those of smaller ones are in tooltips."""
+
+
+class Beat(NamedTuple):
+    """A stage with its name and its days. The date runs from `day` to `last_day` while the stage plays."""
+
+    name: str
+    stage: Stage
+    day: int
+    last_day: int
+
+
+def chamber_on(history: History, day: int, council: int) -> Chamber:
+    """Return a council on the morning of a day of a history."""
+    run, _ = history.morning_of(day)
+    return Chamber(
+        history.scenario, translated(history.names), run.space, run.setting, council, history.leaders_on(day).__getitem__
+    )
+
+
+class EpisodeBeats:
+    """Builds the beats of one crisis. That simulates its days again, so do it outside a frame."""
+
+    def __init__(self, history: History, episode: Episode, palette: str) -> None:
+        self.history, self.episode, self.palette = history, episode, palette
+        self.chamber = chamber = chamber_on(history, episode.day + 1, episode.council)
+        crises = chamber.space.world.crises
+        self.slot = next(iter(np.flatnonzero(crises["serial"] == episode.serial).tolist()), -1)
+        self.event = int(crises["event"][self.slot]) if self.slot >= 0 else -1
+        self.occasion = history.record.get(history.names.events[self.event]) if self.event >= 0 else None
+        is_fiction = any(not occasion.is_historical for occasion in history.record.values())
+        self.origin = results.origin_words(episode, self.event >= 0, self.occasion, is_fiction)
+        is_between_states = episode.kind in (kinds.AGGRESSION, kinds.BORDER_CLASH, kinds.PRESSURE)
+        self.enemy = int(episode.opening["whom"]) if is_between_states else -1
+        self.spots = chamber.spots_of(episode.serial, episode.target, self.enemy, episode.kind)
+        self.view = chamber.map_of([self.spots[0].at], palette, episode.target, self.enemy)
+        self.target = chamber.in_sentence(episode.target)
+        self.picture = in_climate(PICTURES.get(episode.kind, "night"), self.spots[0].at[1])
+
+    def __iter__(self) -> Iterator[Beat]:
+        """Yield the beats. There is no roll call without a vote on help, and no deployment without troops."""
+        yield self._appeal()
+        vote = self._roll_call() if self.episode.answer != "no appeal" else None
+        if vote is not None:
+            yield vote
+        if self.episode.contingents:
+            yield self._deployment()
+        yield self._outcome()
+
+    def _sentence(self, row: np.record) -> str:
+        return sentence_case(describe_event(EventContext(row, self.chamber.names, language=chosen["language"])))
+
+    # -- the appeal --
+    def _appeal(self) -> Beat:
+        episode, chamber = self.episode, self.chamber
+        title = chamber.names.title(self.event, is_plain=self._is_plain()) or self._sentence(episode.opening)
+        if episode.appeal is None:
+            kicker, stance = translate("No appeal"), Stance(translate("Does not ask"), "minus", "second")
+            text = translate("{state} does not ask {organisation} for help.", state=self.target, organisation=chamber.called)
+        else:
+            kicker, stance = (
+                translate("{state} appeals", state=self.target),
+                Stance(translate("Asks for help"), "megaphone", "blue"),
+            )
+            if episode.asked == kinds.COLLECTIVE_DEFENCE:
+                kicker = translate("{state} invokes {article}", state=self.target, article=chamber.article)
+            text = f"{self._sentence(episode.appeal)}."
+        if (
+            chamber.space.world.organisations["in_force"][self.history.focus] > episode.day
+            and episode.council != self.history.focus
+        ):
+            treaty = chamber.names.treaty(self.history.focus, episode.day)
+            text = f"{sentence_case(translate('{treaty} is not yet in force.', treaty=treaty))} {text}"
+        card = Card(self.picture, kicker, title, sentence_case(text), sentence_case(self._law()))
+        seats = chamber.seats(chamber.members, {}, worried=episode.target)
+        stage = Stage(card, self.view, seats, (Block("", detail=self.origin),) if self.origin else (), self.spots)
+        day = episode.day if episode.appeal is None else int(episode.appeal["day"])
+        stances = {**self._memories(), chamber.names.states[episode.target]: (stance, "")}
+        return Beat(APPEAL, stage.with_stances(stances), day, day)
+
+    def _memories(self) -> dict[str, tuple[None, str]]:
+        """Return what the members remember of the target, for those in whose ledger it weighs most."""
+        ledger = self.chamber.space.world.pairs[:, self.episode.target]
+        members = [state for state in self.chamber.members if ledger["deed"][state] in DEEDS and self.episode.appeal is not None]
+        members = [state for state in members if abs(ledger["deed_worth"][state]) >= LEAST_MEMORY]
+        words = {}
+        for state in sorted(members, key=lambda state: -abs(ledger["deed_worth"][state]))[:MOST_MEMORIES]:
+            year = date.fromordinal(int(ledger["deed_day"][state])).year
+            memory = translate(DEEDS[int(ledger["deed"][state])], state=self.target, year=year)
+            words[self.chamber.names.states[state]] = None, sentence_case(memory)
+        return words
+
+    def _is_plain(self) -> bool:
+        """Return whether what the title of the crisis's event presumes was false on its day."""
+        events = self.history.events
+        is_own = (events["kind"] == kinds.E_HAPPENED) & (events["subject"] == self.event) & (events["day"] <= self.episode.day)
+        return bool(events["detail"][is_own][-1:].any())
+
+    def _law(self) -> str:
+        """Return what the charter says of troops in this crisis."""
+        chamber, world, council = self.chamber, self.chamber.space.world, self.episode.council
+        if self.slot < 0:
+            return ""
+        if self.episode.target not in chamber.members:
+            return translate("{article} protects only members.", article=chamber.article)
+        case = call(case_of, world, council, self.slot)
+        lawful, if_ruled = call(measures_in_crisis, world, council, self.slot)
+        if not world.crises["treaty_territory"][self.slot] and not chamber.allows_defence(law.ABROAD):
+            return translate("{article} covers the members' own territory. This fight is outside it.", article=chamber.article)
+        if case == law.ATTACK and chamber.allows_defence(case):
+            return translate("{article} says that an attack on one member is an attack on all.", article=chamber.article)
+        if lawful & TROOP_MEASURES:
+            return translate("The charter allows troops in such a case, if the council agrees.")
+        if if_ruled & TROOP_MEASURES and case == law.BORDER:
+            return translate(
+                "Under {article}, an attack on one is an attack on all. A border incident is not.", article=chamber.article
+            )
+        if if_ruled & TROOP_MEASURES:
+            return translate(
+                "Under {article}, an attack on one is an attack on all, if it comes from abroad.", article=chamber.article
+            )
+        return translate("The charter allows no troops in such a case.")
+
+    # -- the roll call --
+    def _roll_call(self) -> Beat | None:
+        if (vote := self.episode.roll_call) is None:
+            return None
+        day = int(vote.ruling.day)
+        chamber = chamber_on(self.history, max(day, self.episode.day + 1), self.episode.council)
+        ruling = decided(vote, chamber.names)
+        ruling = ruling._replace(votes=tuple(leanings(vote, chamber.names))) if ruling.verdict == "withdrawn" else ruling
+        stage = roll_call_stage(chamber, ruling, self.view, self.spots, self._what_follows(ruling.passed))
+        if self.episode.answer == "ruled out":
+            text = translate("Troops are ruled out, because {reason}.", reason=BECAUSE[self.episode.bar])
+            stage = stage._replace(card=stage.card._replace(text=text))
+        return Beat(ROLL_CALL, stage, day, day)
+
+    def _what_follows(self, is_adopted: bool) -> Block | None:
+        episode = self.episode
+        if episode.answer == "promised":
+            return Block(translate("What follows"), results.answer_words("promised"), "bad")
+        if is_adopted:
+            return None
+        help = instrument_words(episode.granted, chosen["language"]) if episode.granted else translate("nothing")
+        return Block(translate("Instead, {state} gets", state=self.target), sentence_case(help))
+
+    # -- the deployment --
+    def _deployment(self) -> Beat:
+        episode, force = self.episode, self.episode.forces[0]
+        day = int(force["day"])
+        chamber = chamber_on(self.history, day + 2, episode.council)  # by then every member has answered
+        last_day = max(contingent.first_day for contingent in episode.contingents)
+        journeys = [self._journey(chamber, one, last_day, index < MOST_TAGS) for index, one in enumerate(episode.contingents)]
+        entry, at_home = (
+            self.history.scenario.organisations[chamber.names.organisations[episode.council]],
+            translate("Sends none"),
+        )
+        stances = {
+            chamber.names.states[state]: (Stance(at_home, "minus", "second"), "")
+            for state in chamber.members
+            if not entry.one_army
+        }
+        stances[chamber.names.states[episode.target]] = Stance(translate("Waits for them"), "hourglass", "blue"), ""
+        for index, one in enumerate(episode.contingents):
+            when = translate_plural("Arrives in {n} day", "Arrives in {n} days", one.first_day - day) if index < MOST_TAGS else ""
+            stances[chamber.names.states[one.state]] = Stance(translate("Sends troops"), "check", "good"), when
+        tips = {chamber.names.states[one.state]: journey.tip for one, journey in zip(episode.contingents, journeys, strict=True)}
+        seats = tuple(
+            seat._replace(tip=tips.get(seat.state, seat.tip))
+            for seat in chamber.seats(chamber.members, {}, worried=episode.target)
+        )
+        help = instrument_words(int(force["detail"]), chosen["language"])
+        heading = entry.rapid_force if entry.rapid_force and force["detail"] == kinds.RAPID_REACTION_FORCE else help
+        help = translate("troops", context="instrument") if force["detail"] == kinds.COLLECTIVE_DEFENCE else help
+        picture = in_climate("harbour" if journeys[0].icon == "ship" else "airfield", self.spots[0].at[1])
+        text = translate("{organisation} sends {help} to {state}.", organisation=chamber.called, help=help, state=self.target)
+        card = Card(picture, translate("Deployment"), translate("They are coming"), sentence_case(text), tone="good")
+        tally = Block(sentence_case(heading), results.troops_words(results.troops_of(episode)), "good")
+        view = chamber.map_of([place for one in journeys for place in one.course], self.palette, episode.target, self.enemy)
+        stage = Stage(card, view, seats, (tally,), self.spots[:1], tuple(journeys))
+        return Beat(DEPLOYMENT, stage.with_stances(stances), day, last_day)
+
+    def _journey(self, chamber: Chamber, contingent: Contingent, last_day: int, has_tag: bool) -> Journey:
+        world, state, day = chamber.space.world, contingent.state, int(self.episode.forces[0]["day"])
+        slots = np.flatnonzero(world.deployments["serial"] == self.episode.forces[0]["subject"])
+        route, unit = (int(world.contingents[field][slots[0], state]) if len(slots) else -1 for field in ("route", "unit"))
+        home = int(world.units["home"][unit]) if unit >= 0 else -1
+        origin = self.episode.target if route == contingents.IN_COUNTRY else home if home >= 0 else state
+        course = (self._sea_lane(origin) if route == contingents.SEA else ()) or (chamber.capital_of(origin),)
+        rows = [
+            TipRow(translate("Troops"), format_number(contingent.troops)),
+            TipRow(translate("The first arrive"), format_day(contingent.first_day)),
+            TipRow(translate("The last arrive"), format_day(contingent.last_day)),
+        ]
+        return Journey(
+            chamber.flag_of(state),
+            format_number(contingent.troops) if has_tag else "",
+            "truck" if route == contingents.IN_COUNTRY else VEHICLES.get(route, "plane"),
+            (*course, self.spots[0].at),
+            max(1, contingent.first_day - day) / max(1, last_day - day),
+            Tip(chamber.name_of(state), rows=rows, flag=chamber.flag_of(state)),
+        )
+
+    def _sea_lane(self, origin: int) -> tuple[Place, ...]:
+        """Return the waypoints of the quickest route between a state and the host, if the scenario draws one."""
+        ends = [self.history.names.states[state] for state in (origin, self.episode.target)]
+        routes = [one for one in self.history.scenario.routes.values() if one.carrier in ends and {*ends} & {*one.to}]
+        return course_of(min(routes, key=lambda one: one.days), *ends) if routes else ()
+
+    # -- the outcome --
+    def _outcome(self) -> Beat:
+        episode, history = self.episode, self.history
+        day = history.last_day if episode.ending is None else int(episode.ending["day"])
+        settled_on = max([day, *(int(one.ruling.day) for one in episode.rulings)]) + 2
+        chamber = chamber_on(history, settled_on, episode.council)
+        if episode.ending is None:
+            title = translate("The crisis is not over when this history ends")
+        elif episode.outcome is None:
+            title = self._sentence(episode.ending)
+        else:
+            is_open_land = crises_off_land(history.scenario, history.names).get(self.event) is False
+            title = self._sentence(outcome_to_tell(episode.opening, episode.ending, is_open_land))
+        card = Card(self.picture, translate("Outcome"), title, self._memory(chamber), tone="gold")
+        tally = [results.result_of(episode, translate("In this history"))]
+        tally += [Block("", detail=self.origin) if self.occasion is None else results.recorded_result(self.occasion)]
+        members = [state for state in self.chamber.members if chamber.space.world.states["present"][state]]
+        view = chamber.map_of([self.spots[0].at], self.palette, episode.target, self.enemy)
+        tone = {HELD_OUT: "good", SETTLED: "blue", None: "blue"}.get(episode.outcome, "danger")
+        place = self.spots[0] if episode.ending is None else self.spots[0]._replace(icon="flag", tone=tone)
+        stage = Stage(card, view, chamber.seats(members, {}), tuple(tally), (place, *self.spots[1:]))
+        return Beat(OUTCOME, stage.with_stances(self._deeds()), day, day)
+
+    def _deeds(self) -> dict[str, tuple[Stance, str]]:
+        """Return what each member did: it came, or how it voted."""
+        words = {
+            kinds.YES: Stance(translate("Voted yes"), "check", "second"),
+            kinds.NO: Stance(translate("Voted no"), "x", "danger"),
+            kinds.ABSTAIN: Stance(translate("Stood aside"), "minus", "second"),
+            kinds.ABSENT: Stance(translate("Stood aside"), "minus", "second"),
+        }
+        vote = self.episode.roll_call if self.episode.answer != "no appeal" else None
+        choices = [] if vote is None else vote.votes["choice"].tolist()
+        stances = {state: words[choice] for state, choice in enumerate(choices) if choice in words}
+        stances |= {
+            contingent.state: Stance(translate("Came"), "plane-landing", "good") for contingent in self.episode.contingents
+        }
+        return {
+            self.history.names.states[state]: (stance, "") for state, stance in stances.items() if state != self.episode.target
+        }
+
+    def _memory(self, chamber: Chamber) -> str:
+        """Return what the target remembers of this crisis, if that now weighs most in its ledger for some member."""
+        ledger = chamber.space.world.pairs[self.episode.target]
+        is_recent = (ledger["deed_day"] >= self.episode.day) & (self.episode.answer != "no appeal")
+        vote = self.episode.roll_call
+        noes = [] if vote is None else np.flatnonzero(vote.votes["choice"] == kinds.NO).tolist()
+        against = [state for state in noes if is_recent[state] and ledger["deed"][state] == deeds.VOTED_AGAINST]
+        if against and against == noes and len(noes) <= MANY:
+            memory = translate("{state} will remember the no of {states}.", state=self.target, states=chamber.in_sentence(*noes))
+        elif against:
+            memory = translate("{state} will remember who voted against it.", state=self.target)
+        elif self.episode.contingents and (is_recent & (ledger["deed"] == deeds.SENT_TROOPS)).any():
+            memory = translate("{state} will remember who came.", state=self.target)
+        else:
+            memory = ""
+        return sentence_case(memory)

@@ -1,0 +1,135 @@
+"""The results of a crisis in a few words: in this history, on record, under another rule, and among other draws."""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import date
+
+from sim.game.watch.episodes import ADOPTED, Answer, Episode, is_about_troops
+from sim.gui.i18n import chosen, translate
+from sim.gui.screens.scene.stage import Block, Stance
+from sim.history.recorded_decisions import Occasion
+from sim.report.names import instrument_words, sentence_case
+from sim.utils.messages import translatable
+from sim.vocab import kinds, theatre
+
+ANSWERS: dict[Answer, Stance] = {
+    "troops": Stance(translatable("Troops"), "plane", "good"),
+    "promised": Stance(translatable("Nobody came"), "hourglass", "bad"),
+    "blocked": Stance(translatable("Blocked"), "x", "danger"),
+    "ruled out": Stance(translatable("Ruled out"), "ban", "bad"),
+    "aid": Stance(translatable("Aid"), "package", "blue"),
+    "mission": Stance(translatable("A mission"), "eye", "blue"),
+    "words": Stance(translatable("Words"), "message-square", "second"),
+    "nothing": Stance(translatable("Nothing"), "minus", "second"),
+    "no appeal": Stance(translatable("No appeal"), "minus", "second"),
+}
+"""How the timeline marks each answer. The labels are untranslated."""
+OUTCOMES = translatable({
+    theatre.RUNNING: "Still going on", theatre.HELD_OUT: "The government holds", theatre.SETTLED: "A settlement",
+    theatre.FROZEN_LINE: "A frozen front", theatre.TERRITORY_LOST: "Territory is lost",
+    theatre.GOVERNMENT_FALLEN: "The government falls",
+})  # fmt: skip
+RECORDED_HELP = {
+    "consultation": kinds.CONSULTATION, "statement": kinds.STATEMENT, "mission": kinds.MISSION,
+    "material aid": kinds.MATERIAL_AID,
+}  # fmt: skip
+"""The measure for each of the record's labels short of troops."""
+MOST_SHARES = 3
+
+
+def answer_words(answer: Answer) -> str:
+    """Return an answer's label."""
+    return translate(ANSWERS[answer].label)
+
+
+def outcome_words(outcome: int | None) -> str:
+    """Return the label of a fight's outcome, or of a crisis that ended without one."""
+    return translate("It blows over") if outcome is None else translate(OUTCOMES[outcome])
+
+
+def troops_words(troops: float) -> str:
+    """Return a number of troops with its noun."""
+    return translate("{n:,.0f} troops", n=troops)
+
+
+def troops_of(episode: Episode) -> float:
+    """Return the troops that came. Each contingent is rounded, so that the parts add up."""
+    return sum(round(contingent.troops) for contingent in episode.contingents)
+
+
+def _help_words(measure: int, has_appealed: bool) -> str:
+    if not has_appealed and measure <= kinds.STATEMENT:
+        return translate("No appeal")
+    return sentence_case(instrument_words(measure, chosen["language"])) if measure else translate("No help")
+
+
+def result_of(episode: Episode, heading: str) -> Block:
+    """Return what came to the target's help, and how the crisis ended."""
+    if episode.granted in kinds.TROOPS:
+        help = troops_words(troops_of(episode)) if episode.contingents else answer_words(episode.answer)
+    else:
+        help = _help_words(episode.granted, episode.appeal is not None)
+    detail = "" if episode.outcome is None else outcome_words(episode.outcome)
+    return Block(heading, help, "good" if episode.contingents else "text", detail)
+
+
+def recorded_result(occasion: Occasion) -> Block:
+    """Return the same as `result_of` for a row of the record, or of an invented world's source."""
+    if occasion.outcome == "deployment":
+        help = troops_words(occasion.troops) if occasion.troops else translate("Troops")
+    elif occasion.outcome == "sanctions":
+        help = translate("Sanctions")
+    else:
+        help = _help_words(RECORDED_HELP.get(occasion.outcome, kinds.NO_INSTRUMENT), bool(occasion.asked_by))
+    detail = "" if occasion.ended is None else outcome_words(theatre.OUTCOMES.index(occasion.ended))
+    heading = translate("On record") if occasion.is_historical else translate("In the source")
+    return Block(heading, help, "good" if occasion.outcome == "deployment" else "text", detail)
+
+
+def origin_words(episode: Episode, is_scripted: bool, occasion: Occasion | None, is_fiction: bool) -> str:
+    """Return how a crisis relates to the record, or "" if it is on record in the same year."""
+    if not is_scripted:
+        return translate("This crisis is simulated.")
+    if is_fiction:
+        return translate("This crisis is fiction, and its course is simulated.")
+    if occasion is None:
+        return translate("The scenario sets this crisis. What follows is simulated.")
+    is_moved = abs(date.fromordinal(episode.day) - occasion.first).days > 365
+    return translate("Its date is simulated: on record it came in {year}.", year=occasion.first.year) if is_moved else ""
+
+
+def difference_words(before: Episode, after: Episode | None) -> str:
+    """Return what another voting rule changes in a crisis, or why it changes nothing."""
+    if after is None:
+        return translate("Under this rule the crisis does not break out.")
+    if before.granted != after.granted or troops_of(before) != troops_of(after):
+        is_same_end = before.outcome == after.outcome
+        return translate(
+            "The rule changes the help, but not the end." if is_same_end else "The rule changes the help and the end."
+        )
+    if before.asked != after.asked:
+        return translate("The rule changes the request, but not the help that comes.")
+    vote = after.roll_call
+    if after.answer == "no appeal":
+        return translate("Nothing changes: there is no appeal under either rule.")
+    if after.answer == "ruled out":
+        return translate("Nothing changes: the charter rules troops out before any vote.")
+    if vote is None:
+        return translate("Nothing changes: there is no vote under either rule.")
+    if vote.ruling.verdict in ADOPTED and (is_about_troops(vote) or vote.ruling.instrument == after.asked):
+        return translate("Nothing changes: the motion passes under either rule.")
+    if vote.ruling.verdict == kinds.NOBODY_PAYS:
+        return translate("Nothing changes: no rule makes a member pay.")
+    return translate("Nothing changes: too few members are in favour under either rule.")
+
+
+def shares_of(samples: Sequence[Episode]) -> tuple[Block, Block]:
+    """Return the commonest answers and outcomes among the continuations of a crisis."""
+
+    def commonest(labels: Counter[str]) -> tuple[tuple[str, float], ...]:
+        return tuple((label, count / len(samples)) for label, count in labels.most_common(MOST_SHARES))
+
+    return (
+        Block(translate("The council's answer"), shares=commonest(Counter(answer_words(one.answer) for one in samples))),
+        Block(translate("The outcome"), shares=commonest(Counter(outcome_words(one.outcome) for one in samples))),
+    )

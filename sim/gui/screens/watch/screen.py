@@ -1,0 +1,356 @@
+"""The spectator's screen: it plays a history act by act in the council scene, and answers what-ifs on the spot."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import TYPE_CHECKING, NamedTuple, Protocol
+
+from sim.game.watch.history import History
+from sim.game.watch.what_if import CONTINUATIONS
+from sim.gui.date_format import format_day
+from sim.gui.i18n import text_languages, translate
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.scenes import NIGHT
+from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.widgets import button
+from sim.gui.place_names import translated
+from sim.gui.screens.scene.drawing import EDGE, HEADER, CouncilScene, Moment, ballot_seconds, draw_header
+from sim.gui.screens.scene.stage import Block, Card, Stage
+from sim.gui.screens.watch import results
+from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
+from sim.gui.screens.watch.programme import OPENING, Act, Programme, Replay
+from sim.gui.screens.watch.timeline import draw_beats, draw_timeline
+from sim.utils.messages import translatable
+from sim.vocab.number_format import percent
+
+if TYPE_CHECKING:
+    from sim.gui.app import App
+
+TIMELINE, CONTROLS, GAP = 80.0, 44.0, 8.0
+FOOT = TIMELINE + CONTROLS + GAP + 18.0
+SPEEDS = (0.6, 1.0, 2.0)
+SPEED_WORDS = translatable(("Slow pace", "Normal pace", "Fast pace"))
+WORD_SECONDS, LEAST_SECONDS, JOURNEY_SECONDS, VERDICT_SECONDS = 0.2, 3.0, 4.5, 5.0
+"""The time to read a word of a card, the least time for a stage, that for the contingents' way, and that to read the reasons."""
+LONGEST_FRAME = 0.25
+"""Seconds that one frame counts at most, so that the time on another screen does not."""
+
+
+class Exits(Protocol):
+    """The screens to which watching leads."""
+
+    def open_map(self, history: History, day: int) -> None: ...
+    def take_seat(self, history: History, day: int, state: str) -> None: ...
+    def watch_another(self, history: History) -> None: ...
+    def open_settings(self, ui: Ui) -> bool: ...
+    def leave(self) -> None: ...
+
+
+class Control(NamedTuple):
+    """A button at the foot, with what it does. `key` presses it too."""
+
+    id: str
+    label: str
+    icon: str
+    act: Callable[[], object]
+    key: str
+    hint: str = ""
+
+
+def seconds_of(beat: Beat) -> float:
+    """Return how long a beat plays at normal speed."""
+    stage, card = beat.stage, beat.stage.card
+    if beat.name == ROLL_CALL:
+        return ballot_seconds(stage) * (len(stage.call_order) + 2) + VERDICT_SECONDS
+    texts = [card.kicker, card.title, card.text, card.note, *(line for _, line in card.lines)]
+    texts += [text for block in stage.tally for text in (block.heading, block.result, block.detail)]
+    reading = max(LEAST_SECONDS, WORD_SECONDS * len(" ".join(texts).split()))
+    return JOURNEY_SECONDS + 2.0 if beat.name == DEPLOYMENT else reading
+
+
+class WatchScreen:
+    """Shows one history at a time.
+
+    Attributes:
+        act: `OPENING`, the index of an episode, or their number for the ending.
+        wanted: The name of the beat to show once the act is prepared; otherwise "" and `beat` is its index.
+        played: The seconds, at normal speed, for which the beat has played.
+        question: The what-if that is open: "replay", "usual", or "".
+        replay: The crisis under the other rule, and the history that it left, while the two are being compared.
+        selected: The member whose seat would be taken; "" for the state in crisis.
+    """
+
+    fills_window = True
+
+    def __init__(self, app: "App", history: History, exits: Exits) -> None:
+        self.app, self.history, self.exits = app, history, exits
+        self.programme, self.scene = Programme(app.waits_for_queries), CouncilScene(app.waits_for_queries)
+        self.act, self.beat, self.wanted, self.played = OPENING, 0, "", 0.0
+        self.is_paused, self.speed, self.is_setting = False, 1, False
+        self.question, self.selected = "", ""
+        self.replay: tuple[Replay, History, int] | None = None
+        self._shown: Beat | None = None
+        self._drawn_at = app.now
+        self._names = ((history, text_languages()), translated(history.names))
+
+    def close(self) -> None:
+        """Stop the threads."""
+        self.programme.close()
+        self.scene.close()
+
+    # -- moving through the history --
+    @property
+    def last_act(self) -> int:
+        """The number of the ending."""
+        return len(self.history.episodes)
+
+    @property
+    def is_crisis(self) -> bool:
+        """Whether the present act is a crisis."""
+        return OPENING < self.act < self.last_act
+
+    def go_to(self, act: int, beat: str = "") -> None:
+        """Begin an act, at its first beat or at the first from the one of this name on."""
+        if act != self.act:
+            self.selected, self.replay = "", None
+        self.act, self.beat, self.wanted, self.played, self.question = max(OPENING, min(self.last_act, act)), 0, beat, 0.0, ""
+
+    def go_back(self) -> None:
+        """Return to the appeal of this crisis or, from there, to that of the one before."""
+        is_under_way = self._shown is not None and self._shown.name not in (BRIDGE, APPEAL)
+        self.go_to(self.act if is_under_way else self.act - 1, APPEAL)
+
+    def _step(self, act: Act, by: int) -> None:
+        """Go to the next or the previous beat."""
+        if 0 <= self.beat + by < len(act.beats):
+            self.beat, self.played, self.question = self.beat + by, 0.0, ""
+        elif OPENING <= self.act + by <= self.last_act:
+            self.go_to(self.act + by, OUTCOME if by < 0 else "")
+
+    def _play(self, ui: Ui, act: Act, seconds: float) -> None:
+        """Let time pass and follow the arrow keys. A pause, a what-if or a comparison lets the beat finish, and then holds it."""
+        beat = act.beats[self.beat]
+        self.played = min(seconds_of(beat), self.played + seconds * SPEEDS[self.speed])
+        is_held = self.is_paused or self.question or (self.replay is not None and beat.name == OUTCOME)
+        if ui.take("right") or (self.played >= seconds_of(beat) and not is_held):
+            self._step(act, 1)
+        elif ui.take("left"):
+            self._step(act, -1)
+
+    def _moment(self, ui: Ui, beat: Beat) -> Moment:
+        if ui.theme.reduced_motion or self.question:
+            return Moment(len(beat.stage.call_order) + 1)
+        called = int(self.played / ballot_seconds(beat.stage)) - 1
+        return Moment(max(0, min(len(beat.stage.call_order) + 1, called)), min(1.0, self.played / JOURNEY_SECONDS))
+
+    # -- what-ifs --
+    def ask(self, question: str) -> None:
+        """Open a what-if, or close it if it is open."""
+        self.question = "" if self.question == question else question
+
+    def _toggle_replay(self) -> None:
+        if self.replay is None:
+            self.ask("replay")
+            return
+        _, self.history, self.act = self.replay
+        self.replay = None
+        self.go_to(self.act, OUTCOME)
+        self.is_paused = True
+
+    def _begin_replay(self) -> None:
+        """Change over to the history under the other rule, once it is ready."""
+        if (replay := self.programme.replay(self.history, self.act)) is not None:
+            self.replay, self.history, self.act = (replay, self.history, self.act), replay.history, replay.act
+            self.go_to(self.act, ROLL_CALL if replay.after is not None else OUTCOME)
+            self.is_paused = False
+
+    def _stage(self, act: Act) -> Stage:
+        """Return the present beat's stage, with the answer to a what-if or the word on how usual this history is."""
+        beat = act.beats[self.beat]
+        stage, card = beat.stage, beat.stage.card
+        if self.question == "usual":
+            samples = self.programme.samples(self.history, self.act)
+            text = translate("The same crisis, simulated {n} times from its outbreak with other draws.", n=CONTINUATIONS)
+            tally = results.shares_of(samples) if samples else (Block(translate("Simulating …")),)
+            card = Card(card.picture, translate("What if"), translate("How usual is this?"), text, tone="blue")
+            return stage._replace(card=card, tally=tally, call_order=(), journeys=(), seats=act.beats[-1].stage.seats)
+        if self.replay is not None and beat.name == OUTCOME:
+            return self._comparison(stage, self.replay[0], act.is_by_ballot)
+        if act.follows_source is not None and beat is act.beats[-1]:
+            return stage._replace(tally=(*stage.tally, self._course(act.follows_source)))
+        return stage
+
+    def _comparison(self, stage: Stage, replay: Replay, is_by_ballot: bool) -> Stage:
+        rules = (translate("Under consensus"), translate("Under a ballot"))
+        new, old = (
+            (rules[::-1] if is_by_ballot else rules) if replay.after is not None else (rules if is_by_ballot else rules[::-1])
+        )
+        tally = [results.result_of(replay.before, old)]
+        tally += [] if replay.after is None else [results.result_of(replay.after, new)]
+        card = stage.card._replace(kicker=new, text=results.difference_words(replay.before, replay.after), tone="blue")
+        return stage._replace(
+            card=card._replace(note=translate("The draws are the same. Go on from either.")), tally=tuple(tally)
+        )
+
+    def _course(self, follows_source: bool) -> Block:
+        """Return whether this history follows the scenario's source, and how many do."""
+        if any(occasion.is_historical for occasion in self.history.record.values()):
+            result = translate("Follows the record" if follows_source else "Leaves the record")
+        else:
+            result = translate("Follows the source" if follows_source else "Leaves the source")
+        share = self.programme.share_of_source(self.history)
+        detail = "" if share is None else translate("{share} of simulated histories follow it.", share=percent(round(share, 2)))
+        return Block(translate("In its main facts, this history"), result, "gold", detail)
+
+    # -- a frame --
+    def draw(self, ui: Ui) -> None:
+        """Draw one frame."""
+        seconds, self._drawn_at = min(LONGEST_FRAME, self.app.now - self._drawn_at), self.app.now
+        if self.question == "replay":
+            self._begin_replay()
+        palette = ui.theme.palette_name
+        act = self.programme.act(self.history, self.act, palette)
+        if act is not None:
+            self._seek(act)
+            following = self.programme.act(self.history, min(self.last_act, self.act + 1), palette, is_urgent=False)
+            self._shown = act.beats[self.beat]._replace(stage=self._stage(act))
+            coming = [beat.stage.map for beat in (*act.beats[self.beat + 1 :], *(following.beats[:2] if following else ()))]
+        else:
+            coming = []
+        if (beat := self._shown) is None:
+            ui.fill(ui.screen, NIGHT)
+            return
+        moment = self._moment(ui, beat) if act is not None else Moment(len(beat.stage.call_order) + 1)
+        drawn = self.scene.draw(ui, beat.stage, moment, FOOT, self.selected, coming)
+        self.selected = drawn.pressed or self.selected
+        self._draw_header(ui, act, beat, moment)
+        self._draw_foot(ui, act, beat, moment)
+        if self.is_setting:
+            self.is_setting = not self.exits.open_settings(ui)
+        elif act is not None and not self.wanted and self.beat < len(act.beats) and act.beats[self.beat].day == beat.day:
+            self._play(ui, act, seconds if drawn.is_ready else 0.0)
+
+    def _seek(self, act: Act) -> None:
+        """Go to the `wanted` beat, or to the first after it that the act has."""
+        if self.wanted:
+            order = (BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, OUTCOME)
+            later = (index for index, beat in enumerate(act.beats) if order.index(beat.name) >= order.index(self.wanted))
+            self.beat, self.wanted = next(later, len(act.beats) - 1), ""
+
+    def _draw_header(self, ui: Ui, act: Act | None, beat: Beat, moment: Moment) -> None:
+        day = round(beat.day + moment.progress * (beat.last_day - beat.day))
+        beats = Box(ui.screen.w / 2 - 250.0, 0.0, 500.0, HEADER)
+        is_changed = any(change.day <= day for change in self.history.changes)
+        subtitle = translate("A simulated history, with your rule") if is_changed else translate("A simulated history")
+        draw_header(ui, format_day(day), subtitle, beats.x - EDGE - 50.0)
+        if act is not None and self.is_crisis and (name := draw_beats(ui, beats, [one.name for one in act.beats], beat.name)):
+            self.go_to(self.act, name)
+        open_map = partial(self.exits.open_map, self.history, day)
+        controls = (
+            Control("map", "", "map", open_map, ui.keymap.key("minimap"), translate("The full map")),
+            Control("settings", "", "settings", lambda: setattr(self, "is_setting", True), "", translate("Settings")),
+            Control("leave", "", "home", self._escape, "escape", translate("Back to the start screen")),
+        )
+        for index, control in enumerate(controls):
+            _draw_control(ui, control, Box(ui.screen.w - EDGE - 44.0 * (len(controls) - index), 8.0, 40.0, 40.0), is_quiet=True)
+
+    def _escape(self) -> None:
+        if self.question:
+            self.question = ""
+        else:
+            self.exits.leave()
+
+    def _draw_foot(self, ui: Ui, act: Act | None, beat: Beat, moment: Moment) -> None:
+        row = Box(EDGE, ui.screen.h - 14.0 - CONTROLS, ui.screen.w - 2 * EDGE, CONTROLS)
+        if self._names[0] != (self.history, text_languages()):
+            self._names = ((self.history, text_languages()), translated(self.history.names))
+        is_decided = beat.name in (DEPLOYMENT, OUTCOME) or (beat.name == ROLL_CALL and moment.called > len(beat.stage.call_order))
+        line = row._replace(y=row.y - GAP - TIMELINE, h=TIMELINE)
+        if self.history.episodes:
+            chosen = draw_timeline(ui, line, self.history, self._names[1], self.act, is_decided and act is not None)
+            if chosen is not None:
+                self.go_to(chosen, APPEAL)
+        x = row.x
+        for control in self._clock_controls(ui):
+            box = row._replace(x=x, w=_width_of(ui, control))
+            _draw_control(ui, control, box, is_primary=control.id == "next")
+            x = box.right + GAP
+        self.speed = max(0, min(len(SPEEDS) - 1, self.speed + ui.action("faster") - ui.action("slower")))
+        controls, right = self._what_ifs(act, beat), row.right
+        if sum(_width_of(ui, control) + GAP for control in controls) > right - x:
+            controls = [
+                one._replace(label=translate("Take this seat"), hint=one.label) if one.id == "seat" else one for one in controls
+            ]
+        for control in reversed(controls):
+            box = row._replace(x=right - _width_of(ui, control), w=_width_of(ui, control))
+            _draw_control(ui, control, box, is_on=control.id == self.question)
+            right = box.x - GAP
+
+    def _clock_controls(self, ui: Ui) -> list[Control]:
+        if self.act == self.last_act:
+            onward = Control("next", translate("Another history"), "dices", lambda: self.exits.watch_another(self.history), "")
+        else:
+            label = translate("Next crisis") if self.act + 1 < self.last_act else translate("The ending")
+            onward = Control("next", label, "skip-forward", lambda: self.go_to(self.act + 1), "")
+        pause = ("play", translate("Resume")) if self.is_paused else ("pause", translate("Pause"))
+        faster = (self.speed + 1) % len(SPEEDS)
+        return [
+            Control("back", "", "skip-back", self.go_back, "backspace", translate("Back")),
+            Control(
+                "pause", "", pause[0], lambda: setattr(self, "is_paused", not self.is_paused), ui.keymap.key("pause"), pause[1]
+            ),
+            onward,
+            Control(
+                "speed",
+                translate(SPEED_WORDS[self.speed]),
+                "clock",
+                lambda: setattr(self, "speed", faster),
+                "",
+                translate("Speed"),
+            ),
+        ]
+
+    def _what_ifs(self, act: Act | None, beat: Beat) -> list[Control]:
+        history = self.history
+        if self.act == OPENING and history.episodes:
+            return [Control("another", translate("Another history"), "dices", lambda: self.exits.watch_another(history), "")]
+        if act is None or not self.is_crisis or beat.name == BRIDGE:
+            return []
+        episode = history.episodes[self.act]
+        if self.replay is None:
+            replay = translate("Replay under consensus") if act.is_by_ballot else translate("Replay under a ballot")
+        else:
+            replay = translate("Undo the replay")
+        controls = [
+            Control("usual", translate("How usual is this?"), "dices", lambda: self.ask("usual"), "u"),
+            Control("replay", replay, "rotate-ccw", self._toggle_replay, "r"),
+        ]
+        seats = {seat.state: seat.name for seat in beat.stage.seats}
+        if state := next((one for one in (self.selected, history.names.states[episode.target], *seats) if one in seats), ""):
+            label = translate("Take this seat: {state}", state=seats[state])
+            hint = translate("Play this state from the outbreak of the crisis on. Press a member to choose another.")
+            controls.insert(
+                1, Control("seat", label, "user-round", lambda: self.exits.take_seat(history, episode.day, state), "t", hint)
+            )
+        return controls
+
+
+def _width_of(ui: Ui, control: Control) -> float:
+    return ui.text_width(control.label, 16, "bold") + 50.0 if control.label else 46.0
+
+
+def _draw_control(
+    ui: Ui, control: Control, box: Box, is_primary: bool = False, is_on: bool = False, is_quiet: bool = False
+) -> None:
+    """Draw a button, and carry it out if it or its key is pressed."""
+    tip = Tip(
+        control.label or control.hint,
+        ui.keymap.label(control.key) if control.key else "",
+        note=control.hint * bool(control.label),
+    )
+    is_pressed = button(
+        ui, f"watch.{control.id}", box, control.label, control.icon, primary=is_primary, default=is_primary, on=is_on,
+        quiet=is_quiet, size=16, tell=(lambda: tip) if control.key or control.hint else None,
+    )  # fmt: skip
+    if is_pressed or (control.key and ui.take(control.key)):
+        control.act()

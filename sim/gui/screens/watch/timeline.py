@@ -1,0 +1,112 @@
+"""The two rows of steps of the watch screen: the beats of a crisis in the header, and the crises of a history at the foot."""
+
+from collections.abc import Sequence
+from datetime import date
+from functools import partial
+
+from sim.game.watch.history import History
+from sim.gui.date_format import format_day
+from sim.gui.i18n import translate
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.theme import Colour
+from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.widgets import explain
+from sim.gui.screens.scene.text import LEAST_TEXT
+from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
+from sim.gui.screens.watch.results import ANSWERS, answer_words
+from sim.report.names import sentence_case
+from sim.scenario.models.name_index import Names
+from sim.utils.messages import translatable
+
+BEAT_WORDS = translatable({
+    APPEAL: ("Appeal", "Appeal"), ROLL_CALL: ("Roll call", "No vote"), DEPLOYMENT: ("Deployment", "No troops"),
+    OUTCOME: ("Outcome", "Outcome"),
+})  # fmt: skip
+"""The name of each beat, and what stands in its place once a crisis has passed it without."""
+BEAT_ICONS = {APPEAL: "megaphone", ROLL_CALL: "gavel", DEPLOYMENT: "plane", OUTCOME: "flag"}
+LABELLED, UNLABELLED = 5, 0.2
+"""How many crises around the present one have labels, and the room of any other as a share of theirs."""
+MOST_CRISES = 25
+"""The most that the timeline holds at a time."""
+
+
+def _draw_node(ui: Ui, x: float, y: float, radius: float, icon: str, tone: Colour, is_filled: bool) -> None:
+    ui.circle(x, y, radius + 2.0, ui.colours.panel)
+    ui.circle(x, y, radius, tone, 0.0 if is_filled else 1.3)
+    if icon:
+        ui.icon(icon, x, y, 1.15 * radius, ui.colours.panel if is_filled else tone, centre=True)
+
+
+def draw_beats(ui: Ui, box: Box, present: Sequence[str], shown: str) -> str:
+    """Draw the four beats, of which a crisis has those that are `present`. Return the one that was pressed, or ""."""
+    c, columns, pressed = ui.colours, box.columns(len(BEAT_WORDS)), ""
+    reached = [*BEAT_WORDS].index(shown) if shown in BEAT_WORDS else -1
+    y = box.y + 18.0
+    ui.line(columns[0].centre[0], y, columns[-1].centre[0], y, c.edge, 2)
+    ui.line(columns[0].centre[0], y, columns[max(0, reached)].centre[0], y, c.gold, 2)
+    for index, (name, column) in enumerate(zip(BEAT_WORDS, columns, strict=True)):
+        is_skipped, id = index < reached and name not in present, f"watch.beat.{index}"
+        icon = "minus" if is_skipped else "check" if index < reached else BEAT_ICONS[name]
+        _draw_node(ui, column.centre[0], y, 11.0, icon, c.third if is_skipped or index > reached else c.gold, index == reached)
+        label = translate(BEAT_WORDS[name][is_skipped])
+        colour, weight = (c.gold, "bold") if index == reached else (c.second, "regular")
+        ui.text(column.centre[0], y + 15.0, label, LEAST_TEXT, colour, weight, "middle", most=column.w)
+        if (
+            name in present
+            and ui.hit(id, column, text=label, state="on" if index == reached else "", group="watch.beats").clicked
+        ):
+            pressed = name
+        ui.focus_ring(id, column.inset(2.0))
+    return pressed
+
+
+def _window(count: int, centre: int, size: int) -> range:
+    first = max(0, min(centre - size // 2, count - size))
+    return range(first, min(count, first + size))
+
+
+def draw_timeline(ui: Ui, box: Box, history: History, names: Names, act: int, is_decided: bool) -> int | None:
+    """Draw the crises of a history, with the answers to those before `act`. Return the one that was pressed, or None.
+
+    Args:
+        is_decided: Whether the answer in `act` itself has been shown.
+    """
+    c, episodes, pressed = ui.colours, history.episodes, None
+    ui.box(box, c.panel, 10, c.line)
+    shown, labelled = (_window(len(episodes), act, size) for size in (MOST_CRISES, LABELLED))
+    unit = (box.w - 32.0) / max(1.0, len(labelled) + UNLABELLED * (len(shown) - len(labelled)))
+    cells, x, y = {}, box.x + 16.0, box.y + 20.0
+    for index in shown:
+        cells[index] = Box(x, box.y, unit * (1.0 if index in labelled else UNLABELLED), box.h)
+        x = cells[index].right
+    ui.line(box.x + 16.0, y, box.right - 16.0, y, c.edge, 2)
+    ui.line(box.x + 16.0, y, cells[act].centre[0] if act in cells else box.x + 16.0 if act < 0 else x, y, c.gold, 2)
+    for index, cell in cells.items():
+        episode, is_known = episodes[index], index < act or (index == act and is_decided)
+        mark, name = ANSWERS[episode.answer], sentence_case(names.on(episode.day).text("states", episode.target))
+        tone = getattr(c, mark.tone) if is_known else c.gold if index == act else c.third
+        icon, radius = mark.icon if is_known else "flame", 12.0 if index in labelled else 8.0
+        if index == act:
+            ui.circle(cell.centre[0], y, radius + 6.0, (*c.gold, 70))
+        _draw_node(ui, cell.centre[0], y, radius, icon, tone, is_filled=index == act or (is_known and mark.tone != "second"))
+        answer, id = answer_words(episode.answer) if is_known else "", f"watch.crisis.{index}"
+        label = f"{name} {date.fromordinal(episode.day).year}"
+        if index in labelled:
+            size = ui.fitting(label, 15, cell.w - 4.0, "bold", LEAST_TEXT)
+            colour = c.gold if index == act else c.text if index < act else c.second
+            ui.text(
+                cell.centre[0],
+                y + 15.0,
+                label if ui.text_width(label, size, "bold") <= cell.w else name,
+                size,
+                colour,
+                "bold",
+                "middle",
+                most=cell.w,
+            )
+            ui.text(cell.centre[0], y + 34.0, answer, LEAST_TEXT, tone, align="middle", most=cell.w)
+        pressed = index if ui.hit(id, cell, text=label, state=answer, group="watch.crises").clicked else pressed
+        ui.focus_ring(id, cell.inset(1.0, 3.0))
+        explain(ui, id, cell, partial(Tip, name, answer, note=format_day(episode.day)))
+    return pressed

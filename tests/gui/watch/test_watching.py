@@ -1,0 +1,217 @@
+"""The spectator's scene shows the run's own log within its limits of words, and its controls work by keyboard alone."""
+
+import re
+from datetime import date
+
+import pygame
+import pytest
+from gate.cases import variants_for_release
+from gui.stage import Stage
+from theatre.arena import state, write_world
+
+from sim import lab
+from sim.game.core.setup import Setup
+from sim.gui.kit.painter import CUT
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.flow.watching import FullMap, WatchExits, load_history
+from sim.gui.screens.scene import backdrop
+from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
+from sim.gui.screens.watch.programme import OPENING
+from sim.gui.screens.watch.screen import WatchScreen
+from sim.gui.screenshot import render_screen
+from sim.gui.screenshot_games import ScreenshotRequest
+from sim.scenario.reader.discovery import shipped
+from sim.vocab import kinds
+
+MOST_WORDS, MOST_NUMBERS, LEAST_LINE = 160, 16, 18.0
+"""A line of type of 14 pixels is 18 high."""
+BALLOTS = {kinds.YES: "Yes", kinds.NO: "No", kinds.ABSTAIN: "Abstains", kinds.ABSENT: "Stays away", kinds.BARRED: "Has no vote"}
+
+
+@pytest.fixture(autouse=True)
+def blank_maps(monkeypatch, tmp_path):
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+    monkeypatch.setattr(backdrop, "render_view", lambda view, camera, density: pygame.Surface((camera.wide, camera.high)))
+
+
+def watch(world, seed=None, **settings):
+    history = load_history(Setup(str(world), seed or 0), has_seed=seed is not None)
+    stage = Stage(lambda app: WatchScreen(app, history, WatchExits(app)), (1280, 720), **{"reduced_motion": True, **settings})
+    return stage, stage.app.top
+
+
+def each_beat(stage, screen):
+    """Step through a whole history with the arrow key, and yield each beat's name."""
+    screen.is_paused, seen = True, None
+    while seen != (screen.act, screen.beat):
+        seen = (screen.act, screen.beat)
+        yield screen.programme.act(screen.history, screen.act, "standard").beats[screen.beat].name
+        stage.key("right")
+        stage.step()
+
+
+def assert_readable(stage):
+    notes = [note for note in stage.ui.notes if note.kind == "text"]
+    text = " ".join(note.text for note in notes)
+    assert len(re.findall(r"[^\W\d_][\w'’-]*", text)) <= MOST_WORDS, text
+    assert len(re.findall(r"\d+(?:[.,\xa0]\d+)*", text)) <= MOST_NUMBERS, text
+    assert not [
+        note.text
+        for note in notes
+        if note.state == CUT or note.box.h < LEAST_LINE or note.box.within(stage.ui.screen) != note.box
+    ]
+    cores = [note.box.inset(1.0, 4.0) for note in notes]
+    assert not [notes[i].text for i, a in enumerate(cores) for b in cores[:i] if a.common(b).w and a.common(b).h]
+    assert not [note.text for note in notes if note.text.startswith(("“", "«"))], "nobody is quoted"
+
+
+def assert_true_to_the_log(stage, history, episode, beat):
+    events, states = history.events, history.names.states
+    if beat == ROLL_CALL and episode.roll_call.ruling.verdict != kinds.WITHDRAWN:
+        (logged,) = (one for one in history.rulings if one.ruling.serial == episode.roll_call.ruling.serial)
+        shown = {note.id.removeprefix("scene.seat."): note.state for note in stage.ui.notes if note.id.startswith("scene.seat.")}
+        assert shown == {states[voter]: BALLOTS[choice] for voter, choice in enumerate(logged.votes["choice"]) if choice}
+    if beat == DEPLOYMENT:
+        rows = events[(events["kind"] == kinds.E_ARRIVED) & (events["organisation"] == episode.council)]
+        rows = rows[[subject in {force["subject"] for force in episode.forces} for subject in rows["subject"]]]
+        sent = [round(rows["value"][rows["who"] == who].sum()) for who in set(rows["who"])]
+        assert stage.has(f"{sum(sent):,} troops") and stage.has(f"{max(sent):,}")
+    if beat == OUTCOME and episode.ending is not None:
+        ended = date.fromordinal(episode.ending["day"])
+        assert stage.has(f"{ended.day} {ended:%B %Y}")
+        assert (
+            episode.outcome is None
+            or episode.ending["value"] < 1
+            or f"({round(episode.ending['value']):,}" in " ".join(stage.ui.texts())
+        )
+
+
+@variants_for_release
+@pytest.mark.parametrize("world", shipped())
+def test_every_beat_is_readable_and_true_to_the_log(world):
+    stage, screen = watch(world)
+    for beat in each_beat(stage, screen):
+        assert_readable(stage)
+        if screen.is_crisis:
+            assert_true_to_the_log(stage, screen.history, screen.history.episodes[screen.act], beat)
+    assert screen.act == screen.last_act
+    stage.app.close()
+
+
+@pytest.mark.parametrize(
+    "world", ["real-timeline", "siberia", "preserved-ussr", pytest.param("nato", marks=pytest.mark.extended)]
+)
+def test_every_beat_is_readable_in_russian(world):
+    stage, screen = watch(world, language="ru")
+    for beat in each_beat(stage, screen):
+        assert_readable(stage)
+        if beat == OUTCOME:
+            stage.key("u")
+            assert_readable(stage)
+    stage.app.close()
+
+
+def test_the_reasons_are_those_of_the_chronicle():
+    stage, screen = watch("real-timeline")
+    screen.go_to(next(act for act, one in enumerate(screen.history.episodes) if one.asked == kinds.COLLECTIVE_DEFENCE), APPEAL)
+    stage.step()
+    assert stage.has("ARMENIA INVOKES ARTICLE 4")
+    stage.key("right")
+    stage.step()
+    assert stage.has("Vetoed") and stage.has("Its army is in Ukraine")
+    assert "Azerbaijan attacks Armenia" in set(lab.run("real-timeline", screen.history.setup.seed)["text"])
+    stage.app.close()
+
+
+def test_left_alone_a_history_plays_to_its_end_in_about_five_minutes_and_calls_members_one_by_one():
+    stage, screen = watch("real-timeline", reduced_motion=False)
+    began, counts = stage.now, set()
+    while screen.act < screen.last_act:
+        stage.frame(seconds=0.25)
+        if stage.has("THE VOTE ON ARTICLE 4"):
+            shown = sum(note.id.startswith("scene.seat.") and bool(note.state) for note in stage.ui.notes)
+            counts.add(shown)
+            assert shown == 6 or not (stage.has("Vetoed") or stage.note(f"watch.crisis.{screen.act}").state)
+    assert 180 < stage.now - began < 360 and counts == set(range(7))
+    stage.app.close()
+
+
+def test_the_keyboard_alone_watches_asks_what_if_and_takes_a_seat():
+    stage = Stage(OpeningScreen, (1280, 720), reduced_motion=True)
+    stage.key("return")
+    stage.until(lambda: isinstance(stage.app.top, WatchScreen))
+    screen, first = stage.app.top, stage.app.top.history
+    assert screen.act == OPENING and stage.has("Follows the record") and stage.has("% of simulated histories")
+    for key in ("space", "return", "return", "backspace", "]"):
+        stage.key(key)
+    assert (screen.act, screen.is_paused) == (0, True) and stage.has("Fast pace")
+    screen.go_to(next(act for act, one in enumerate(first.episodes) if one.asked == kinds.COLLECTIVE_DEFENCE), APPEAL)
+    stage.step()
+    stage.key("u")
+    assert stage.has("The council's answer") and stage.has("Blocked")
+    stage.key("escape")
+    stage.key("r")
+    stage.step(count=2)
+    assert stage.has("Roll call, by ballot")
+    stage.key("right")
+    stage.step()
+    assert stage.has("Under consensus") and stage.has("Under a ballot") and stage.has("Nothing changes: too few")
+    assert_readable(stage)
+    stage.key("r")
+    assert screen.history is first
+    stage.key("m")
+    stage.until(lambda: isinstance(stage.app.top, FullMap))
+    assert stage.app.top.inner.view.game.today.isoformat().startswith("2022-09")
+    stage.key("m")
+    assert stage.app.top is screen
+    stage.key("t")
+    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    assert stage.app.top.view.seat == "ARM" and stage.app.top.game.day >= first.episodes[screen.act].day
+    stage.app.close()
+
+
+def small_world(tmp_path, members, events):
+    states = {
+        f"S{index}": state(f"Land {chr(65 + index % 26) * (1 + index // 26)}", [20 + index, 45], 50_000) for index in range(33)
+    }
+    charter = {"ladder": ["consultation", "aid", "defence"], "in_case_of": {"attack": "defence"}}
+    pact = {"name": "Pact", "members": {f"S{index}": {} for index in range(members)}, "charter": charter}
+    span = {"from": "2000-01-01", "to": "2001-12-31"}
+    return write_world(
+        {"span": span, "focus": "PACT", "states": states, "organisations": {"PACT": pact}, "events": events}, tmp_path
+    )
+
+
+@pytest.mark.parametrize("members", [3, 8, 32])
+def test_a_users_own_alliance_of_any_size_can_be_watched(tmp_path, members):
+    war = {"war": {"at": "2000-03-01", "crisis": {"kind": "aggression", "target": "S1", "by": "S32", "intensity": 0.9}}}
+    stage, screen = watch(small_world(tmp_path, members, war), 1)
+    beats = []
+    for beat in each_beat(stage, screen):
+        beats.append(beat)
+        assert_readable(stage)
+        assert sum(note.id.startswith("scene.seat.") for note in stage.ui.notes) == members
+    assert ROLL_CALL in beats
+    stage.app.close()
+
+
+@pytest.mark.parametrize("members", [0, 3])
+def test_a_scenario_without_an_alliance_or_a_crisis_says_what_there_is_to_see(tmp_path, members):
+    stage, screen = watch(small_world(tmp_path, members, {}), 1)
+    assert "so there is no vote to watch" in " ".join(stage.ui.texts())
+    assert len([*each_beat(stage, screen)]) == 2
+    stage.app.close()
+
+
+def test_a_screenshot_without_a_seat_shows_the_scene_only_around_a_grave_crisis():
+    for day, panel, expected in (
+        ("2022-01-07", "", WatchScreen),
+        ("2016-01-07", "", GameScreen),
+        ("2022-01-07", "none", GameScreen),
+    ):
+        app = render_screen(ScreenshotRequest("real-timeline", 2, day, panel=panel, size=(1280, 720)))
+        assert isinstance(app.top, expected)
+        app.close()
+    with pytest.raises(ValueError, match="there is no beat 'end'; there are appeal, vote"):
+        render_screen(ScreenshotRequest("real-timeline", panel="watch:end"))
