@@ -24,7 +24,6 @@ SIZE = (1280, 720)
 PICTURES = {
     "opening": screenshot.ScreenshotRequest("real-timeline", 3, panel="featured"),
     "month": screenshot.ScreenshotRequest("real-timeline", 3, panel="table:six-signatures"),
-    "visit": screenshot.ScreenshotRequest("armenia-2020", 3, panel="calendar"),
     "operations": screenshot.ScreenshotRequest("real-timeline", 2, "2022-01-07", panel="operations:bloody-january"),
     "council": screenshot.ScreenshotRequest("real-timeline", panel="council"),
     "tutorial": screenshot.ScreenshotRequest("kyrgyzstan-2000", panel="tutorial:visit"),

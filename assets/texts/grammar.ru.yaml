@@ -61,6 +61,7 @@ things:
   - {gender: m, animate: true, add: а у а ом е, words: член президент министр премьер-министр союзник партнёр кандидат генсек противник агрессор лидер}
   - {gender: m, animate: true, cut: 1, add: я ю я ем е, words: председатель наблюдатель покровитель}
   - {gender: m, animate: true, cut: 1, add: я ю я ём е, words: секретарь}
+  - {gender: pl, animate: true, cut: 1, add: ей ям ей ями ях, words: наблюдатели}
   # feminine nouns
   - {gender: f, cut: 1, add: ы е у ой е, endings: а}
   - {gender: f, cut: 1, add: и е у ой е, endings: га ка ха}

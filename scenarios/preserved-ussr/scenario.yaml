@@ -85,7 +85,7 @@ history: living
 span: {from: 1991-12-09, to: 2024-12-31}
 focus: CSTO
 watch:
-  seed: 78
+  seed: 51
   course: >-
     not flag(union-ended) and variable(deployments) >= 2 and members(CSTO) == 6 and member(RUS, CSTO) and member(ARM, CSTO)
     and member(BLR, CSTO) and member(KAZ, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO)

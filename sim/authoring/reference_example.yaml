@@ -9,6 +9,7 @@ history: living
 groups: {allies: [NRD, SUD, WST]}
 flags: {bridge-mined: false}
 variables: {tax: 0}
+watch: {seed: 7, course: "member(SUD, PACT)"}
 
 states:
   SUD:

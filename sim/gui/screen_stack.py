@@ -103,6 +103,10 @@ class ScreenStack(ABC):
         """Replace the topmost screen."""
         self._change([*self._wanted[:-1], screen])
 
+    def back_to(self, screen: Screen) -> None:
+        """Close the screens above one that is on the stack."""
+        self._change(self.stack[: self.stack.index(screen) + 1])
+
     def home(self, screen: Screen) -> None:
         """Close all screens and show `screen`."""
         self._change([screen])

@@ -84,7 +84,9 @@ def plain_reason(ruling: Ruling, voter: int, vote: VoteReason, names: Names, lan
     if vote.chosen_by in ("agent", kinds.DECIDERS[kinds.BY_PERSON]):
         return translate("its agent decided" if vote.chosen_by == "agent" else "its player decided", language)
     row, is_for = ruling.ruling, vote.utility > 0.0 if vote.choice == "none" else vote.choice == "yes"
-    parties = Parties(voter, int(row.aggressor), int(row.crisis_kind), int(row.target))
+    patron = int(ruling.votes["patron"][voter])
+    patrons_choice = int(ruling.votes["choice"][patron]) if patron >= 0 else kinds.NO_CHOICE
+    parties = Parties(voter, int(row.aggressor), int(row.crisis_kind), int(row.target), patrons_choice)
     return reason_for(ruling.votes[voter], vote.terms, is_for, parties, names, language)
 
 

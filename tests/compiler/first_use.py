@@ -33,6 +33,7 @@ from sim.game.view.calendar import DECISIONS, Calendar
 from sim.gui import app
 from sim.gui.screens.flow import dialogs, game_screen, scenario_loader
 from sim.gui.screens.inspectors import registry
+from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen, settle_forecasts
 from sim.hindcast.questions import ALLIANCES, RECORD
 from sim.orders import dispatch
@@ -80,6 +81,7 @@ shot tutorial --panel menu --size 800x600 --text
 seat tutorial --jsonl --as {STATE} --bookmark first-quarter
 bench autopilot --suite small --against autopilot --quiet
 play tutorial.article4
+watch tutorial
 """
 SEAT_REQUESTS = b'{"do": "start"}\n{"do": "look", "initiatives": true}\n{"do": "law"}\n{"do": "play", "move": "pass"}\n'
 
@@ -233,7 +235,7 @@ def run_commands() -> None:
 
     def show_until_loaded(self):
         show_frame(self)
-        self.running = not isinstance(self.top, game_screen.GameScreen)
+        self.running = not isinstance(self.top, (game_screen.GameScreen, WatchScreen))
 
     with (
         patch.object(app.display, "open_window", lambda size, headless, full: open_window(size, True, full)),

@@ -6,6 +6,7 @@ from datetime import date
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from sim.game.briefs.records import Brief
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.utils.translation import ENGLISH, translate, translate_message
@@ -125,6 +126,7 @@ class Question:
     describe_seat: Callable[[], Description] = field(repr=False)
     language: str = field(default=ENGLISH, repr=False)
     describe_stakes: Callable[[], str] = field(default=str, repr=False)
+    describe_briefly: Callable[[], tuple[Brief, ...]] = field(default=tuple, repr=False)
 
     @cached_property
     def moves(self) -> tuple[Move, ...]:
@@ -150,6 +152,11 @@ class Question:
     def matter(self) -> Description:
         """What the question is about, without the seat's situation and the moves."""
         return self.describe()
+
+    @cached_property
+    def briefs(self) -> tuple[Brief, ...]:
+        """The matter as the window shows it; for the month's cards, each card. It is no part of the stable interface."""
+        return self.describe_briefly()
 
     @cached_property
     def stakes(self) -> str:

@@ -3,17 +3,20 @@
 from collections.abc import Collection, Iterable, Iterator
 
 from sim.game.battles.battle import next_turn
+from sim.game.briefs.wars import has_choice
 from sim.game.cards import dealing
 from sim.game.core.position import next_month
 from sim.game.core.standing_orders import is_commanded
 from sim.game.session import AN_ANSWER, AT_THE_DAY, AdvanceResult, Game
 from sim.game.turns.fights import Fights
+from sim.game.turns.positions import answer_by_position
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn
-from sim.game.turns.votes import is_worth_asking
+from sim.game.turns.votes import is_grave, is_worth_asking
 from sim.game.turns.wars import due_question, renew_offer
 from sim.game.view.calendar import DECISIONS, Calendar
 from sim.game.view.wars import Wars
 from sim.orders.dispatch import OpenDecision
+from sim.vocab.calendar import NEVER
 from sim.world.layout import World
 
 
@@ -36,11 +39,18 @@ class Schedule:
         """Counts the calls of `close`, for caches."""
         self.worth: dict[tuple[int, int, Turn], bool] = {}
         """Whether a vote is put to its player. It is decided once a day, so that lobbying cannot take the question away."""
+        self.routine_until = NEVER
+        """The last day on which routine is put. After it, a player takes one position on every appeal, ministers keep the
+        routine votes and offers, and a war asks only where an answer would gain something."""
 
     @property
     def seats(self) -> tuple[str, ...]:
         """The players who are still in office."""
         return tuple(seat for seat in self.game.seats.people if self.game.in_office(seat))
+
+    @property
+    def _is_lean(self) -> bool:
+        return self.game.day > self.routine_until
 
     def _key(self, turn: Turn) -> tuple[int, int, Turn]:
         return self.game.branch.number, self.game.day, turn
@@ -93,8 +103,28 @@ class Schedule:
             turn, cabinet = turn_of(decision), self.game.cabinets.get(str(decision.state))
             if turn.kind not in self.ask or self.is_closed(turn) or self._is_beside_calendar(decision):
                 continue
-            if cabinet is None or (self._is_put(turn) if turn.kind == VOTE else decision.kind not in cabinet.asked_on_cards()):
+            if self._is_lean and answer_by_position(self.game, decision) is not None:
+                continue
+            if self._is_lean and decision.kind in (VOTE, "deal"):
+                if self._is_grave(decision):
+                    yield turn
+            elif cabinet is None or (self._is_put(turn) if turn.kind == VOTE else decision.kind not in cabinet.asked_on_cards()):
                 yield turn
+
+    def _is_grave(self, decision: OpenDecision) -> bool:
+        """Return whether a vote, or an offer, is more than routine. An offer is if the vote that it would buy is."""
+        seat, deal = str(decision.state), self.game.deal(decision.subject) if decision.kind != VOTE else None
+        if deal is not None and deal.get not in ("yes", "no"):
+            return True
+        if deal is not None and not any(self._is_open_vote(one, deal.subject) for one in self.game.waiting(seat)):
+            return False
+        key = self._key(Turn(seat, VOTE, decision.subject if deal is None else deal.subject))
+        if key not in self.worth:
+            self.worth[key] = not self._is_in_last_crisis(seat) and is_grave(self.game, seat, int(key[2].subject))
+        return self.worth[key]
+
+    def _is_open_vote(self, decision: OpenDecision, motion: int) -> bool:
+        return (decision.kind, decision.subject) == (VOTE, motion) and answer_by_position(self.game, decision) is None
 
     def _is_beside_calendar(self, decision: OpenDecision) -> bool:
         """Return whether a decision is other business of a seat that prepares for its crisis. It moves nothing scored."""
@@ -127,10 +157,16 @@ class Schedule:
             about = [fight._replace(kind=kind) for kind in WAR_KINDS]
             passed = [day for number, day, one in self.fights.asked if number == branch and day <= today and one in about]
             turn = due_question(self.game, fight, passed)
-            if turn is not None and turn.kind in self.ask:
+            if turn is not None and turn.kind in self.ask and self._has_choice(turn):
                 yield turn
             elif turn is not None:
                 self.close(turn)  # so that the other kind follows
+
+    def _has_choice(self, turn: Turn) -> bool:
+        key = self._key(turn)
+        if self._is_lean and key not in self.worth:
+            self.worth[key] = has_choice(Wars(self.game, turn.seat), turn.kind, int(turn.subject))
+        return self.worth.get(key, True)
 
     def due_fights(self) -> Iterator[Turn]:
         """Yield the open turns of fights that are due today."""
@@ -182,6 +218,9 @@ class Schedule:
         if CARD in self.ask:
             until = min([until, *(dealing.next_call(cabinet) for cabinet in cabinets)])
         game.halted_on = game.day
+        for decision in (one for seat in seats for one in game.waiting(seat)) if self._is_lean and not game.is_past else ():
+            if (order := answer_by_position(game, decision)) is not None:
+                game.give(order)
         for fight in self._fights_with_staff(seats) if TERMS in self.ask and not game.is_past else ():
             renew_offer(game, fight)
         if seats and not self.ask.isdisjoint((FIGHT, *WAR_KINDS)):

@@ -13,6 +13,7 @@ from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns import descriptions, fight_descriptions, moves, war_descriptions
 from sim.game.turns.bargains import initiatives
+from sim.game.turns.briefing import briefs_of
 from sim.game.turns.copies import copy_of, parts_of
 from sim.game.turns.council_descriptions import describe_decision, describe_motion, describe_stakes
 from sim.game.turns.finance_moves import explain_refused_move
@@ -250,7 +251,8 @@ class Table:
         )
         others, situation = partial(initiatives, game, turn.seat), partial(descriptions.situation, game, turn.seat)
         stakes = partial(describe_stakes, Council(game, turn.seat), int(turn.subject)) if turn.kind == VOTE else str
-        return Question(turn, game.today, (passing, *legal), describe, bargains, others, situation, language, stakes)
+        briefs = partial(briefs_of, self.schedule, turn, card)
+        return Question(turn, game.today, (passing, *legal), describe, bargains, others, situation, language, stakes, briefs)
 
     def _listing(self, turn: Turn, card: str) -> Listing:
         """Return a turn's moves, and the function that describes its matter."""

@@ -2,6 +2,7 @@
 
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.session import Game
+from sim.orders.prices import open_motion_index
 from sim.vocab import deals, kinds
 
 DOUBTFUL = 0.1
@@ -39,6 +40,27 @@ def is_worth_asking(game: Game, seat: str, serial: int) -> bool:
         return False
     is_help = crisis > 0 and kinds.MISSION <= int(motion.instrument) <= kinds.COLLECTIVE_DEFENCE
     return is_help or chance - fork.chance({place: no}, DRAWS) >= DOUBTFUL
+
+
+def is_grave(game: Game, seat: str, serial: int) -> bool:
+    """Return whether a motion is on troops or their claim, or binds or concerns the seat, or changes the alliance and may pass.
+
+    Ministers answer the lesser measures of a crisis, and the routine business of computer states.
+    """
+    if open_motion_index(game.space, serial) < 0:
+        return False
+    place, fork = game.names.state(seat), MotionFork(game.seen_by(seat), game.setting, serial)
+    motion = fork.proposal
+    if place not in fork.votes() or fork.reason != kinds.NO_REASON or fork.is_withdrawn:
+        return False
+    if motion.claim or game.promises_on(serial, seat):
+        return True
+    if motion.crisis > 0:
+        return motion.instrument in kinds.TROOPS and motion.business != deals.RENEWAL
+    if motion.proposer >= 0 and game.names.states[motion.proposer] in game.seats.people:
+        return True
+    is_routine = motion.business not in (deals.NO_BUSINESS, deals.AMENDMENT)
+    return not is_routine and fork.chance({place: kinds.YES}, DRAWS) >= DOUBTFUL
 
 
 def is_saved_under_other_rules(game: Game) -> bool:

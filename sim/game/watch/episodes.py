@@ -11,7 +11,7 @@ from sim.vocab import deals, kinds
 from sim.vocab.theatre import RUNNING
 
 Answer = Literal["troops", "promised", "blocked", "ruled out", "aid", "mission", "words", "nothing", "no appeal"]
-"""What came of a crisis at the council. `blocked` and `ruled out` are refusals of troops, by members and by the charter."""
+"""What came of a crisis at the council. `blocked` is a refusal of troops or a veto; `ruled out` is the charter's refusal."""
 ADOPTED = (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
 LESSER_HELP: dict[int, Answer] = {kinds.MATERIAL_AID: "aid", kinds.MISSION: "mission"}
 
@@ -104,6 +104,8 @@ class Episode(NamedTuple):
             return "blocked"
         if self.asked in kinds.TROOPS and self.bar:
             return "ruled out"
+        if vote is not None and self.appeal is not None and vote.ruling.verdict in (kinds.OBJECTION, kinds.VETOED):
+            return "blocked"
         if self.appeal is None and self.granted not in LESSER_HELP:
             return "no appeal"
         return LESSER_HELP.get(self.granted, "words" if self.granted else "nothing")

@@ -12,20 +12,14 @@ from sim.game.core.players import PERSON
 from sim.game.core.setup import GameStart, Setup
 from sim.game.core.story_readings import NamedEnding, named_ending_of
 from sim.game.session import Game
-from sim.game.watch.episodes import Episode, council_of, is_about_troops, read_episode
-from sim.hindcast.questions import history_with
-from sim.history.recorded_decisions import Occasion, crises_of
+from sim.game.watch.story import Morning, Story
 from sim.orders.order_log import EDIT_KEYS, EDIT_KIND, Desk, OrderRefused, Orders
 from sim.report.invented_names import Name
 from sim.report.leaders import Leaders
 from sim.report.narrator import FOLLOWED
-from sim.report.script import WITHOUT_FIGHT
 from sim.report.sentences import EventContext
 from sim.vocab import kinds
-from sim.world.layout import World
 
-SERIOUS, GRAVE = 0.4, 0.6
-"""The intensities from which a member's fight is told if it appeals, and even if it does not."""
 CRISIS_MATTERS = ("use_of_force", "aid", "statement")
 """The matters whose voting rule a replay changes."""
 
@@ -58,12 +52,10 @@ def logs_of(parts: Sequence[Drained]) -> tuple[np.ndarray, list[Ruling]]:
     return events, [ruling for part in parts for ruling in part.rulings]
 
 
-class History:
+class History(Story):
     """A scenario's course under one seed. Without `changes` it is the run that `article4 run` prints.
 
     Attributes:
-        events, rulings: Its logs.
-        names: The scenario's names, with all renamings of this history.
         digest: That of its last day.
         ending: The scenario's named ending that holds then, or None.
     """
@@ -77,14 +69,13 @@ class History:
         """
         self.setup, self.changes = Setup(setup.scenario, setup.seed, {}, setup.crises, setup.uncertain, setup.overrides), changes
         self.start = GameStart(self.setup).start
-        self.scenario = self.start.scenario
         run = Run(self.start, setup.seed)
         self.first_day, self.last_day = run.day, run.last_day
         self.focus = int(run.space.world.now["focus"][0])
-        self.events, self.rulings = logs_of([*self._live(run, self.last_day + 1)])
+        logs = logs_of([*self._live(run, self.last_day + 1)])
         if run.fault is not None:
             raise ValueError(f"seed {setup.seed} fails on {date.fromordinal(run.day)} ({run.fault}): try another seed")
-        self.names = self.start.names.with_renames(self.events)
+        super().__init__(setup.scenario, self.start.scenario, self.start.names, *logs)
         self.digest = run.space.digest()
         self.ending: NamedEnding | None = named_ending_of(self.start, run.space.world, date.fromordinal(self.last_day))
 
@@ -103,43 +94,14 @@ class History:
         run = Run(self.start, self.setup.seed)
         return run, [*self._live(run, day)]
 
+    def morning(self, day: int) -> Morning:
+        """Return the start of a day, which is simulated again."""
+        run, _ = self.morning_of(day)
+        return Morning(run.space, run.setting, self.leaders_on(day))
+
     def changed(self, change: RuleChange) -> "History":
         """Return the history with the same draws and another voting rule. Changes from that day on are dropped."""
         return History(self.setup, (*(one for one in self.changes if one.day < change.day), change))
-
-    @cached_property
-    def episodes(self) -> tuple[Episode, ...]:
-        """The grave crises of the alliance in focus, in order of their outbreak."""
-        found = []
-        for index in np.flatnonzero(self.events["kind"] == kinds.E_CRISIS_OPENED):
-            opening = self.events[index]
-            episode = read_episode(opening, council_of(opening, self.events, self.rulings, self.focus), self.events, self.rulings)
-            if _is_grave(episode) and self._concerns_alliance(episode, self.morning_of(episode.day)[0].space.world):
-                found.append(episode)
-        return tuple(found)
-
-    def include(self, episode: Episode) -> None:
-        """Count a crisis of this history among its `episodes`, however grave it is."""
-        others = (one for one in self.episodes if one.serial != episode.serial)
-        self.episodes = tuple(sorted((*others, episode), key=lambda one: one.serial))
-
-    def _concerns_alliance(self, episode: Episode, world: World) -> bool:
-        """Return whether the alliance voted on troops in a crisis, or its target is a member or one of its future founders.
-
-        A crisis that another council heard, or that came before the treaty took effect, counts only if troops were at issue.
-        """
-        vote, status = episode.roll_call, int(world.seats["status"][self.focus, episode.target])
-        is_on_troops = episode.asked in kinds.TROOPS or (vote is not None and is_about_troops(vote))
-        if episode.council == self.focus and is_on_troops:
-            return True
-        if world.organisations["in_force"][self.focus] > episode.day:
-            return is_on_troops and self.names.states[episode.target] in self.scenario.organisations[self.scenario.focus].members
-        return status in kinds.BELONGING and (is_on_troops or episode.council == self.focus)
-
-    @cached_property
-    def record(self) -> dict[str, Occasion]:
-        """The scenario's recorded crises by the id of their event. Raises RecordError for a damaged record."""
-        return {occasion.event: occasion for occasion in crises_of(history_with(self.setup.scenario, ()))[::-1]}
 
     @cached_property
     def _successions(self) -> list[tuple[int, list[Name | None]]]:
@@ -175,11 +137,3 @@ class History:
                 raise OrderRefused(refusal)
         game.pass_time(day, answers=False)
         return game
-
-
-def _is_grave(episode: Episode) -> bool:
-    """Return whether troops were at issue in a crisis, or it was a war or a serious fight."""
-    if episode.asked in kinds.TROOPS or any(one.ruling.reason == 0 and is_about_troops(one) for one in episode.rulings):
-        return True
-    intensity, is_fight = float(episode.opening["value"]), episode.kind not in WITHOUT_FIGHT
-    return episode.kind == kinds.AGGRESSION or (is_fight and intensity >= (GRAVE if episode.appeal is None else SERIOUS))

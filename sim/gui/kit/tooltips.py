@@ -20,6 +20,7 @@ PIN_WORDS = {
 }
 """The hint after the pin key, by whether the tooltip is pinned and whether it has nested tooltips."""
 
+TEXT = 14
 WIDTH = 300.0
 DELAY = 0.35
 ROW = 19.0
@@ -159,14 +160,14 @@ def tip_height(ui: Ui, tip: Tip, width: float) -> float:
     if tip.total:
         high += ROW + 6
     if tip.note:
-        high += ui.paragraph_height(width - 24, tip.note, 13) + 6
+        high += ui.paragraph_height(width - 24, tip.note, TEXT) + 6
     return high + 22
 
 
 def tip_width(ui: Ui, tip: Tip) -> float:
     """Return the width of a tooltip: enough for its longest row, within limits."""
-    widest = max((ui.text_width(r.label, 13) + ui.text_width(r.value, 13, "bold") + 62 for r in tip.rows), default=0.0)
-    title = ui.text_width(tip.title, 16, "bold") + ui.text_width(tip.badge, 13) + 60
+    widest = max((ui.text_width(r.label, TEXT) + ui.text_width(r.value, TEXT, "bold") + 62 for r in tip.rows), default=0.0)
+    title = ui.text_width(tip.title, 16, "bold") + ui.text_width(tip.badge, TEXT) + 60
     return max(WIDTH, min(460.0, max(widest, title)))
 
 
@@ -184,8 +185,8 @@ def draw_tip(ui: Ui, tips: TooltipStack, tip: OpenTooltip, depth: int) -> None:
     if tip.pinned:
         ui.block(f"tip.{depth}", box)
     x, right, y = box.x + 12, box.right - 12, box.y + 9
-    left = x + ui.flag(said.flag, x, y + 4, 13) + 7 if said.flag else x
-    badge = ui.text(right, y + 3, said.badge, 13, c.third, align="right") if said.badge else 0.0
+    left = x + ui.flag(said.flag, x, y + 4, TEXT) + 7 if said.flag else x
+    badge = ui.text(right, y + 3, said.badge, TEXT, c.third, align="right") if said.badge else 0.0
     ui.text(left, y, said.title, 16, c.text, "bold", most=right - left - badge - 8)
     y += 29
     for place, row in enumerate(said.rows):
@@ -193,15 +194,15 @@ def draw_tip(ui: Ui, tips: TooltipStack, tip: OpenTooltip, depth: int) -> None:
         y += ROW
     if said.total:
         ui.line(x, y + 2, right, y + 2)
-        ui.text(x, y + 5, said.total[0], 13, c.text, "medium")
-        ui.text(right, y + 5, said.total[1], 13, c.text, "bold", "right")
+        ui.text(x, y + 5, said.total[0], TEXT, c.text, "medium")
+        ui.text(right, y + 5, said.total[1], TEXT, c.text, "bold", "right")
         y += ROW + 6
     if said.note:
-        y += ui.paragraph(Box(x, y + 3, right - x, 400), said.note, 13, c.second) + 6
+        y += ui.paragraph(Box(x, y + 3, right - x, 400), said.note, TEXT, c.second) + 6
     ui.line(x, box.bottom - 25, right, box.bottom - 25)
     pinned = ui.translate(PIN_WORDS[bool(tip.pinned), any(row.tip for row in said.rows)])
-    wide = key_cap(ui, x, box.bottom - 21, ui.hint("pin"))
-    ui.text(x + wide + 6, box.bottom - 22, pinned, 13, c.third, most=right - x - wide - 6)
+    wide = ui.text(x, box.bottom - 23, ui.hint("pin"), TEXT, c.second, "bold")
+    ui.text(x + wide + 6, box.bottom - 23, pinned, TEXT, c.third, most=right - x - wide - 6)
 
 
 def tip_row(ui: Ui, tips: TooltipStack, row: TipRow, box: Box, id: str, live: bool) -> None:
@@ -209,12 +210,12 @@ def tip_row(ui: Ui, tips: TooltipStack, row: TipRow, box: Box, id: str, live: bo
     c = ui.colours
     x = box.x
     if row.icon:
-        ui.icon(row.icon, x, box.y + 3, 13, c.third)
+        ui.icon(row.icon, x, box.y + 3, TEXT, c.third)
         x += 19
-    value = ui.text(box.right, box.y, row.value, 13, row.colour or c.text, "bold", "right")
-    wide = ui.text(x, box.y, row.label, 13, c.second, most=box.right - x - value - 10)
+    value = ui.text(box.right, box.y, row.value, TEXT, row.colour or c.text, "bold", "right")
+    wide = ui.text(x, box.y, row.label, TEXT, c.second, most=box.right - x - value - 10)
     if row.tip is not None:
-        ui.dotted(x, box.y + 17 + ui.growth(13), wide)
+        ui.dotted(x, box.y + 17 + ui.growth(TEXT), wide)
         if live:
             ui.hit(id, box, focusable=False, text=row.label)
             tips.offer(ui, id, box, row.tip)

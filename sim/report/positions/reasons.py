@@ -31,12 +31,13 @@ DEEDS = translatable({
 
 
 class Parties(NamedTuple):
-    """The voter, the aggressor or -1, the kind of crisis, and its target or -1."""
+    """The voter, the aggressor or -1, the kind of crisis, its target or -1, and the leading power's ballot once it is cast."""
 
     voter: int
     aggressor: int = -1
     kind: int = kinds.NO_CRISIS
     target: int = -1
+    patrons_choice: int = kinds.NO_CHOICE
 
 
 def deciding_motive(terms: Terms, is_for: bool) -> str | None:
@@ -65,7 +66,7 @@ def reason_for(vote: np.record, terms: Terms, is_for: bool, parties: Parties, na
     words = _motive_words(motive, vote, is_for, parties, names, language)
     if abs(lean) < CLOSE:
         return translate("{reason} (a close call)", language, reason=words)
-    return words if lean > 0.0 else translate("{reason} (against the odds)", language, reason=words)
+    return words if lean > 0.0 else translate("{reason} (a surprise)", language, reason=words)
 
 
 def _motive_words(motive: str, vote: np.record, is_for: bool, parties: Parties, names: Names, language: str) -> str:
@@ -74,6 +75,11 @@ def _motive_words(motive: str, vote: np.record, is_for: bool, parties: Parties, 
         return motive  # an agent's own
     patron = state_in_sentence(names, vote["patron"], language) or translate("the leading power", language)
     general = translate(MOTIVES[motive].in_favour if is_for else MOTIVES[motive].against, language, patron=patron)
+    is_following = motive == "patrons pull" or (motive == "anticipation" and not is_for)
+    if is_following and parties.patrons_choice != kinds.NO_CHOICE and (parties.patrons_choice == kinds.YES) != is_for:
+        general = translate(
+            "it expected {patron} to agree" if is_for else "it expected {patron} to refuse", language, patron=patron
+        )
     exact = _of_crisis(motive, vote, is_for, parties, language)
     exact = exact or _of_circumstances(motive, vote, is_for, parties.voter, names, language)
     return exact or _of_aggressor(motive, is_for, parties, names, language) or general

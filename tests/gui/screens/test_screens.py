@@ -10,8 +10,8 @@ from sim.gui.screens.flow.dialogs import DIALOGS
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
 from sim.gui.screens.flow.main_menu import OpeningScreen
-from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.screens.inspectors.registry import PANELS
+from sim.gui.screens.watch.screen import WatchScreen
 from sim.report.names import display_name
 
 

@@ -7,14 +7,15 @@ import pygame
 import pytest
 from gate.cases import variants_for_release
 from gui.stage import Stage
+from gui.watch.limits import assert_readable
 from theatre.arena import state, write_world
 
 from sim import lab
 from sim.game.core.setup import Setup
-from sim.gui.kit.painter import CUT
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.watching import FullMap, WatchExits, load_history
+from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.scene import backdrop
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.programme import OPENING
@@ -24,8 +25,6 @@ from sim.gui.screenshot_games import ScreenshotRequest
 from sim.scenario.reader.discovery import shipped
 from sim.vocab import kinds
 
-MOST_WORDS, MOST_NUMBERS, LEAST_LINE = 160, 16, 18.0
-"""A line of type of 14 pixels is 18 high."""
 BALLOTS = {kinds.YES: "Yes", kinds.NO: "No", kinds.ABSTAIN: "Abstains", kinds.ABSENT: "Stays away", kinds.BARRED: "Has no vote"}
 
 
@@ -51,21 +50,6 @@ def each_beat(stage, screen):
         stage.step()
 
 
-def assert_readable(stage):
-    notes = [note for note in stage.ui.notes if note.kind == "text"]
-    text = " ".join(note.text for note in notes)
-    assert len(re.findall(r"[^\W\d_][\w'’-]*", text)) <= MOST_WORDS, text
-    assert len(re.findall(r"\d+(?:[.,\xa0]\d+)*", text)) <= MOST_NUMBERS, text
-    assert not [
-        note.text
-        for note in notes
-        if note.state == CUT or note.box.h < LEAST_LINE or note.box.within(stage.ui.screen) != note.box
-    ]
-    cores = [note.box.inset(1.0, 4.0) for note in notes]
-    assert not [notes[i].text for i, a in enumerate(cores) for b in cores[:i] if a.common(b).w and a.common(b).h]
-    assert not [note.text for note in notes if note.text.startswith(("“", "«"))], "nobody is quoted"
-
-
 def assert_true_to_the_log(stage, history, episode, beat):
     events, states = history.events, history.names.states
     if beat == ROLL_CALL and episode.roll_call.ruling.verdict != kinds.WITHDRAWN:
@@ -78,13 +62,11 @@ def assert_true_to_the_log(stage, history, episode, beat):
         sent = [round(rows["value"][rows["who"] == who].sum()) for who in set(rows["who"])]
         assert stage.has(f"{sum(sent):,} troops") and stage.has(f"{max(sent):,}")
     if beat == OUTCOME and episode.ending is not None:
-        ended = date.fromordinal(episode.ending["day"])
+        ended = date.fromordinal(max([episode.ending["day"], *(one.ruling.day for one in episode.rulings)]))
         assert stage.has(f"{ended.day} {ended:%B %Y}")
-        assert (
-            episode.outcome is None
-            or episode.ending["value"] < 1
-            or f"({round(episode.ending['value']):,}" in " ".join(stage.ui.texts())
-        )
+        if episode.outcome is not None and episode.ending["value"] >= 10:
+            (dead,) = re.findall(r"About ([\d,]+) dead", " ".join(stage.ui.texts()))
+            assert int(dead.replace(",", "")) == pytest.approx(episode.ending["value"], rel=0.05, abs=5)
 
 
 @variants_for_release
@@ -156,7 +138,7 @@ def test_the_keyboard_alone_watches_asks_what_if_and_takes_a_seat():
     assert stage.has("Roll call, by ballot")
     stage.key("right")
     stage.step()
-    assert stage.has("Under consensus") and stage.has("Under a ballot") and stage.has("Nothing changes: too few")
+    assert stage.has("Under consensus") and stage.has("Under a majority ballot") and stage.has("Nothing changes: too few")
     assert_readable(stage)
     stage.key("r")
     assert screen.history is first
@@ -166,7 +148,7 @@ def test_the_keyboard_alone_watches_asks_what_if_and_takes_a_seat():
     stage.key("m")
     assert stage.app.top is screen
     stage.key("t")
-    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     assert stage.app.top.view.seat == "ARM" and stage.app.top.game.day >= first.episodes[screen.act].day
     stage.app.close()
 

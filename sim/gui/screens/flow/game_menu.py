@@ -7,6 +7,7 @@ from sim.gui.kit.modal import dialog
 from sim.gui.kit.widgets import button
 from sim.gui.screens.flow.downfall import ending_of
 from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.view_state import View
 
 
@@ -19,6 +20,8 @@ def menu_dialog(ui: Ui, view: View, _about: object) -> None:
         ("verdict", translate("The history so far"), "trophy"), ("leave", translate("Back to the start screen"), "home"),
         ("quit", translate("Quit the game"), "log-out"),
     )  # fmt: skip
+    if any(isinstance(screen, WatchScreen) for screen in view.app.stack):
+        entries = (*entries[:-2], ("watch", translate("Back to watching"), "eye"), *entries[-2:])
     with dialog(ui, "menu", translate("Menu"), 380, 84 + 50 * len(entries), "shield") as opened:
         inner = opened.inner
         for place, (id, text, icon) in enumerate(entries):
@@ -38,6 +41,8 @@ def choose(view: View, id: str) -> None:
         view.app.push(ending_of(view.app, view.game))
     elif id == "handbook":
         view.open(id)
+    elif id == "watch":
+        view.app.back_to(next(screen for screen in view.app.stack if isinstance(screen, WatchScreen)))
     elif id == "leave":
         view.app.home(OpeningScreen(view.app))
     elif id == "quit":

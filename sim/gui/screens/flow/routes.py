@@ -13,12 +13,19 @@ from sim.gui.screens.flow.tutorial import Tutorial
 from sim.gui.view_state import View
 
 GAME_SCREEN = "sim.gui.screens.flow.game_screen:GameScreen"
+PLAY_SCREEN = "sim.gui.screens.flow.playing:play_screen"
 
 
 class RunningGameScreen(Screen, Protocol):
     """The screen of a running game."""
 
     view: View
+
+
+def play_screen(app: App, game: Game) -> RunningGameScreen:
+    """Create the council scene for a game. The caller puts it on the screen stack."""
+    screen: RunningGameScreen = pkgutil.resolve_name(PLAY_SCREEN)(app, game)
+    return screen
 
 
 def game_screen(app: App, game: Game, tutorial: Tutorial | None = None) -> RunningGameScreen:

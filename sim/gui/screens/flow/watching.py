@@ -14,7 +14,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.widgets import button
 from sim.gui.screens.flow.loading import Loading
-from sim.gui.screens.flow.routes import RunningGameScreen, game_screen
+from sim.gui.screens.flow.routes import game_screen, play_screen
 from sim.gui.screens.flow.settings_dialog import draw_settings
 from sim.gui.screens.watch.screen import WatchScreen
 
@@ -53,7 +53,7 @@ def watching(app: "App", setup: Setup, has_seed: bool = True, since: date = date
 
 
 class FullMap:
-    """A watched history in the game's screen, above the way back to the council. It has no `game`, so leaving saves nothing."""
+    """A game in the map's screen, above the way back to the council. It has no `game`, so leaving saves nothing."""
 
     def __init__(self, app: "App", game: Game) -> None:
         self.app, self.inner = app, game_screen(app, game)
@@ -87,13 +87,7 @@ class WatchExits:
 
     def take_seat(self, history: History, day: int, state: str) -> None:
         """Let the spectator play a state from a day on."""
-
-        def show(game: Game) -> RunningGameScreen:
-            screen = game_screen(self.app, game)
-            screen.view.paused = False  # until the crisis breaks out, on this very day
-            return screen
-
-        self.app.push(Loading(self.app, partial(history.game_on, day, state), show))
+        self.app.push(Loading(self.app, partial(history.game_on, day, state), partial(play_screen, self.app)))
 
     def watch_another(self, history: History) -> None:
         """Show the same scenario with a random seed."""

@@ -152,10 +152,12 @@ def _draw_way(ui: Ui, way: np.ndarray, share: float) -> None:
 def _draw_spot(ui: Ui, spot: Spot, x: float, y: float, free: Box, taken: list[Box]) -> None:
     """Draw a place with its label on the first side where there is room. A place without an icon needs that room."""
     c, tone, size = ui.colours, getattr(ui.colours, spot.tone), 17.0 if spot.icon else 15.0
-    reach, wide = 26.0 if spot.icon else 9.0, ui.text_width(spot.label, size, "bold") + 12.0
+    reach, high = 26.0 if spot.icon else 9.0, 42.0 if spot.detail else 24.0
+    wide = max(ui.text_width(spot.label, size, "bold"), ui.text_width(spot.detail, 14, "medium")) + 12.0
     mark = Box(x - reach, y - reach, 2 * reach, 2 * reach).inset(4.0)
-    corners = ((x + reach, y - 12.0), (x - reach - wide, y - 12.0), (x - wide / 2, y + reach), (x - wide / 2, y - reach - 24.0))
-    labels = [Box(left, top, wide, 24.0) for left, top in corners]
+    beside, centred = y - high / 2, x - wide / 2
+    corners = ((x + reach, beside), (x - reach - wide, beside), (centred, y + reach), (centred, y - reach - high))
+    labels = [Box(left, top, wide, high) for left, top in corners]
     clear = [label for label in labels if label.within(free) == label and not any(overlap(label, other) for other in taken)]
     if not spot.icon and (not clear or any(overlap(mark, other) for other in taken)):
         return
@@ -169,8 +171,10 @@ def _draw_spot(ui: Ui, spot: Spot, x: float, y: float, free: Box, taken: list[Bo
         ui.icon(spot.icon, x, y, 18, (255, 255, 255), centre=True)
     label = next(iter(clear), labels[0].within(free))
     if spot.label:
-        ui.box(label, (*NIGHT, 170), 6)
-        ui.middle_text(label, spot.label, size, c.text if spot.icon else tone, "bold")
+        ui.box(label, (*NIGHT, 205), 6)
+        ui.middle_text(label._replace(h=24.0), spot.label, size, c.text if spot.icon else tone, "bold")
+    if spot.detail:
+        ui.text(label.centre[0], label.y + 22.0, spot.detail, 14, tone if spot.tone == "danger" else c.second, "medium", "middle")
     taken += [mark, label]
 
 

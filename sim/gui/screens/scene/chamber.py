@@ -1,12 +1,12 @@
 """A council on one day, from which stages are built: its members with their faces, its law in words, and its map."""
 
-import re
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 
 from sim.compiler import call
+from sim.game.briefs.wording import article_words, states_words
 from sim.game.core.snapshot import Snapshot
-from sim.gui.i18n import chosen, translate
+from sim.gui.i18n import chosen
 from sim.gui.kit.flags import flag_code
 from sim.gui.kit.portrait_drawing import Mood
 from sim.gui.kit.tooltips import Tip
@@ -14,20 +14,20 @@ from sim.gui.leader_portraits import incumbent_in
 from sim.gui.map import adapter
 from sim.gui.map.base_layer import BaseLayer
 from sim.gui.map.blocs import united_in
-from sim.gui.map.framing import framing_of
+from sim.gui.map.framing import MIDDLE, framing_of
 from sim.gui.map.marker_data import Place
-from sim.gui.map.projections import degrees_apart
+from sim.gui.map.projections import Albers, degrees_apart, projection
 from sim.gui.map.territory import Territory
 from sim.gui.map.territory_styles import WASTELAND, Look, membership
 from sim.gui.place_names import capitals_on
 from sim.gui.portrait_choice import government_under
+from sim.gui.screens.scene.sites import Site, site_of
 from sim.gui.screens.scene.stage import MapView, Seat, Spot
 from sim.report.invented_names import Name, spell
-from sim.report.names import sentence_case, state_in_sentence
+from sim.report.names import sentence_case
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.utils.translation import list_names
-from sim.vocab import kinds, law
+from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
 from sim.world.facts import power_in
 from sim.world.layout import Setting
@@ -39,7 +39,8 @@ CRISIS_ICONS = {
 }  # fmt: skip
 NEIGHBOURS = 3
 """The states that are named on the map beside the parties."""
-NUMBERED = re.compile(r".* (\d+)")
+UPRIGHT = 70.0
+"""Degrees from its central meridian beyond which a conic map lies on its side."""
 
 
 class Chamber:
@@ -69,7 +70,7 @@ class Chamber:
 
     def in_sentence(self, *states: int) -> str:
         """Return the names of some states for the middle of a sentence."""
-        return list_names([state_in_sentence(self.names, state, chosen["language"]) for state in states], chosen["language"])
+        return states_words(self.names, *states)
 
     def flag_of(self, state: int) -> str:
         """Return the code of a state's flag."""
@@ -84,8 +85,7 @@ class Chamber:
     @property
     def article(self) -> str:
         """The name of the article on collective defence, such as "Article 4"; a description if the charter cites none."""
-        cited = NUMBERED.fullmatch(self.names.article(self.council, law.ATTACK, self.day))
-        return translate("Article {n}", n=cited[1]) if cited else translate("the defence clause")
+        return article_words(self.names, self.council, self.day)
 
     def allows_defence(self, case: int) -> bool:
         """Return whether the charter allows collective defence in a legal case (`sim.vocab.law`)."""
@@ -113,7 +113,13 @@ class Chamber:
         leader = incumbent_in(self.space.world, self.scenario, state, name)
         (face, hue), (face_after, _) = (government_under(self.scenario, code, leader, mood) for mood in (before, after))
         tip = Tip(" · ".join(filter(None, (self.name_of(state), spell(name, chosen["language"])))), flag=self.flag_of(state))
+        if self.is_away(state):
+            face = face_after = ""
         return Seat(code, sentence_case(self.name_of(state)), self.flag_of(state), face, face_after, hue, tip)
+
+    def is_away(self, state: int) -> bool:
+        """Return whether a member has frozen its seat or is suspended."""
+        return self.space.world.seats["status"][self.council, state] in (kinds.FROZEN, kinds.SUSPENDED)
 
     # -- the map --
     def capital_of(self, state: int) -> Place:
@@ -122,18 +128,23 @@ class Chamber:
 
     def spots_of(self, crisis: int, target: int, enemy: int, kind: int) -> tuple[Spot, ...]:
         """Return the place of the crisis with this serial, or else its target's capital, and the capitals around it."""
-        countries, placed = self.snapshot.crisis_countries(self.setting), adapter.with_places(self.scenario)
-        markers = adapter.crisis_markers(self.snapshot, self._territory, self.capitals, placed, countries)
-        at = next((marker.at for marker in markers if marker.id == str(crisis)), self.capital_of(target))
-        place = Spot(at, sentence_case(self.name_of(target)), CRISIS_ICONS.get(kind, "swords"), "danger")
+        site = site_of(self.scenario, self.names, self.space.world, crisis) or Site(self._marker_of(crisis, target), "", "")
+        at, label = site.at, site.town or sentence_case(self.name_of(target))
+        place = Spot(at, label, CRISIS_ICONS.get(kind, "swords"), "danger", site.standing)
         present, ground = self.space.world.states["present"], self.scenario.states
         others = [state for state, code in enumerate(self.names.states) if present[state] and ground[code].territory]
         others = sorted(set(others) - {target, enemy}, key=lambda state: degrees_apart(at, self.capital_of(state)))[:NEIGHBOURS]
-        tones = dict.fromkeys([enemy] if enemy >= 0 else [], "danger") | dict.fromkeys(others, "second")
+        tones = dict.fromkeys([enemy] if enemy >= 0 else [], "danger") | dict.fromkeys([target] if site.town else [], "text")
+        tones |= dict.fromkeys(others, "second")
         return (
             place,
             *(Spot(self.capital_of(state), sentence_case(self.name_of(state)), tone=tone) for state, tone in tones.items()),
         )
+
+    def _marker_of(self, crisis: int, target: int) -> Place:
+        countries, placed = self.snapshot.crisis_countries(self.setting), adapter.with_places(self.scenario)
+        markers = adapter.crisis_markers(self.snapshot, self._territory, self.capitals, placed, countries)
+        return next((marker.at for marker in markers if marker.id == str(crisis)), self.capital_of(target))
 
     def alliance_map(self, palette: str) -> MapView:
         """Return the map that shows all members, or all states if there are none."""
@@ -149,4 +160,7 @@ class Chamber:
             *self._territory.in_run(self.snapshot), tuple(sorted(styles.items())), looks["neutral"], allied,
             regions=entry.regions, united=united_in(self.snapshot, self._territory.union),
         )  # fmt: skip
-        return MapView(framing_of(self.scenario).kind, ground, tuple(subject))
+        kind, subject = framing_of(self.scenario).kind, tuple(subject)
+        if isinstance(kind, Albers) and any(degrees_apart((kind.middle, 0.0), (x, 0.0)) > UPRIGHT for x, _ in subject):
+            kind = projection("natural_earth", middle=MIDDLE)
+        return MapView(kind, ground, subject)

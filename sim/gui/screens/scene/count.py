@@ -10,9 +10,8 @@ from sim.gui.kit.scenes import NIGHT
 from sim.gui.kit.widgets import button
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.drawing import EDGE, CouncilScene, Moment, ballot_seconds, draw_header
-from sim.gui.screens.scene.roll_call import roll_call_stage
+from sim.gui.screens.scene.roll_call import roll_call_stage, sequel_words
 from sim.gui.screens.scene.stage import Block, Stage
-from sim.gui.screens.voting.vote_count import follows
 from sim.gui.view_state import View
 from sim.report.ruling_view import RulingView
 from sim.scenario.models.name_index import ITS_OWN_RULES
@@ -33,7 +32,7 @@ def stage_of(view: View, ruling: RulingView, palette: str) -> Stage:
     kind, enemy = (kinds.NO_CRISIS, -1) if row is None else (int(row.crisis_kind), int(row.aggressor))
     spots = chamber.spots_of(ruling.crisis, target, enemy, kind) if ruling.crisis and target >= 0 else ()
     shown = chamber.map_of([spots[0].at], palette, target, enemy) if spots else chamber.alliance_map(palette)
-    return roll_call_stage(chamber, ruling, shown, spots, Block(translate("What follows"), detail=follows(view, ruling)))
+    return roll_call_stage(chamber, ruling, shown, spots, Block(translate("What follows"), detail=sequel_words(names, ruling)))
 
 
 class CountScene:

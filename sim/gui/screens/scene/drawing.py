@@ -13,6 +13,8 @@ from sim.gui.screens.scene.table import BUST, CURVE, MOST_SEATS, Table
 
 HEADER, EDGE, CARD, TALLY, SEATS = 56.0, 24.0, 372.0, 262.0, 142.0
 """The header's height, the margin, the widths of card and tally, and the height of the members' names, stances and reasons."""
+JOURNEY_SECONDS = 4.5
+"""The time in which contingents cover their way."""
 BALLOT_SECONDS, MANY_BALLOTS_SECONDS = 0.85, 6.0
 """The time for each member in a roll call, and for all of them if they are grouped."""
 
@@ -36,12 +38,16 @@ def ballot_seconds(stage: Stage) -> float:
     return BALLOT_SECONDS if len(stage.seats) <= MOST_SEATS else MANY_BALLOTS_SECONDS / len(stage.seats)
 
 
-def draw_header(ui: Ui, title: str, subtitle: str, most: float) -> None:
-    """Draw the bar at the top, with texts that are no wider than `most`."""
+def draw_header(ui: Ui, title: str, subtitle: str, most: float, flag: str = "") -> None:
+    """Draw the bar at the top, with texts that are no wider than `most`, behind a flag or else the emblem."""
     c = ui.colours
     ui.fill((0, 0, ui.screen.w, HEADER), c.bar)
     ui.line(0, HEADER - 1, ui.screen.w, HEADER - 1)
-    emblem(ui, EDGE + 16.0, HEADER / 2 - 1.0, 0.95)
+    if flag:
+        with ui.clip(Box(EDGE, 0.0, 38.0, HEADER)):
+            ui.flag(flag, EDGE, HEADER / 2 - 12.0, 24)
+    else:
+        emblem(ui, EDGE + 16.0, HEADER / 2 - 1.0, 0.95)
     ui.text(EDGE + 46.0, 6.0, title, ui.fitting(title, 18, most, "bold", 14), c.text, "bold", most=most)
     ui.text(EDGE + 46.0, 30.0, subtitle, 14, c.second, most=most)
 
@@ -71,7 +77,7 @@ class CouncilScene:
         """
         screen = ui.screen
         table = Box(0, screen.h - foot - SEATS, screen.w, SEATS)
-        card = Box(EDGE, HEADER + 16.0, CARD, table.y - BUST + 30.0 - HEADER - 16.0)
+        card = Box(EDGE, HEADER + 16.0, CARD, table.y - BUST + 18.0 - HEADER - 16.0)
         tally = card._replace(x=screen.w - EDGE - TALLY, w=TALLY)
         free = Box(card.right + 8.0, HEADER + 6.0, tally.x - card.right - 16.0, table.y - BUST + 8.0 - HEADER)
         behind = Box(0, HEADER, screen.w, table.y + CURVE + 4.0 - HEADER)
@@ -82,7 +88,7 @@ class CouncilScene:
             ui.sounds.append("ballot")
         self._called = moment.called
         pressed = self._table.draw(ui, table, stage.seats, hidden, speaker or selected)
-        draw_card(ui, stage.card, card)
+        draw_card(ui, stage.card_before if is_counting and stage.card_before else stage.card, card)
         stances = {seat.state: seat.stance for seat in stage.seats}
         ballots = [None if state in hidden else stances[state] for state in stage.call_order]
         draw_tally(ui, stage.tally_before if is_counting else stage.tally, ballots, tally)

@@ -2,22 +2,22 @@
 
 from collections.abc import Sequence
 
-from sim.compiler import call
+from sim.game.briefs.wording import question_words, rule_words
 from sim.gui.i18n import translate
 from sim.gui.kit.portrait_drawing import Mood
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Block, Card, MapView, Seat, Spot, Stage, Stance
+from sim.gui.screens.scene.table import MOST_SEATS
 from sim.gui.screens.voting.vote_count import VERDICT_WORDS, ballot_tip, title_of
-from sim.judgement.terms import can_block
 from sim.report.appeals import MANY
 from sim.report.law import RuleInForce, rule_in_force
 from sim.report.names import sentence_case
 from sim.report.phrases import BECAUSE
 from sim.report.ruling_view import RulingView
 from sim.report.rulings import VoteReason
+from sim.scenario.models.name_index import Names
 from sim.utils.messages import translatable
 from sim.vocab import kinds
-from sim.vocab.number_format import percent
 
 BALLOTS = {
     "yes": Stance(translatable("Yes"), "check", "good"),
@@ -29,13 +29,8 @@ BALLOTS = {
     "against": Stance(translatable("Leans no"), "x", "danger"),
 }
 """The stance for each choice, and for the leanings on a motion that is withdrawn. The labels are untranslated."""
-QUESTIONS = translatable({
-    "attack": "Is {state} under armed attack?", "meddling": "Is the violence in {state} directed from abroad?",
-    "collective_defence": "Will the allies defend {state}?", "rapid_reaction_force": "Send the rapid reaction force to {state}?",
-    "peacekeepers": "Send peacekeepers to {state}?", "material_aid": "Send material aid to {state}?",
-    "mission": "Send a mission to {state}?", "statement": "Issue a statement for {state}?",
-})  # fmt: skip
-"""The question of a vote, by its claim or its measure."""
+MOST_REASON_WORDS = 56
+"""If the members' reasons have more words than this, their remarks in brackets are left to the tooltips."""
 
 
 def choice_of(vote: VoteReason) -> str:
@@ -55,63 +50,80 @@ def rule_name(rule: RuleInForce) -> str:
     return translate("by consensus") if rule.rule in ("consensus", "unanimity") else translate("by ballot")
 
 
-def rule_words(chamber: Chamber, ruling: RulingView) -> str:
-    """Return what it takes to carry or to stop a motion."""
-    rule, matter = rule_of(chamber, ruling), kinds.MATTERS.index(ruling.matter)
-    if rule.is_blocked_by_any_no:
-        return translate("Every member has a veto: one no stops it.")
-    if rule.rule == "leader":
-        return translate("The leading power decides.")
-    if rule.tolerated:
-        words = translate("One no does not stop it.") if rule.tolerated == 1 else translate("Two noes do not stop it.")
-    elif rule.rule == "simple_majority":
-        words = translate("A majority decides.")
-    else:
-        words = translate("It takes {share} of the votes.", share=percent(rule.majority))
-    holders = [state for state in chamber.members if call(can_block, chamber.space.world, chamber.council, matter, state)]
-    return f"{words} {translate('Veto: {states}.', states=chamber.in_sentence(*holders))}" if holders else words
-
-
 def verdict_of(chamber: Chamber, ruling: RulingView) -> Block:
-    """Return the result of a vote, and who stood against it."""
+    """Return the result of a vote."""
     if ruling.refused is not None:
         reason = BECAUSE[kinds.REASONS.index(ruling.refused)]
         return Block(translate("No vote"), translate("Ruled out"), "danger", translate("Because {reason}", reason=reason))
-    against = sorted(chamber.names.state(vote.state) for vote in ruling.votes if choice_of(vote) in ("no", "against"))
     if ruling.passed and ruling.claim is not None:
         result = translate("Claim upheld")
     elif ruling.passed and ruling.instrument == "collective_defence":
         result = sentence_case(translate("{article} adopted", article=chamber.article))
     elif ruling.passed:
         result = translate("Adopted")
-    elif ruling.verdict in ("objection", "vetoed") and against:
+    elif ruling.verdict in ("objection", "vetoed") and _objectors(chamber, ruling):
         result = translate("Vetoed")
     else:
         result = translate(VERDICT_WORDS[ruling.verdict])
+    heading = translate("Roll call, {rule}", rule=rule_name(rule_of(chamber, ruling)))
+    return Block(heading, result, "good" if ruling.passed else "danger")
+
+
+def _objectors(chamber: Chamber, ruling: RulingView) -> list[int]:
+    return sorted(chamber.names.state(vote.state) for vote in ruling.votes if choice_of(vote) in ("no", "against"))
+
+
+def _card_after(chamber: Chamber, ruling: RulingView, asking: Card) -> Card:
+    """Return the card that answers the question of a vote, and names who stood against it."""
+    against, title = _objectors(chamber, ruling), asking.title
     if len(against) > MANY:
-        detail = translate("{n} members vote against it" if ruling.no else "{n} members would be against it", n=len(against))
+        text = translate("{n} members say no." if ruling.no else "{n} members would say no.", n=len(against))
     elif against:
         states = chamber.in_sentence(*against)
-        detail = translate("{states} {states:sg=objects|pl=object}" if ruling.no else "{states} would object", states=states)
+        text = translate("{states} {states:sg=says|pl=say} no." if ruling.no else "{states} would say no.", states=states)
     else:
-        detail = translate("Nobody objects")
-    heading = translate("Roll call, {rule}", rule=rule_name(rule_of(chamber, ruling)))
-    return Block(heading, result, "good" if ruling.passed else "danger", sentence_case(detail))
+        text = translate("Nobody objects.") if ruling.refused is None else ""
+    text = sentence_case(text)
+    if ruling.crisis and ruling.target is not None and ruling.refused is None:
+        state, text = chamber.in_sentence(chamber.names.state(ruling.target)), f"{asking.title}\n{text}"
+        if ruling.claim is not None or kinds.INSTRUMENTS.index(ruling.instrument) in kinds.TROOPS:
+            title = translate("Troops for {state}" if ruling.passed else "No troops for {state}", state=state)
+            title = translate("The charter allows troops") if ruling.passed and ruling.claim is not None else title
+        else:
+            title = translate("The council agrees" if ruling.passed else "The council refuses")
+    return asking._replace(title=sentence_case(title), text=text, tone="good" if ruling.passed else "danger")
 
 
 def question_of(chamber: Chamber, ruling: RulingView) -> str:
     """Return what a vote in a crisis asks; for any other vote, its motion."""
-    question = QUESTIONS.get(ruling.claim or ruling.instrument) if ruling.target and ruling.crisis else None
-    if question is None or ruling.target is None:
-        return title_of(ruling)
-    return sentence_case(translate(question, state=chamber.in_sentence(chamber.names.state(ruling.target))))
+    target, subject = chamber.names.state(ruling.target), ruling.claim or ruling.instrument
+    return (question_words(chamber.names, subject, target) if target >= 0 and ruling.crisis else "") or title_of(ruling)
+
+
+def sequel_words(names: Names, ruling: RulingView) -> str:
+    """Return what follows from a vote, in a sentence."""
+    if ruling.claim is not None and ruling.verdict != "none":
+        if ruling.passed:
+            return translate("The charter now allows troops. Next, the council votes on sending them.")
+        return translate("The charter still rules out these troops. Next, the council turns to lesser help.")
+    if ruling.passed and kinds.INSTRUMENTS.index(ruling.instrument) in kinds.TROOPS:
+        return translate("Members are asked for troops, which move once mobilised.")
+    if ruling.passed:
+        return translate("It takes effect today.")
+    if not ruling.is_last:
+        return translate("Next, the council votes on a lesser measure.")
+    if ruling.target and ruling.crisis:
+        state = names.text("states", names.state(ruling.target))
+        return translate("{state} gets no help: its resentment grows and the alliance loses credibility.", state=state)
+    return translate("Nothing changes.")
 
 
 def _with_ballot(seat: Seat, vote: VoteReason | None) -> Seat:
     if vote is None:
         return seat
     stance, tip = BALLOTS[choice_of(vote)], ballot_tip(seat.tip.title, seat.flag, vote)
-    return seat._replace(stance=stance._replace(label=translate(stance.label)), reason=sentence_case(vote.reason), tip=tip)
+    reason = "" if vote.chosen_by == kinds.DECIDERS[kinds.BY_PERSON] else sentence_case(vote.reason)
+    return seat._replace(stance=stance._replace(label=translate(stance.label)), reason=reason, tip=tip)
 
 
 def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: Sequence[Spot], follows: Block | None) -> Stage:
@@ -128,6 +140,8 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
     seats = [
         _with_ballot(seat, votes.get(state)) for seat, state in zip(chamber.seats(states, moods, target), states, strict=True)
     ]
+    if len(seats) <= MOST_SEATS and sum(len(seat.reason.split()) for seat in seats) > MOST_REASON_WORDS:
+        seats = [seat._replace(reason=seat.reason.partition(" (")[0]) for seat in seats]
     order = sorted(ruling.votes, key=lambda vote: (choice_of(vote) in ("no", "against"), -vote.probability))
     is_on_article = ruling.sought == "collective_defence" and (ruling.claim is not None or ruling.instrument == ruling.sought)
     if is_on_article:
@@ -136,9 +150,11 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
         kicker = translate("The council votes")
     else:
         kicker = translate("{organisation} votes", organisation=chamber.called)
-    text = translate("Only if the council says so does the charter allow troops.") if ruling.claim is not None else ""
-    card = Card("hall", kicker, question_of(chamber, ruling), text, rule_words(chamber, ruling), "gavel", "gold")
+    text = translate("Without a yes, the charter allows no troops.") if ruling.claim is not None else ""
+    rule = rule_words(chamber.space, chamber.names, chamber.council, kinds.MATTERS.index(ruling.matter))
+    card = Card("hall", kicker, question_of(chamber, ruling), text, rule, "gavel", "gold")
     verdict = verdict_of(chamber, ruling)
     counting = Block(verdict.heading, translate("The members vote"), "gold")
     tally = (verdict,) if follows is None else (verdict, follows)
-    return Stage(card, view, tuple(seats), tally, tuple(spots), (), tuple(vote.state for vote in order), (counting,))
+    called = tuple(vote.state for vote in order)
+    return Stage(_card_after(chamber, ruling, card), view, tuple(seats), tally, tuple(spots), (), called, (counting,), card)

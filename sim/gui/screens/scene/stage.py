@@ -38,7 +38,7 @@ class Seat(NamedTuple):
     """A member at the table.
 
     Attributes:
-        face: A `face_key`, for as long as its stance is not shown.
+        face: A `face_key`, for as long as its stance is not shown; "" for an empty chair.
         face_after: The one that goes with its stance.
         hue: The colour of its government.
     """
@@ -83,6 +83,7 @@ class Spot(NamedTuple):
     label: str
     icon: str = ""
     tone: Tone = "text"
+    detail: str = ""
 
 
 class MapView(NamedTuple):
@@ -98,7 +99,7 @@ class Stage(NamedTuple):
 
     Attributes:
         call_order: The states whose stances are shown one after another, before the `tally`. All others show at once.
-        tally_before: What stands in the tally's place until then.
+        tally_before, card_before: What stands in the place of tally and card until then.
     """
 
     card: Card
@@ -109,6 +110,7 @@ class Stage(NamedTuple):
     journeys: tuple[Journey, ...] = ()
     call_order: tuple[str, ...] = ()
     tally_before: tuple[Block, ...] = ()
+    card_before: Card | None = None
 
     def with_stances(self, stances: Mapping[str, tuple[Stance | None, str]]) -> "Stage":
         """Return the stage with these stances and reasons, by state."""

@@ -1,12 +1,14 @@
 """The members at their table: each with a face, a stance and a reason, or in groups by stance if they are many."""
 
 import math
+from collections import Counter
 from collections.abc import Sequence
 from functools import partial
 from io import BytesIO
 
 import pygame
 
+from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.portrait_drawing import render_bust
@@ -15,12 +17,14 @@ from sim.gui.kit.theme import Colour, mix_colours
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
 from sim.gui.screens.scene.stage import Seat, Stance
-from sim.gui.screens.scene.text import LEAST_TEXT, draw_text
+from sim.gui.screens.scene.text import LEAST_TEXT, draw_text, size_within, text_height
 
 MOST_SEATS = 8
 """More members than this are grouped by stance."""
 BUST, CURVE, WIDEST_SEAT = 128.0, 22.0, 250.0
 """The height of a bust, how much lower the table is at the window's edges, and the most room that a member takes."""
+FRONT_SEAT = 150.0
+"""The room of a member who sits in front of its group."""
 SURFACE: Colour = (15, 28, 42)
 NEW_BUSTS = 2
 """The faces that one frame may render, since each takes some milliseconds."""
@@ -94,10 +98,17 @@ class Table:
 
     def _draw_bust(self, ui: Ui, seat: Seat, x: float, edge: float, is_lit: bool) -> None:
         c, foot = ui.colours, edge + 7.0
-        for radius, alpha in ((84.0, 14), (72.0, 16), (60.0, 20)) if is_lit else ():
-            ui.circle(x, foot - 48.0, radius, (*c.gold, alpha))
+        is_objector = seat.stance is not None and seat.stance.tone == "danger"
+        for radius, alpha in ((84.0, 14), (72.0, 16), (60.0, 20)) if is_lit or is_objector else ():
+            ui.circle(x, foot - 48.0, radius, (*(c.danger if is_objector else c.gold), alpha))
         ui.box((x - 43.0, foot - 90.0, 86.0, 110.0), (27, 40, 57), 22, c.gold if is_lit else c.edge, 1.6 if is_lit else 1.0)
-        key = (seat.face_after, getattr(c, seat.hue), ui.px(BUST))
+        if seat.face_after:
+            self._draw_face(ui, seat, x, foot)
+        ui.line(x + 52.0, foot - 50.0, x + 52.0, foot + 10.0, c.second, 1.5)
+        ui.flag(seat.flag, x + 53.5, foot - 49.0, 17)
+
+    def _draw_face(self, ui: Ui, seat: Seat, x: float, foot: float) -> None:
+        key = (seat.face_after, getattr(ui.colours, seat.hue), ui.px(BUST))
         if key not in self._busts and self._budget > 0:
             self._budget -= 1
             self._busts[key] = render_bust(*read_face(key[0]), key[1], key[2])
@@ -106,8 +117,6 @@ class Table:
         if image is not None and image.width == key[2]:
             self._last[seat.state] = image
             ui.put(image, x - BUST / 2, foot - BUST)
-        ui.line(x + 52.0, foot - 50.0, x + 52.0, foot + 10.0, c.second, 1.5)
-        ui.flag(seat.flag, x + 53.5, foot - 49.0, 17)
 
     def _draw_seat(self, ui: Ui, seat: Seat, box: Box, column: Box, lit: str) -> bool:
         """Draw a member's name, stance and reason, and return whether it was pressed."""
@@ -121,7 +130,8 @@ class Table:
         if seat.stance is not None:
             draw_stance(ui, seat.stance, x, y, room)
             y += 30.0
-        draw_text(ui, Box(column.x + 4.0, y, room, box.bottom - y), seat.reason, LEAST_TEXT, c.second, align="middle")
+        size = size_within(ui, seat.reason, room, 2, 15.0)
+        draw_text(ui, Box(column.x + 4.0, y, room, box.bottom - y), seat.reason, size, c.second, align="middle")
         return _offer_seat(ui, seat, Box(column.x + 2.0, box.y - BUST + 30.0, column.w - 4.0, box.h + BUST - 30.0))
 
     def _draw_groups(self, ui: Ui, box: Box, seats: Sequence[Seat], lit: str) -> str:
@@ -134,33 +144,42 @@ class Table:
         for stance in sorted(groups, key=lambda stance: (stance is None, stance and stance.tone != "good")):
             columns[stance] = Box(x, box.y, (box.w - 48.0) * weights[stance] / sum(weights.values()), box.h)
             x = columns[stance].right
-        for stance, column in columns.items():
-            front = groups[stance][: max(1, int(column.w // 165.0))]
-            for seat, place in zip(front, column.columns(len(front)), strict=True):
-                self._draw_bust(ui, seat, place.centre[0], edge_at(box, place.centre[0]), seat.state == lit)
+        fronts = {stance: groups[stance][: max(1, int(column.w // FRONT_SEAT))] for stance, column in columns.items()}
+        placed = [
+            pair for stance, front in fronts.items() for pair in zip(front, columns[stance].columns(len(front)), strict=True)
+        ]
+        for seat, place in placed:
+            self._draw_bust(ui, seat, place.centre[0], edge_at(box, place.centre[0]), seat.state == lit)
         self._draw_surface(ui, box)
+        for seat, place in placed:
+            if ui.text_width(seat.name, LEAST_TEXT, "bold") <= place.w:
+                x = place.centre[0]
+                ui.text(x, edge_at(box, x) + 8.0, seat.name, LEAST_TEXT, ui.colours.text, "bold", "middle")
         pressed = [_draw_group(ui, stance, groups[stance], column.inset(10.0, 0.0), lit) for stance, column in columns.items()]
         return next(filter(None, pressed), "")
 
 
 def _draw_group(ui: Ui, stance: Stance | None, members: Sequence[Seat], column: Box, lit: str) -> str:
-    """Draw a stance with the flags of its members, and the name and reason of a lone one. Return the one that was pressed."""
-    c, y, pressed = ui.colours, column.y + CURVE + 8.0, ""
+    """Draw a stance with the flags of its members, and their commonest reason if it fits. Return the one that was pressed."""
+    c, y, pressed = ui.colours, column.y + CURVE + 28.0, ""
     if stance is not None:
         draw_stance(ui, stance, column.centre[0], y, column.w)
-        y += 32.0
-    in_row = math.ceil(len(members) / math.ceil(len(members) / max(1, column.w // 44.0)))
+        y += 30.0
+    rows = math.ceil(len(members) / max(1, column.w // 44.0))
+    in_row, step = math.ceil(len(members) / rows), min(30.0, (column.bottom - y) / rows)
     for index, seat in enumerate(members):
         row, place = divmod(index, in_row)
         left = column.centre[0] - 22.0 * min(in_row, len(members) - row * in_row)
-        cell = Box(left + 44.0 * place, y + 30.0 * row, 42.0, 28.0)
+        cell = Box(left + 44.0 * place, y + step * row, 42.0, step - 2.0)
         ui.box(cell, mix_colours(SURFACE, c.gold, 0.5) if seat.state == lit else c.raised, 5)
         with ui.clip(cell):
-            ui.flag(seat.flag, cell.x + 7.0, cell.y + 4.0, 20)
+            ui.flag(seat.flag, cell.x + 7.0, cell.centre[1] - 10.0, 20)
         pressed = seat.state if _offer_seat(ui, seat, cell) else pressed
-    if len(members) == 1:
-        words = ": ".join(filter(None, (members[0].name, members[0].reason)))
-        draw_text(ui, Box(column.x, y + 31.0, column.w, column.bottom - y - 31.0), words, LEAST_TEXT, c.text, align="middle")
+    ((reason, count),) = Counter(seat.reason for seat in members).most_common(1)
+    words = reason if count == len(members) else translate("Most often: {reason}", reason=reason) if reason and count > 1 else ""
+    below = column._replace(y=y + step * rows, h=column.bottom + 4.0 - y - step * rows)
+    if text_height(ui, words, below.w, LEAST_TEXT) <= below.h:
+        draw_text(ui, below, words, LEAST_TEXT, c.second, align="middle")
     return pressed
 
 

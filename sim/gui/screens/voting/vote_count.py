@@ -9,7 +9,6 @@ from sim.report.names import sentence_case
 from sim.report.positions.motives import icon_of
 from sim.report.ruling_view import RulingView
 from sim.report.rulings import VoteReason
-from sim.vocab import kinds
 from sim.vocab.number_format import percent
 
 UNSAID = "circle-help"
@@ -67,7 +66,7 @@ def ballot_tip(title: str, flag: str, vote: VoteReason) -> Tip:
         note = translate("Its known motives gave a {yes} chance of an aye. Unknown motives outweighed them.", yes=yes)
         return Tip(title, choice, rows, note, flag)
     if was_there(vote):
-        note = translate("Chance of an aye {yes}; {flip}. Decided {by}.", yes=yes, flip=translate_term(vote.flip), by=by)
+        note = translate("Chance of an aye: {yes}. Decided {by}.", yes=yes, by=by)
         note = f"{sentence_case(vote.reason)}.\n{note}" if vote.reason else note
     else:
         note = translate("It did not vote; its motives alone gave a {yes} chance of an aye.", yes=yes)
@@ -82,35 +81,6 @@ def verdict_title(ruling: RulingView) -> str:
     if ruling.claim is None or ruling.verdict in ("withdrawn", "none"):
         return words
     return translate("Claim upheld") if ruling.passed else translate("Claim rejected: {why}", why=words.lower())
-
-
-def follows(view: View, ruling: RulingView) -> str:
-    """Return the consequence of a ruling, preceded by any single unexpected no vote."""
-    turned = [
-        vote.state
-        for vote in ruling.votes
-        if vote.choice == "no" and vote.chosen_by == "judgement" and vote.probability >= EXPECTED
-    ]
-    told = translate("Nobody had expected a nay from {state}.", state=view.state_name(turned[0])) if len(turned) == 1 else ""
-    return " ".join(filter(None, (told, outcome(view, ruling))))
-
-
-def outcome(view: View, ruling: RulingView) -> str:
-    """What follows from a ruling, in a sentence."""
-    state = view.state_name(ruling.target) if ruling.target else ""
-    if ruling.claim is not None and ruling.verdict != "none":
-        if ruling.passed:
-            return translate("The charter now allows troops. Next, the council votes on sending them.")
-        return translate("The charter still rules out these troops. Next, the council turns to lesser help.")
-    if ruling.passed and kinds.INSTRUMENTS.index(ruling.instrument) in kinds.TROOPS:
-        return translate("Members are asked for troops, which move once mobilised.")
-    if ruling.passed:
-        return translate("It takes effect today.")
-    if not ruling.is_last:
-        return translate("Next, the council votes on a lesser measure.")
-    if state and ruling.crisis:
-        return translate("{state} gets no help: its resentment grows and the alliance loses credibility.", state=state)
-    return translate("Nothing changes.")
 
 
 def ballots(view: View, ruling: RulingView) -> list[VoteReason]:

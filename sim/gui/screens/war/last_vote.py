@@ -6,10 +6,11 @@ from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.screens.common import calendar_text as text
+from sim.gui.screens.scene.roll_call import sequel_words
 from sim.gui.screens.summit.board import Board
 from sim.gui.screens.summit.members import VOTE_HUES, VOTE_WORDS
 from sim.gui.screens.summit.tiles import GAP, Tile, draw_tile
-from sim.gui.screens.voting.vote_count import describe_blocking, follows, title_of, verdict_title, was_there
+from sim.gui.screens.voting.vote_count import describe_blocking, title_of, verdict_title, was_there
 from sim.gui.screens.war.allies import Stand, show_allies
 from sim.gui.screens.war.page import FOOT, TALL_BANNER, Page
 from sim.gui.screens.war.progress import WIDTH, draw_progress
@@ -98,7 +99,7 @@ class LastVote:
             if self.is_latest:
                 figures.append((text.format_outcome(board.readings, "security"), translate("security to expect now")))
             hue = "good" if self.ruling.passed else "danger"
-            words = follows(self.view, self.ruling)
+            words = sequel_words(self.view.game.names, self.ruling)
             if self.step == "ruling" and not self.ruling.passed:
                 words = translate("Without the ruling, the charter allows no troops.")
             if not self.ruling.passed and (self.step == "ruling" or not self.ruling.is_last):  # lesser help gets no scene

@@ -7,8 +7,9 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.compiler import call
+from sim.engine.run import Ruling
 from sim.game.watch.episodes import Contingent, Episode
-from sim.game.watch.history import History
+from sim.game.watch.story import Story
 from sim.gui.date_format import format_day
 from sim.gui.i18n import chosen, translate, translate_plural
 from sim.gui.illustration_choice import in_climate
@@ -26,10 +27,11 @@ from sim.report.appeals import MANY
 from sim.report.names import instrument_words, sentence_case
 from sim.report.phrases import BECAUSE
 from sim.report.positions.reasons import DEEDS
-from sim.report.ruling_view import decided
+from sim.report.ruling_view import RulingView, decided
 from sim.report.rulings import leanings
 from sim.report.script import crises_off_land, outcome_to_tell
 from sim.report.sentences import EventContext, describe_event
+from sim.scenario.models.name_index import Names
 from sim.vocab import contingents, deeds, kinds, law
 from sim.vocab.theatre import HELD_OUT, SETTLED
 from sim.world.crises.cases import case_of, measures_in_crisis
@@ -39,6 +41,7 @@ PICTURES = {
     kinds.AGGRESSION: "column", kinds.BORDER_CLASH: "border", kinds.UNREST: "square", kinds.INSURGENCY: "pass",
     kinds.TRAFFICKING: "border", kinds.DISASTER: "ward", kinds.PRESSURE: "pipes", kinds.COUP: "square",
 }  # fmt: skip
+BETWEEN_STATES = (kinds.AGGRESSION, kinds.BORDER_CLASH, kinds.PRESSURE)
 TROOP_MEASURES = sum(1 << measure for measure in kinds.TROOPS)
 MOST_MEMORIES, LEAST_MEMORY = 3, 0.25
 """How many members' memories of the target an appeal shows, and the least entry in a ledger that counts as one."""
@@ -55,18 +58,22 @@ class Beat(NamedTuple):
     last_day: int
 
 
-def chamber_on(history: History, day: int, council: int) -> Chamber:
+def chamber_on(history: Story, day: int, council: int) -> Chamber:
     """Return a council on the morning of a day of a history."""
-    run, _ = history.morning_of(day)
-    return Chamber(
-        history.scenario, translated(history.names), run.space, run.setting, council, history.leaders_on(day).__getitem__
-    )
+    space, setting, leaders = history.morning(day)
+    return Chamber(history.scenario, translated(history.names), space, setting, council, leaders.__getitem__)
+
+
+def shown_ruling(vote: Ruling, names: Names) -> RulingView:
+    """Return a vote for the roll call. A motion that was withdrawn shows the members' leanings."""
+    ruling = decided(vote, names)
+    return ruling._replace(votes=tuple(leanings(vote, names))) if ruling.verdict == "withdrawn" else ruling
 
 
 class EpisodeBeats:
     """Builds the beats of one crisis. That simulates its days again, so do it outside a frame."""
 
-    def __init__(self, history: History, episode: Episode, palette: str) -> None:
+    def __init__(self, history: Story, episode: Episode, palette: str) -> None:
         self.history, self.episode, self.palette = history, episode, palette
         self.chamber = chamber = chamber_on(history, episode.day + 1, episode.council)
         crises = chamber.space.world.crises
@@ -75,22 +82,23 @@ class EpisodeBeats:
         self.occasion = history.record.get(history.names.events[self.event]) if self.event >= 0 else None
         is_fiction = any(not occasion.is_historical for occasion in history.record.values())
         self.origin = results.origin_words(episode, self.event >= 0, self.occasion, is_fiction)
-        is_between_states = episode.kind in (kinds.AGGRESSION, kinds.BORDER_CLASH, kinds.PRESSURE)
-        self.enemy = int(episode.opening["whom"]) if is_between_states else -1
+        self.enemy = int(episode.opening["whom"]) if episode.kind in BETWEEN_STATES else -1
         self.spots = chamber.spots_of(episode.serial, episode.target, self.enemy, episode.kind)
         self.view = chamber.map_of([self.spots[0].at], palette, episode.target, self.enemy)
         self.target = chamber.in_sentence(episode.target)
         self.picture = in_climate(PICTURES.get(episode.kind, "night"), self.spots[0].at[1])
 
     def __iter__(self) -> Iterator[Beat]:
-        """Yield the beats. There is no roll call without a vote on help, and no deployment without troops."""
-        yield self._appeal()
-        vote = self._roll_call() if self.episode.answer != "no appeal" else None
-        if vote is not None:
-            yield vote
-        if self.episode.contingents:
-            yield self._deployment()
-        yield self._outcome()
+        """Yield the beats that the crisis has."""
+        return filter(None, map(self.beat, (APPEAL, ROLL_CALL, DEPLOYMENT, OUTCOME)))
+
+    def beat(self, name: str) -> Beat | None:
+        """Return one of the four beats. There is no roll call without a vote on help, and no deployment without troops."""
+        if name == ROLL_CALL:
+            return self._roll_call() if self.episode.answer != "no appeal" else None
+        if name == DEPLOYMENT:
+            return self._deployment() if self.episode.contingents else None
+        return self._appeal() if name == APPEAL else self._outcome()
 
     def _sentence(self, row: np.record) -> str:
         return sentence_case(describe_event(EventContext(row, self.chamber.names, language=chosen["language"])))
@@ -99,29 +107,38 @@ class EpisodeBeats:
     def _appeal(self) -> Beat:
         episode, chamber = self.episode, self.chamber
         title = chamber.names.title(self.event, is_plain=self._is_plain()) or self._sentence(episode.opening)
+        values = {"state": self.target, "organisation": chamber.called}
         if episode.appeal is None:
             kicker, stance = translate("No appeal"), Stance(translate("Does not ask"), "minus", "second")
-            text = translate("{state} does not ask {organisation} for help.", state=self.target, organisation=chamber.called)
+            text = translate("{state} does not ask {organisation} for help.", **values)
         else:
-            kicker, stance = (
-                translate("{state} appeals", state=self.target),
-                Stance(translate("Asks for help"), "megaphone", "blue"),
-            )
+            kicker, stance = translate("{state} appeals", **values), Stance(translate("Asks for help"), "megaphone", "blue")
             if episode.asked == kinds.COLLECTIVE_DEFENCE:
                 kicker = translate("{state} invokes {article}", state=self.target, article=chamber.article)
-            text = f"{self._sentence(episode.appeal)}."
-        if (
-            chamber.space.world.organisations["in_force"][self.history.focus] > episode.day
-            and episode.council != self.history.focus
-        ):
-            treaty = chamber.names.treaty(self.history.focus, episode.day)
-            text = f"{sentence_case(translate('{treaty} is not yet in force.', treaty=treaty))} {text}"
+            text = translate("{state} asks {organisation} for {help}.", help=results.measure_words(episode.asked), **values)
+        sentences = [self._treaty_to_come(), text, self._proposal()]
+        text = " ".join(sentence_case(sentence) for sentence in sentences if sentence)
+        kicker = translate("Outside the alliance") if episode.appeal is None and episode.target not in chamber.members else kicker
         card = Card(self.picture, kicker, title, sentence_case(text), sentence_case(self._law()))
         seats = chamber.seats(chamber.members, {}, worried=episode.target)
         stage = Stage(card, self.view, seats, (Block("", detail=self.origin),) if self.origin else (), self.spots)
         day = episode.day if episode.appeal is None else int(episode.appeal["day"])
         stances = {**self._memories(), chamber.names.states[episode.target]: (stance, "")}
         return Beat(APPEAL, stage.with_stances(stances), day, day)
+
+    def _treaty_to_come(self) -> str:
+        """Return why another council than the alliance's hears this crisis, if its treaty is yet to take effect; else ""."""
+        focus, day = self.history.focus, self.episode.day
+        if self.episode.council == focus or self.chamber.space.world.organisations["in_force"][focus] <= day:
+            return ""
+        return translate("{treaty} is not yet in force.", treaty=self.chamber.names.treaty(focus, day))
+
+    def _proposal(self) -> str:
+        """Return a sentence if the council votes on troops for which the target has not asked; else ""."""
+        vote = self.episode.roll_call
+        if vote is None or self.episode.asked in kinds.TROOPS or vote.ruling.instrument not in kinds.TROOPS:
+            return ""
+        return translate("Troops are proposed all the same.")
 
     def _memories(self) -> dict[str, tuple[None, str]]:
         """Return what the members remember of the target, for those in whose ledger it weighs most."""
@@ -146,10 +163,12 @@ class EpisodeBeats:
         chamber, world, council = self.chamber, self.chamber.space.world, self.episode.council
         if self.slot < 0:
             return ""
-        if self.episode.target not in chamber.members:
-            return translate("{article} protects only members.", article=chamber.article)
         case = call(case_of, world, council, self.slot)
         lawful, if_ruled = call(measures_in_crisis, world, council, self.slot)
+        if self.episode.target not in chamber.members and (lawful & TROOP_MEASURES or self.episode.granted in kinds.TROOPS):
+            return translate("{article} protects only members, but the council may send a force abroad.", article=chamber.article)
+        if self.episode.target not in chamber.members:
+            return translate("{article} protects only members.", article=chamber.article)
         if not world.crises["treaty_territory"][self.slot] and not chamber.allows_defence(law.ABROAD):
             return translate("{article} covers the members' own territory. This fight is outside it.", article=chamber.article)
         if case == law.ATTACK and chamber.allows_defence(case):
@@ -172,12 +191,12 @@ class EpisodeBeats:
             return None
         day = int(vote.ruling.day)
         chamber = chamber_on(self.history, max(day, self.episode.day + 1), self.episode.council)
-        ruling = decided(vote, chamber.names)
-        ruling = ruling._replace(votes=tuple(leanings(vote, chamber.names))) if ruling.verdict == "withdrawn" else ruling
+        ruling = shown_ruling(vote, chamber.names)
         stage = roll_call_stage(chamber, ruling, self.view, self.spots, self._what_follows(ruling.passed))
         if self.episode.answer == "ruled out":
             text = translate("Troops are ruled out, because {reason}.", reason=BECAUSE[self.episode.bar])
-            stage = stage._replace(card=stage.card._replace(text=text))
+            stage = stage._replace(card_before=stage.card_before and stage.card_before._replace(text=text))
+            stage = stage._replace(card=stage.card._replace(note=text, note_icon="ban"))
         return Beat(ROLL_CALL, stage, day, day)
 
     def _what_follows(self, is_adopted: bool) -> Block | None:
@@ -186,7 +205,7 @@ class EpisodeBeats:
             return Block(translate("What follows"), results.answer_words("promised"), "bad")
         if is_adopted:
             return None
-        help = instrument_words(episode.granted, chosen["language"]) if episode.granted else translate("nothing")
+        help = results.measure_words(episode.granted) if episode.granted else translate("nothing")
         return Block(translate("Instead, {state} gets", state=self.target), sentence_case(help))
 
     # -- the deployment --
@@ -207,7 +226,7 @@ class EpisodeBeats:
         }
         stances[chamber.names.states[episode.target]] = Stance(translate("Waits for them"), "hourglass", "blue"), ""
         for index, one in enumerate(episode.contingents):
-            when = translate_plural("Arrives in {n} day", "Arrives in {n} days", one.first_day - day) if index < MOST_TAGS else ""
+            when = translate_plural("{n} day away", "{n} days away", one.first_day - day) if index < MOST_TAGS else ""
             stances[chamber.names.states[one.state]] = Stance(translate("Sends troops"), "check", "good"), when
         tips = {chamber.names.states[one.state]: journey.tip for one, journey in zip(episode.contingents, journeys, strict=True)}
         seats = tuple(
@@ -217,12 +236,14 @@ class EpisodeBeats:
         help = instrument_words(int(force["detail"]), chosen["language"])
         heading = entry.rapid_force if entry.rapid_force and force["detail"] == kinds.RAPID_REACTION_FORCE else help
         help = translate("troops", context="instrument") if force["detail"] == kinds.COLLECTIVE_DEFENCE else help
+        if entry.rapid_force and force["detail"] == kinds.RAPID_REACTION_FORCE:
+            help = f"{help} ({entry.rapid_force})"
         picture = in_climate("harbour" if journeys[0].icon == "ship" else "airfield", self.spots[0].at[1])
         text = translate("{organisation} sends {help} to {state}.", organisation=chamber.called, help=help, state=self.target)
         card = Card(picture, translate("Deployment"), translate("They are coming"), sentence_case(text), tone="good")
         tally = Block(sentence_case(heading), results.troops_words(results.troops_of(episode)), "good")
         view = chamber.map_of([place for one in journeys for place in one.course], self.palette, episode.target, self.enemy)
-        stage = Stage(card, view, seats, (tally,), self.spots[:1], tuple(journeys))
+        stage = Stage(card, view, seats, (tally,), (self.spots[0]._replace(detail=""),), tuple(journeys))
         return Beat(DEPLOYMENT, stage.with_stances(stances), day, last_day)
 
     def _journey(self, chamber: Chamber, contingent: Contingent, last_day: int, has_tag: bool) -> Journey:
@@ -256,22 +277,28 @@ class EpisodeBeats:
     def _outcome(self) -> Beat:
         episode, history = self.episode, self.history
         day = history.last_day if episode.ending is None else int(episode.ending["day"])
-        settled_on = max([day, *(int(one.ruling.day) for one in episode.rulings)]) + 2
-        chamber = chamber_on(history, settled_on, episode.council)
+        day = max([day, *(int(one.ruling.day) for one in episode.rulings)])
+        chamber = chamber_on(history, day + 2, episode.council)
         if episode.ending is None:
             title = translate("The crisis is not over when this history ends")
         elif episode.outcome is None:
             title = self._sentence(episode.ending)
         else:
             is_open_land = crises_off_land(history.scenario, history.names).get(self.event) is False
-            title = self._sentence(outcome_to_tell(episode.opening, episode.ending, is_open_land))
+            row = outcome_to_tell(episode.opening, episode.ending, is_open_land)
+            row.value = 0.0  # the deaths stand on the map
+            title = self._sentence(row)
         card = Card(self.picture, translate("Outcome"), title, self._memory(chamber), tone="gold")
         tally = [results.result_of(episode, translate("In this history"))]
-        tally += [Block("", detail=self.origin) if self.occasion is None else results.recorded_result(self.occasion)]
+        tally += [
+            Block("", detail=self.origin) if self.occasion is None else results.recorded_result(self.occasion, episode.kind)
+        ]
         members = [state for state in self.chamber.members if chamber.space.world.states["present"][state]]
         view = chamber.map_of([self.spots[0].at], self.palette, episode.target, self.enemy)
         tone = {HELD_OUT: "good", SETTLED: "blue", None: "blue"}.get(episode.outcome, "danger")
-        place = self.spots[0] if episode.ending is None else self.spots[0]._replace(icon="flag", tone=tone)
+        dead = "" if episode.ending is None or episode.outcome is None else results.dead_words(float(episode.ending["value"]))
+        place = self.spots[0]._replace(detail=dead)
+        place = place if episode.ending is None else place._replace(icon="flag", tone=tone)
         stage = Stage(card, view, chamber.seats(members, {}), tuple(tally), (place, *self.spots[1:]))
         return Beat(OUTCOME, stage.with_stances(self._deeds()), day, day)
 

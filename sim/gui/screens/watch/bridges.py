@@ -6,13 +6,15 @@ from itertools import groupby
 import numpy as np
 
 from sim.game.watch.history import History
-from sim.gui.i18n import chosen, translate
+from sim.game.watch.story import Story
+from sim.gui.i18n import chosen, translate, translate_plural
 from sim.gui.place_names import localised_name
 from sim.gui.screens.scene.chamber import Chamber
-from sim.gui.screens.scene.stage import Block, Card, Stage
+from sim.gui.screens.scene.stage import Block, Card, Stage, Stance
 from sim.gui.screens.watch.beats import BRIDGE, Beat, chamber_on
 from sim.report.names import sentence_case
 from sim.report.sentences import EventContext, describe_event
+from sim.utils.messages import translatable
 from sim.vocab import kinds, law
 from sim.vocab.theatre import GOVERNMENT_FALLEN
 
@@ -23,10 +25,16 @@ ICONS = {
     kinds.E_FORCE_CREATED: "shield",
 }  # fmt: skip
 """The kinds of event that a bridge tells, the weightiest first."""
+DEPARTURES = {
+    kinds.FROZEN: Stance(translatable("Stays away"), "snowflake", "blue"),
+    kinds.SUSPENDED: Stance(translatable("Suspended"), "ban", "bad"),
+    kinds.LEAVING: Stance(translatable("Is leaving"), "log-out", "bad"),
+}
+TIMES = translatable(("once", "twice"))
 MOST_LINES, MOST_NAMES = 4, 6
 
 
-def _news(history: History, chamber: Chamber, since: int, until: int) -> tuple[tuple[str, str], ...]:
+def _news(history: Story, chamber: Chamber, since: int, until: int) -> tuple[tuple[str, str], ...]:
     """Return who joined, left or fell in some days, as (icon, sentence) in order of time."""
     events, told = history.events, {episode.serial for episode in history.episodes}
     founded_on = events["day"][(events["kind"] == kinds.E_IN_FORCE) & (events["organisation"] == history.focus)]
@@ -55,16 +63,24 @@ def _line(chamber: Chamber, rows: list[np.record]) -> str:
         first = first.copy()
         first.value = 0.0  # its deaths are not the news
     sentence = describe_event(EventContext(first, names, language=chosen["language"], group=states if len(states) > 1 else ()))
-    if len(states) > MOST_NAMES and first.kind == kinds.E_JOINED:
-        sentence = translate("{n} states join {organisation}", n=len(states), organisation=chamber.called)
+    if first.kind == kinds.E_JOINED:
+        called, joining = names.called(chamber.council, first.day), chamber.in_sentence(*states)
+        sentence = translate("{states} {states:sg=joins|pl=join} {organisation}", states=joining, organisation=called)
+        if len(states) > MOST_NAMES:
+            sentence = translate("{n} states join {organisation}", n=len(states), organisation=called)
     return f"{date.fromordinal(first.day).year}: {sentence_case(sentence)}"
 
 
 def bridge_before(history: History, index: int, palette: str) -> Beat | None:
     """Return what has changed before the episode with this index, or None if nothing has. Past the last, until the end."""
     days = [history.first_day, *(episode.day for episode in history.episodes), history.last_day + 1]
-    chamber = chamber_on(history, days[index + 1], history.focus)
-    if not (lines := _news(history, chamber, days[index], days[index + 1])):
+    return bridge_between(history, days[index], days[index + 1], palette)
+
+
+def bridge_between(history: Story, since: int, until: int, palette: str) -> Beat | None:
+    """Return who joined, left or fell from one day until the morning of another, or None if nobody did."""
+    chamber = chamber_on(history, until, history.focus)
+    if not (lines := _news(history, chamber, since, until)):
         return None
     card = Card("hall", translate("Meanwhile"), "", tone="gold", lines=lines)
     day = min(chamber.day, history.last_day)
@@ -82,7 +98,10 @@ def opening_of(history: History, palette: str) -> Beat:
             "No member meets a grave crisis in this history, so there is no vote to watch. The map shows what happens."
         )
     elif chamber.allows_defence(law.ATTACK):
-        text = translate("{article} promises that an attack on one member is an attack on all.", article=chamber.article)
+        text = translate(
+            "{article} of {treaty} promises that an attack on one member is an attack on all.",
+            article=chamber.article, treaty=chamber.names.treaty(history.focus, chamber.day),
+        )  # fmt: skip
         text += " " + translate("But no soldier moves until the council votes.")
     else:
         text = translate("A member in danger may ask the council for help. Nobody moves until it votes.")
@@ -95,12 +114,36 @@ def opening_of(history: History, palette: str) -> Beat:
 
 
 def ending_of(history: History, palette: str) -> Beat:
-    """Return the last stage of a history: its named ending, and how often troops came."""
+    """Return the last stage of a history: its named ending, how often troops came, and what each member did."""
     chamber, ending = chamber_on(history, history.last_day + 1, history.focus), history.ending
-    title = translate("The history ends here") if ending is None else localised_name(ending.title)
-    card = Card("night", translate("The ending"), title, "" if ending is None else localised_name(ending.text), tone="gold")
     asked = [episode for episode in history.episodes if episode.asked in kinds.TROOPS or episode.contingents]
     came = sum(bool(episode.contingents) for episode in asked)
+    title, text = (_verdict(came, len(asked)), "") if ending is None else map(localised_name, (ending.title, ending.text))
+    card = Card("night", translate("The ending"), title, text, tone="gold")
     tally = (Block(translate("When troops were wanted, they came"), translate("{came} of {n} times", came=came, n=len(asked))),)
     stage = Stage(card, chamber.alliance_map(palette), chamber.seats(chamber.members, {}), tally if asked else ())
-    return Beat(BRIDGE, stage, history.last_day, history.last_day)
+    stances = {chamber.names.states[state]: _record_of(history, chamber, state) for state in chamber.members}
+    return Beat(BRIDGE, stage.with_stances(stances), history.last_day, history.last_day)
+
+
+def _verdict(came: int, asked: int) -> str:
+    if not asked:
+        return translate("The promise was never tested")
+    if came == asked:
+        return translate("The allies always came")
+    return translate("The allies did not always come" if came else "The allies never came")
+
+
+def _record_of(history: History, chamber: Chamber, state: int) -> tuple[Stance | None, str]:
+    """Return whether a member has left its chair, and how often it sent troops and refused help."""
+    votes = [episode.roll_call for episode in history.episodes if episode.answer != "no appeal"]
+    refused = sum(vote is not None and vote.votes["choice"][state] == kinds.NO for vote in votes)
+    came = sum(one.state == state != episode.target for episode in history.episodes for one in episode.contingents)
+    deeds = [translate("Sent troops {times}", times=_times(came))] if came else []
+    deeds += [translate("Said no {times}", times=_times(refused))] if refused else []
+    stance = DEPARTURES.get(int(chamber.space.world.seats["status"][chamber.council, state]))
+    return stance and stance._replace(label=translate(stance.label)), "\n".join(deeds)
+
+
+def _times(count: int) -> str:
+    return translate(TIMES[count - 1]) if count <= len(TIMES) else translate_plural("{n} time", "{n} times", count)

@@ -12,6 +12,7 @@ from sim.gui.i18n import text_languages
 from sim.gui.map.worker import Worker, raise_if_cancelled
 from sim.gui.screens.watch.beats import Beat, EpisodeBeats
 from sim.gui.screens.watch.bridges import bridge_before, ending_of, opening_of
+from sim.gui.screens.watch.timeline import Stop, stops_of
 from sim.vocab import kinds
 
 T = TypeVar("T")
@@ -112,6 +113,10 @@ class Programme:
     def act(self, history: History, act: int, palette: str, is_urgent: bool = True) -> Act | None:
         """Return an act in the language of the screens."""
         return self._result(self._stages, partial(_act, history, act, palette), text_languages(), is_urgent)
+
+    def stops(self, history: History) -> tuple[Stop, ...] | None:
+        """Return the timeline in the language of the screens."""
+        return self._result(self._stages, partial(stops_of, history), text_languages())
 
     def replay(self, history: History, act: int) -> Replay | None:
         """Return an act's crisis under the other voting rule, with the same draws."""

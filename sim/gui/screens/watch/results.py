@@ -4,11 +4,12 @@ from collections import Counter
 from collections.abc import Sequence
 from datetime import date
 
+from sim.game.briefs import wording
 from sim.game.watch.episodes import ADOPTED, Answer, Episode, is_about_troops
 from sim.gui.i18n import chosen, translate
 from sim.gui.screens.scene.stage import Block, Stance
 from sim.history.recorded_decisions import Occasion
-from sim.report.names import instrument_words, sentence_case
+from sim.report.names import sentence_case
 from sim.utils.messages import translatable
 from sim.vocab import kinds, theatre
 
@@ -18,7 +19,7 @@ ANSWERS: dict[Answer, Stance] = {
     "blocked": Stance(translatable("Blocked"), "x", "danger"),
     "ruled out": Stance(translatable("Ruled out"), "ban", "bad"),
     "aid": Stance(translatable("Aid"), "package", "blue"),
-    "mission": Stance(translatable("A mission"), "eye", "blue"),
+    "mission": Stance(translatable("Observers"), "eye", "blue"),
     "words": Stance(translatable("Words"), "message-square", "second"),
     "nothing": Stance(translatable("Nothing"), "minus", "second"),
     "no appeal": Stance(translatable("No appeal"), "minus", "second"),
@@ -42,8 +43,10 @@ def answer_words(answer: Answer) -> str:
     return translate(ANSWERS[answer].label)
 
 
-def outcome_words(outcome: int | None) -> str:
-    """Return the label of a fight's outcome, or of a crisis that ended without one."""
+def outcome_words(outcome: int | None, kind: int) -> str:
+    """Return the label of the outcome of a fight of some kind of crisis, or of a crisis that ended without one."""
+    if outcome == theatre.HELD_OUT and kind in (kinds.AGGRESSION, kinds.BORDER_CLASH):
+        return translate("The attack fails")
     return translate("It blows over") if outcome is None else translate(OUTCOMES[outcome])
 
 
@@ -57,10 +60,21 @@ def troops_of(episode: Episode) -> float:
     return sum(round(contingent.troops) for contingent in episode.contingents)
 
 
+def measure_words(measure: int) -> str:
+    """Return a measure in the language of the screens, for the middle of a sentence."""
+    return wording.measure_words(measure, chosen["language"])
+
+
+def dead_words(dead: float) -> str:
+    """Return a simulated death toll, as roughly as it is known; "" if that rounds to none."""
+    rounded = float(f"{dead:.2g}") if dead >= 100.0 else round(dead, -1)
+    return translate("About {n:,.0f} dead", n=rounded) if rounded else ""
+
+
 def _help_words(measure: int, has_appealed: bool) -> str:
     if not has_appealed and measure <= kinds.STATEMENT:
         return translate("No appeal")
-    return sentence_case(instrument_words(measure, chosen["language"])) if measure else translate("No help")
+    return sentence_case(measure_words(measure)) if measure else translate("No help")
 
 
 def result_of(episode: Episode, heading: str) -> Block:
@@ -69,11 +83,11 @@ def result_of(episode: Episode, heading: str) -> Block:
         help = troops_words(troops_of(episode)) if episode.contingents else answer_words(episode.answer)
     else:
         help = _help_words(episode.granted, episode.appeal is not None)
-    detail = "" if episode.outcome is None else outcome_words(episode.outcome)
+    detail = "" if episode.outcome is None else outcome_words(episode.outcome, episode.kind)
     return Block(heading, help, "good" if episode.contingents else "text", detail)
 
 
-def recorded_result(occasion: Occasion) -> Block:
+def recorded_result(occasion: Occasion, kind: int) -> Block:
     """Return the same as `result_of` for a row of the record, or of an invented world's source."""
     if occasion.outcome == "deployment":
         help = troops_words(occasion.troops) if occasion.troops else translate("Troops")
@@ -81,7 +95,7 @@ def recorded_result(occasion: Occasion) -> Block:
         help = translate("Sanctions")
     else:
         help = _help_words(RECORDED_HELP.get(occasion.outcome, kinds.NO_INSTRUMENT), bool(occasion.asked_by))
-    detail = "" if occasion.ended is None else outcome_words(theatre.OUTCOMES.index(occasion.ended))
+    detail = "" if occasion.ended is None else outcome_words(theatre.OUTCOMES.index(occasion.ended), kind)
     heading = translate("On record") if occasion.is_historical else translate("In the source")
     return Block(heading, help, "good" if occasion.outcome == "deployment" else "text", detail)
 
@@ -131,5 +145,5 @@ def shares_of(samples: Sequence[Episode]) -> tuple[Block, Block]:
 
     return (
         Block(translate("The council's answer"), shares=commonest(Counter(answer_words(one.answer) for one in samples))),
-        Block(translate("The outcome"), shares=commonest(Counter(outcome_words(one.outcome) for one in samples))),
+        Block(translate("The outcome"), shares=commonest(Counter(outcome_words(one.outcome, one.kind) for one in samples))),
     )

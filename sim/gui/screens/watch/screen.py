@@ -1,37 +1,34 @@
 """The spectator's screen: it plays a history act by act in the council scene, and answers what-ifs on the spot."""
 
-from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple, Protocol
+from typing import TYPE_CHECKING, Protocol
 
 from sim.game.watch.history import History
 from sim.game.watch.what_if import CONTINUATIONS
 from sim.gui.date_format import format_day
-from sim.gui.i18n import text_languages, translate
+from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.scenes import NIGHT
-from sim.gui.kit.tooltips import Tip
-from sim.gui.kit.widgets import button
-from sim.gui.place_names import translated
-from sim.gui.screens.scene.drawing import EDGE, HEADER, CouncilScene, Moment, ballot_seconds, draw_header
+from sim.gui.screens.scene.controls import GAP, Control, draw_corner, draw_row, width_of
+from sim.gui.screens.scene.drawing import EDGE, HEADER, JOURNEY_SECONDS, CouncilScene, Moment, ballot_seconds, draw_header
 from sim.gui.screens.scene.stage import Block, Card, Stage
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
 from sim.gui.screens.watch.programme import OPENING, Act, Programme, Replay
-from sim.gui.screens.watch.timeline import draw_beats, draw_timeline
+from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_beats, draw_timeline
 from sim.utils.messages import translatable
 from sim.vocab.number_format import percent
 
 if TYPE_CHECKING:
     from sim.gui.app import App
 
-TIMELINE, CONTROLS, GAP = 80.0, 44.0, 8.0
+CONTROLS = 44.0
 FOOT = TIMELINE + CONTROLS + GAP + 18.0
 SPEEDS = (0.6, 1.0, 2.0)
 SPEED_WORDS = translatable(("Slow pace", "Normal pace", "Fast pace"))
-WORD_SECONDS, LEAST_SECONDS, JOURNEY_SECONDS, VERDICT_SECONDS = 0.2, 3.0, 4.5, 5.0
-"""The time to read a word of a card, the least time for a stage, that for the contingents' way, and that to read the reasons."""
+WORD_SECONDS, LEAST_SECONDS, VERDICT_SECONDS = 0.2, 3.0, 5.0
+"""The time to read a word of a card, the least time for a stage, and that to read the reasons."""
 LONGEST_FRAME = 0.25
 """Seconds that one frame counts at most, so that the time on another screen does not."""
 
@@ -44,17 +41,6 @@ class Exits(Protocol):
     def watch_another(self, history: History) -> None: ...
     def open_settings(self, ui: Ui) -> bool: ...
     def leave(self) -> None: ...
-
-
-class Control(NamedTuple):
-    """A button at the foot, with what it does. `key` presses it too."""
-
-    id: str
-    label: str
-    icon: str
-    act: Callable[[], object]
-    key: str
-    hint: str = ""
 
 
 def seconds_of(beat: Beat) -> float:
@@ -90,8 +76,8 @@ class WatchScreen:
         self.question, self.selected = "", ""
         self.replay: tuple[Replay, History, int] | None = None
         self._shown: Beat | None = None
+        self._stops: tuple[Stop, ...] = ()
         self._drawn_at = app.now
-        self._names = ((history, text_languages()), translated(history.names))
 
     def close(self) -> None:
         """Stop the threads."""
@@ -132,7 +118,10 @@ class WatchScreen:
         beat = act.beats[self.beat]
         self.played = min(seconds_of(beat), self.played + seconds * SPEEDS[self.speed])
         is_held = self.is_paused or self.question or (self.replay is not None and beat.name == OUTCOME)
-        if ui.take("right") or (self.played >= seconds_of(beat) and not is_held):
+        is_hurried = ui.take("right")
+        if is_hurried and self._moment(ui, beat).called <= len(beat.stage.call_order) and beat.stage.call_order:
+            self.played = seconds_of(beat) - VERDICT_SECONDS
+        elif is_hurried or (self.played >= seconds_of(beat) and not is_held):
             self._step(act, 1)
         elif ui.take("left"):
             self._step(act, -1)
@@ -170,7 +159,7 @@ class WatchScreen:
         stage, card = beat.stage, beat.stage.card
         if self.question == "usual":
             samples = self.programme.samples(self.history, self.act)
-            text = translate("The same crisis, simulated {n} times from its outbreak with other draws.", n=CONTINUATIONS)
+            text = translate("The same crisis, simulated {n} times from its outbreak with other luck.", n=CONTINUATIONS)
             tally = results.shares_of(samples) if samples else (Block(translate("Simulating …")),)
             card = Card(card.picture, translate("What if"), translate("How usual is this?"), text, tone="blue")
             return stage._replace(card=card, tally=tally, call_order=(), journeys=(), seats=act.beats[-1].stage.seats)
@@ -181,7 +170,7 @@ class WatchScreen:
         return stage
 
     def _comparison(self, stage: Stage, replay: Replay, is_by_ballot: bool) -> Stage:
-        rules = (translate("Under consensus"), translate("Under a ballot"))
+        rules = (translate("Under consensus"), translate("Under a majority ballot"))
         new, old = (
             (rules[::-1] if is_by_ballot else rules) if replay.after is not None else (rules if is_by_ballot else rules[::-1])
         )
@@ -189,7 +178,7 @@ class WatchScreen:
         tally += [] if replay.after is None else [results.result_of(replay.after, new)]
         card = stage.card._replace(kicker=new, text=results.difference_words(replay.before, replay.after), tone="blue")
         return stage._replace(
-            card=card._replace(note=translate("The draws are the same. Go on from either.")), tally=tuple(tally)
+            card=card._replace(note=translate("Only the rule differs, not the luck. Go on from either.")), tally=tuple(tally)
         )
 
     def _course(self, follows_source: bool) -> Block:
@@ -197,9 +186,11 @@ class WatchScreen:
         if any(occasion.is_historical for occasion in self.history.record.values()):
             result = translate("Follows the record" if follows_source else "Leaves the record")
         else:
-            result = translate("Follows the source" if follows_source else "Leaves the source")
-        share = self.programme.share_of_source(self.history)
-        detail = "" if share is None else translate("{share} of simulated histories follow it.", share=percent(round(share, 2)))
+            result = translate("Follows the story that this world is based on" if follows_source else "Goes its own way")
+        share, detail = self.programme.share_of_source(self.history), ""
+        if share is not None:
+            alike = percent(round(share if follows_source else 1.0 - share, 2))
+            detail = translate("So do {share} of simulated histories.", share=alike)
         return Block(translate("In its main facts, this history"), result, "gold", detail)
 
     # -- a frame --
@@ -212,6 +203,7 @@ class WatchScreen:
         act = self.programme.act(self.history, self.act, palette)
         if act is not None:
             self._seek(act)
+            self._stops = self.programme.stops(self.history) or self._stops
             following = self.programme.act(self.history, min(self.last_act, self.act + 1), palette, is_urgent=False)
             self._shown = act.beats[self.beat]._replace(stage=self._stage(act))
             coming = [beat.stage.map for beat in (*act.beats[self.beat + 1 :], *(following.beats[:2] if following else ()))]
@@ -251,8 +243,7 @@ class WatchScreen:
             Control("settings", "", "settings", lambda: setattr(self, "is_setting", True), "", translate("Settings")),
             Control("leave", "", "home", self._escape, "escape", translate("Back to the start screen")),
         )
-        for index, control in enumerate(controls):
-            _draw_control(ui, control, Box(ui.screen.w - EDGE - 44.0 * (len(controls) - index), 8.0, 40.0, 40.0), is_quiet=True)
+        draw_corner(ui, "watch", controls)
 
     def _escape(self) -> None:
         if self.question:
@@ -262,29 +253,18 @@ class WatchScreen:
 
     def _draw_foot(self, ui: Ui, act: Act | None, beat: Beat, moment: Moment) -> None:
         row = Box(EDGE, ui.screen.h - 14.0 - CONTROLS, ui.screen.w - 2 * EDGE, CONTROLS)
-        if self._names[0] != (self.history, text_languages()):
-            self._names = ((self.history, text_languages()), translated(self.history.names))
         is_decided = beat.name in (DEPLOYMENT, OUTCOME) or (beat.name == ROLL_CALL and moment.called > len(beat.stage.call_order))
         line = row._replace(y=row.y - GAP - TIMELINE, h=TIMELINE)
-        if self.history.episodes:
-            chosen = draw_timeline(ui, line, self.history, self._names[1], self.act, is_decided and act is not None)
+        if self._stops:
+            chosen = draw_timeline(ui, line, self._stops, self.act, is_decided and act is not None)
             if chosen is not None:
                 self.go_to(chosen, APPEAL)
-        x = row.x
-        for control in self._clock_controls(ui):
-            box = row._replace(x=x, w=_width_of(ui, control))
-            _draw_control(ui, control, box, is_primary=control.id == "next")
-            x = box.right + GAP
         self.speed = max(0, min(len(SPEEDS) - 1, self.speed + ui.action("faster") - ui.action("slower")))
-        controls, right = self._what_ifs(act, beat), row.right
-        if sum(_width_of(ui, control) + GAP for control in controls) > right - x:
-            controls = [
-                one._replace(label=translate("Take this seat"), hint=one.label) if one.id == "seat" else one for one in controls
-            ]
-        for control in reversed(controls):
-            box = row._replace(x=right - _width_of(ui, control), w=_width_of(ui, control))
-            _draw_control(ui, control, box, is_on=control.id == self.question)
-            right = box.x - GAP
+        clock, controls = self._clock_controls(ui), self._what_ifs(act, beat)
+        if width_of(ui, *clock, *controls) > row.w:
+            short = translate("Take this seat")
+            controls = [one._replace(label=short, hint=one.label) if one.id == "seat" else one for one in controls]
+        draw_row(ui, "watch", row, clock, controls, primary="next", on=self.question)
 
     def _clock_controls(self, ui: Ui) -> list[Control]:
         if self.act == self.last_act:
@@ -321,9 +301,10 @@ class WatchScreen:
             replay = translate("Replay under consensus") if act.is_by_ballot else translate("Replay under a ballot")
         else:
             replay = translate("Undo the replay")
+        rules = translate("Under consensus, any member can veto. Under a ballot, a majority decides.")
         controls = [
             Control("usual", translate("How usual is this?"), "dices", lambda: self.ask("usual"), "u"),
-            Control("replay", replay, "rotate-ccw", self._toggle_replay, "r"),
+            Control("replay", replay, "rotate-ccw", self._toggle_replay, "r", rules),
         ]
         seats = {seat.state: seat.name for seat in beat.stage.seats}
         if state := next((one for one in (self.selected, history.names.states[episode.target], *seats) if one in seats), ""):
@@ -333,24 +314,3 @@ class WatchScreen:
                 1, Control("seat", label, "user-round", lambda: self.exits.take_seat(history, episode.day, state), "t", hint)
             )
         return controls
-
-
-def _width_of(ui: Ui, control: Control) -> float:
-    return ui.text_width(control.label, 16, "bold") + 50.0 if control.label else 46.0
-
-
-def _draw_control(
-    ui: Ui, control: Control, box: Box, is_primary: bool = False, is_on: bool = False, is_quiet: bool = False
-) -> None:
-    """Draw a button, and carry it out if it or its key is pressed."""
-    tip = Tip(
-        control.label or control.hint,
-        ui.keymap.label(control.key) if control.key else "",
-        note=control.hint * bool(control.label),
-    )
-    is_pressed = button(
-        ui, f"watch.{control.id}", box, control.label, control.icon, primary=is_primary, default=is_primary, on=is_on,
-        quiet=is_quiet, size=16, tell=(lambda: tip) if control.key or control.hint else None,
-    )  # fmt: skip
-    if is_pressed or (control.key and ui.take(control.key)):
-        control.act()

@@ -3,8 +3,10 @@
 from collections.abc import Sequence
 from datetime import date
 from functools import partial
+from typing import NamedTuple
 
-from sim.game.watch.history import History
+from sim.game.watch.episodes import Answer
+from sim.game.watch.story import Story
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
@@ -12,11 +14,12 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
+from sim.gui.place_names import translated
+from sim.gui.screens.scene.sites import site_of
 from sim.gui.screens.scene.text import LEAST_TEXT
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.results import ANSWERS, answer_words
 from sim.report.names import sentence_case
-from sim.scenario.models.name_index import Names
 from sim.utils.messages import translatable
 
 BEAT_WORDS = translatable({
@@ -25,10 +28,32 @@ BEAT_WORDS = translatable({
 })  # fmt: skip
 """The name of each beat, and what stands in its place once a crisis has passed it without."""
 BEAT_ICONS = {APPEAL: "megaphone", ROLL_CALL: "gavel", DEPLOYMENT: "plane", OUTCOME: "flag"}
-LABELLED, UNLABELLED = 5, 0.2
-"""How many crises around the present one have labels, and the room of any other as a share of theirs."""
+TIMELINE = 80.0
+"""Its height."""
+LABELLED, DATED, UNLABELLED = 8, 5, 0.2
+"""How many crises around the present one have labels, how many of those a year, and the room of any other as a share."""
 MOST_CRISES = 25
 """The most that the timeline holds at a time."""
+
+
+class Stop(NamedTuple):
+    """A crisis on the timeline: its town or "", the name and id of its state, its day, and the council's answer."""
+
+    town: str
+    state: str
+    code: str
+    day: int
+    answer: Answer
+
+
+def stops_of(history: Story) -> tuple[Stop, ...]:
+    """Return the crises of a history. That simulates their days again, so do it outside a frame."""
+    stops, names = [], translated(history.names)
+    for episode in history.episodes:
+        dated, world = names.on(episode.day), history.morning(episode.day + 1).space.world
+        site, state = site_of(history.scenario, dated, world, episode.serial), sentence_case(dated.text("states", episode.target))
+        stops.append(Stop("" if site is None else site.town, state, names.states[episode.target], episode.day, episode.answer))
+    return tuple(stops)
 
 
 def _draw_node(ui: Ui, x: float, y: float, radius: float, icon: str, tone: Colour, is_filled: bool) -> None:
@@ -66,15 +91,15 @@ def _window(count: int, centre: int, size: int) -> range:
     return range(first, min(count, first + size))
 
 
-def draw_timeline(ui: Ui, box: Box, history: History, names: Names, act: int, is_decided: bool) -> int | None:
+def draw_timeline(ui: Ui, box: Box, stops: Sequence[Stop], act: int, is_decided: bool) -> int | None:
     """Draw the crises of a history, with the answers to those before `act`. Return the one that was pressed, or None.
 
     Args:
         is_decided: Whether the answer in `act` itself has been shown.
     """
-    c, episodes, pressed = ui.colours, history.episodes, None
+    c, pressed = ui.colours, None
     ui.box(box, c.panel, 10, c.line)
-    shown, labelled = (_window(len(episodes), act, size) for size in (MOST_CRISES, LABELLED))
+    shown, labelled, dated = (_window(len(stops), act, size) for size in (MOST_CRISES, LABELLED, DATED))
     unit = (box.w - 32.0) / max(1.0, len(labelled) + UNLABELLED * (len(shown) - len(labelled)))
     cells, x, y = {}, box.x + 16.0, box.y + 20.0
     for index in shown:
@@ -83,30 +108,26 @@ def draw_timeline(ui: Ui, box: Box, history: History, names: Names, act: int, is
     ui.line(box.x + 16.0, y, box.right - 16.0, y, c.edge, 2)
     ui.line(box.x + 16.0, y, cells[act].centre[0] if act in cells else box.x + 16.0 if act < 0 else x, y, c.gold, 2)
     for index, cell in cells.items():
-        episode, is_known = episodes[index], index < act or (index == act and is_decided)
-        mark, name = ANSWERS[episode.answer], sentence_case(names.on(episode.day).text("states", episode.target))
+        stop, is_known = stops[index], index < act or (index == act and is_decided)
+        mark, id = ANSWERS[stop.answer], f"watch.crisis.{index}"
         tone = getattr(c, mark.tone) if is_known else c.gold if index == act else c.third
         icon, radius = mark.icon if is_known else "flame", 12.0 if index in labelled else 8.0
         if index == act:
             ui.circle(cell.centre[0], y, radius + 6.0, (*c.gold, 70))
         _draw_node(ui, cell.centre[0], y, radius, icon, tone, is_filled=index == act or (is_known and mark.tone != "second"))
-        answer, id = answer_words(episode.answer) if is_known else "", f"watch.crisis.{index}"
-        label = f"{name} {date.fromordinal(episode.day).year}"
+        answer, name, year = (
+            answer_words(stop.answer) if is_known else "",
+            stop.town or stop.state,
+            date.fromordinal(stop.day).year,
+        )
+        labels = [f"{name} {year}"] * (index in dated) + [name, stop.state, stop.code]
+        label = next((one for one in labels if ui.text_width(one, 15, "bold") <= cell.w - 4.0), stop.code)
         if index in labelled:
-            size = ui.fitting(label, 15, cell.w - 4.0, "bold", LEAST_TEXT)
             colour = c.gold if index == act else c.text if index < act else c.second
-            ui.text(
-                cell.centre[0],
-                y + 15.0,
-                label if ui.text_width(label, size, "bold") <= cell.w else name,
-                size,
-                colour,
-                "bold",
-                "middle",
-                most=cell.w,
-            )
+            ui.text(cell.centre[0], y + 15.0, label, 15, colour, "bold", "middle")
             ui.text(cell.centre[0], y + 34.0, answer, LEAST_TEXT, tone, align="middle", most=cell.w)
-        pressed = index if ui.hit(id, cell, text=label, state=answer, group="watch.crises").clicked else pressed
+        pressed = index if ui.hit(id, cell, text=labels[0], state=answer, group="watch.crises").clicked else pressed
         ui.focus_ring(id, cell.inset(1.0, 3.0))
-        explain(ui, id, cell, partial(Tip, name, answer, note=format_day(episode.day)))
+        if index not in labelled or label != f"{name} {year}":
+            explain(ui, id, cell, partial(Tip, ", ".join(filter(None, (stop.town, stop.state))), format_day(stop.day)))
     return pressed

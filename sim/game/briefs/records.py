@@ -1,0 +1,73 @@
+"""The records of a brief. Their texts are in the game's language, and give odds as words."""
+
+from collections.abc import Mapping
+from typing import Literal, NamedTuple
+
+Tone = Literal["good", "bad", "danger", "gold", "blue", "second"]
+"""How something bears on the player or on the motion; `second` is neutral."""
+
+
+class Effect(NamedTuple):
+    """One consequence of an answer, and the state that it concerns, if any."""
+
+    text: str
+    tone: Tone = "second"
+    state: str = ""
+
+
+class Caption(NamedTuple):
+    """An answer at a glance. One that has `whom` is offered under that member, and not among the others."""
+
+    title: str
+    icon: str
+    effects: tuple[Effect, ...] = ()
+    price: str = ""
+    whom: str = ""
+
+
+class Stand(NamedTuple):
+    """Where a member stands, with its one reason and the `figures` behind both."""
+
+    label: str
+    icon: str
+    tone: Tone
+    reason: str = ""
+    figures: str = ""
+
+
+class Reading(NamedTuple):
+    """A line on how things stand, such as the chance of help."""
+
+    heading: str
+    result: str
+    tone: Tone = "gold"
+    detail: str = ""
+
+
+class Brief(NamedTuple):
+    """One matter of a question.
+
+    Attributes:
+        kicker: A few words on whose matter it is.
+        ask: What the player is asked, such as "Do you go?".
+        captions: The answers by move id, the weightiest first.
+        note: The law or the rule that applies.
+        stands: By state id.
+        organisation: The id of the council that it is before; None for the alliance in focus.
+        crisis: The serial of the crisis that it is about, or 0.
+        speaker: The id of the state that raises it, or "".
+        card: The id of the card that presents it, or "".
+    """
+
+    kicker: str
+    title: str
+    text: str
+    ask: str
+    captions: Mapping[str, Caption]
+    note: str = ""
+    stands: Mapping[str, Stand] = {}
+    readings: tuple[Reading, ...] = ()
+    organisation: str | None = None
+    crisis: int = 0
+    speaker: str = ""
+    card: str = ""

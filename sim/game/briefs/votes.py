@@ -1,0 +1,149 @@
+"""The brief of a vote: who appeals, how each member leans and why, and what each ballot of the player would do."""
+
+from collections.abc import Iterator
+
+from sim.compiler import call
+from sim.game.briefs import wording
+from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand, Tone
+from sim.game.diplomacy.motion_view import MotionFork, MotionReading, Voter
+from sim.game.view.council import Council
+from sim.judgement.terms import can_block
+from sim.orders.prices import open_crisis_index
+from sim.report.names import sentence_case
+from sim.utils.messages import translatable
+from sim.utils.translation import translate, translate_message
+from sim.vocab import kinds
+from sim.vocab.number_format import percent
+
+OFFER_STAGES: dict[str, tuple[str, Tone]] = {
+    "offered": (translatable("No answer yet"), "gold"), "refused": (translatable("Refused"), "bad"),
+    "agreed": (translatable("Accepted"), "good"),
+}  # fmt: skip
+SURE, LEANING = 0.95, 0.6
+"""The chances of a ballot from which a member is said to cast it, and to lean to it."""
+
+
+def vote_brief(council: Council, serial: int) -> Brief:
+    """Return the brief of an open motion."""
+    game, motion = council.game, council.motion(serial)
+    names, language, target = game.names, game.names.language, game.names.state(motion.target)
+    organisation, matter = names.organisation(motion.organisation), kinds.MATTERS.index(motion.matter)
+    subject = motion.instrument if motion.claim is None else motion.claim.case
+    question = wording.question_words(names, subject, target) if motion.crisis > 0 else ""
+    if question:
+        title, kicker = wording.crisis_title(game.space, names, motion.crisis), _appellant(council, motion)
+    else:
+        proposer = wording.states_words(names, names.state(motion.proposer)) if motion.proposer else ""
+        kicker = translate("{state} proposes", language, state=proposer) if proposer else translate("The council votes", language)
+        title = sentence_case(motion.words)
+    if motion.claim is not None:
+        question += " " + translate("Without a yes, the charter allows no troops.", language)
+    is_on_troops = motion.claim is not None or kinds.INSTRUMENTS.index(motion.instrument) in kinds.TROOPS
+    is_asked_to_go = is_on_troops and motion.target != council.seat
+    return Brief(
+        kicker, title or question, question if title else "",
+        translate("Do you go?" if is_asked_to_go else "How do you vote?", language),
+        dict(_ballots(council, motion, is_asked_to_go)), wording.rule_words(game.space, names, organisation, matter),
+        stands_on(council, motion), (*_last_offer(council, serial),),
+        motion.organisation, max(0, motion.crisis),
+    )  # fmt: skip
+
+
+def _last_offer(council: Council, serial: int) -> Iterator[Reading]:
+    """Yield the answer to the player's latest offer or demand on a motion, if it has made one."""
+    names, language = council.game.names, council.game.names.language
+    own = [
+        deal for deal in council.deals() if (deal.proposer, deal.subject) == (council.seat, serial) and deal.get in ("yes", "no")
+    ]
+    for deal in own[-1:]:
+        state = wording.states_words(names, names.state(deal.taker if deal.giver == council.seat else deal.giver))
+        words, tone = OFFER_STAGES.get(deal.stage, OFFER_STAGES["agreed"])
+        yield Reading(translate("Your offer to {state}", language, state=state), translate(words, language), tone)
+
+
+def _appellant(council: Council, motion: MotionReading) -> str:
+    names, language = council.game.names, council.game.names.language
+    if not _is_asked_for(council, motion):
+        return translate("The council votes", language)
+    if motion.target == council.seat:
+        return translate("Your appeal", language)
+    state = wording.states_words(names, names.state(motion.target))
+    if motion.sought != "collective_defence":
+        return translate("{state} appeals", language, state=state)
+    article = wording.article_words(names, names.organisation(motion.organisation), council.game.day)
+    return translate("{state} invokes {article}", language, state=state, article=article)
+
+
+def _is_asked_for(council: Council, motion: MotionReading) -> bool:
+    """Return whether a motion is what its target has appealed for, so that it will remember the answer."""
+    slot = open_crisis_index(council.game.space, motion.crisis) if motion.crisis > 0 else -1
+    if slot < 0:
+        return False
+    crisis = council.game.space.world.crises[slot]
+    are_troops = motion.matter == "use_of_force" and crisis["sought"] in kinds.TROOPS
+    return crisis["appeal"] == kinds.APPEAL_ASKED and (are_troops or kinds.INSTRUMENTS[crisis["sought"]] == motion.instrument)
+
+
+def stands_on(council: Council, motion: MotionReading) -> dict[str, Stand]:
+    """Return how the other members are expected to vote on a motion, by state."""
+    return {voter.state: _stand(council, motion, voter) for voter in motion.voters if voter.state != council.seat}
+
+
+def _stand(council: Council, motion: MotionReading, voter: Voter) -> Stand:
+    language = council.game.names.language
+    if voter.barred is not None:
+        return Stand(translate("Has no vote", language), "ban", "second", figures=translate_message(voter.barred.text, language))
+    if council.is_player(voter.state):
+        return Stand(translate("Sealed ballot", language), "lock", "second")
+    reason = sentence_case(voter.reason)
+    figures = translate("Yes {yes}, no {no}.", language, yes=percent(round(voter.yes, 2)), no=percent(round(voter.no, 2)))
+    if voter.state == motion.target and motion.crisis > 0 and voter.yes >= LEANING:
+        return Stand(translate("Asks for help", language), "megaphone", "blue", figures=figures)
+    if voter.yes >= LEANING:
+        return Stand(translate("Will say yes" if voter.yes >= SURE else "Leans yes", language), "check", "good", reason, figures)
+    if voter.no >= LEANING:
+        return Stand(translate("Will say no" if voter.no >= SURE else "Leans no", language), "x", "danger", reason, figures)
+    if voter.absent >= LEANING:
+        return Stand(translate("Stays away", language), "door-open", "second", figures=figures)
+    if voter.abstain >= LEANING:
+        return Stand(translate("May abstain", language), "minus", "second", reason, figures)
+    return Stand(translate("Wavering", language), "circle-help", "gold", reason, figures)
+
+
+def _chance_with(council: Council, serial: int, choice: str) -> float:
+    game = council.game
+    fork = MotionFork(council.sealed_world(), game.setting, serial, council.aims(serial).result())
+    return fork.chance({game.names.state(council.seat): kinds.CHOICES.index(choice)})
+
+
+def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> Iterator[tuple[str, Caption]]:
+    game, seat = council.game, str(council.seat)
+    names, language, target = game.names, game.names.language, str(motion.target)
+    matter, is_remembered = kinds.MATTERS.index(motion.matter), _is_asked_for(council, motion) and target != seat
+    has_veto = call(can_block, game.space.world, names.organisation(motion.organisation), matter, names.state(seat))
+    state = wording.states_words(names, names.state(motion.target))
+    share = dict(council.task(motion.serial).sent).get(seat, 0.0) if is_asked_to_go else 0.0
+    ballots = {
+        "yes": (translate("Send troops" if is_asked_to_go else "Vote yes", language), "send" if is_asked_to_go else "check"),
+        "abstain": (translate("Stand aside", language), "minus"),
+        "no": (translate("Veto" if has_veto else "Vote no", language), "ban"),
+        "absent": (translate("Stay away", language), "door-open"),
+    }
+    memories = {
+        "yes": Effect(translate("{state} will owe you", language, state=state), "good", target),
+        "no": Effect(translate("{state} will not forgive it soon", language, state=state), "bad", target),
+    }
+    slight = Effect(translate("{state} will be disappointed", language, state=state), "bad", target)
+    for choice, (title, icon) in ballots.items():
+        odds = wording.odds_words(wording.PASSING, _chance_with(council, motion.serial, choice), language)
+        effects = [odds if target == seat else odds._replace(tone="second")]
+        for promise in council.promises(motion.serial, seat):
+            if promise.choice != choice:
+                broken = translate(
+                    "It breaks your word to {state}", language, state=wording.states_words(names, names.state(promise.to))
+                )
+                effects.append(Effect(broken, "danger", promise.to))
+        effects += [memories.get(choice, slight)] if is_remembered else []
+        price = translate("{n:,.0f} troops", language, n=share) if choice == "yes" and share >= 1.0 else ""
+        is_aside = choice == "absent" or (choice != "yes" and seat == (target if motion.crisis > 0 else motion.proposer))
+        yield f"vote:{choice}", Caption(title, icon, tuple(effects), price, whom=seat if is_aside else "")

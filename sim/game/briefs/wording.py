@@ -1,0 +1,98 @@
+"""Words that briefs share with the roll call: odds, a council's article and rule, and the question of a vote."""
+
+import re
+from bisect import bisect
+from collections.abc import Sequence
+
+import numpy as np
+
+from sim.compiler import call
+from sim.game.briefs.records import Effect, Tone
+from sim.judgement.terms import can_block
+from sim.report.law import rule_in_force
+from sim.report.names import instrument_words, sentence_case, state_in_sentence
+from sim.scenario.models.name_index import Names
+from sim.utils.messages import translatable
+from sim.utils.translation import list_names, translate
+from sim.vocab import kinds, law
+from sim.vocab.number_format import percent
+from sim.world.buffer import StateBuffer
+
+BANDS = (0.07, 0.35, 0.65, 0.93)
+"""The chances that divide the five words for odds."""
+TONES: tuple[Tone, ...] = ("danger", "bad", "gold", "good", "good")
+PASSING = translatable((
+    "It is almost sure to fail", "It will probably fail", "It could go either way", "It will probably pass",
+    "It is almost sure to pass",
+))  # fmt: skip
+WORKING = translatable((
+    "It is almost sure to fail", "It will probably fail", "It could go either way", "It will probably work",
+    "It is almost sure to work",
+))  # fmt: skip
+HELP = translatable((
+    "Help is very unlikely", "Help is unlikely", "Help is a toss-up", "Help is likely", "Help is almost certain",
+))  # fmt: skip
+QUESTIONS = translatable({
+    "attack": "Is {state} under armed attack?", "meddling": "Is the violence in {state} directed from abroad?",
+    "collective_defence": "Will the allies defend {state}?", "rapid_reaction_force": "Send the rapid reaction force to {state}?",
+    "peacekeepers": "Send peacekeepers to {state}?", "material_aid": "Send material aid to {state}?",
+    "mission": "Send observers to {state}?", "statement": "Issue a statement for {state}?",
+})  # fmt: skip
+"""The question of a vote in a crisis, by its claim or its measure."""
+NUMBERED = re.compile(r".* (\d+)")
+
+
+def odds_words(words: Sequence[str], chance: float, language: str) -> Effect:
+    """Return the one of five `words`, from the least likely on, that stands for a chance."""
+    band = bisect(BANDS, chance)
+    return Effect(translate(words[band], language), TONES[band])
+
+
+def states_words(names: Names, *states: int) -> str:
+    """Return the names of some states for the middle of a sentence."""
+    return list_names([state_in_sentence(names, state, names.language) for state in states], names.language)
+
+
+def measure_words(measure: int, language: str) -> str:
+    """Return a measure as a newcomer would call it, for the middle of a sentence."""
+    return translate("observers", language) if measure == kinds.MISSION else instrument_words(measure, language)
+
+
+def article_words(names: Names, council: int, day: int) -> str:
+    """Return the name of the article on collective defence, such as "Article 4"; a description if the charter cites none."""
+    cited = NUMBERED.fullmatch(names.article(council, law.ATTACK, day))
+    return translate("Article {n}", names.language, n=cited[1]) if cited else translate("the defence clause", names.language)
+
+
+def question_words(names: Names, subject: str, target: int) -> str:
+    """Return what a vote on a claim or a measure asks about a state in crisis; "" if it has no such short form."""
+    question = QUESTIONS.get(subject, "")
+    return question and sentence_case(translate(question, names.language, state=states_words(names, target)))
+
+
+def rule_words(space: StateBuffer, names: Names, council: int, matter: int) -> str:
+    """Return what it takes to carry or to stop a motion."""
+    rule, language = rule_in_force(space, council, matter, names), names.language
+    if rule.is_blocked_by_any_no:
+        return translate("Every member has a veto: a single “no” is enough.", language)
+    if rule.rule == "leader":
+        return translate("The leading power decides.", language)
+    if rule.tolerated == 1:
+        words = translate("A single “no” is not enough to stop it.", language)
+    elif rule.tolerated:
+        words = translate("Two votes against are not enough to stop it.", language)
+    elif rule.rule == "simple_majority":
+        words = translate("A majority decides.", language)
+    else:
+        words = translate("It takes {share} of the votes.", language, share=percent(rule.majority))
+    members = np.flatnonzero(np.isin(space.world.seats["status"][council], kinds.IN)).tolist()
+    holders = [state for state in members if call(can_block, space.world, council, matter, state)]
+    return f"{words} {translate('Veto: {states}.', language, states=states_words(names, *holders))}" if holders else words
+
+
+def crisis_title(space: StateBuffer, names: Names, serial: int) -> str:
+    """Return the title of an open crisis: its event's, or else its kind and its target. Empty once it is over."""
+    for row in space.world.crises[space.world.crises["serial"] == serial][:1]:
+        kind = translate(kinds.CRISIS_KINDS[int(row["kind"])].replace("_", " "), names.language)
+        return names.title(int(row["event"])) or f"{sentence_case(kind)}: {names.text('states', int(row['target']))}"
+    return ""

@@ -1,0 +1,72 @@
+"""Which brief presents a turn, and the captions of the bargains that go with it."""
+
+from collections.abc import Iterable
+
+from sim.game.briefs import wording
+from sim.game.briefs.calendars import MUCH, NOTICED, calendar_brief
+from sim.game.briefs.cards import card_briefs
+from sim.game.briefs.decisions import decision_brief
+from sim.game.briefs.records import Brief, Caption, Effect
+from sim.game.briefs.votes import vote_brief
+from sim.game.briefs.wars import fight_brief, war_brief
+from sim.game.turns.questions import FIGHT, HAND, VOTE, Move, Turn
+from sim.game.turns.schedule import Schedule
+from sim.game.view.calendar import DECISIONS
+from sim.game.view.seat import SeatView
+from sim.report.names import sentence_case
+from sim.utils.messages import translatable
+from sim.utils.translation import translate
+
+ACCEPTING = translatable((
+    "It is almost sure to refuse", "It will probably refuse", "It may accept", "It will probably accept",
+    "It is almost sure to accept",
+))  # fmt: skip
+
+
+def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
+    """Return a turn's brief; for the month's cards, one for each. `card` is the card that presents it, or ""."""
+    seen = SeatView(schedule.game, turn.seat)
+    if turn.kind == HAND:
+        return card_briefs(seen.cards)
+    decision = schedule.decision_of(turn)
+    if card:
+        (brief,) = card_briefs(seen.cards, card)
+        if decision is None:
+            return (brief,)
+        plain = decision_brief(schedule.game, decision)
+        return (brief._replace(crisis=plain.crisis, organisation=plain.organisation, stands=plain.stands, note=plain.note),)
+    if turn.kind == FIGHT:
+        return (fight_brief(seen.wars, int(turn.subject)),)
+    if decision is None:
+        return (war_brief(seen.wars, turn.kind, int(turn.subject)),)
+    if decision == seen.wars.appeal():
+        return (war_brief(seen.wars, decision.kind, decision.subject),)
+    if turn.kind == VOTE:
+        return (vote_brief(seen.council, decision.subject),)
+    return (calendar_brief(seen.calendar) if decision.kind in DECISIONS else decision_brief(schedule.game, decision),)
+
+
+def bargain_captions(moves: Iterable[Move], language: str) -> dict[str, Caption]:
+    """Return the captions of some bargains by move id, the most useful first."""
+
+    def worth(move: Move) -> float:
+        return abs(move.facts.get("gain", 0.0)) * move.facts.get("acceptance", 1.0)
+
+    return {move.id: _caption(move, language) for move in sorted(moves, key=worth, reverse=True)}
+
+
+def _caption(move: Move, language: str) -> Caption:
+    facts, effects = move.facts, []
+    if facts.get("to_player"):
+        effects.append(Effect(translate("Its player decides", language)))
+    elif "acceptance" in facts:
+        effects.append(wording.odds_words(ACCEPTING, facts["acceptance"], language))
+    if (gain := facts.get("gain")) is not None:
+        if abs(gain) < NOTICED:
+            words = translate("It hardly moves the vote", language)
+        elif gain > 0.0:
+            words = translate("Passing becomes much likelier" if gain >= MUCH else "Passing becomes likelier", language)
+        else:
+            words = translate("Passing becomes much less likely" if -gain >= MUCH else "Passing becomes less likely", language)
+        effects.append(Effect(words))
+    return Caption(sentence_case(move.description.plain), "handshake", tuple(effects))

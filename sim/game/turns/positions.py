@@ -1,0 +1,42 @@
+"""A player's one position on an appeal: the ballot that it cast in person also answers the votes and the request that follow."""
+
+from sim.game.diplomacy.available_orders import answer_order
+from sim.game.session import Game
+from sim.game.turns.questions import VOTE
+from sim.orders.dispatch import OpenDecision
+from sim.orders.order import Order
+from sim.orders.prices import open_motion_index
+from sim.vocab import kinds
+
+LASTS = 14
+"""Days for which a position holds. A later vote in the same crisis has new facts, and is put again."""
+
+
+def position_in(game: Game, seat: str, crisis: int, organisation: int) -> str:
+    """Return a player's recent ballot on troops for a crisis, or on their claim; "" if it has cast none in person."""
+    state = game.names.state(seat)
+    for vote in reversed(game.branch.rulings[: game.seen_rulings]):
+        row, own = vote.ruling, vote.votes[state]
+        if row.day < game.day - LASTS:
+            break
+        is_same = (row.crisis, row.organisation) == (crisis, organisation) and (row.claim or row.instrument in kinds.TROOPS)
+        if is_same and own["chosen_by"] == kinds.BY_PERSON:
+            return kinds.CHOICES[own["choice"]]
+    return ""
+
+
+def answer_by_position(game: Game, decision: OpenDecision) -> Order | None:
+    """Return the answer to a decision that follows from the player's position, or None if none does or it is refused."""
+    world, crisis = game.space.world, 0
+    if decision.kind == VOTE and (slot := open_motion_index(game.space, decision.subject)) >= 0:
+        motion = world.proposals[slot]
+        crisis = int(motion["crisis"]) if motion["instrument"] in kinds.TROOPS and not motion["business"] else 0
+    elif decision.kind == "contribute":
+        crisis = int(world.deployments["crisis"][world.deployments["serial"] == decision.subject].max(initial=0))
+    if crisis <= 0:
+        return None
+    option = position_in(game, str(decision.state), crisis, game.names.organisation(str(decision.organisation)))
+    if option and decision.kind == "contribute":
+        option = "no" if option != "yes" and "no" in decision.options else "yes"
+    order = answer_order(decision, option) if option in decision.options else None
+    return order if order is not None and game.try_order(order) is None else None

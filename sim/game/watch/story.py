@@ -1,0 +1,103 @@
+"""A course of events as the scene tells it: its logs, its grave crises, and the world on any of its mornings."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.engine.run import Ruling
+from sim.game.watch.episodes import Episode, council_of, is_about_troops, read_episode
+from sim.hindcast.questions import history_with
+from sim.history.recorded_decisions import Occasion, crises_of
+from sim.report.invented_names import Name
+from sim.report.script import WITHOUT_FIGHT
+from sim.scenario.models.name_index import Names
+from sim.scenario.models.schema import Scenario
+from sim.vocab import kinds
+from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting, World
+
+SERIOUS, GRAVE = 0.4, 0.6
+"""The intensities from which a member's fight is told if it appeals, and even if it does not."""
+
+
+class Morning(NamedTuple):
+    """The world at the start of a day, and the name of each state's leader."""
+
+    space: StateBuffer
+    setting: Setting
+    leaders: Sequence[Name | None]
+
+
+class Story(ABC):
+    """What a watched history and a game in progress have in common.
+
+    Attributes:
+        events, rulings: Its logs.
+        names: The scenario's names, with all renamings in the logs.
+        focus: The index of the alliance that it is about.
+    """
+
+    focus: int
+    first_day: int
+    last_day: int
+
+    def __init__(self, source: str, scenario: Scenario, names: Names, events: np.ndarray, rulings: Sequence[Ruling]) -> None:
+        """Keep the logs of a scenario, whose id, folder or file is `source`."""
+        self._source, self.scenario, self.events, self.rulings = source, scenario, events, rulings
+        self.names = names.with_renames(events)
+
+    @abstractmethod
+    def morning(self, day: int) -> Morning:
+        """Return the start of a day. It may be simulated again, which takes some milliseconds."""
+
+    def _covers(self, opening: np.record) -> bool:
+        """Return whether the crisis with this outbreak falls within the story."""
+        return True
+
+    @cached_property
+    def episodes(self) -> tuple[Episode, ...]:
+        """The grave crises of the alliance in focus, in order of their outbreak."""
+        found = []
+        openings = (self.events[index] for index in np.flatnonzero(self.events["kind"] == kinds.E_CRISIS_OPENED))
+        for opening in filter(self._covers, openings):
+            episode = read_episode(opening, council_of(opening, self.events, self.rulings, self.focus), self.events, self.rulings)
+            if self._is_told(episode):
+                found.append(episode)
+        return tuple(found)
+
+    def _is_told(self, episode: Episode) -> bool:
+        return _is_grave(episode) and self._concerns_alliance(episode, self.morning(episode.day).space.world)
+
+    def include(self, episode: Episode) -> None:
+        """Count a crisis of this history among its `episodes`, however grave it is."""
+        others = (one for one in self.episodes if one.serial != episode.serial)
+        self.episodes = tuple(sorted((*others, episode), key=lambda one: one.serial))
+
+    def _concerns_alliance(self, episode: Episode, world: World) -> bool:
+        """Return whether the alliance voted on troops in a crisis, or its target is a member or one of its future founders.
+
+        A crisis that another council heard, or that came before the treaty took effect, counts only if troops were at issue.
+        """
+        vote, status = episode.roll_call, int(world.seats["status"][self.focus, episode.target])
+        is_on_troops = episode.asked in kinds.TROOPS or (vote is not None and is_about_troops(vote))
+        if episode.council == self.focus and is_on_troops:
+            return True
+        if world.organisations["in_force"][self.focus] > episode.day:
+            return is_on_troops and self.names.states[episode.target] in self.scenario.organisations[self.scenario.focus].members
+        return status in kinds.BELONGING and (is_on_troops or episode.council == self.focus)
+
+    @cached_property
+    def record(self) -> dict[str, Occasion]:
+        """The scenario's recorded crises by the id of their event. Raises RecordError for a damaged record."""
+        return {occasion.event: occasion for occasion in crises_of(history_with(self._source, ()))[::-1]}
+
+
+def _is_grave(episode: Episode) -> bool:
+    """Return whether troops were at issue in a crisis, or it was a war or a serious fight."""
+    if episode.asked in kinds.TROOPS or any(one.ruling.reason == 0 and is_about_troops(one) for one in episode.rulings):
+        return True
+    intensity, is_fight = float(episode.opening["value"]), episode.kind not in WITHOUT_FIGHT
+    return episode.kind == kinds.AGGRESSION or (is_fight and intensity >= (GRAVE if episode.appeal is None else SERIOUS))

@@ -1,0 +1,66 @@
+"""A row of answers at the foot of the scene: each a tile with its title, its price and its first effects."""
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import NamedTuple
+
+from sim.game.briefs.records import Caption
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.theme import mix_colours
+from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.widgets import explain
+from sim.gui.screens.scene.text import LEAST_TEXT, draw_text, line_step, size_within, text_height
+
+MARGIN, INDENT, GAP, WIDEST = 14.0, 32.0, 12.0, 520.0
+EFFECT_WORDS = 40
+"""The words of effects that a row has room for. The tooltips have the rest."""
+
+
+class Tile(NamedTuple):
+    """An answer as it is shown: its move's id, its caption, and its full text with all figures."""
+
+    id: str
+    caption: Caption
+    details: str
+
+
+def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str], str]) -> str:
+    """Draw some answers side by side. Return the id of the one that was pressed or whose number was typed, or ""."""
+    wide, pressed = min(row.w, WIDEST * len(tiles)), ""
+    boxes = row._replace(x=row.centre[0] - wide / 2, w=wide).columns(len(tiles), GAP) if tiles else ()
+    for index, (tile, box) in enumerate(zip(tiles, boxes, strict=True)):
+        id, c = f"play.answer.{tile.id}", ui.colours
+        hit = ui.hit(id, box, text=tile.caption.title, group="play.answers")
+        ui.box(box, mix_colours(c.panel, c.gold, 0.12) if hit.hovered else c.panel, 10, c.gold if hit.hovered else c.edge, 1.4)
+        _draw_caption(ui, tile.caption, box.inset(MARGIN, 9.0), flag_of, EFFECT_WORDS // len(tiles))
+        ui.focus_ring(id, box, 10)
+        explain(ui, id, box, partial(Tip, tile.caption.title, str(index + 1), note=tile.details))
+        if hit.clicked or ui.take(str(index + 1)):
+            pressed = tile.id
+            ui.sounds.append("press")
+    return pressed
+
+
+def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], str], words: int) -> None:
+    """Draw the title with the price beside or below it, and as many whole effects as fit."""
+    c, line = ui.colours, box._replace(x=box.x + INDENT, w=box.w - INDENT)
+    size = size_within(ui, caption.title, line.w, 1, 21.0, "bold", least=17.0)
+    size = size_within(ui, caption.title, line.w, 2, size, "bold")
+    ui.icon(caption.icon, box.x, box.y + 2.0, 21, c.gold)
+    y = box.y + draw_text(ui, line, caption.title, size, c.text, "bold") + 5.0
+    if ui.text_width(caption.title, size, "bold") + ui.text_width(caption.price, 16, "bold") + 16.0 <= line.w:
+        ui.text(
+            line.right, box.y + 0.5 * (size - 16.0) + 1.0, caption.price, 16, c.gold, "bold", "right"
+        ) if caption.price else None
+    else:
+        y += draw_text(ui, line._replace(y=y - 3.0, h=box.bottom - y + 3.0), caption.price, 15, c.gold, "bold")
+    for index, effect in enumerate(caption.effects):
+        size = size_within(ui, effect.text, line.w, 1, 16.0, least=15.0)
+        words -= len(effect.text.split())
+        if y + text_height(ui, effect.text, line.w, size) > box.bottom + 4.0 or (index and words < 0):
+            break
+        if effect.state:
+            with ui.clip(Box(box.x, y, INDENT - 6.0, line_step(ui, LEAST_TEXT))):
+                ui.flag(flag_of(effect.state), box.x, y + 4.0, 13)
+        y += draw_text(ui, line._replace(y=y), effect.text, size, getattr(c, effect.tone)) + 3.0

@@ -1,0 +1,290 @@
+"""The player's screen: the council scene with a seat. It puts each question of a `Table`, and tells what follows."""
+
+from functools import partial
+from typing import TYPE_CHECKING, NamedTuple, Protocol
+
+from sim.game.session import Game
+from sim.game.turns.briefing import bargain_captions
+from sim.game.turns.questions import FIGHT, HAND, PASS, IllegalMove
+from sim.game.turns.table import Table
+from sim.gui.i18n import text_languages, translate
+from sim.gui.kit.boxes import Box
+from sim.gui.kit.core import Ui
+from sim.gui.kit.scenes import NIGHT
+from sim.gui.kit.widgets import button
+from sim.gui.map.worker import Worker
+from sim.gui.place_names import translated
+from sim.gui.screens.play.answers import Tile, draw_tiles
+from sim.gui.screens.play.header import Header, draw_player, header_of
+from sim.gui.screens.play.narration import Narration
+from sim.gui.screens.play.prompts import Page, Prompt, bargains_with, prompt_of, tiles_of
+from sim.gui.screens.scene.controls import Control, draw_corner, draw_row
+from sim.gui.screens.scene.drawing import EDGE, JOURNEY_SECONDS, CouncilScene, Moment, ballot_seconds
+from sim.gui.screens.scene.stage import Stage
+from sim.gui.screens.watch.beats import BRIDGE, DEPLOYMENT, OUTCOME, Beat
+from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_timeline, stops_of
+from sim.gui.view_state import View
+
+if TYPE_CHECKING:
+    from sim.gui.app import App
+
+HEADING, TILES = 38.0, 112.0
+FOOT = HEADING + TILES + 12.0
+MOST_TILES, MOST_BARGAINS, HASTE = 4, 3, 1.5
+"""The answers and the bargains that are shown at a time, and how much faster than for a spectator a beat plays."""
+STARTLED = 0.35
+"""Seconds for which a new round ignores input, which was meant for the one before."""
+
+
+class Exits(Protocol):
+    """The screens and dialogs to which playing leads."""
+
+    def open_map(self, view: View) -> None: ...
+    def draw_dialogs(self, ui: Ui, view: View) -> None: ...
+    def end(self, game: Game) -> None: ...
+
+
+class Round(NamedTuple):
+    """What has happened, the crises so far, the next question or None once the game is over, and who is asked."""
+
+    beats: tuple[Beat, ...]
+    stops: tuple[Stop, ...]
+    prompt: Prompt | None
+    header: Header
+
+
+class PlayScreen:
+    """Shows one game. A thread lets time pass and prepares each `Round`; no frame reads the game meanwhile.
+
+    Attributes:
+        round: The present one, or None while it is being prepared.
+        beat: The index of the beat that is shown. After the last, the question is.
+        page: The index of the question's matter, such as one of the month's cards.
+        first: The index of the first answer that is shown.
+        selected: The member whose asks or bargains take the place of the answers, or "".
+    """
+
+    fills_window = True
+
+    def __init__(self, app: "App", game: Game, exits: Exits) -> None:
+        self.app, self.exits, self.view, self.table = app, exits, View(app, game), Table(game)
+        self.table.schedule, self.view.schedule.routine_until = self.view.schedule, 0
+        self.scene, self._worker = CouncilScene(app.waits_for_queries), Worker("queries: play")
+        self.round: Round | None = None
+        self.beat = self.page = self.first = 0
+        self.selected, self._since, self._is_busy = "", app.now, False
+        self._narration: Narration | None = None
+        self._bargains: dict[str, tuple[Tile, ...]] = {}
+        self._last: tuple[Stage, int] | None = None
+        self._header = Header("", "", ())
+        """The last stage with its day, and the last header, which stay while the next round is prepared."""
+        self._prepared_for: object = None
+
+    @property
+    def game(self) -> Game:
+        """The game, once no thread changes it."""
+        self._collect(is_patient=True)
+        return self.table.game
+
+    def close(self) -> None:
+        """Stop the threads."""
+        self._collect(is_patient=True)
+        self._worker.close()
+        self.scene.close()
+        self.view.quit()
+
+    # -- preparing --
+    def _position(self, ui: Ui) -> object:
+        """Return a key that changes if the round no longer fits the game or the settings."""
+        game = self.table.game
+        return game.revision, game.branch.number, game.day, self.table.schedule.closings, text_languages(), ui.theme.palette_name
+
+    def _prepare(self, palette: str) -> Round:
+        game, narration = self.table.game, self._narration
+        if narration is None or not narration.story.leads_to(game):
+            narration = self._narration = Narration(game)
+        self.table.refresh()
+        if (question := self.table.advance()) is not None:
+            narration.note(question)
+        beats = tuple(narration.catch_up(palette))
+        prompt = None if question is None else prompt_of(narration.story, game, question, palette)
+        return Round(
+            beats, stops_of(narration.story), prompt, header_of(game, question.seat if question else str(self.view.seat))
+        )
+
+    def _begin_round(self, ui: Ui) -> None:
+        game = self.table.game
+        self.view.follow_settings()
+        game.speak(translated(game.beginning.names))
+        self.round, self._is_busy, self._bargains, self._prepared_for = None, True, {}, None
+        self._worker.want(partial(self._prepare, ui.theme.palette_name))
+
+    def _collect(self, is_patient: bool) -> None:
+        """Take up what the thread has prepared: a round, or a member's bargains."""
+        if not self._is_busy or not (is_patient or self._worker.idle):
+            return
+        self._is_busy = False
+        found = self._worker.finish()
+        if isinstance(found, Round):
+            self.round, self.beat, self.page, self.first, self.selected, self._since = found, 0, 0, 0, "", self.app.now
+            self._header = found.header
+            self.view.autosave_monthly()
+        elif found is not None:
+            self._bargains |= found
+
+    def _bargains_with(self, prompt: Prompt, state: str) -> tuple[Tile, ...] | None:
+        """Return the bargains under a member, or None while the thread describes them."""
+        question = prompt.question
+        if state in prompt.partners and state not in self._bargains and not self._is_busy:
+            self._is_busy = True
+            self._worker.want(
+                lambda: {state: tiles_of(question, bargain_captions(bargains_with(question, state), question.language))}
+            )
+            self._collect(self.app.waits_for_queries)
+        return self._bargains.get(state) if state in prompt.partners else ()
+
+    def answer(self, id: str) -> None:
+        """Play a move of the open question. A refusal is shown, and changes nothing."""
+        self._collect(is_patient=True)
+        try:
+            self.table.play(id)
+        except IllegalMove as error:
+            self.view.tell(error.reason, "refusal")
+        else:
+            self.round = None
+
+    # -- a frame --
+    def draw(self, ui: Ui) -> None:
+        """Draw one frame."""
+        self._collect(self.app.waits_for_queries)
+        if not self._is_busy and self.view.dialog is None:
+            if self.round is None or self._prepared_for not in (None, self._position(ui)):
+                self._begin_round(ui)
+                self._collect(self.app.waits_for_queries)
+            if self.round is not None and self._prepared_for is None:
+                self._prepared_for, ui.deaf_until = self._position(ui), ui.instant + STARTLED
+        if (shown := self.round) is None:
+            self._draw_waiting(ui)
+        elif self.beat < len(shown.beats):
+            self._draw_beat(ui, shown, shown.beats[self.beat])
+        elif shown.prompt is not None:
+            self._draw_question(ui, shown.prompt, shown.prompt.pages[self.page])
+        else:
+            self._draw_end(ui)
+        if self.round is not None and not self._is_busy:
+            self.exits.draw_dialogs(ui, self.view)
+
+    def _draw_stage(self, ui: Ui, stage: Stage, day: int, moment: Moment | None = None, lit: str = "") -> str:
+        """Draw a stage with the header, and return the member that was pressed, or ""."""
+        shown, self._last = self.round, (stage, day)
+        stages = [] if shown is None else [beat.stage for beat in shown.beats[self.beat + 1 :]]
+        stages += [page.stage for page in shown.prompt.pages] if shown is not None and shown.prompt is not None else []
+        moment = moment or Moment(len(stage.call_order) + 1)
+        pressed = self.scene.draw(ui, stage, moment, FOOT, lit, [one.map for one in stages]).pressed
+        draw_player(ui, self._header, day)
+        if shown is not None:
+            open_map, key = lambda: (self.game, self.exits.open_map(self.view)), ui.keymap.key("minimap")
+            menu = Control("menu", "", "list", self._escape, "escape", translate("Menu"))
+            draw_corner(ui, "play", (Control("map", "", "map", open_map, key, translate("The full map")), menu))
+        return pressed
+
+    def _escape(self) -> None:
+        if self.selected:
+            self.selected, self.first = "", 0
+        else:
+            self.view.dialog = ("menu", None)
+
+    def _foot(self, ui: Ui) -> tuple[Box, Box]:
+        """Return the boxes of the heading and of the answers."""
+        heading = Box(EDGE, ui.screen.h - FOOT, ui.screen.w - 2 * EDGE, HEADING - 6.0)
+        return heading, heading._replace(y=heading.y + HEADING, h=TILES)
+
+    def _draw_waiting(self, ui: Ui) -> None:
+        if self._last is None:
+            ui.fill(ui.screen, NIGHT)
+        else:
+            self._draw_stage(ui, self._last[0], self._last[1])
+        ui.middle_text(self._foot(ui)[1], translate("Time passes …"), 18, ui.colours.second)
+
+    def _draw_onward(self, ui: Ui, control: Control) -> None:
+        box = Box(ui.screen.centre[0] - 150.0, ui.screen.h - 58.0, 300.0, 44.0)
+        if button(ui, f"play.{control.id}", box, control.label, control.icon, primary=True, default=True, size=18) or ui.take(
+            control.key
+        ):
+            control.act()
+
+    def _draw_beat(self, ui: Ui, shown: Round, beat: Beat) -> None:
+        stage, played = beat.stage, 1e9 if ui.theme.reduced_motion else HASTE * (self.app.now - self._since)
+        steps = len(stage.call_order) + 1
+        moment = Moment(min(steps, int(played / ballot_seconds(stage))), min(1.0, played / JOURNEY_SECONDS))
+        self._draw_stage(ui, stage, round(beat.day + moment.progress * (beat.last_day - beat.day)), moment)
+        past = [stop for stop in shown.stops if stop.day <= beat.day]
+        if past:
+            line = Box(EDGE, ui.screen.h - 66.0 - TIMELINE, ui.screen.w - 2 * EDGE, TIMELINE)
+            draw_timeline(ui, line, past, len(past) - 1, is_decided=beat.name in (DEPLOYMENT, OUTCOME, BRIDGE))
+        if stage.call_order and moment.called < steps:
+            hurry = partial(setattr, self, "_since", -1e9)
+            self._draw_onward(ui, Control("on", translate("Show all ballots"), "fast-forward", hurry, "space"))
+        else:
+            self._draw_onward(ui, Control("on", translate("Continue"), "arrow-right", self._go_on, "space"))
+
+    def _go_on(self) -> None:
+        self.beat, self._since = self.beat + 1, self.app.now
+
+    def _draw_end(self, ui: Ui) -> None:
+        if self._last is None:
+            ui.fill(ui.screen, NIGHT)
+        else:
+            self._draw_stage(ui, self._last[0], self._last[1])
+        self._draw_onward(ui, Control("end", translate("The ending"), "trophy", lambda: self.exits.end(self.game), "space"))
+
+    def _draw_question(self, ui: Ui, prompt: Prompt, page: Page) -> None:
+        question, (heading, row) = prompt.question, self._foot(ui)
+        members = {tile.caption.whom for tile in page.tiles} | prompt.partners
+        pressed = self._draw_stage(ui, page.stage, question.day.toordinal(), lit=self.selected or page.speaker)
+        if pressed:
+            self.selected, self.first = pressed if pressed != self.selected and pressed in members else "", 0
+        seats = {seat.state: seat for seat in page.stage.seats}
+        tiles, bargains = (
+            [tile for tile in page.tiles if tile.caption.whom == self.selected],
+            self._bargains_with(prompt, self.selected),
+        )
+        tiles += bargains or ()
+        ask = translate("With {state}", state=seats[self.selected].name) if self.selected else page.ask
+        ask = translate("Before you answer") if self.selected == question.seat else ask
+        x = heading.x + ui.text(heading.x, heading.y + 3.0, ask, 20, ui.colours.gold, "bold") + 16.0
+        if prompt.partners - {question.seat} and not self.selected:
+            ui.text(x, heading.y + 8.0, translate("Press an ally to bargain first."), 15, ui.colours.second)
+        if bargains is None:
+            ui.middle_text(row, translate("Your staff is estimating the outcomes …"), 16, ui.colours.second)
+        draw_row(ui, "play", heading, (), self._side_controls(prompt, page, len(tiles)), is_quiet=True)
+        flag_of = {state: seat.flag for state, seat in seats.items()}
+        if id := draw_tiles(ui, row, tiles[self.first : self.first + self._room], lambda state: flag_of.get(state, "")):
+            self.answer(id)
+
+    @property
+    def _room(self) -> int:
+        return MOST_BARGAINS if self.selected else MOST_TILES
+
+    def _side_controls(self, prompt: Prompt, page: Page, count: int) -> list[Control]:
+        controls, kind = [], prompt.question.kind
+        if count > self._room:
+            following = self.first + self._room if self.first + self._room < count else 0
+            controls.append(
+                Control("more", translate("More answers"), "chevron-right", partial(setattr, self, "first", following), "right")
+            )
+        if self.selected:
+            return [*controls, Control("back", translate("Back"), "arrow-left", self._escape, "backspace")]
+        if len(prompt.pages) > 1:
+            controls.append(Control("page", translate("Next card"), "skip-forward", partial(self._turn_page, prompt), "n"))
+        if kind == FIGHT:
+            controls.append(Control("command", translate("Give orders"), "swords", lambda: self.exits.open_map(self.view), "o"))
+        if all(tile.id != PASS for tile in page.tiles):
+            label = translate(
+                "End the turn" if kind == FIGHT else "Leave the rest to ministers" if kind == HAND else "Leave it to ministers"
+            )
+            controls.append(Control("pass", label, "users", partial(self.answer, PASS), "0"))
+        return controls
+
+    def _turn_page(self, prompt: Prompt) -> None:
+        self.page, self.first = (self.page + 1) % len(prompt.pages), 0

@@ -1,0 +1,57 @@
+"""Where a crisis is fought, by the name of its nearest town, and how its fight stands."""
+
+from datetime import date
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.gui.i18n import chosen, translate
+from sim.gui.map.marker_data import Place
+from sim.gui.map.projections import degrees_apart
+from sim.gui.place_names import localised_name
+from sim.report.theatres import dated_place_names, place_names, seen_theatre
+from sim.scenario.models.capitals import capital_on
+from sim.scenario.models.name_index import Names
+from sim.scenario.models.schema import Scenario
+from sim.world.layout import World
+
+SETTLEMENTS = ("capital", "city", "town")
+NEAR = 1.5
+"""Degrees within which a town lends its name to a crisis."""
+
+
+class Site(NamedTuple):
+    """The weightiest place that a fight has reached, the town there or "", and a line on how the fight stands."""
+
+    at: Place
+    town: str
+    standing: str
+
+
+def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site | None:
+    """Return the site of the crisis with this serial, or None if it has no fight today."""
+    slots, rows = np.flatnonzero(world.theatres["crisis"] == crisis), world.crises[world.crises["serial"] == crisis]
+    if not len(slots) or not len(rows):
+        return None
+    day = date.fromordinal(int(world.now["day"][0]))
+    called = dated_place_names(place_names(scenario), scenario.map, day)
+    places = seen_theatre(world, int(slots[0]), names, called, chosen["language"]).places
+    if not places:
+        return None
+    at = max(places, key=lambda place: (place.status != "held", place.worth)).at
+    towns = {place.name: place.at for place in places if place.kind in SETTLEMENTS and place.name}
+    if rows["treaty_territory"][0]:
+        state = names.states[int(rows["target"][0])]
+        capital = capital_on(scenario, state, day)
+        own = [(town.name, town.at) for town in scenario.states[state].towns.values()]
+        own += [(capital.name, (capital.longitude, capital.latitude))]
+        towns |= {localised_name(scenario.map.name_on(name, day)): (place[0], place[1]) for name, place in own}
+    town = min(towns, key=lambda name: degrees_apart(at, towns[name]), default="")
+    held = sum(place.status == "held" for place in places)
+    return Site(at, town if town and degrees_apart(at, towns[town]) <= NEAR else "", _standing(held, len(places)))
+
+
+def _standing(held: int, places: int) -> str:
+    if held == places:
+        return translate("The line holds so far")
+    return translate("Places secure: {held} of {n}", held=held, n=places) if held else translate("No place is secure")
