@@ -23,7 +23,7 @@ PIN_WORDS = {
 TEXT = 14
 WIDTH = 300.0
 DELAY = 0.35
-ROW = 19.0
+ROW = 20.0
 FRESH = 0.2
 """Seconds for which a tooltip's content is cached."""
 MOST_HEARD = 16

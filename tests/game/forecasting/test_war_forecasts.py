@@ -35,9 +35,10 @@ def battle_with(game: Game, taken: int) -> Battle:
     return fork
 
 
-def test_who_holds_more_places_is_told_that_more_is_his_in_the_end(invader):
-    kept = [battle_with(invader, taken).outlook(lives=1500).kept for taken in (1, 2, 3, 4)]
-    assert kept == sorted(kept) and kept[-1] > kept[0] + 10.0
+def test_who_holds_more_places_is_told_that_more_is_his_when_an_order_expires(invader):
+    """The end of this war is years away, and by then the armies have decided it, not today's front."""
+    ground = [battle_with(invader, taken).outlook(lives=600).ground for taken in (1, 2, 4)]
+    assert ground[0] + 5.0 < ground[1] < ground[2] - 5.0
 
 
 def test_what_is_his_in_the_end_is_what_the_places_say_life_by_life(invader):

@@ -8,7 +8,6 @@ from gui.stage import Stage
 from gui.watch.limits import assert_readable
 
 from sim.game.core.setup import Setup
-from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.questions import DECISION, PASS, VOTE
 from sim.gui.screens.flow.playing import play_screen
@@ -91,11 +90,12 @@ def test_an_ally_can_be_bargained_with_before_the_answer():
     stage, screen = seated(in_kazakhstans_crisis("RUS")[0])
     question = to_the_vote(stage, screen).question
     stage.click("scene.seat.ARM")
+    stage.point(640, 1)
     assert stage.has("With Armenia") and stage.has("accept") + stage.has("refuse")
     assert_readable(stage)
-    orders = len(screen.game.branch.orders)
+    orders = len(screen.game.branch.entries)
     stage.key("1")
-    assert len(screen.game.branch.orders) > orders
+    assert len(screen.game.branch.entries) > orders
     assert to_the_vote(stage, screen).question.turn == question.turn
     stage.app.close()
 
@@ -114,5 +114,5 @@ def test_going_back_to_watching_saves_the_game(tmp_path):
     stage.click(next(note.id for note in stage.ui.notes if note.id and note.text == "Back to watching"))
     stage.until(lambda: stage.app.top is watching, 60)
     (path,) = tmp_path.rglob(f"*{saves.ENDING}")
-    assert Game.load(path).day == day
+    assert saves.load(path).day == day
     stage.app.close()
