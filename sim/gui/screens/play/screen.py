@@ -180,7 +180,7 @@ class PlayScreen:
         stages = [] if shown is None else [beat.stage for beat in shown.beats[self.beat + 1 :]]
         stages += [page.stage for page in shown.prompt.pages] if shown is not None and shown.prompt is not None else []
         moment = moment or Moment(len(stage.call_order) + 1)
-        pressed = self.scene.draw(ui, stage, moment, FOOT, lit, [one.map for one in stages]).pressed
+        pressed = self.scene.draw(ui, stage, moment, FOOT, lit, stages).pressed
         draw_player(ui, self._header, day)
         if shown is not None:
             open_map, key = lambda: (self.game, self.exits.open_map(self.view)), ui.keymap.key("minimap")

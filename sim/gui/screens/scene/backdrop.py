@@ -7,6 +7,7 @@ from functools import partial
 import numpy as np
 import pygame
 
+from sim.gui.kit import scenes
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.painter import overlap
@@ -52,6 +53,10 @@ def render_view(view: MapView, camera: Camera, density: float) -> pygame.Surface
     return surface
 
 
+def _read_illustration(name: str) -> None:
+    scenes.picture(name)
+
+
 def _blend(surface: pygame.Surface, image: pygame.Surface, at: tuple[int, int], alpha: int) -> None:
     image.set_alpha(alpha)
     surface.blit(image, at)
@@ -66,7 +71,7 @@ class Backdrop:
         self._pictures: dict[Wanted, pygame.Surface] = {}
         self._shown: pygame.Surface | None = None
         self._before: pygame.Surface | None = None
-        self._shown_at = 0.0
+        self._shown_at, self._loaded = 0.0, ""
 
     def close(self) -> None:
         """Stop the thread."""
@@ -83,19 +88,26 @@ class Backdrop:
         if is_patient and wanted[0] not in self._pictures:
             self._pictures |= self._worker.finish() or {}
 
-    def draw(
-        self, ui: Ui, box: Box, free: Box, stage: Stage, coming: Sequence[MapView], progress: float, is_patient: bool
-    ) -> bool:
+    def _load_ahead(self, name: str) -> None:
+        """Have an illustration read while the thread is free, since that takes a frame's time."""
+        if name != self._loaded and self._worker.idle:
+            self._loaded = name
+            self._pictures |= self._worker.take() or {}
+            self._worker.want(partial(_read_illustration, name))
+
+    def draw(self, ui: Ui, box: Box, free: Box, stage: Stage, coming: Sequence[Stage], progress: float, is_patient: bool) -> bool:
         """Draw a stage's map, and return whether it was ready. Until then, the previous map stays.
 
         Args:
             free: The part of `box` that nothing covers.
-            coming: The maps of the next stages.
+            coming: The next stages.
             progress: How far the contingents have come, from 0 to 1.
             is_patient: Wait for the map, as a screenshot must.
         """
-        wanted = [(view, camera_for(ui, view, box, free)) for view in (stage.map, *coming)]
+        wanted = [(view, camera_for(ui, view, box, free)) for view in (one.map for one in (stage, *coming))]
         self._fetch(ui, wanted, is_patient)
+        if coming and not is_patient:
+            self._load_ahead(coming[0].card.picture)
         picture, area = self._pictures.get(wanted[0]), ui.device(box)
         if picture is not None and picture is not self._shown:
             self._before, self._shown, self._shown_at = self._shown, picture, ui.instant

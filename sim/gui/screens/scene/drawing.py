@@ -8,7 +8,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.scene.backdrop import Backdrop
 from sim.gui.screens.scene.panels import draw_card, draw_tally
-from sim.gui.screens.scene.stage import MapView, Stage
+from sim.gui.screens.scene.stage import Stage
 from sim.gui.screens.scene.table import BUST, CURVE, MOST_SEATS, Table
 
 HEADER, EDGE, CARD, TALLY, SEATS = 56.0, 24.0, 372.0, 262.0, 142.0
@@ -65,15 +65,13 @@ class CouncilScene:
         """Stop the map's thread."""
         self._backdrop.close()
 
-    def draw(
-        self, ui: Ui, stage: Stage, moment: Moment, foot: float, selected: str = "", coming: Sequence[MapView] = ()
-    ) -> Drawn:
+    def draw(self, ui: Ui, stage: Stage, moment: Moment, foot: float, selected: str = "", coming: Sequence[Stage] = ()) -> Drawn:
         """Draw a stage below the header, and ring each ballot as it is shown.
 
         Args:
             foot: The height at the bottom of the window that the caller fills.
             selected: The member to highlight while nobody is being called.
-            coming: The maps of the next stages, which are prepared meanwhile.
+            coming: The next stages, whose maps are prepared meanwhile.
         """
         screen = ui.screen
         table = Box(0, screen.h - foot - SEATS, screen.w, SEATS)

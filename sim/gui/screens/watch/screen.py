@@ -206,7 +206,7 @@ class WatchScreen:
             self._stops = self.programme.stops(self.history) or self._stops
             following = self.programme.act(self.history, min(self.last_act, self.act + 1), palette, is_urgent=False)
             self._shown = act.beats[self.beat]._replace(stage=self._stage(act))
-            coming = [beat.stage.map for beat in (*act.beats[self.beat + 1 :], *(following.beats[:2] if following else ()))]
+            coming = [beat.stage for beat in (*act.beats[self.beat + 1 :], *(following.beats[:2] if following else ()))]
         else:
             coming = []
         if (beat := self._shown) is None:
