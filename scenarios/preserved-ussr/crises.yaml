@@ -75,8 +75,8 @@ events:
     crisis: {kind: trafficking, target: TJK, aggressor: AFG, intensity: 0.6, external: 0.9, clarity: 0.8, decay: 0.03}
 
   terror_alone:
-    title: "Bombs in Osh: the security services had not shared their files"
-    narrative: "bombs exploded in Osh, where the security services had failed to share their files"
+    title: "Bombs in Kyrgyzstan: the security services had not shared their files"
+    narrative: "bombs exploded in Kyrgyzstan, where the security services had failed to share their files"
     hazard: 0.06
     when: "not flag(intelligence_shared)"
     once: false

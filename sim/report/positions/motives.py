@@ -36,7 +36,7 @@ MOTIVES = {
     ))),
     "shared threat": Motive("triangle-alert", *translatable((
         "shared danger", "What threatens the target threatens this state too.",
-        "the same danger threatens it", "it fears the example of an uprising",
+        "it fears the same at home", "it fears the example of an uprising",
     ))),
     "patrons pull": Motive("landmark", *translatable((
         "its patron's wishes", "What the leading power wants of a state that depends on it.",
@@ -64,7 +64,7 @@ MOTIVES = {
     ))),
     "legality": Motive("scale", *translatable((
         "the legal case", "The strength of the legal case.",
-        "the legal case is strong", "the legal case is weak",
+        "the charter provides for such help", "the legal case is weak",
     ))),
     "merits": Motive("scale", *translatable((
         "the merits", "How far the facts bear out the claim: the scale of the fighting, or the signs of foreign backing.",

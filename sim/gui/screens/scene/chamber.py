@@ -89,17 +89,21 @@ class Chamber:
 
     def allows_defence(self, case: int) -> bool:
         """Return whether the charter allows collective defence in a legal case (`sim.vocab.law`)."""
+        return bool(self.measures_in(case) >> kinds.COLLECTIVE_DEFENCE & 1)
+
+    def measures_in(self, case: int) -> int:
+        """Return the measures that the charter allows in a legal case, as a bit mask."""
         world = self.space.world
-        return bool(
-            world.powers["measures"][self.council, call(power_in, world, self.council, case)] >> kinds.COLLECTIVE_DEFENCE & 1
-        )
+        return int(world.powers["measures"][self.council, call(power_in, world, self.council, case)])
 
     # -- members --
     @property
     def members(self) -> tuple[int, ...]:
         """The members; before the treaty takes effect, the signatories too."""
         status, present = self.space.world.seats["status"][self.council], self.space.world.states["present"]
-        return tuple(state for state, seat in enumerate(status) if present[state] and seat in (*kinds.BELONGING, kinds.SIGNATORY))
+        is_in_force = self.space.world.organisations["in_force"][self.council] <= self.day
+        seated = kinds.BELONGING if is_in_force else (*kinds.BELONGING, kinds.SIGNATORY)
+        return tuple(state for state, seat in enumerate(status) if present[state] and seat in seated)
 
     def seats(self, states: Iterable[int], moods: Mapping[int, Mood], worried: int = -1) -> tuple[Seat, ...]:
         """Return the seats of some states, with the `moods` that go with their stances. One state may be `worried` throughout."""

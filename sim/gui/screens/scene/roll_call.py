@@ -13,6 +13,7 @@ from sim.report.appeals import MANY
 from sim.report.law import RuleInForce, rule_in_force
 from sim.report.names import sentence_case
 from sim.report.phrases import BECAUSE
+from sim.report.positions.reasons import CLOSE
 from sim.report.ruling_view import RulingView
 from sim.report.rulings import VoteReason
 from sim.scenario.models.name_index import Names
@@ -36,6 +37,14 @@ MOST_REASON_WORDS = 56
 def choice_of(vote: VoteReason) -> str:
     """Return the key in `BALLOTS` for a vote or a leaning."""
     return vote.choice if vote.choice in BALLOTS else "for" if vote.utility > 0.0 else "against"
+
+
+def leaning_of(vote: VoteReason) -> Stance:
+    """Return how a member leant before the draw of its ballot."""
+    if abs(vote.utility) < CLOSE:
+        return Stance(translate("Wavering"), "circle-help", "gold")
+    stance = BALLOTS["for" if vote.utility > 0.0 else "against"]
+    return stance._replace(label=translate(stance.label), tone="good" if vote.utility > 0.0 else "bad")
 
 
 def rule_of(chamber: Chamber, ruling: RulingView) -> RuleInForce:
@@ -91,6 +100,7 @@ def _card_after(chamber: Chamber, ruling: RulingView, asking: Card) -> Card:
             title = translate("The charter allows troops") if ruling.passed and ruling.claim is not None else title
         else:
             title = translate("The council agrees" if ruling.passed else "The council refuses")
+        title = translate("The money is not found") if ruling.verdict == kinds.VERDICTS[kinds.NOBODY_PAYS] else title
     return asking._replace(title=sentence_case(title), text=text, tone="good" if ruling.passed else "danger")
 
 
@@ -154,7 +164,9 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
     rule = rule_words(chamber.space, chamber.names, chamber.council, kinds.MATTERS.index(ruling.matter))
     card = Card("hall", kicker, question_of(chamber, ruling), text, rule, "gavel", "gold")
     verdict = verdict_of(chamber, ruling)
-    counting = Block(verdict.heading, translate("The members vote"), "gold")
+    counting = Block(
+        verdict.heading, translate("Members are sounded out" if ruling.verdict == "withdrawn" else "The members vote"), "gold"
+    )
     tally = (verdict,) if follows is None else (verdict, follows)
     called = tuple(vote.state for vote in order)
     return Stage(_card_after(chamber, ruling, card), view, tuple(seats), tally, tuple(spots), (), called, (counting,), card)

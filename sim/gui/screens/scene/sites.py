@@ -9,7 +9,7 @@ from sim.gui.i18n import chosen, translate
 from sim.gui.map.marker_data import Place
 from sim.gui.map.projections import degrees_apart
 from sim.gui.place_names import localised_name
-from sim.report.theatres import dated_place_names, place_names, seen_theatre
+from sim.report.theatres import PlaceSeen, dated_place_names, place_names, seen_theatre
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
@@ -39,6 +39,7 @@ def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site
     if not places:
         return None
     at = max(places, key=lambda place: (place.status != "held", place.worth)).at
+    worst = max(places, key=lambda place: (place.status == "lost", place.status != "held", place.worth))
     towns = {place.name: place.at for place in places if place.kind in SETTLEMENTS and place.name}
     if rows["treaty_territory"][0]:
         state = names.states[int(rows["target"][0])]
@@ -47,11 +48,13 @@ def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site
         own += [(capital.name, (capital.longitude, capital.latitude))]
         towns |= {localised_name(scenario.map.name_on(name, day)): (place[0], place[1]) for name, place in own}
     town = min(towns, key=lambda name: degrees_apart(at, towns[name]), default="")
-    held = sum(place.status == "held" for place in places)
-    return Site(at, town if town and degrees_apart(at, towns[town]) <= NEAR else "", _standing(held, len(places)))
+    town = town if town and degrees_apart(at, towns[town]) <= NEAR else ""
+    return Site(at, town, _standing(worst, town))
 
 
-def _standing(held: int, places: int) -> str:
-    if held == places:
+def _standing(worst: PlaceSeen, town: str) -> str:
+    if worst.status == "held":
         return translate("The line holds so far")
-    return translate("Places secure: {held} of {n}", held=held, n=places) if held else translate("No place is secure")
+    if worst.name == town or worst.name[:1].islower():  # the label names it already, or it has no name of its own
+        return translate("Ground is lost" if worst.status == "lost" else "Under attack")
+    return translate("Lost: {place}" if worst.status == "lost" else "Under attack: {place}", place=worst.name)

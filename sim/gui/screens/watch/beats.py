@@ -20,7 +20,7 @@ from sim.gui.map.sea_lanes import course_of
 from sim.gui.number_format import format_number
 from sim.gui.place_names import translated
 from sim.gui.screens.scene.chamber import Chamber
-from sim.gui.screens.scene.roll_call import roll_call_stage
+from sim.gui.screens.scene.roll_call import leaning_of, roll_call_stage
 from sim.gui.screens.scene.stage import Block, Card, Journey, Stage, Stance
 from sim.gui.screens.watch import results
 from sim.report.appeals import MANY
@@ -123,7 +123,9 @@ class EpisodeBeats:
         seats = chamber.seats(chamber.members, {}, worried=episode.target)
         stage = Stage(card, self.view, seats, (Block("", detail=self.origin),) if self.origin else (), self.spots)
         day = episode.day if episode.appeal is None else int(episode.appeal["day"])
-        stances = {**self._memories(), chamber.names.states[episode.target]: (stance, "")}
+        memories, stances = self._memories(), self._leanings()
+        stances = {state: (stances.get(state), memories.get(state, "")) for state in stances.keys() | memories.keys()}
+        stances[chamber.names.states[episode.target]] = stance, ""
         return Beat(APPEAL, stage.with_stances(stances), day, day)
 
     def _treaty_to_come(self) -> str:
@@ -140,7 +142,15 @@ class EpisodeBeats:
             return ""
         return translate("Troops are proposed all the same.")
 
-    def _memories(self) -> dict[str, tuple[None, str]]:
+    def _leanings(self) -> dict[str, Stance]:
+        """Return how the members lean before they vote, if that vote has been held."""
+        vote = self.episode.roll_call if self.episode.answer != "no appeal" else None
+        if vote is None:
+            return {}
+        votes = [one for one in shown_ruling(vote, self.chamber.names).votes if one.choice not in ("absent", "barred")]
+        return {one.state: leaning_of(one) for one in votes}
+
+    def _memories(self) -> dict[str, str]:
         """Return what the members remember of the target, for those in whose ledger it weighs most."""
         ledger = self.chamber.space.world.pairs[:, self.episode.target]
         members = [state for state in self.chamber.members if ledger["deed"][state] in DEEDS and self.episode.appeal is not None]
@@ -149,7 +159,7 @@ class EpisodeBeats:
         for state in sorted(members, key=lambda state: -abs(ledger["deed_worth"][state]))[:MOST_MEMORIES]:
             year = date.fromordinal(int(ledger["deed_day"][state])).year
             memory = translate(DEEDS[int(ledger["deed"][state])], state=self.target, year=year)
-            words[self.chamber.names.states[state]] = None, sentence_case(memory)
+            words[self.chamber.names.states[state]] = sentence_case(memory)
         return words
 
     def _is_plain(self) -> bool:
@@ -173,6 +183,8 @@ class EpisodeBeats:
             return translate("{article} covers the members' own territory. This fight is outside it.", article=chamber.article)
         if case == law.ATTACK and chamber.allows_defence(case):
             return translate("{article} says that an attack on one member is an attack on all.", article=chamber.article)
+        if lawful & TROOP_MEASURES and self._is_new_law(case):
+            return translate("The charter has changed: it now allows troops in such a case.")
         if lawful & TROOP_MEASURES:
             return translate("The charter allows troops in such a case, if the council agrees.")
         if if_ruled & TROOP_MEASURES and case == law.BORDER:
@@ -184,6 +196,13 @@ class EpisodeBeats:
                 "Under {article}, an attack on one is an attack on all, if it comes from abroad.", article=chamber.article
             )
         return translate("The charter allows no troops in such a case.")
+
+    def _is_new_law(self, case: int) -> bool:
+        """Return whether the charter allowed no troops in a legal case at one of this council's last three crises."""
+        earlier = [one.day for one in self.history.episodes if one.council == self.episode.council and one.day < self.episode.day]
+        return any(
+            not chamber_on(self.history, day, self.episode.council).measures_in(case) & TROOP_MEASURES for day in earlier[-3:]
+        )
 
     # -- the roll call --
     def _roll_call(self) -> Beat | None:
@@ -202,11 +221,16 @@ class EpisodeBeats:
     def _what_follows(self, is_adopted: bool) -> Block | None:
         episode = self.episode
         if episode.answer == "promised":
-            return Block(translate("What follows"), results.answer_words("promised"), "bad")
+            return Block(translate("What follows"), results.absence_words(episode), "bad")
         if is_adopted:
             return None
         help = results.measure_words(episode.granted) if episode.granted else translate("nothing")
-        return Block(translate("Instead, {state} gets", state=self.target), sentence_case(help))
+        row, heading = (
+            None if episode.roll_call is None else episode.roll_call.ruling,
+            translate("Instead, {state} gets", state=self.target),
+        )
+        has_majority = row is not None and row.verdict == kinds.OBJECTION and 2 * row.yes > len(self.chamber.members)
+        return Block(heading, sentence_case(help), detail=translate("A majority was in favour.") if has_majority else "")
 
     # -- the deployment --
     def _deployment(self) -> Beat:

@@ -22,7 +22,7 @@ ICONS = {
     kinds.E_DISSOLVED: "split", kinds.E_SPLIT: "split", kinds.E_MERGED: "merge", kinds.E_LEFT: "log-out",
     kinds.E_NOT_RENEWED: "log-out", kinds.E_EXPELLED: "log-out", kinds.E_SUSPENDED: "snowflake", kinds.E_FROZE: "snowflake",
     kinds.E_IN_FORCE: "signature", kinds.E_JOINED: "users", kinds.E_UNFROZE: "users", kinds.E_OUTCOME: "flame",
-    kinds.E_FORCE_CREATED: "shield",
+    kinds.E_CRISIS_OPENED: "swords", kinds.E_FORCE_CREATED: "shield",
 }  # fmt: skip
 """The kinds of event that a bridge tells, the weightiest first."""
 DEPARTURES = {
@@ -32,6 +32,8 @@ DEPARTURES = {
 }
 TIMES = translatable(("once", "twice"))
 MOST_LINES, MOST_NAMES = 4, 6
+FULL_SCALE = 0.85
+"""The intensity from which a war that a member begins is news."""
 
 
 def _news(history: Story, chamber: Chamber, since: int, until: int) -> tuple[tuple[str, str], ...]:
@@ -42,12 +44,19 @@ def _news(history: Story, chamber: Chamber, since: int, until: int) -> tuple[tup
     def is_news(row: np.record) -> bool:
         if row.kind == kinds.E_OUTCOME:
             return row.detail == GOVERNMENT_FALLEN and row.who in chamber.members and row.subject not in told
+        if row.kind == kinds.E_CRISIS_OPENED:
+            return (
+                row.detail == kinds.AGGRESSION
+                and row.whom in chamber.members
+                and row.value >= FULL_SCALE
+                and row.subject not in told
+            )
         if row.kind in (kinds.E_DISSOLVED, kinds.E_SPLIT, kinds.E_MERGED):
             return True
         return row.organisation == history.focus and not (row.kind == kinds.E_JOINED and row.day in founded_on)
 
     def occasion(row: np.record) -> tuple[int, int, int]:
-        is_shared = row.organisation >= 0 and row.who >= 0 and row.kind != kinds.E_OUTCOME
+        is_shared = row.organisation >= 0 and row.who >= 0 and row.kind not in (kinds.E_OUTCOME, kinds.E_CRISIS_OPENED)
         return [*ICONS].index(row.kind), date.fromordinal(row.day).year, 0 if is_shared else row.serial
 
     indices = np.flatnonzero(np.isin(events["kind"], [*ICONS]) & (events["day"] >= since) & (events["day"] < until))
@@ -87,8 +96,8 @@ def bridge_between(history: Story, since: int, until: int, palette: str) -> Beat
     return Beat(BRIDGE, Stage(card, chamber.alliance_map(palette), chamber.seats(chamber.members, {})), day, day)
 
 
-def opening_of(history: History, palette: str) -> Beat:
-    """Return the first stage of a history, which says what there is to see."""
+def opening_of(history: History, palette: str) -> tuple[Beat, ...]:
+    """Return the first stages of a history: how an invented world came about, and what there is to see."""
     chamber = chamber_on(history, history.first_day + 1, history.focus)
     for first in history.episodes[:1]:  # an alliance may be founded after the first day, or even after the first crisis
         for council in (history.focus, first.council):
@@ -110,7 +119,12 @@ def opening_of(history: History, palette: str) -> Beat:
         "hall", localised_name(history.scenario.title), translate("Who comes?"), sentence_case(text), note, "git-branch", "gold"
     )
     stage = Stage(card, chamber.alliance_map(palette), chamber.seats(chamber.members, {}))
-    return Beat(BRIDGE, stage, chamber.day - 1, chamber.day - 1)
+    stages, premise = [stage], history.scenario.premise
+    if premise and any(not occasion.is_historical for occasion in history.record.values()):
+        stages.insert(
+            0, stage._replace(card=Card("night", translate("An invented world"), "", localised_name(premise), tone="gold"))
+        )
+    return tuple(Beat(BRIDGE, one, chamber.day - 1, chamber.day - 1) for one in stages)
 
 
 def ending_of(history: History, palette: str) -> Beat:
@@ -122,8 +136,18 @@ def ending_of(history: History, palette: str) -> Beat:
     card = Card("night", translate("The ending"), title, text, tone="gold")
     tally = (Block(translate("When troops were wanted, they came"), translate("{came} of {n} times", came=came, n=len(asked))),)
     stage = Stage(card, chamber.alliance_map(palette), chamber.seats(chamber.members, {}), tally if asked else ())
+    if gone := _gone(history, chamber):
+        stage = stage._replace(tally=(*stage.tally, Block(translate("Once in need, and now gone"), detail=gone)))
     stances = {chamber.names.states[state]: _record_of(history, chamber, state) for state in chamber.members}
     return Beat(BRIDGE, stage.with_stances(stances), history.last_day, history.last_day)
+
+
+def _gone(history: History, chamber: Chamber) -> str:
+    """Return the states that have left their chairs at the end, after a crisis of their own; "" if there is none."""
+    targets = {one.target for one in history.episodes if one.target in chamber_on(history, one.day, history.focus).members}
+    present = chamber.space.world.states["present"]
+    gone = sorted(state for state in targets if present[state] and (state not in chamber.members or chamber.is_away(state)))
+    return sentence_case(chamber.in_sentence(*gone)) if 0 < len(gone) <= MOST_NAMES else ""
 
 
 def _verdict(came: int, asked: int) -> str:

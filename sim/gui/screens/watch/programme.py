@@ -23,7 +23,7 @@ OPENING = -1
 def beats_of(history: History, act: int, palette: str) -> tuple[Beat, ...]:
     """Return the beats of an act, beginning with its bridge if it has one."""
     if act == OPENING:
-        return (opening_of(history, palette),)
+        return opening_of(history, palette)
     bridge = bridge_before(history, act, palette)
     own = EpisodeBeats(history, history.episodes[act], palette) if act < len(history.episodes) else [ending_of(history, palette)]
     return (*filter(None, [bridge]), *own)

@@ -36,6 +36,8 @@ RECORDED_HELP = {
 }  # fmt: skip
 """The measure for each of the record's labels short of troops."""
 MOST_SHARES = 3
+MUSTER = 2
+"""Days after a vote within which no contingent can be expected."""
 
 
 def answer_words(answer: Answer) -> str:
@@ -77,10 +79,17 @@ def _help_words(measure: int, has_appealed: bool) -> str:
     return sentence_case(measure_words(measure)) if measure else translate("No help")
 
 
+def absence_words(episode: Episode) -> str:
+    """Return why no troops came although the council had agreed: the crisis ended first, or nobody sent any."""
+    vote, ending = episode.roll_call, episode.ending
+    is_overtaken = vote is not None and ending is not None and ending["day"] <= vote.ruling.day + MUSTER
+    return translate("Over before they came") if is_overtaken else answer_words("promised")
+
+
 def result_of(episode: Episode, heading: str) -> Block:
     """Return what came to the target's help, and how the crisis ended."""
     if episode.granted in kinds.TROOPS:
-        help = troops_words(troops_of(episode)) if episode.contingents else answer_words(episode.answer)
+        help = troops_words(troops_of(episode)) if episode.contingents else absence_words(episode)
     else:
         help = _help_words(episode.granted, episode.appeal is not None)
     detail = "" if episode.outcome is None else outcome_words(episode.outcome, episode.kind)
@@ -105,7 +114,7 @@ def origin_words(episode: Episode, is_scripted: bool, occasion: Occasion | None,
     if not is_scripted:
         return translate("This crisis is simulated.")
     if is_fiction:
-        return translate("This crisis is fiction, and its course is simulated.")
+        return translate("This world is invented, and the crisis is simulated.")
     if occasion is None:
         return translate("The scenario sets this crisis. What follows is simulated.")
     is_moved = abs(date.fromordinal(episode.day) - occasion.first).days > 365

@@ -162,7 +162,7 @@ class WatchScreen:
             text = translate("The same crisis, simulated {n} times from its outbreak with other luck.", n=CONTINUATIONS)
             tally = results.shares_of(samples) if samples else (Block(translate("Simulating …")),)
             card = Card(card.picture, translate("What if"), translate("How usual is this?"), text, tone="blue")
-            return stage._replace(card=card, tally=tally, call_order=(), journeys=(), seats=act.beats[-1].stage.seats)
+            return stage._replace(card=card, tally=tally, call_order=(), journeys=())
         if self.replay is not None and beat.name == OUTCOME:
             return self._comparison(stage, self.replay[0], act.is_by_ballot)
         if act.follows_source is not None and beat is act.beats[-1]:

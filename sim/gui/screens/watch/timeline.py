@@ -129,5 +129,5 @@ def draw_timeline(ui: Ui, box: Box, stops: Sequence[Stop], act: int, is_decided:
         pressed = index if ui.hit(id, cell, text=labels[0], state=answer, group="watch.crises").clicked else pressed
         ui.focus_ring(id, cell.inset(1.0, 3.0))
         if index not in labelled or label != f"{name} {year}":
-            explain(ui, id, cell, partial(Tip, ", ".join(filter(None, (stop.town, stop.state))), format_day(stop.day)))
+            explain(ui, id, cell, partial(Tip, ": ".join(filter(None, (stop.state, stop.town))), format_day(stop.day)))
     return pressed
