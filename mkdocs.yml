@@ -36,6 +36,7 @@ nav:
       - how-to/python.md
       - how-to/write-agents.md
       - how-to/scenario-files.md
+      - how-to/build-a-world.md
       - how-to/import-tables.md
       - how-to/crises.md
       - how-to/scenario-recipes.md

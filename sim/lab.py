@@ -36,6 +36,7 @@ from sim.experiments.results import Comparison, Results, Swept, comparison_of, s
 from sim.experiments.sweeps import SweepRequest, plan_sweep, run_sweep
 from sim.hindcast.questions import questions_of, read_occasions, record_of
 from sim.hindcast.runner import Hindcast
+from sim.history.late_start import build_at_start
 from sim.history.recorded_decisions import RecordError
 from sim.model import AgentError, AllianceModel, OrderRefused
 from sim.report.events import event_from_row
@@ -81,7 +82,7 @@ def run(
         ScenarioError: The scenario or an override is invalid.
         ValueError: Another argument is invalid.
     """
-    start = build(load(world, as_texts(change)), crises=crises, uncertain=uncertainty(uncertain))
+    start = build_at_start(load(world, as_texts(change)), crises=crises, uncertain=uncertainty(uncertain))
     if as_recorded_until is not None:
         start = batches.follow_record(start, os.fspath(world), str(as_date(as_recorded_until, "--from")))
     start, _ = with_agents(start, agents)

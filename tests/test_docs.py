@@ -96,6 +96,9 @@ def test_the_site_builds_with_its_generated_reference(tmp_path):
 def test_shell_examples_run(page, tmp_path, monkeypatch, capsys, pytestconfig):
     """Commands run in this process, which saves starting Python for each. Only a release makes all their runs."""
     monkeypatch.chdir(tmp_path)
+    for block in blocks(page, "yaml"):
+        if named := re.match(r"# (\S+\.yaml)\n", block):
+            (tmp_path / named[1]).write_text(block, encoding="utf-8")
     for line in "".join(blocks(page, "sh")).splitlines():
         program, *arguments = shlex.split(line)
         assert program == "article4"

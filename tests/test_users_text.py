@@ -17,7 +17,7 @@ from sim.gui.i18n import choose
 from sim.gui.save_slots import save_folder
 from sim.gui.screens.common.decision_text import order_words
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screenshot import open_place, settle_questions
+from sim.gui.screenshot import open_place
 from sim.gui.settings import Settings
 from sim.scenario.load import examine, load
 from sim.scenario.models.introspection import SCENARIO
@@ -128,7 +128,6 @@ def test_the_window_shows_them_as_written(played, monkeypatch):
             game.out_of_office.follow()
         screen = GameScreen(app, game)
         app.push(screen)
-        settle_questions(app, screen)
         view, shown = screen.view, []
         for panel in PANELS:
             open_place(screen, panel, "")

@@ -7,13 +7,13 @@ import argparse
 import os
 import tempfile
 from pathlib import Path
-from random import Random
 from unittest.mock import patch
 
 from PIL import Image
 
 from sim.game.session import Game
 from sim.game.storage.saves import save
+from sim.game.turns.baselines import judgement
 from sim.game.turns.table import Table
 from sim.gui import screenshot
 
@@ -25,29 +25,18 @@ PICTURES = {
     "opening": screenshot.ScreenshotRequest("real-timeline", 3, panel="featured"),
     "month": screenshot.ScreenshotRequest("real-timeline", 3, panel="table:six-signatures"),
     "operations": screenshot.ScreenshotRequest("real-timeline", 2, "2022-01-07", panel="operations:bloody-january"),
-    "council": screenshot.ScreenshotRequest("real-timeline", panel="council"),
-    "tutorial": screenshot.ScreenshotRequest("kyrgyzstan-2000", panel="tutorial:visit"),
-    "verdict": screenshot.ScreenshotRequest("real-timeline", panel="verdict"),
+    "tutorial": screenshot.ScreenshotRequest("first-appeal", panel="tutorial:1"),
+    "verdict": screenshot.ScreenshotRequest("armenia-2021", panel="verdict"),
 }
 """What is drawn, by the name of its file."""
 
 
 def played() -> Game:
-    """Return a game of Armenia from January 2022, played to its end by random answers."""
-    table, random = Table.start("real-timeline", "ARM", "bloody-january", 3, ("hand", "card", "decision", "vote")), Random(3)
-    while (question := table.question) is not None:
-        table.play(random.choice(question.answers))
-    return table.game
+    """Return a game of Armenia's short start, played to its end by the computer's judgement."""
+    return Table.start("armenia-2021", "ARM", "one-brigade", 1).play_out(judgement).game
 
 
-def before_the_vote() -> Game:
-    """Return a game of Kazakhstan in January 2022, left to its ministers until the council is to vote."""
-    table = Table.start("real-timeline", "KAZ", "bloody-january", 2, ("vote",))
-    table.advance()
-    return table.game
-
-
-GAMES = {"verdict": played, "council": before_the_vote}
+GAMES = {"verdict": played}
 
 
 def draw(name: str, file: Path) -> None:

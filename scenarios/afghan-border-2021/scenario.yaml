@@ -1,14 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: after the fall of Kabul, armed groups cross the Panj. The incursion and its size are invented.
 format: 5
-id: afghan-border-2021
 title: "Across the Afghan border, 2021"
 summary: >-
   A month after the fall of Kabul, 6,000 fighters cross into Tajikistan. This is the crisis for which KSOR was founded, and Russia
   still has troops to spare.
 extends: real-timeline
-diverges: 2021-09-20
-replace: [expect]
+start: 2021-09-01
+play: TJK
 events:
   incursion:
     title: "Armed groups from Afghanistan cross into Tajikistan"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A featured start: Armenia between the ceasefire of November 2020 and the attack of September 2022. See README.md.
+# A start with summits: Armenia between the ceasefire of November 2020 and the attack of September 2022. See README.md.
 format: 5
 id: armenia-2020
 title: "Armenia: will they come?"

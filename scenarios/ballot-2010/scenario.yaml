@@ -21,7 +21,7 @@ events:
     at: 2010-05-08
     if: "in_force(CSTO)"
     do:
-      - amend:
+      - amend:  # article4: ignore[change-undone] the session moves to November in 2017, as in the real timeline
           organisation: CSTO
           set:
             in_case_of: {revolt: force, terror: force}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A featured start: Kazakhstan in the year before the rising of January 2022. See README.md.
+# A start with summits: Kazakhstan in the year before the rising of January 2022. See README.md.
 format: 5
 id: kazakhstan-2021
 title: "Kazakhstan: whose side are they on?"

@@ -28,6 +28,7 @@ events:
     if: "in_force(CSTO) and fact(alliance)"
     do:
       - force: {organisation: CSTO, kind: peacekeepers}
+      # article4: ignore[change-undone] the game ends long before the procedures of 2004
       - amend: {organisation: CSTO, set: {days: 1, votes: {use_of_force: {binds: willing}}}}
     source: "assumption: the treaty had no force of its own, and no way of deciding on one within days"
   batken_2000:

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A featured start: Nicaragua in the fourteen months before the rebels of Nicoya return. See README.md.
+# A start with summits: Nicaragua in the fourteen months before the rebels of Nicoya return. See README.md.
 format: 5
 id: nicaragua-2012
 title: "Nicaragua: twenty-five days"

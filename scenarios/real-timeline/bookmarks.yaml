@@ -584,11 +584,11 @@ bookmarks:
             missed: "January did not end"
           friends:
             title: "No war for Yerevan or Moscow"
-            text: "No collective force enters Armenia, and no Kazakh troops go to Russia."
+            text: "No collective force enters Armenia, and no Kazakh troops serve in one in Russia."
             condition: 'troops_hosted(ARM) < 1 and troops_sent(KAZ, RUS) < 1'
             at: 2023-12-31
             always: true
-            won: "You were helped, and have not had to return the favour with soldiers."
+            won: "The alliance has not sent your soldiers to return a favour."
             lost: "January's bill arrived, and it was made out in soldiers."
           reforms:
             title: "Nobody can outvote you"

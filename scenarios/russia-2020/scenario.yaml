@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A featured start: Russia from December 2020 to an invented appeal to its allies in October 2022. See README.md.
+# A start with summits: Russia from December 2020 to an invented appeal to its allies in October 2022. See README.md.
 format: 5
 id: russia-2020
 title: "Russia: who owes you a war?"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A featured start: Siberia in the twenty months before Imperial China attacks Manchuria. See README.md.
+# A start with summits: Siberia in the twenty months before Imperial China attacks Manchuria. See README.md.
 format: 5
 id: siberia-2012
 title: "Siberia: who will die for Manchuria?"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A featured start of the preserved Union: Kazakhstan in the nine months before its north rises. See README.md.
+# A start with summits of the preserved Union: Kazakhstan in the nine months before its north rises. See README.md.
 format: 5
 id: union-kazakhstan-1995
 title: "Kazakhstan: whose north is it?"

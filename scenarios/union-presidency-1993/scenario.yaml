@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# A featured start of the preserved Union: its presidency in the nine months before the army mutinies. See README.md.
+# A start with summits of the preserved Union: its presidency in the nine months before the army mutinies. See README.md.
 format: 5
 id: union-presidency-1993
 title: "The Union: who pays the army?"

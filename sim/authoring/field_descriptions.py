@@ -49,11 +49,11 @@ OWN: dict[str, str] = {
     "Scenario.events": "scheduled, random and conditional events, by id",
     "Scenario.reference": "yearly chances in the unchanged scenario, which the program measures for living history. "
     "`none` lets history run free; `own` measures a variant itself, and not the scenario that it extends",
-    "Scenario.calendar": "the visits, asks and summits by which one state prepares for an announced crisis",
+    "Scenario.calendar": "the appeals or summits, and the visits, by which one state prepares for an announced crisis",
     "CalendarEntry.rival": "who courts the members after each visit",
     "CalendarEntry.crisis": "the announced crisis",
     "CalendarEntry.abroad": "the outside power that can be visited instead of a member",
-    "ActEntry.summit": "the summit that ends the act",
+    "ActEntry.summit": "the summit that ends the act, unless it has an appeal",
     "SummitEntry.day": "the day on which it meets",
     "CallEntry.day": "the day of the occasion",
     "AskEntry.bill": "what keeping it costs",

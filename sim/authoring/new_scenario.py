@@ -7,7 +7,7 @@ shareable as a whole.
 import json
 import re
 import shutil
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -18,6 +18,10 @@ from sim.utils.atomic_files import copy_atomically, write_atomically
 
 if TYPE_CHECKING:
     from sim.scenario.models.schema import Scenario
+
+
+LEAD = 61
+"""The days from the start of a new what-if to its crisis."""
 
 
 class CreatedScenario(NamedTuple):
@@ -132,24 +136,39 @@ def _alone(name: str) -> str:
 
 
 def _extending(name: str, scenario: "Scenario", given: str) -> str:
-    """Return the text of a scenario that makes one change to its parent. `given` is the `extends` value."""
-    focus = scenario.organisations[scenario.focus]
-    leading = focus.leading or next(iter(focus.members), next(iter(scenario.states)))
+    """Return the text of a scenario that adds a crisis to its parent. `given` is the `extends` value."""
+    last = min(scenario.span.last, scenario.diverges or date.max)
+    start = scenario.start or (last - (last - scenario.span.first) / 10).replace(day=1)
+    day = min(scenario.span.last, max(start, scenario.span.first) + timedelta(days=LEAD))
+    target, enemy = _parties(scenario, day)
+    crisis = f"kind: aggression, target: {target}, by: {enemy}" if enemy else f"kind: insurgency, target: {target}"
     words = {
         "NAME": name,
         "PARENT": given if re.fullmatch(r"[\w./-]+", given) else json.dumps(given, ensure_ascii=False),
         "TITLE": " ".join(scenario.title.get("en", scenario.id).split()),
-        "FOCUS": scenario.focus,
-        "FIRST": str(scenario.span.first),
-        "LAST": str(scenario.span.last),
-        "LEADING": leading,
-        "DAY": str(_middle(scenario)),
+        "START": str(start),
+        "TARGET": target,
+        "DAY": str(day),
+        "CRISIS": crisis,
     }
+    text = _template("extending.yaml")
+    text = text if start > scenario.span.first else re.sub(r"start: .*\n", "", text)
     # In one pass, because a title such as "THE LAST DAY" contains these words itself.
-    return re.sub(rf"\b(?:{'|'.join(words)})\b", lambda match: words[match[0]], _template("extending.yaml"))
+    return re.sub(rf"\b(?:{'|'.join(words)})\b", lambda match: words[match[0]], text)
 
 
-def _middle(scenario: "Scenario") -> date:
-    """Return the middle day of the span."""
-    first, last = scenario.span.first.toordinal(), scenario.span.last.toordinal()
-    return date.fromordinal((first + last) // 2)
+def _parties(scenario: "Scenario", day: date) -> tuple[str, str]:
+    """Return a small member to attack on a day, and its smallest stronger neighbour outside the alliance, or ""."""
+    from sim.scenario.models.series import knots, value_on  # deferred, as above
+
+    def army(state: str) -> float:
+        return value_on(knots(scenario.states[state].active_military, scenario.span.first.toordinal()), day.toordinal())
+
+    seats = scenario.organisations[scenario.focus].members
+    present = {id: one for id, one in scenario.states.items() if one.territory and (one.appears or day) <= day}
+    members = sorted(present.keys() & seats, key=lambda id: ("dues_share" not in seats[id].model_fields_set, army(id), id))
+    for member in members:
+        neighbours = [id for id, one in present.items() if id in present[member].neighbours or member in one.neighbours]
+        if outsiders := [id for id in neighbours if id not in seats and army(id) > army(member)]:
+            return member, min(outsiders, key=army)
+    return next(iter(members), next(iter(scenario.states))), ""

@@ -140,7 +140,10 @@ def _contents(text: str, sections: dict[str, list[str]]) -> Iterator[str]:
 
 def _sections(definitions: dict[str, Schema], sections: dict[str, list[str]]) -> Iterator[str]:
     """Yield the purpose, example and keys of every mapping except effects."""
-    yield "## Keys\n\nThe examples are excerpts of [one complete scenario](../../sim/authoring/reference_example.yaml).\n"
+    yield (
+        "## Keys\n\nThe examples are excerpts of [one complete scenario](../../sim/authoring/reference_example.yaml), or of "
+        "[its variant with appeals](../../sim/authoring/reference_example_appeals.yaml).\n"
+    )
     by_name, examples = {model.__name__: model for model in models()}, cut_examples()
     for name in (name for names in sections.values() for name in names):
         model = by_name[name]

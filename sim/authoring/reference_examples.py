@@ -1,4 +1,4 @@
-"""Cut the examples of the format reference out of one scenario that uses every kind of mapping."""
+"""Cut the examples of the format reference out of a scenario and its variant, which use every kind of mapping."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -13,16 +13,18 @@ from sim.scenario.reader.renamed_keys import ROOT
 from sim.scenario.reader.strict_yaml import read_text
 
 EXAMPLE = Path(__file__).with_name("reference_example.yaml")
+EXAMPLES = (EXAMPLE, EXAMPLE.with_name("reference_example_appeals.yaml"))
 
 
 def cut_examples() -> dict[str, str]:
     """Return the first use of each model as YAML, under the keys that lead to it, by the model's name."""
-    text = EXAMPLE.read_text(encoding="utf-8")
-    root = yaml.compose(text, yaml.BaseLoader)
-    examples = {ROOT: text.split("\n\n")[1]}  # the keys between the opening comment and the states
-    for name, path in _find_models(read_text(text, EXAMPLE.name).data, SCENARIO, ()):
-        if name not in examples:
-            examples[name] = _cut(text.splitlines(), root, path)
+    examples = {ROOT: EXAMPLE.read_text(encoding="utf-8").split("\n\n")[1]}  # the keys between the comment and the states
+    for file in EXAMPLES:
+        text = file.read_text(encoding="utf-8")
+        root = yaml.compose(text, yaml.BaseLoader)
+        for name, path in _find_models(read_text(text, file.name).data, SCENARIO, ()):
+            if name not in examples:
+                examples[name] = _cut(text.splitlines(), root, path)
     return examples
 
 

@@ -108,6 +108,7 @@ def display_names(summary: Mapping[str, Any], known: Mapping[str, Mapping[str, s
     members = [*summary["membership"], *summary.get("objectors", ()), *summary.get("estranged", ())]
     states = {entry["state"] for entry in members} | {entry["target"] for entry in appeals}
     states |= {entry["host"] for entry in summary.get("deployments", ())}
+    states |= summary.get("own_crisis", {}).get("votes", {}).keys()
     events = {entry["event"] for entry in appeals} | {*summary.get("own", {}).get("events", ())}
     return {
         kind: {name: known.get(kind, {}).get(name) or name for name in sorted(ids - {None})}

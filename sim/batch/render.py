@@ -5,6 +5,7 @@ from typing import Any
 
 from sim.batch.agent_records import agent_options
 from sim.batch.council.findings import CLASSES, appeals_block, crises_block, findings_block, usual_dates
+from sim.batch.council.own_findings import own_crisis_block
 from sim.batch.intervals import share
 from sim.batch.request import sampled_inputs, seed_span
 from sim.presentation.numbers import humanise, number, percentage, with_interval
@@ -39,6 +40,7 @@ def dated_appeals(summary: Data) -> list[tuple[str, Data]]:
 def blocks(summary: Data) -> list[Block]:
     """Return all non-empty tables of a summary."""
     made = [
+        own_crisis_block(summary),
         findings_block(summary),
         crises_block(summary),
         appeals_block(summary),

@@ -13,7 +13,10 @@ from sim.utils.atomic_files import write_atomically
 from sim.utils.input_files import is_input, require_not_input
 
 GAME_ONLY = ("cards", "record")
-"""Sections that no batch reads. Bookmarks are kept, because their goals are part of the built scenario and its digest."""
+"""Sections that no batch reads, unless it follows the record to a `start`.
+
+Bookmarks are kept, because their goals are part of the built scenario and its digest.
+"""
 
 
 def flat_scenario(loaded: LoadedScenario) -> bytes:
@@ -24,7 +27,8 @@ def flat_scenario(loaded: LoadedScenario) -> bytes:
 class _WithoutGame(Resolved):
     @property
     def data(self) -> dict[str, object]:
-        return {key: value for key, value in super().data.items() if key not in GAME_ONLY}
+        data = super().data
+        return {key: value for key, value in data.items() if key not in GAME_ONLY or (key == "record" and "start" in data)}
 
 
 def write_copy(folder: Path, files: Mapping[str, bytes]) -> None:

@@ -17,6 +17,7 @@ from sim.batch import reliability, yearly_totals
 from sim.batch.agent_records import as_field, stored_agents
 from sim.batch.council.alliance_totals import AllianceTotals
 from sim.batch.council.crisis_totals import crisis_totals
+from sim.batch.council.own_crisis import count_own_crisis
 from sim.batch.intervals import estimate_to_dict, mean, share
 from sim.batch.measures import MeasureSpec
 from sim.batch.metadata_reader import display_names
@@ -189,7 +190,8 @@ class SummaryAccumulator:
         if self._alliance is not None:
             summary |= {key: self._labels[key] for key in ("history", "first_day", "charter", "record")}
             summary |= self._alliance.summary(sound, self._labels["record"], self._labels.get("wars", {}))
-            summary |= crisis_totals(runs_file.parent, self._labels["focus"])
+            totals, own = crisis_totals(runs_file.parent, self._labels["focus"]), self._labels.get("own", {}).get("events", [])
+            summary |= totals | count_own_crisis(runs_file.parent, self._labels["focus"], totals["crisis_totals"], own)
         summary |= {key: self._labels[key] for key in ("former_names", "own") if key in self._labels}
         return summary | {"names": display_names(summary, self._labels.get("names", {}))}
 

@@ -58,6 +58,8 @@ STARTS_V1 = (
 )  # fmt: skip
 SCENARIOS_V2 = ("armenia-2020", "kazakhstan-2021", "russia-2020")
 STARTS_V2 = (("ceasefire", "ARM"), ("two-presidents", "KAZ"), ("first-among-equals", "RUS"))
+SCENARIOS_V3 = ("armenia-2021", "siberia-convoy", "union-1996", "russia-2021")
+STARTS_V3 = (("one-brigade", "ARM"), ("one-convoy", "SIB"), ("back-pay", "KAZ"), ("last-free-brigade", "RUS"))
 SUITES = {
     suite.name: suite
     for suite in (
@@ -65,6 +67,8 @@ SUITES = {
         Suite("quick-v1", "real-timeline", STARTS_V1, 1, 20_001),
         Suite("v2", SCENARIOS_V2, STARTS_V2, 300 // len(STARTS_V2), 30_001),
         Suite("quick-v2", SCENARIOS_V2, STARTS_V2, 12 // len(STARTS_V2), 40_001),
+        Suite("v3", SCENARIOS_V3, STARTS_V3, 300 // len(STARTS_V3), 50_001),
+        Suite("quick-v3", SCENARIOS_V3, STARTS_V3, 12 // len(STARTS_V3), 60_001),
     )
 }
 """The suites share no seed, so an agent can be developed on a quick one and then measured on the full one."""

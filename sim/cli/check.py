@@ -39,6 +39,9 @@ def command(
     watch: Annotated[bool, typer.Option("--watch", help="Check again whenever a file changes, until Ctrl-C.")] = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print one JSON object per finding.")] = False,
     quiet: Annotated[bool, typer.Option("--quiet", help="Print findings and nothing else.")] = False,
+    show_all: Annotated[
+        bool, typer.Option("--all", help="Also list the warnings about shipped parents, and why inherited parts are left out.")
+    ] = False,
 ) -> int:
     """Validate scenario files: syntax, schema, semantics and, with --runs, behaviour.
 
@@ -55,7 +58,7 @@ def command(
     trial = trial_of(runs, seed, quiet) if runs else None
     while True:
         watched = WatchedFiles(files) if watch else None
-        reports = [(name, check_and_print(name, overrides or [], trial, as_json, quiet)) for name in files]
+        reports = [(name, check_and_print(name, overrides or [], trial, as_json, quiet, show_all)) for name in files]
         if watched is None:
             break
         wait_for_change(watched, quiet)
@@ -100,10 +103,10 @@ class CheckResult(NamedTuple):
 
 
 def check_and_print(
-    name: str, overrides: list[str], trial: "DynamicCheckOptions | None", as_json: bool, quiet: bool
+    name: str, overrides: list[str], trial: "DynamicCheckOptions | None", as_json: bool, quiet: bool, show_all: bool = False
 ) -> CheckResult:
     """Check one scenario and print the findings."""
-    found = examined(name, overrides, trial, as_json)
+    found = examined(name, overrides, trial, as_json, show_all)
     for finding in found.findings:
         write_text(finding) if as_json else show(finding)
     if not as_json and not quiet:
@@ -113,13 +116,20 @@ def check_and_print(
     return found
 
 
-def examined(name: str, overrides: list[str], trial: "DynamicCheckOptions | None", as_json: bool) -> CheckResult:
-    """Check one scenario."""
+def examined(
+    name: str, overrides: list[str], trial: "DynamicCheckOptions | None", as_json: bool, show_all: bool = False
+) -> CheckResult:
+    """Check one scenario. Warnings about its shipped parents are not counted, and are listed only as JSON or with `show_all`."""
     from sim.lint.report_cache import cached_report
 
     found = cached_report(name, overrides, trial)
-    texts = [line_of(finding.as_values(name)) if as_json else finding.render() for finding in found.findings]
-    return CheckResult(texts, found.errors, found.warnings, list(found.layers), list(found.files), found.notes)
+    shipped = [one for one in found.findings if one.is_shipped and one.fault.severity == "warning"]
+    shown = [one for one in found.findings if as_json or show_all or one not in shipped]
+    texts = [line_of(finding.as_values(name)) if as_json else finding.render() for finding in shown]
+    notes = found.notes if show_all else found.brief_notes
+    if shipped and not show_all:
+        notes += (f"{len(shipped)} warning{'s' if len(shipped) > 1 else ''} about shipped files; --all lists them",)
+    return CheckResult(texts, found.errors, found.warnings - len(shipped), list(found.layers), list(found.files), notes)
 
 
 def wait_for_change(paths: "WatchedFiles | list[str]", quiet: bool) -> None:

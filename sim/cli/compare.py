@@ -45,9 +45,12 @@ def command(
     outcome: Annotated[
         list[str] | None,
         typer.Option(
-            metavar="NAME", help="The question: a statistic, measure, ending or crisis that leads the results. Repeatable."
+            metavar="NAME", help="The question: a statistic, measure, ending or crisis. Repeatable. By default an added crisis."
         ),
     ] = None,
+    ballot: Annotated[
+        bool, typer.Option("--ballot", help="Compare one scenario under consensus with itself under a simple majority.")
+    ] = False,
     list_outcomes: ListOutcomesOption = False,
     partings: Annotated[
         int, typer.Option(min=0, max=100_000, help="Number of seeds traced for the first divergence and its consequences.")
@@ -93,6 +96,10 @@ def command(
     from sim.study.serialisation import as_data
 
     options = RunOptions(runs, seed, crises.value, uncertainty(uncertain), series, recorded_until(since, as_recorded))
+    if ballot and len(worlds) != 1:
+        raise typer.BadParameter("it compares one scenario with itself: name only one", param_hint="'--ballot'")
+    if ballot:
+        worlds, overrides = 2 * worlds, [*(overrides or ()), "A:voting=consensus", "B:voting=ballot"]
     question = tuple(outcome or ())
     request = comparisons.ComparisonRequest(tuple(worlds), tuple(overrides or ()), options, partings, factorial, agents, question)
     if list_outcomes:

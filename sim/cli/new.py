@@ -51,6 +51,6 @@ def command(
     for file in begun.files:
         show(f"written: {file}")
     show_command("next", ["article4", "check", str(begun.folder)])
-    show_command("then", ["article4", "run", str(begun.folder)])
-    show("the guide: docs/tutorials/first-scenario.md")
+    show_command("then", ["article4", "batch" if parent else "run", str(begun.folder)])
+    show(f"the guide: docs/{'tutorials/first-scenario' if parent else 'how-to/build-a-world'}.md")
     return DONE

@@ -90,9 +90,10 @@ def with_own_agents(start: "Start", agents: list[str] | None) -> "Start":
 def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncertain: str | None, quiet: bool) -> "Start":
     """Return a scenario's initial state, printing its warnings unless quiet."""
     preload_rules()
+    from sim.history.late_start import at_start
     from sim.scenario.start_cache import start_for_runs
 
-    return start_for_runs(scenario, overrides or (), crises.value, uncertainty(uncertain), quiet)
+    return at_start(start_for_runs(scenario, overrides or (), crises.value, uncertainty(uncertain), quiet))
 
 
 def preload_rules() -> None:

@@ -39,7 +39,7 @@ def command(
         raise typer.BadParameter(said, param_hint="'ORGANISATION'")
     found = councils(start, whose)
     if not found and since is None:
-        first = start.scenario.span.first
+        first = start.scenario.first_day
         start = next((later for later in yearly_states(start, world) if is_at_work(later, whose)), start)
         if found := councils(start, whose):
             course = "as recorded; `--from DATE --as-recorded` selects another day" if record_beside(world) else "in one run"

@@ -49,10 +49,9 @@ def command(
             print_notice(f"error: {error}")
             return FAULT
         from sim.gui.screens.flow.error_screens import ErrorScreen
-        from sim.gui.screens.flow.game_screen import GameScreen
+        from sim.gui.screens.flow.playing import open_replay
 
-        lived.game.rewind(lived.game.first_day)
-        app.push(GameScreen(app, lived.game))
+        open_replay(app, lived.game)
         app.run(ErrorScreen)
         return FAULT if app.errors else DONE
     return DONE

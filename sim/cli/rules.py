@@ -54,7 +54,7 @@ def show_law(world: str, organisation: str | None, on: str | None, as_json: bool
         print_notice(f"error: there is no organisation {whose}; there are: {', '.join(loaded.scenario.organisations)}")
         return FAULT
     try:
-        day = date.fromisoformat(on) if on else loaded.scenario.span.first
+        day = date.fromisoformat(on) if on else loaded.scenario.first_day
     except ValueError:
         print_notice(f"error: --on takes a date such as 2011-01-01, not {on}")
         return FAULT

@@ -150,6 +150,8 @@ def conclusion(story: "EventTrace") -> list[str]:
     entry = story.entry
     if story.fired:
         return []
+    if story.obstacle:
+        return [f"  {story.obstacle}"]
     if entry.on is not None and story.heard is not None and not story.heard.meant:
         never = [f"  so {entry.on.what} never occurred in the required form"]
         if story.heard.rulings:
@@ -205,6 +207,7 @@ def as_values(story: "EventTrace", seed: int) -> dict[str, object]:
         "event": story.name,
         "seed": seed,
         "fired": [day_text(day) for day in story.fired],
+        "obstacle": story.obstacle or None,
         "looks": story.looks,
         "all_held": story.all_held,
         "heard": None if story.heard is None else [day_text(day) for day in story.heard.meant],

@@ -7,10 +7,10 @@ from sim.engine.motions import Shares
 from sim.judgement.headcount import has_a_say
 from sim.judgement.vote import HAND, leaning_of, odds, vote_uniform, weigh
 from sim.living.deterrence import forget_attack
-from sim.summits import motions, pledges, schedule
-from sim.summits.advice import advise
+from sim.summits import chapters, motions, pledges, schedule
+from sim.summits.advice import advise, advise_position
 from sim.summits.decisions import follow_advice, let_rival_move, make_own_move, pending_decision, settle
-from sim.summits.outlook import attends, chance_of_rescue, imagine_announced, poll_first_vote
+from sim.summits.outlook import attends, chance_of_rescue, imagine_announced, poll_first_vote, troops_in_prospect
 from sim.vocab import calendars, kinds
 from sim.world.chronicle import schedule_wakeup
 from sim.world.pools import IMAGINED, close_decision, proposal_slot
@@ -19,6 +19,8 @@ from sim.world.row_types import SettingRows, WorldRows
 CHANCE, SECURITY, OFFICE, INDEPENDENCE, TROOPS_AWAY = range(5)
 """The columns of a result of `try_futures` or `rehearse_crisis`."""
 COLUMNS = 5
+COUNCIL_AGREES = 0.8
+"""The chance that `try_futures` gives a later appeal of an ally, if the state backs it."""
 
 
 @rule
@@ -78,6 +80,30 @@ def suppose_reply(world: WorldRows, setting: SettingRows, kind: int, option: int
 
 
 @entry
+def read_allied_troops(world: WorldRows, setting: SettingRows) -> float:
+    """Return the allied troops to expect if the crisis came today and the council agreed."""
+    return troops_in_prospect(world, setting)[0]
+
+
+@entry
+def read_position_due(world: WorldRows, setting: SettingRows) -> int:
+    """Return `position_due`, without changing the world."""
+    return chapters.position_due(world, setting)
+
+
+@entry
+def read_appeal(world: WorldRows, setting: SettingRows, choice: int) -> float:
+    """Return the chance that the open chapter's appeal passes with this ballot of the state. Its position must be due."""
+    return chapters.chance_of_appeal(world, setting, chapters.position_due(world, setting), choice)
+
+
+@entry
+def suppose_ballot(world: WorldRows, setting: SettingRows, choice: int, is_granted: int) -> None:
+    """Call `suppose_position`."""
+    chapters.suppose_position(world, setting, choice, is_granted == 1)
+
+
+@entry
 def read_relation(world: WorldRows, setting: SettingRows, member: int) -> int:
     """Return a member's `relation_of`, without changing the world."""
     return pledges.relation_of(world, setting, member)
@@ -98,7 +124,7 @@ def read_bill_factor(world: WorldRows, setting: SettingRows, ask: int) -> float:
 @entry
 def read_advice(world: WorldRows, setting: SettingRows, resolve: float) -> tuple[int, int]:
     """Return the result of `advise` for the open decision, or (-1, -1) if there is none."""
-    question = pending_decision(world)
+    question = max(pending_decision(world), chapters.position_due(world, setting))
     if question < 0:
         return -1, -1
     return advise(world, setting, question, resolve)
@@ -131,6 +157,13 @@ def write_result(world: WorldRows, chance: float, results: Shares, run: int) -> 
     results[run, TROOPS_AWAY] = outcomes.troops_away
 
 
+@rule
+def imagine_chapter(world: WorldRows, setting: SettingRows, choice: int, passes: float) -> None:
+    """Play the open chapter with a ballot, and a drawn answer of the council."""
+    is_granted = chapters.draw_for_chapter(world, world.calendar[0].chapter, chapters.VERDICT) < passes
+    chapters.suppose_position(world, setting, choice, is_granted)
+
+
 @entry
 def try_futures(
     world: WorldRows, setting: SettingRows, here: Words, origin: Words, seed: int, option: int, whom: int, resolve: float,
@@ -146,9 +179,14 @@ def try_futures(
         if question >= 0:
             world.decisions[question].option, world.decisions[question].whom = option, whom
             settle(world, setting, question)
+        elif chapters.position_due(world, setting) >= 0:
+            passes = chapters.chance_of_appeal(world, setting, chapters.position_due(world, setting), option)
+            imagine_chapter(world, setting, option, passes)
         while setting.calendar_steps[calendar.next_step].kind != calendars.CRISIS:
             discard_events(world)
             schedule.begin_step(world, setting, 0)
+            if calendar.chapter >= 0:
+                imagine_chapter(world, setting, advise_position(world, setting, COUNCIL_AGREES, resolve), COUNCIL_AGREES)
             question = pending_decision(world)
             if question >= 0:
                 follow_advice(world, setting, question, resolve)

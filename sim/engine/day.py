@@ -24,7 +24,7 @@ from sim.script.clauses import review_clauses, take_clause_initiatives
 from sim.script.office_risks import review_office_risks
 from sim.script.recorded_events import weigh_recorded
 from sim.script.resources import review_quiet_week, review_resources
-from sim.summits.schedule import advance_calendar, close_if_decided
+from sim.summits.schedule import advance_calendar, review_calendar
 from sim.theatre.commands import obey
 from sim.theatre.lifecycle import advance_theatres
 from sim.vocab import calendars, kinds
@@ -147,8 +147,8 @@ def simulate_day(world, setting):
         aftermath.settle(world, setting)
     if is_busy:
         reaction.follow_appeals(world, setting)
-        if world.calendar[0].stage == calendars.IN_CRISIS:
-            close_if_decided(world, setting)
+        if world.calendar[0].stage == calendars.IN_CRISIS or world.calendar[0].chapter >= 0:
+            review_calendar(world, setting)
     has_resources = setting.resource_counts[0].is_used == 1
     if has_resources and is_week:
         move_stocks(world, setting)

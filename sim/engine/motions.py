@@ -131,7 +131,7 @@ def sample_votes(
     """Sample every vote on a motion and return the verdict. Requires `read_motion`.
 
     The random numbers depend only on `key`, `draw` and the voter, so two worlds that differ in one lever use common random
-    numbers. A player's fixed yes to aid always pays; for any other yes the payment is sampled as usual.
+    numbers. A yes to aid that a player or a state's aims order always pays; for any other the payment is sampled as usual.
 
     Args:
         bars: As filled by `read_motion`.
@@ -143,12 +143,13 @@ def sample_votes(
             continue
         vote = world.votes[motion, state]
         purse = random_uniform(key, L_VOTE, draw, world.states[state].number, PURSE)
-        pays = fixed[state] == kinds.YES and world.states[state].played == 1
+        u = random_uniform(key, L_VOTE, draw, world.states[state].number, HAND)
+        is_aimed = fixed[state] == kinds.NO_CHOICE and u < aims[state, kinds.YES]
+        pays = is_aimed or (fixed[state] == kinds.YES and world.states[state].played == 1)
         pledge(world, setting, motion, state, SURELY if pays else purse)
         if fixed[state] != kinds.NO_CHOICE:
             vote.choice = fixed[state]
         else:
-            u = random_uniform(key, L_VOTE, draw, world.states[state].number, HAND)
             yes, bearable, there = odds_of(world, setting, motion, state, aims[state])
             vote.choice = kinds.ABSENT
             if u < yes:

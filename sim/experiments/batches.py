@@ -69,7 +69,7 @@ def replay_record(start: Start, world: str, since: str | None, record: Path | No
     diverges = scenario.diverges if record is None else None
     if day is None:
         day = last_recorded_day(scenario, occasions) + timedelta(1)
-        if day <= scenario.span.first:
+        if day <= scenario.first_day:
             raise BatchError(f"{world} has no recorded course: it diverges on its first day; leave out --as-recorded")
     elif diverges is not None and diverges < day:
         warn_about_input(
@@ -85,7 +85,7 @@ def yearly_states(start: Start, world: str) -> Iterator[Start]:
     """Yield the state on each later 1 January, following the scenario's record if it has one. Raises RecordError if invalid."""
     record, span = record_beside(world), start.scenario.span
     occasions = () if record is None else history_with(world, read_occasions(record))
-    for year in range(span.first.year + 1, span.last.year + 1):
+    for year in range(start.scenario.first_day.year + 1, span.last.year + 1):
         yield replay_until(start, occasions, date(year, 1, 1), start.scenario.diverges)[0]
 
 

@@ -1,7 +1,7 @@
 """A comparison from request to result folder: one batch per scenario, paired differences, effects and first divergences."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -17,6 +17,7 @@ from sim.experiments.batches import PlannedBatch, connected, plan, run_batch, ru
 from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions, OptionError, RunOptions, check_range
 from sim.presentation.tables import Block, as_markdown
+from sim.scenario.load import load_for_runs
 from sim.scenario.start import Start
 from sim.study.commands import LETTERS, MOST_PARTINGS, PARTINGS, unique_names
 from sim.study.comparison.batches import ComparedBatches
@@ -114,7 +115,7 @@ def run_comparison(request: ComparisonRequest, out: Path, display: Display, way:
         claim_folder(out, COMPARISON, way.fresh)
         return finish_comparison(out, finished, {}, range(0), request.factorial, display, question)
     batches = _planned(request, display)
-    starts = {name: batch.start for name, batch in batches.items()}
+    starts, question = {name: batch.start for name, batch in batches.items()}, question or _authors_question(batches.values())
     _check_question(question, [*starts.values()], *_outcomes_of_scenarios([*starts.values()]))
     if run_batches(batches, out, request.partings, request.factorial, display, way, question) is None:
         return None
@@ -143,11 +144,22 @@ def _finished_folders(request: ComparisonRequest) -> dict[str, Path]:
 
 
 def _planned(request: ComparisonRequest, display: Display) -> dict[str, PlannedBatch]:
+    """Plan every batch. A scenario without a `start` gets the others', so that only the change tells them apart."""
+    worlds = [(world, request.overrides_of(index), request.agents_of(index)) for index, world in enumerate(request.worlds)]
+    starts = [load_for_runs(world, overrides).scenario.start for world, overrides, _ in worlds]
+    shared = [f"start={day}" for day in {*starts} - {None}]
     planned = [
-        plan(world, request.overrides_of(index), request.options, display, request.agents_of(index))
-        for index, world in enumerate(request.worlds)
+        plan(world, [*overrides, *(shared if own is None and len(shared) == 1 else ())], request.options, display, agents)
+        for (world, overrides, agents), own in zip(worlds, starts, strict=True)
     ]
     return dict(zip(unique_names([batch.request.scenario for batch in planned]), planned, strict=True))
+
+
+def _authors_question(batches: Collection[PlannedBatch]) -> tuple[str, ...]:
+    """Return the outcomes that ask about the first crisis that the last scenario adds: whether troops come, and how it ends."""
+    known = crisis_outcomes([batch.start for batch in batches])
+    event = next((event for event in [*batches][-1].request.own.get("events", ()) if event in known), None)
+    return () if event is None else (f"{event}.troops", f"{event}.lost")
 
 
 def _outcomes_of_scenarios(starts: Sequence[Start]) -> tuple[dict[str, NamedOutcome], list[list[NamedOutcome]]]:

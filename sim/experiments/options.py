@@ -100,9 +100,9 @@ def as_date(value: date | str, option: str) -> date:
 
 def day_within(text: str, option: str, start: "Start") -> int:
     """Return the ordinal of a date within the scenario's span. Raises OptionError for any other date."""
-    day, span = as_date(text, option), start.scenario.span
-    if not span.first <= day <= span.last:
-        raise OptionError(f"{day} is outside the span, {span.first} to {span.last}", option)
+    day, first, last = as_date(text, option), start.scenario.first_day, start.scenario.span.last
+    if not first <= day <= last:
+        raise OptionError(f"{day} is outside the span, {first} to {last}", option)
     return day.toordinal()
 
 

@@ -16,7 +16,8 @@ from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions
 from sim.experiments.sweeps import PlannedSweep, run_sweep
 from sim.hindcast.questions import record_beside
-from sim.scenario.build import Start, build
+from sim.history.late_start import build_at_start
+from sim.scenario.build import Start
 from sim.study import archive
 from sim.study.archive import NOTES, ArchivedBatch, ArchivedSweep, Origin, archived_sweeps, contents_label, rerun_request
 from sim.study.archive_limits import RESULTS
@@ -115,7 +116,7 @@ class _Verification:
             self._fail(f"{name}: cannot be verified, its format does not record all options ({rules_label(card)})")
             return
         loaded = {world: load_scenario(path, (), self._display) for world, path in packed.worlds.items()}
-        starts = {world: self._with_agents(build(one, crises=options["crises"]), card) for world, one in loaded.items()}
+        starts = {world: self._with_agents(build_at_start(one, crises=options["crises"]), card) for world, one in loaded.items()}
         plan = replace(plan_of(card), worlds={world: start.digest for world, start in starts.items()})
         again = self._scratch / "sweeps" / packed.name
         run_sweep(PlannedSweep(plan, starts, options), again, self._display, self._way)

@@ -24,7 +24,8 @@ from sim.experiments.options import (
     partition_name,
     share_of,
 )
-from sim.scenario.build import Start, build
+from sim.history.late_start import build_at_start
+from sim.scenario.build import Start
 from sim.scenario.models.schema import Scenario
 from sim.study import designs
 from sim.study.crisis_outcomes import crisis_outcomes
@@ -90,7 +91,7 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
         name = one.scenario.id
         if name in starts:
             raise OptionError(f"two scenarios have the id {name}", "SCENARIO...")
-        starts[name], records = with_agents(build(one, crises=request.crises), request.agents)
+        starts[name], records = with_agents(build_at_start(one, crises=request.crises), request.agents)
         texts[name] = flat_scenario(one)
     last = _last_day([*starts.values()], request.until)
     known = _outcomes([*starts.values()], last)
@@ -111,7 +112,7 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
 
 def sweep_outcomes(worlds: Sequence[str], overrides: Sequence[str], until: str | None, display: Display) -> list[NamedOutcome]:
     """Return the outcomes that a sweep of some scenarios can report. Raises ScenarioError, or OptionError for the date."""
-    starts = [build(load_scenario(world, overrides, display)) for world in worlds]
+    starts = [build_at_start(load_scenario(world, overrides, display)) for world in worlds]
     return [*_outcomes(starts, _last_day(starts, until)).values()]
 
 

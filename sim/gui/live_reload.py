@@ -14,6 +14,8 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.flow.routes import game_screen
+from sim.gui.screens.play.screen import PlayScreen
 from sim.lint.check import report
 from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.reader.discovery import find
@@ -66,7 +68,11 @@ class ScenarioWatcher:
                 self.files = WatchedFiles([self.world])
                 self._read()
             screen = self.app.top
-            if self.saved > self.taken_up and self.ready is None and isinstance(screen, GameScreen):
+            if (
+                self.saved > self.taken_up
+                and self.ready is None
+                and (isinstance(screen, GameScreen) or (isinstance(screen, PlayScreen) and screen.is_at_rest))
+            ):
                 self._prepare(screen)
 
     def _read(self, first: bool = False) -> None:
@@ -82,7 +88,7 @@ class ScenarioWatcher:
         if not slips and not first:
             self.saved += 1
 
-    def _prepare(self, screen: GameScreen) -> None:
+    def _prepare(self, screen: GameScreen | PlayScreen) -> None:
         """Replay a screen's game in the new scenario."""
         game, saved = screen.view.game, self.saved
         screen.view.paused = True
@@ -120,8 +126,8 @@ class ScenarioWatcher:
     def _show(self, ready: Ready) -> None:
         """Replace the current game with the replayed one."""
         game, old = ready.relived.game, ready.screen
-        screen = GameScreen(self.app, game)
-        screen.view.panel, screen.view.speed, screen.outliner_open = old.view.panel, old.view.speed, old.outliner_open
+        screen = GameScreen(self.app, game) if isinstance(old, GameScreen) else game_screen(self.app, game)
+        screen.view.panel, screen.view.speed = old.view.panel, old.view.speed
         self.app.replace(screen)
         words = [translate("Scenario reloaded and replayed to {day}.", day=f"{game.today:%Y-%m-%d}")]
         if game.today != ready.relived.wanted:

@@ -70,7 +70,7 @@ def government_of(scenario: Scenario, state: str, bookmark: str = "", mood: Mood
     """Return the same as `government_in` for the scripted leader on the day of a `bookmark`, or on the first day."""
     key = id(scenario), state, bookmark, mood
     if key not in _SCRIPTED:
-        day = scenario.bookmarks[bookmark].day if bookmark in scenario.bookmarks else scenario.span.first
+        day = scenario.bookmarks[bookmark].day if bookmark in scenario.bookmarks else scenario.first_day
         _SCRIPTED[key] = government_under(scenario, state, scripted_incumbent(scenario, state, day), mood)
         weakref.finalize(scenario, _SCRIPTED.pop, key)
     return _SCRIPTED[key]

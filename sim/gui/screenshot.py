@@ -4,6 +4,7 @@ from pathlib import Path
 
 from sim.game.core.bookmarks import FIRST_DAY
 from sim.game.core.setup import start_of
+from sim.game.turns.schedule import Schedule, turn_of
 from sim.gui.app import App
 from sim.gui.picture_file import save_picture
 from sim.gui.screens.flow.briefing import Briefing
@@ -12,8 +13,8 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screenshot_cards import with_a_fight, with_cards, with_ending
 from sim.gui.screenshot_games import ScreenshotRequest, bookmark_in, game_of, with_watching
+from sim.gui.screenshot_scene import tutorial_step, with_count, with_question
 from sim.gui.screenshot_subjects import check_subject
-from sim.gui.screenshot_tutorial import tutorial_step
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
 from sim.utils.translation import require_language
@@ -47,10 +48,9 @@ default for a day of a grave crisis in a new game without a player. `watch:BEAT`
 CARDS = ("table", "card", "ending", "downfall", "operations", "aftermath", "calendar")
 """Screens of a card game, whose bookmark is named after a colon.
 
-`table` is the month's cards, `card` the first of them opened (`card:NAME` opens a named card), and `ending` the epilogue.
+`table`, `card` and `calendar` are the next question in the council scene (`card:NAME` a named card), and `ending` the epilogue.
 `downfall` is the loss of office after leaving everything to ministers, `operations` the state's battle with the most promising
-order drafted, and `aftermath` the result of its first battle. `calendar` is the calendar's screen, with the first answer
-selected if a decision is due.
+order drafted, and `aftermath` the result of its first battle.
 """
 PATIENCE = 900.0
 """Timeout in seconds for a forecast, generous enough for a busy machine."""
@@ -89,29 +89,28 @@ def render_screen(wanted: ScreenshotRequest) -> App:
     if name in CARDS:
         return with_cards(app, wanted, name, about)
     if name == "tutorial":
-        return tutorial_step(app, about or "stakes")
+        return tutorial_step(app, about or "1")
     if name == "watch" or (not name and wanted.seat is None and wanted.save is None and wanted.day is not None):
         if with_watching(app, wanted, about, is_asked_for=bool(name)):
             return app
     game = game_of(wanted)
     if name == "verdict":
         return with_ending(app, game)
+    if name == "count" and with_count(app, game):
+        return app
+    if not name and Schedule(game).next() is not None:
+        return with_question(app, game)
     screen = GameScreen(app, game)
-    app.push(screen)
-    if game.cabinet is not None and name not in ("", "none"):
-        settle_questions(app, screen)
     open_place(screen, "actions" if name == "agenda" else name, about)
+    if (turn := screen.view.asked) is not None and turn.seat and screen.view.schedule.decision_of(turn) is not None:
+        screen.close()
+        return with_question(app, game, turn)
+    app.push(screen)
     app.settle(4)
     settle_forecasts(app, screen.view)
     screen.ground.wait()
     app.settle(4)
     return app
-
-
-def settle_questions(app: App, screen: GameScreen) -> None:
-    """Let a card game deal its cards and put the day's questions, which would otherwise close the panel that is asked for."""
-    app.settle(3)
-    screen.view.asked_card, screen.view.dialog = "", None
 
 
 def opening_screen(app: App, wanted: ScreenshotRequest, bookmark: str, is_listing: bool = False) -> App:
@@ -147,11 +146,14 @@ def open_place(screen: GameScreen, name: str, about: str) -> None:
     """Open a panel, a dialog or a screen. Raises ValueError if `about` names a subject that does not exist."""
     view = screen.view
     check_subject(view, name, about)
-    if name in ("", "none"):
+    if name in ("", "none", "count"):
         return
     if name == "council":
         focus = [s for s in view.motions() if view.motion(s).organisation == view.focus] or view.motions()
-        view.open("council", int(about) if about else focus[0] if focus else None)
+        if about and int(about) not in view.motions():
+            view.open("vote", int(about))
+        elif about or focus:
+            view.show_motion(int(about) if about else focus[0])
     elif name == "crisis":
         rows = view.snapshot.world.crises
         places = sorted(view.snapshot.open_rows("crises"), key=lambda place: -float(rows["intensity"][place]))
@@ -166,11 +168,9 @@ def open_place(screen: GameScreen, name: str, about: str) -> None:
         view.open("vote", int(about) if about else view.game.rulings[-1].serial if view.game.rulings else None)
     elif name == "handover":
         view.handing = about or view.seat or view.game.names.states[0]
-    elif name == "count":
-        view.count = view.game.rulings[-1] if view.game.rulings else None
     elif name == "decision":
-        waiting = view.waiting()
-        view.dialog = ("decision", int(about) if about else waiting[0].serial) if waiting else None
+        for decision in [one for one in view.waiting() if not about or one.serial == int(about)][:1]:
+            view.present(turn_of(decision))
     elif name in DIALOGS:
         view.dialog = (name, about or (view.focus if name == "amend" else None))
     else:

@@ -5,18 +5,18 @@ from datetime import date
 from sim.game.battles.battle import led_by
 from sim.game.battles.battle_summary import aftermath, ended_fights
 from sim.game.cards.generic_cards import generic_cards
-from sim.game.cards.hand import DealtCard
 from sim.game.core.bookmarks import bookmarks_of
 from sim.game.core.setup import start_of
 from sim.game.session import Game
-from sim.game.turns.questions import CARD, DECISION, VOTE
+from sim.game.turns.questions import CARD, DECISION, VOTE, Turn
+from sim.game.view.calendar import Calendar
 from sim.gui.app import App
 from sim.gui.screens.battle.result import NAME as AFTERMATH
 from sim.gui.screens.flow.downfall import ending_of, results_of
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.scenario_loader import world_of
 from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in, date_in, load_save
-from sim.gui.view_state import CALENDAR
+from sim.gui.screenshot_scene import with_question
 from sim.scenario.models.cards import first_deal
 
 
@@ -67,48 +67,13 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
         game.cabinet.put(about)
         if about not in game.cabinet.ledger.hand:
             raise ValueError(f"{about} has no state to be about for {game.cabinet.state} on {game.today}; try --day or --as")
-    screen = GameScreen(app, game)
-    app.push(screen)
-    if name == "operations":
-        return with_a_fight(app, screen)
-    if name == "calendar" or (is_named and screen.view.seen.calendar_cards.is_own(about)):
-        return with_calendar(app, screen)
-    if name == "aftermath":
-        return after_a_fight(app, screen)
-    if is_named and (game.cabinet.cards[about].is_called or not game.cabinet.is_open):
-        screen.view.asked_card = about
-    app.settle(6)
-    if name == "card" and screen.table is not None and screen.table.hand():
-        on_table = screen.table.hand()
-        taken = next((one for one in on_table if one.name == about), on_table[0])
-        screen.table.event.open(taken)
-        screen.table.event.chosen = preselected_answer(taken)
-        app.settle(2)
-    for ticket in game.foresight.forecaster.tickets:
-        ticket.result()
-    screen.ground.wait()
-    app.settle(4)
-    return app
-
-
-def with_calendar(app: App, screen: GameScreen) -> App:
-    """Show the calendar's screen. Raises ValueError if the state follows no calendar."""
-    view, summit = screen.view, screen.summit
-    if not view.seen.calendar.exists:
-        raise ValueError(f"{view.seat} follows no calendar in this start of {view.game.scenario.id}")
-    view.schedule.ask = frozenset()  # nothing else may open over the screenshot
-    view.open(CALENDAR)
-    app.settle(2)
-    if summit.board is not None and (moves := summit.moves(summit.board)):
-        summit.select(moves[0])
-    app.settle(4)
-    return app
-
-
-def preselected_answer(card: DealtCard) -> int:
-    """Return the answer to preselect in a screenshot: the first risky one."""
-    risky = [place for place, offer in enumerate(card.offers) if offer.entry.fails is not None and not offer.refusal]
-    return min(risky, default=0)
+    if name in ("operations", "aftermath"):
+        app.push(screen := GameScreen(app, game))
+        return with_a_fight(app, screen) if name == "operations" else after_a_fight(app, screen)
+    if name == "calendar" and not Calendar(game, game.cabinet.state).exists:
+        raise ValueError(f"{game.cabinet.state} follows no calendar in this start of {game.scenario.id}")
+    is_alone = is_named and (game.cabinet.cards[about].is_called or not game.cabinet.is_open)
+    return with_question(app, game, Turn(game.cabinet.state, CARD, about) if is_alone else None, about)
 
 
 def player_state(screen: GameScreen) -> str:

@@ -5,18 +5,17 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from sim.batch.errors import BatchError
+from sim.history.late_start import RECORD as RECORD
+from sim.history.late_start import record_with_owner
 from sim.history.record_reader import report
 from sim.history.record_references import unknown_state_diagnostics, with_state_ids
 from sim.history.recorded_decisions import Occasion, RecordError, crises_of, read_occasions
 from sim.scenario.build import Start
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.load import LoadedScenario, load, load_extension
-from sim.scenario.merging.extends import read_with_parents
 from sim.scenario.models.schema import Scenario
-from sim.scenario.reader.discovery import MAIN_FILE, find
+from sim.scenario.reader.discovery import MAIN_FILE
 
-RECORD = Path("record") / "decisions.yaml"
-"""Path of the historical record, relative to a scenario's folder."""
 ALLIANCES = Path("alliances") / "alliances.yaml"
 """Path of the record of other organisations, relative to the record's folder."""
 FURTHER = Path("further-crises") / "fitted"
@@ -57,17 +56,6 @@ def record_beside(world: str) -> Path | None:
     """Like `record_of`, but return None if there is no record."""
     record_and_owner = record_with_owner(world)
     return None if record_and_owner is None else record_and_owner[0]
-
-
-def record_with_owner(world: str) -> tuple[Path, str] | None:
-    """Return a scenario's record and the main file of the scenario that has it, which may be a parent; None without a record."""
-    _, layers = read_with_parents(find(world))
-    for layer in reversed(layers):
-        files = [Path(document.place(()).file) for document, _ in layer.written.origins.values()]
-        for folder in dict.fromkeys(file.parent for file in files):
-            if (folder / RECORD).is_file():
-                return folder / RECORD, str(Path(layer.written.origins[()][0].place(()).file).absolute())
-    return None
 
 
 def alliances_beside(world: str) -> Path | None:

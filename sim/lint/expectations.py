@@ -12,7 +12,8 @@ import numpy as np
 
 from sim.batch.intervals import NOTHING, Estimate, mean, share
 from sim.engine.run import Run
-from sim.scenario.build import Start, build
+from sim.history.late_start import build_at_start
+from sim.scenario.build import Start
 from sim.scenario.evaluate import Expression, read_out
 from sim.scenario.load import load
 from sim.scenario.models.objectives import ExpectEntry
@@ -80,7 +81,7 @@ def run_expectations(name_or_path: str, asked: ExpectationOptions) -> Iterator[E
     scenario = load(name_or_path, asked.overrides).scenario
     for (crises, overrides), names in _groups(scenario).items():
         loaded = load(name_or_path, (*asked.overrides, *overrides))
-        start = build(loaded, crises=crises)
+        start = build_at_start(loaded, crises=crises)
         yield from _outcomes(start, {name: loaded.scenario.expect[name] for name in names}, asked)
 
 

@@ -32,6 +32,8 @@ class Finding:
     about: KeyPath = ()
     because: KeyPath | None = None
     follows: tuple[str, ...] = field(default=())
+    is_shipped: bool = False
+    """Whether it lies in a shipped file that a user's scenario extends."""
 
     @property
     def layer(self) -> str:
@@ -81,6 +83,8 @@ class Report(NamedTuple):
     files: tuple[str, ...]
     notes: tuple[str, ...] = ()
     """What became of inherited bookmarks and cards that do not fit, and which games were played. These are not problems."""
+    brief_notes: tuple[str, ...] = ()
+    """The same, with all that was left out in one note."""
 
     @property
     def errors(self) -> int:

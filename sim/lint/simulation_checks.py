@@ -12,16 +12,20 @@ import numpy as np
 
 from sim.batch.intervals import share
 from sim.engine.run import Run
+from sim.history.late_start import build_at_start
 from sim.lint.context import LintContext
+from sim.lint.exits import FinishedRun
 from sim.lint.finding import CERTAIN, LIKELY, POSSIBLE, Finding
+from sim.lint.lasting_changes import ChangeTracker
 from sim.lint.reachability import Reachability, rate_of
 from sim.lint.trial_options import DynamicCheckOptions
-from sim.scenario.build import Start, build
+from sim.scenario.build import Start
 from sim.scenario.evaluate import read_out
 from sim.scenario.load import LoadedScenario
 from sim.scenario.models.charters import MEASURES
 from sim.scenario.models.effects.choices import Choice
 from sim.scenario.models.schema import EventEntry
+from sim.scenario.reader.merged_source import MergedSource
 from sim.vocab import kinds
 from sim.vocab.calendar import DAYS_IN_YEAR
 from sim.vocab.number_format import percent
@@ -55,11 +59,12 @@ class Sample:
     endings: set[str | None] = field(default_factory=set)
 
 
-def dynamic_findings(loaded: LoadedScenario, trial: DynamicCheckOptions) -> list[Finding]:
-    """Simulate a scenario and return the findings of the dynamic layer."""
-    start = build(loaded)
-    sample = sample_runs(start, trial)
-    view = LintContext(loaded.scenario, loaded.written, overrides=loaded.overrides)
+def dynamic_findings(loaded: LoadedScenario, trial: DynamicCheckOptions, own: MergedSource | None = None) -> list[Finding]:
+    """Simulate a scenario and return the findings of the dynamic layer. `own` is what it writes on top of its parents."""
+    view = LintContext(loaded.scenario, loaded.written, overrides=loaded.overrides, own=own)
+    changes = ChangeTracker(view)
+    sample = sample_runs(build_at_start(loaded), trial, changes)
+    changes.report()
     _tell_faults(view, sample)
     _tell_events(view, sample, trial)
     _tell_options(view, sample, trial)
@@ -69,17 +74,19 @@ def dynamic_findings(loaded: LoadedScenario, trial: DynamicCheckOptions) -> list
     return view.findings
 
 
-def sample_runs(start: Start, trial: DynamicCheckOptions) -> Sample:
-    """Simulate every run, taking `LOOKS` snapshots of each."""
+def sample_runs(start: Start, trial: DynamicCheckOptions, changes: ChangeTracker) -> Sample:
+    """Simulate every run, taking `LOOKS` snapshots of each, and let `changes` follow it."""
     world = start.space.world
     sample = Sample(np.zeros((trial.runs, len(start.names.events)), bool), np.zeros((trial.runs, len(kinds.INSTRUMENTS)), bool))
     first, last = int(world.now["day"][0]), int(world.now["last_day"][0]) + 1
     days = np.linspace(first, last, LOOKS + 1).astype(int)[1:]
     for number in range(trial.runs):
         run = Run(start, trial.seed + number)
-        looks = [_look(run)]
+        looks, rows, rulings = [_look(run)], [], []
         for day in days:
             for part in run.live(int(day)):
+                rows.append(part.events.tobytes())
+                rulings += part.rulings
                 _note_grants(part.events, start, sample.granted[number])
                 chosen = part.events[part.events["kind"] == kinds.E_CHOSEN]
                 sample.taken |= set(zip(chosen["subject"].tolist(), chosen["detail"].tolist(), strict=True))
@@ -89,6 +96,7 @@ def sample_runs(start: Start, trial: DynamicCheckOptions) -> Sample:
                 break
         sample.fired[number] = run.space.world.events["fired"][: sample.fired.shape[1]] > 0
         sample.endings.add(read_out(start, run.space.world).ending)
+        changes.follow(FinishedRun(start, run.seed, np.frombuffer(b"".join(rows), world.chronicle.dtype), rulings))
         _note_stuck(looks, sample.stuck)
         trial.progress(number + 1, trial.runs)
     return sample

@@ -12,14 +12,19 @@ from datetime import date
 from typing import NamedTuple
 
 from sim.compiler import call
-from sim.engine.run import Run
+from sim.engine.run import Drained, Run
 from sim.lint.context import conditions_of
+from sim.report.motions_of_events import applied_effects
 from sim.scenario.errors import ScenarioError
 from sim.scenario.evaluate import Expression
+from sim.scenario.merging.removals import NEVER
+from sim.scenario.models.effects.world import Cancel
 from sim.scenario.models.schema import EventEntry
 from sim.scenario.start import Start
 from sim.script.effects_crises import has_its_crisis
+from sim.script.ended_states import is_obsolete
 from sim.script.hooks import matches_hook
+from sim.script.joint_acts import is_act_without_partners
 from sim.vocab import kinds
 from sim.vocab.calendar import WEEK
 
@@ -112,6 +117,8 @@ class EventTrace(NamedTuple):
     fault: str | None
     is_barred: bool = False
     """Whether it was dropped because none of its crises could begin."""
+    obstacle: str = ""
+    """What kept it from happening whatever its conditions, such as the event that cancelled it."""
 
     @property
     def due(self) -> list[int]:
@@ -132,22 +139,22 @@ def trace_event(start: Start, name: str, seed: int) -> EventTrace:
         )
     fired: list[int] = []
     earlier: list[int] = []
-    looks, held, is_barred = 0, 0, False
+    looks, held, is_barred, obstacle = 0, 0, False, ""
+    parts: list[Drained] = []
     for day in _days(run, entry, start.scenario.span.last.toordinal()):
-        for _ in run.live(day):
-            pass
+        parts += run.live(day)
         counts = run.space.world.events["fired"]
         was, was_before = int(counts[place]), int(counts[before]) if before >= 0 else 0
         had_fallen = int(run.space.world.events["fell_away"][place])
         truths = [clause.look(run, day) for clause in clauses]
         looks, held = looks + 1, held + all(truths)
         written = int(run.space.world.now["chronicle_written"][0])
-        for _ in run.live(day + 1):
-            pass
+        parts += run.live(day + 1)
         if heard is not None:
             heard.listen(run, written)
         if run.space.world.events["fell_away"][place] > had_fallen:
             is_barred = not call(has_its_crisis, run.space.world, start.setting, int(start.setting.script["effects"][place]))
+            obstacle = _why_dropped(run, place)
         counts = run.space.world.events["fired"]
         if counts[place] > was:
             fired.append(int(run.space.world.events["last_day"][place]))
@@ -158,7 +165,37 @@ def trace_event(start: Start, name: str, seed: int) -> EventTrace:
         if run.fault is not None:
             break
     fell = bool(run.space.world.events["fell_away"][place])
-    return EventTrace(name, entry, tuple(fired), fell, clauses, looks, held, tuple(earlier), heard, run.fault, is_barred)
+    obstacle = "" if fired else obstacle or _why_never_due(start, run, name, parts)
+    return EventTrace(
+        name, entry, tuple(fired), fell, clauses, looks, held, tuple(earlier), heard, run.fault, is_barred, obstacle
+    )
+
+
+def _why_dropped(run: Run, place: int) -> str:
+    """Return why a due event was dropped, if its conditions, its crisis and its decider are not the cause."""
+    world = run.space.world
+    if world.now["states_ended"][0] and call(is_obsolete, world, run.setting, place):
+        return "it is about a state that had ceased to exist"
+    if call(is_act_without_partners, world, run.setting, place):
+        return "it is a joint act of an organisation that had fewer than two members"
+    if world.events["averted"][place]:
+        return "living history averted it: its chance in this run did not suffice"
+    return ""
+
+
+def _why_never_due(start: Start, run: Run, name: str, parts: list[Drained]) -> str:
+    """Return why the run did not consider an event at all, or "" if it did."""
+    world, place, entry = run.space.world, start.names.event(name), start.scenario.events[name]
+    if entry.note == NEVER["note"]:
+        return "this scenario removes it or leaves it out"
+    if entry.at is not None and entry.at > start.scenario.span.last:
+        return f"the scenario ends on {start.scenario.span.last}"
+    if run.setting.script["is_crisis"][place] and world.now["crises_mode"][0] == kinds.DRAWN:
+        return "`--crises drawn` replaces the scripted crises"
+    applied = (one for part in parts if world.events["cancelled"][place] for one in applied_effects(start, part.events))
+    cancels = (f"{by} on {day_text(day)}" for day, by, body in applied if isinstance(body, Cancel) and body.event == name)
+    events = " or ".join(dict.fromkeys(cancels))
+    return f"it was cancelled by {events}" if events else ""
 
 
 def _days(run: Run, entry: EventEntry, last: int) -> Iterator[int]:

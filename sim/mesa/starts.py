@@ -15,7 +15,8 @@ from typing import Any
 import numpy as np
 
 from sim.engine.run import Run
-from sim.scenario.build import Start, build
+from sim.history.late_start import build_at_start
+from sim.scenario.build import Start
 from sim.scenario.load import load
 from sim.scenario.portable_start import Opening, opening_from_buffers, opening_of
 from sim.utils.input_warnings import InputWarning
@@ -83,7 +84,7 @@ def start_of(
     for warning in loaded.warnings:
         if warning.key == "retired-parameter":
             warnings.warn(warning.render(), FutureWarning, stacklevel=2)
-    return opening_of(build(loaded, crises=crises, uncertain=uncertain))
+    return opening_of(build_at_start(loaded, crises=crises, uncertain=uncertain))
 
 
 def opened(scenario: "str | os.PathLike[str] | Opening | Start", crises: str, uncertain: bool) -> Opening:

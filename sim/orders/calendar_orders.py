@@ -7,6 +7,7 @@ from sim.summits.decisions import settle
 from sim.summits.night import answers_phone
 from sim.summits.pledges import offered_by
 from sim.summits.schedule import continue_same_day
+from sim.summits.visits import next_appellant
 from sim.utils.messages import Message
 from sim.vocab import calendars, kinds
 from sim.world.buffer import StateBuffer
@@ -29,6 +30,12 @@ def ask_of_member(world: WorldRows, setting: SettingRows, member: int) -> int:
 
 
 @entry
+def appellant_to_come(world: WorldRows, setting: SettingRows) -> int:
+    """Return the member to which the brigade can be pledged, or -1."""
+    return next_appellant(world, setting)
+
+
+@entry
 def can_be_dialled(world: WorldRows, setting: SettingRows, member: int) -> bool:
     """Return True if a member would answer the telephone tonight."""
     return answers_phone(world, setting, member)
@@ -45,7 +52,14 @@ def check_calendar_answer(space: StateBuffer, setting: Setting, ask: Ask, row: i
     """Return why an order cannot answer the decision in a row, which is -1 if none is open; or None."""
     if row < 0:
         return Refusal(None, NOT_OPEN[ask.kind])
-    if ask.kind == kinds.VISIT and ask.option == calendars.PLEDGE:
+    has_appeals = setting.calendar_plan["brigade"][0] >= 0
+    if has_appeals and ask.option == calendars.PLEDGE:
+        if ask.whom < 0 or ask.whom != appellant_to_come(space.world, setting):
+            return Refusal(None, Message("the brigade can be pledged only to the member that appeals next, and only once"))
+    elif has_appeals and ask.option == calendars.PAY:
+        if ask.whom < 0 or ask_of_member(space.world, setting, ask.whom) < 0:
+            return Refusal(None, Message("a payment must name a member that shows an ask today"))
+    elif ask.kind == kinds.VISIT and ask.option == calendars.PLEDGE:
         if ask.whom < 0 or ask_of_member(space.world, setting, ask.whom) < 0:
             return Refusal(None, Message("a pledge must name a member whose ask is still open"))
     if ask.kind == kinds.PHONE and ask.option == calendars.DIAL:

@@ -99,7 +99,15 @@ def vote_words(one: Ruling, names: Names, language: str = "en", what: str = "") 
         return _with_abstainers(text, one, names, language)
     if len(against) > MANY:
         return translate("{vote}: {n} members vote against it", language, vote=text, n=len(against))
+    if row.verdict == kinds.NOT_ENOUGH_YES:
+        return _with_count(text, one, against, language)
     return translate("{vote}: {states} {states:sg=objects|pl=object}", language, vote=text, states=list_names(against, language))
+
+
+def _with_count(text: str, one: Ruling, against: list[str], language: str) -> str:
+    """Add to the report of a lost ballot its count and the noes. They are not called objections, since none was a veto."""
+    values = {"vote": text, "yes": one.ruling.yes, "no": one.ruling.no, "states": list_names(against, language)}
+    return translate("{vote} ({yes} to {no}, with {states} against)", language, **values)
 
 
 def _with_abstainers(text: str, one: Ruling, names: Names, language: str) -> str:
@@ -306,7 +314,7 @@ class AppealSummary:
         """Return a grouping key for a failure: the legal reason, the objectors, or a unique negative number."""
         if one.ruling.reason > 0:
             return int(one.ruling.reason)
-        by_vote = one.ruling.verdict not in (kinds.WITHDRAWN, kinds.NOBODY_PAYS, kinds.NO_QUORUM)
+        by_vote = one.ruling.verdict in (kinds.OBJECTION, kinds.VETOED)
         against = objectors(one, self.names, self.language) if by_vote else []
         return tuple(against) if 0 < len(against) <= MANY else -int(one.ruling.serial)
 
@@ -333,8 +341,10 @@ class AppealSummary:
             return self.not_put(one)
         if one.ruling.verdict == kinds.NOBODY_PAYS:
             return self.translate("nobody pays for it" if is_asked else "nobody pays for {measure}", measure=measure)
-        if not against and one.ruling.verdict == kinds.NOT_ENOUGH_YES:
+        if len(against) <= MANY and one.ruling.verdict == kinds.NOT_ENOUGH_YES:
             text = self.translate("too few members vote for {measure}", measure=measure)
+            if against:
+                return _with_count(text, one, against, self.language)
             return _with_abstainers(text, one, self.names, self.language)
         if not against or one.ruling.verdict == kinds.NO_QUORUM:
             return self.translate("too few members take part to decide on {measure}", measure=measure)

@@ -1,4 +1,4 @@
-"""Why a state left its recorded course, and what loosened a member's tie when it went, as `article4 explain` shows them."""
+"""Why a state left its recorded course, or an organisation, as `article4 explain` shows them."""
 
 import re
 from datetime import date
@@ -29,34 +29,31 @@ class CourseNote(NamedTuple):
     patron: str | None
     """The patron that it followed off the record, or the leading power of the organisation."""
     motives: dict[str, float]
-    """For a member, what each of `history.ALIENATIONS` added to its tie, in logits."""
+    """For a state's own decision on a membership, the terms of its tie in logits, the most repelling first."""
+    cause: str = ""
+    """For a membership, why it ended or was refused."""
 
     def as_values(self) -> dict[str, Any]:
         """Return it as JSON values."""
         return self._asdict() | {"day": self.day.isoformat()}
 
     def describe(self) -> list[str]:
-        """Return a heading, and for a member a line of motives."""
+        """Return a heading, and for a membership lines on the cause and the motives."""
+        if not self.cause:
+            return [f"{self.day}  {self.text}" + (f" ({self.patron})" if self.patron else "")]
+        lines = [f"{self.day}  {self.text}", f"   cause: {self.cause}"]
         motives = ", ".join(f"{name} {value:+.2f}" for name, value in self.motives.items())
-        if motives:
-            return [f"{self.day}  {self.text}", f"   motives (logits of its tie to {self.patron}): {motives}"]
-        return [f"{self.day}  {self.text}" + (f" ({self.patron})" if self.patron else "")]
+        leader = f"; {self.patron} leads" if self.patron else ""
+        return [*lines, f"   motives (logits for membership{leader}): {motives}"] if motives else lines
 
 
 def course_notes(rows: np.ndarray, names: Names) -> list[CourseNote]:
-    """Return the departures in a run's chronicle `rows`, in order. An exit is listed only if it has such motives."""
-    notes, alienated = [], rows[rows["kind"] == kinds.E_ALIENATED]
-    for row in rows[np.isin(rows["kind"], (kinds.E_COURSE_LEFT, *GOES))]:
+    """Return the departures from the recorded course in a run's chronicle `rows`, in order."""
+    notes = []
+    for row in rows[rows["kind"] == kinds.E_COURSE_LEFT]:
         day, state = date.fromordinal(row["day"]), names.states[row["who"]]
-        if row["kind"] == kinds.E_COURSE_LEFT:
-            patron = names.states[row["whom"]] if row["whom"] >= 0 else None
-            notes.append(CourseNote(day, state, sentence(row, names), history.COURSE_CHANGES[row["detail"]], patron, {}))
-            continue
-        is_same = (alienated["who"] == row["who"]) & (alienated["organisation"] == row["organisation"])
-        terms = alienated[is_same & (alienated["serial"] > row["serial"]) & (alienated["day"] <= row["day"] + 1)]
-        if len(terms):
-            motives = {history.ALIENATIONS[term["detail"]]: float(term["value"]) for term in terms}
-            notes.append(CourseNote(day, state, sentence(row, names), None, names.states[terms[0]["whom"]], motives))
+        patron = names.states[row["whom"]] if row["whom"] >= 0 else None
+        notes.append(CourseNote(day, state, sentence(row, names), history.COURSE_CHANGES[row["detail"]], patron, {}))
     return notes
 
 

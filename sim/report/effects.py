@@ -19,11 +19,12 @@ from sim.scenario.models.name_index import Names
 from sim.script import opcodes as op
 from sim.script.effects import apply_effects
 from sim.script.interpreter import value
+from sim.utils.messages import translatable
 from sim.utils.translation import translate
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
-YOU = "you"
+YOU = translatable("you")
 Say = Callable[[str], str]
 """A function that translates English strings."""
 SENTENCES: dict[int, Sentence] = {body.op: body.describe for body in PLAIN_EFFECTS if hasattr(body, "op")}

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 import numpy as np
 
 from sim.engine.run import Ruling
+from sim.scenario.models.effects import choice_in
 from sim.scenario.models.effects.base import EffectBody
 from sim.scenario.models.effects.choices import Choice
 from sim.scenario.models.effects.clauses import ProposeClause
@@ -21,6 +22,18 @@ def effects_of(start: Start, event: str) -> Iterator[EffectBody]:
         yield body
         if isinstance(body, Choice):
             yield from (then.body() for option in body.options.values() for then in option.do)
+
+
+def applied_effects(start: Start, told: np.ndarray) -> Iterator[tuple[int, str, EffectBody]]:
+    """Yield (day, event id, effect) for the events and chosen options in chronicle rows. An effect's `if` is not evaluated."""
+    is_written = told["subject"] < len(start.names.events)  # the compiler appends events of its own
+    for row in told[is_written & np.isin(told["kind"], (kinds.E_HAPPENED, kinds.E_CHOSEN))]:
+        name = start.names.events[row["subject"]]
+        effects = start.scenario.events[name].do
+        if row["kind"] == kinds.E_CHOSEN:
+            choice = choice_in(effects)
+            effects = [*choice.options.values()][row["detail"]].do if choice and row["detail"] >= 0 else []
+        yield from ((int(row["day"]), name, effect.body()) for effect in effects)
 
 
 def put_by(start: Start, event: str) -> set[tuple[int, int]]:

@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from pydantic import BaseModel
+from pydantic import BaseModel, field_validator
 
 from sim.scenario.bytecode.compile_script import Script
 from sim.scenario.errors import Diagnostic, ScenarioError
@@ -34,6 +34,7 @@ from sim.scenario.merging.reference_owner import mark_free_history, settle_refer
 from sim.scenario.merging.removals import blamed_on_removals
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import Reader, read_without_vanished
+from sim.scenario.merging.what_if import expand_what_if
 from sim.scenario.migration.retired import drop_retired_parameters
 from sim.scenario.models.common import Text
 from sim.scenario.models.name_index import Names
@@ -114,6 +115,15 @@ class Outline(BaseModel):
     summary: Text | None = None
     span: Span
     states: dict[str, Any]
+
+    @field_validator("states")
+    @classmethod
+    def _without_goals(cls, states: dict[str, Any]) -> dict[str, Any]:
+        """Leave out the goals, since which of them a variant keeps depends on its events, which an outline does not read."""
+        return {
+            id: {key: one for key, one in state.items() if key != "goals"} if isinstance(state, dict) else state
+            for id, state in states.items()
+        }
 
 
 @gc_paused()
@@ -254,6 +264,7 @@ def _examined(
     applied: list[tuple[str, KeyPath]] = []
     faults += overridden(written, overrides, applied) + drop_retired_parameters(written)
     faults += find_misread_values(written, [written] if overrides else [])
+    faults += expand_what_if(written, layers[-1].written)
     mark_free_history(written)
     faults += [warning for layer in layers for warning in layer.written.warnings]
     found = diagnose(written, layers[-1].written if len(layers) > 1 else None)

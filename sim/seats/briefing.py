@@ -44,6 +44,17 @@ CALENDAR_RULES = translatable((
     "pledges to those who voted no.",
     "In the crisis you appeal, and the council votes. If you pass, your ministers ask for the troops that you have prepared for.",
 ))  # fmt: skip
+APPEAL_RULES = translatable((
+    "Allies appeal for your one brigade: you send it, stand aside or vote no, and they remember it when you appeal. Each appeal "
+    "may have an objector, which rewards a no, and a price at home.",
+    "The brigade is part of your own defenders. A tour wears it out, and taking it away early forfeits the thanks.",
+    "A visit does one thing: rest or recall the brigade, pledge it to the next appellant, or pay an ally's ask. Your rival cools "
+    "one ally, unless you go there.",
+))  # fmt: skip
+ON_APPEAL_NUMBERS = Message(
+    '"Troops" is the chance that allies would come if your crisis came today, and "allied men" how many. A move shows them '
+    "before and after it, with your rival's move and without the losses of a fight."
+)
 ON_CALENDAR_NUMBERS = Message(
     '"Ruling" is the chance that the council would rule for you if the crisis came today, and "troops" the chance that allies '
     "would then come. A move shows them before and after it, without your rival's reply."
@@ -81,7 +92,9 @@ def briefing(game: Game, seat: str, numbers: bool) -> str:
     else:
         lines.append(translate("The computer governs all other states.", language))
     rules, on_numbers = RULES, ON_NUMBERS
-    if Calendar(game, seat).exists:
+    if (calendar := Calendar(game, seat)).exists and calendar.entry.appeals:
+        rules, on_numbers = (RULES[0], CALENDAR_RULES[0], *APPEAL_RULES, CALENDAR_RULES[-1]), (ON_APPEAL_NUMBERS,)
+    elif calendar.exists:
         rules, on_numbers = (RULES[0], *CALENDAR_RULES), (ON_CALENDAR_NUMBERS,)
     lines += [translate(rule, language) for rule in (*rules, *(on_numbers if numbers else ()))]
     return "\n".join(filter(None, lines))

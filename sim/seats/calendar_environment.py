@@ -6,9 +6,10 @@ import numpy as np
 from gymnasium import Env, error, logger, spaces
 
 from sim.game.turns.baselines import is_calendar_question
-from sim.game.turns.questions import DECISION, PASS
+from sim.game.turns.questions import DECISION, PASS, VOTE
 from sim.game.turns.table import Table
-from sim.game.view.calendar import Answer, Calendar
+from sim.game.view.appeals import calendar_of
+from sim.game.view.calendar import Answer
 from sim.seats import briefing, calendar_features
 from sim.seats.calendar_features import DECLINING, MOVE_FEATURES, SEAT_FEATURES
 
@@ -16,7 +17,7 @@ Observation = dict[str, np.ndarray]
 
 
 class SummitsEnv(Env):
-    """The visits, calls and summits of one start. Ministers and commanders answer every other question.
+    """The visits, calls and summits of one start, or its appeals and visits. Ministers and commanders answer the rest.
 
     The reward is the final score, paid at the last step. If the simulation fails, the episode is truncated without a reward,
     and `info["failure"]` has the day, cause and remedy.
@@ -56,7 +57,10 @@ class SummitsEnv(Env):
         entry = self.table.game.scenario.calendar
         if entry is None or entry.state != seat:
             raise ValueError(f"{seat} follows no calendar in {world}; choose a featured start, or use article4_v0")
-        self.actions = calendar_features.actions_of(entry)
+        hosts = self.table.game.setting.appeal_definitions["host"][: len(entry.appeals)]
+        appellants = [self.table.game.names.states[host] for host in hosts]
+        self._asked = (DECISION, VOTE) if entry.appeals else (DECISION,)
+        self.actions = calendar_features.actions_of(entry, appellants)
         self.action_space = spaces.Discrete(len(self.actions))
         self.observation_space = spaces.Dict(
             seat=spaces.Box(-1.0, 1.0, (len(SEAT_FEATURES),), np.float32),
@@ -74,7 +78,7 @@ class SummitsEnv(Env):
         """
         super().reset(seed=seed)
         seed = int(self.np_random.integers(2**63)) if seed is None else seed
-        self.table = Table.start(self.world, self.seat, self.bookmark, seed, (DECISION,), **self.options)
+        self.table = Table.start(self.world, self.seat, self.bookmark, seed, self._asked, **self.options)
         self._advance()
         if self.table.question is None:
             raise ValueError(f"the bookmark {self.bookmark!r} of {self.world} has no visit, call or summit; choose another")
@@ -114,13 +118,13 @@ class SummitsEnv(Env):
 
     def _advance(self) -> None:
         """Pass until the calendar asks again or the game ends, and note the answers by action."""
-        while (question := self.table.advance()) is not None and not is_calendar_question(question):
+        while (question := self.table.advance()) is not None and not is_calendar_question(self.table):
             self.table.play(PASS)
-        answers = Calendar(self.table.game, self.seat).answers() if question is not None else ()
+        answers = calendar_of(self.table.game, self.seat).answers() if question is not None else ()
         self._answers = {0 if one.id in DECLINING else self.actions.index(one.id): one for one in answers}
 
     def _observe(self) -> Observation:
-        seen, moves = Calendar(self.table.game, self.seat), np.zeros((len(self.actions), len(MOVE_FEATURES)), np.float32)
+        seen, moves = calendar_of(self.table.game, self.seat), np.zeros((len(self.actions), len(MOVE_FEATURES)), np.float32)
         for action, answer in self._answers.items():
             moves[action] = calendar_features.move_features(seen, answer)
         return {"seat": calendar_features.seat_features(seen), "moves": moves, "action_mask": self.action_masks().astype(np.int8)}

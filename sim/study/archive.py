@@ -25,8 +25,8 @@ from sim.batch.request import FORMAT, json_text, sampled_inputs
 from sim.batch.result_folders.claims import record_exports
 from sim.batch.result_folders.kinds import note_results_as_input
 from sim.hindcast.questions import RECORD, read_occasions
+from sim.history.late_start import build_at_start
 from sim.history.replay_record import as_recorded
-from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 from sim.scenario.merging.resolve import resolve
@@ -208,7 +208,7 @@ def _sweep_scenarios(folder: Path, card: Card, worlds: Mapping[str, str]) -> tup
 
 def _digest(world: str, card: Card, record: Path | None) -> str:
     """Return the digest that a batch of `world` with the options of `card` has today."""
-    start = build(load(world, card["overrides"]), crises=card["crises"], uncertain=bits_of(sampled_inputs(card)))
+    start = build_at_start(load(world, card["overrides"]), crises=card["crises"], uncertain=bits_of(sampled_inputs(card)))
     if record is not None:
         start = as_recorded(start, read_occasions(record), date.fromisoformat(card["as_recorded_until"]), start.scenario.diverges)
     return start.digest

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from rich.cells import cell_len, set_cell_size
 
-from sim.batch.council import findings
+from sim.batch.council import findings, own_findings
 from sim.batch.render import headline
 from sim.study.headline import sentences
 from sim.utils.escaping import single_line
@@ -31,18 +31,30 @@ def overview_lines(summary: dict[str, Any]) -> list[Line]:
     title = Line(headline(summary), is_heading=True)
     if not findings.has_findings(summary):
         return [title, Line(GAP + " ".join(sentences(summary)))]
-    above = [title, Line(""), *_paragraphs([findings.council_text(summary)])]
+    own, own_entry = own_findings.own_crisis(summary), own_findings.entry_of(summary)
+    above = [title, Line(""), *_paragraphs([findings.council_text(summary)]), *(_own_lines(own) if own else ())]
     below = _paragraphs(
         [findings.missing_text(summary), " ".join(findings.measure_texts(summary)), findings.ending_text(summary)]
     )
     used = sum(len(textwrap.wrap(line.text, WIDTH, break_on_hyphens=False)) or 1 for line in (*above, *below))
     table: list[Line] = []
     for most in range(HEIGHT // 2, 0, -1):
-        entries = findings.main_crises(summary, most)
-        table = [*_crisis_lines(summary, entries)] if entries else [Line("No state appeals to the organisation.")]
+        entries = [entry for entry in findings.main_crises(summary, most) if entry is not own_entry]
+        table = [*_crisis_lines(summary, entries)] if entries else [] if own else [Line("No state appeals to the organisation.")]
         if used + len(table) <= HEIGHT:
             break
     return [*above, *table, *below]
+
+
+def _own_lines(own: own_findings.OwnCrisis) -> Iterator[Line]:
+    """Yield the author's crisis, with as many states' votes as `MOST_VOTERS` allows."""
+    yield from (Line(_shortened(single_line(own.title), WIDTH), is_heading=True), *_paragraphs([own.request]))
+    shown = own.votes if len(own.votes) <= own_findings.MOST_VOTERS else own.votes[: own_findings.MOST_VOTERS - 1]
+    rows = [tuple(map(single_line, row)) for row in (("How it votes", *own_findings.VOTE_HEAD[1:]), *shown)]
+    yield from (Line(_shortened(line, WIDTH)) for line in _aligned(rows) if shown)
+    if rest := len(own.votes) - len(shown):
+        yield Line(f"{GAP}{rest} other states say no less often.")
+    yield from _paragraphs([own.force, *own.ends])
 
 
 def _paragraphs(texts: Iterable[str]) -> list[Line]:

@@ -16,7 +16,7 @@ from sim.world.parameters import PARAMETERS
 
 NOT_SIMULATED = {
     "format", "id", "title", "summary", "briefing", "credit", "extends", "remove", "replace", "include", "templates", "words",
-    "measures", "expect", "record", "diverges", "bookmarks", "cards", "portraits", "premise", "threads", "watch",
+    "measures", "expect", "record", "diverges", "bookmarks", "cards", "portraits", "premise", "threads", "watch", "play",
 }  # fmt: skip
 """Sections that do not influence a run."""
 ANNOTATIONS = {"title", "text", "narrative", "in_article", "picture", "name", "source", "note"}

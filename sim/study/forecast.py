@@ -81,10 +81,10 @@ class Forecast:
 
 
 def first_free_day(loaded: LoadedScenario) -> date:
-    """Return the day after a scenario's record ends, or its first day if it has no reference."""
+    """Return the day after a scenario's record ends, or its first day if it has a `start` or no reference."""
     scenario = with_reference(loaded).scenario
-    if scenario.reference is None:
-        return scenario.span.first
+    if scenario.reference is None or scenario.start is not None:
+        return scenario.first_day
     return max(scenario.span.first, min(scenario.reference.until, date.max - timedelta(days=1)) + timedelta(days=1))
 
 

@@ -8,6 +8,7 @@ from typing import Any
 
 from sim.batch.compare import COMPARISON_DATA, STORIES_DATA
 from sim.batch.council.findings import crises_block, findings_block, has_findings
+from sim.batch.council.own_findings import own_crisis_block
 from sim.batch.errors import BatchError
 from sim.batch.intervals import share
 from sim.batch.layout import SCENARIO_COPY
@@ -154,6 +155,7 @@ def _findings(summary: dict[str, Any]) -> str:
     if not findings.rows:
         return ""
     topics = "".join(f"<h3>{escape(topic)}</h3><p>{escape(text).replace(' %', '&nbsp;%')}</p>" for topic, text in findings.rows)
+    topics = (_table(own) if (own := own_crisis_block(summary)).rows else "") + topics
     return f'<section>{topics}<p class="note">{findings.note}</p>{_table(crises) if crises.rows else ""}</section>'
 
 

@@ -17,7 +17,7 @@ from sim.study.sweep import POINTS, RUNS, SWEPT
 TOLERANCE = 1e-9
 """Relative and absolute: the last digits of a float differ between systems."""
 ROWS_AT_ONCE = 200_000
-NOT_RESULTS = ("scenario", "overrides", "uncertain", "names", "own", "focus", "meaning", "unit")
+NOT_RESULTS = ("scenario", "overrides", "uncertain", "names", "own", "own_crisis", "focus", "meaning", "unit")
 """Keys of a summary that describe the request or are display text."""
 
 

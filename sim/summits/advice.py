@@ -2,12 +2,23 @@
 
 It weighs each bill against the factor by which the move raises the chance of the ruling. `resolve` is the bill, in points, that
 it pays for a factor of e. Factors are used because under consensus the first member won barely shows in the chance itself.
+In a calendar of appeals it also counts the men who would come and the defenders who would be missing (`worth_of_position`).
 """
 
 from sim.compiler import rule
+from sim.summits.brigade import MOST_WEAR, forfeit_favour, has_appeals, share_absent
+from sim.summits.chapters import chance_of_appeal, enter_side_favours, foresee_thanks, office_for_position
 from sim.summits.motions import chance_at_summit, warm_members
 from sim.summits.night import answers_phone, move_stances_by_phone
-from sim.summits.outlook import chance_of_ruling, is_ally, restore_stances, rival_strength, save_stances, shift_stance
+from sim.summits.outlook import (
+    chance_of_ruling,
+    is_ally,
+    restore_stances,
+    rival_strength,
+    save_stances,
+    shift_stance,
+    troops_in_prospect,
+)
 from sim.summits.pledges import (
     arouse_jealousy,
     bill_factor,
@@ -18,14 +29,17 @@ from sim.summits.pledges import (
     relation_of,
 )
 from sim.summits.plots import cool_targets
+from sim.summits.visits import cool_courted, enter_visit_favours, next_appellant, next_chapter
 from sim.vocab import calendars, kinds
-from sim.vocab.arithmetic import log
+from sim.vocab.arithmetic import log, ratio, square_root
 from sim.world.row_types import SettingRows, WorldRows
 
 FLOOR = 0.005
 """Added to a chance before its logarithm is taken, so that a hopeless state does not chase tiny odds."""
 LAST_FACTOR = 2.718
 """What certain troops are worth in the last night, as a multiple of `resolve`: the slope of the logarithm at a chance of 1/e."""
+MENDABLE = 0.5
+"""The share of the missing defenders that counts while a later visit can still bring them back."""
 FAVOUR_USED = 0.5
 """The share of a friend's favour that is counted on before the last night, in which not every friend can be called."""
 
@@ -175,10 +189,91 @@ def advise_phone(world: WorldRows, setting: SettingRows, resolve: float) -> tupl
 
 
 @rule
+def worth_of_position(world: WorldRows, setting: SettingRows, resolve: float, wear: float, is_away: bool) -> float:
+    """Return the worth in points of the present favours with a brigade in this condition, and restore the saved favours.
+
+    `resolve` is the worth of certain help from all. Before the last move, early gains count more, since later ones build on them.
+    """
+    expected, whole = troops_in_prospect(world, setting)
+    help_in_sight = chance_of_ruling(world, setting) * square_root(ratio(expected, whole))
+    missing = setting.parameters[0].calendar_troops_bill * share_absent(setting, wear, is_away)
+    restore_stances(world)
+    if setting.calendar_steps[world.calendar[0].next_step].kind == calendars.CRISIS:
+        return resolve * help_in_sight - missing
+    return resolve * square_root(help_in_sight) - MENDABLE * missing
+
+
+@rule
+def worth_of_ballot(world: WorldRows, setting: SettingRows, choice: int, is_sent: bool, resolve: float) -> float:
+    """Return the worth of a position in the open chapter, with or without the brigade's leaving."""
+    calendar, office = world.calendar[0], office_for_position(world, setting, choice)
+    enter_side_favours(world, setting, choice)
+    foresee_thanks(world, setting, choice, is_sent)
+    if not is_sent:
+        return office + worth_of_position(world, setting, resolve, calendar.wear, False)
+    forfeit_favour(world, setting)
+    wear, is_long = min(MOST_WEAR, calendar.wear + setting.calendar_plan[0].tour_wear), world.chapters[calendar.chapter].is_long
+    return 2.0 * office + worth_of_position(world, setting, resolve, wear, is_long == 1)
+
+
+@rule
+def advise_position(world: WorldRows, setting: SettingRows, passes: float, resolve: float) -> int:
+    """Return the ballot on the open chapter's appeal, which passes with this chance if the state says yes."""
+    save_stances(world)
+    sending = passes * worth_of_ballot(world, setting, kinds.YES, True, resolve)
+    sending += (1.0 - passes) * worth_of_ballot(world, setting, kinds.YES, False, resolve)
+    aside = worth_of_ballot(world, setting, kinds.ABSTAIN, False, resolve)
+    against = worth_of_ballot(world, setting, kinds.NO, False, resolve)
+    if sending >= max(aside, against):
+        return kinds.YES
+    return kinds.ABSTAIN if aside >= against else kinds.NO
+
+
+@rule
+def worth_of_visit(world: WorldRows, setting: SettingRows, option: int, whom: int, resolve: float) -> float:
+    """Return the worth of an answer to a visit between appeals, less its bill."""
+    calendar, bill = world.calendar[0], 0.0
+    is_away = calendar.tour >= 0 and option != calendars.RECALL
+    wear = 0.0 if option == calendars.STAY and not is_away else calendar.wear
+    enter_visit_favours(world, setting, option, whom)
+    cool_courted(world, setting, whom)
+    if option == calendars.RECALL:
+        forfeit_favour(world, setting)
+    elif option == calendars.PAY:
+        bill = bill_of(world, setting, offered_by(world, setting, whom))
+    is_back_in_time = next_chapter(world, setting) >= 0  # a tour ends with the next chapter
+    return worth_of_position(world, setting, resolve, wear, is_away and not is_back_in_time) - bill
+
+
+@rule
+def advise_visit_between_appeals(world: WorldRows, setting: SettingRows, legal: int, resolve: float) -> tuple[int, int]:
+    """Return the option of a visit, and the member that it names or -1."""
+    option, whom, best = calendars.STAY, -1, worth_of_visit(world, setting, calendars.STAY, -1, resolve)
+    if (legal >> calendars.RECALL) & 1 == 1:
+        worth = worth_of_visit(world, setting, calendars.RECALL, -1, resolve)
+        if worth > best:
+            option, best = calendars.RECALL, worth
+    if (legal >> calendars.PLEDGE) & 1 == 1:
+        worth = worth_of_visit(world, setting, calendars.PLEDGE, next_appellant(world, setting), resolve)
+        if worth > best:
+            option, whom, best = calendars.PLEDGE, next_appellant(world, setting), worth
+    for member in range(world.states.shape[0]):
+        if offered_by(world, setting, member) >= 0:
+            worth = worth_of_visit(world, setting, calendars.PAY, member, resolve)
+            if worth > best:
+                option, whom, best = calendars.PAY, member, worth
+    return option, whom
+
+
+@rule
 def advise(world: WorldRows, setting: SettingRows, question: int, resolve: float) -> tuple[int, int]:
     """Return the option for one of the calendar's decisions, and the member that it names or -1."""
     decision = world.decisions[question]
+    if decision.kind == kinds.VOTE:
+        return advise_position(world, setting, chance_of_appeal(world, setting, question, kinds.YES), resolve), -1
     save_stances(world)
+    if decision.kind == kinds.VISIT and has_appeals(setting):
+        return advise_visit_between_appeals(world, setting, decision.legal, resolve)
     if decision.kind == kinds.VISIT:
         return advise_visit(world, setting, decision.legal, resolve)
     if decision.kind == kinds.PHONE:

@@ -3,12 +3,15 @@
 from sim.compiler import rule
 from sim.summits.advice import advise
 from sim.summits.agenda import motions_available
+from sim.summits.brigade import has_appeals
+from sim.summits.chapters import follow_position, position_due, take_position
 from sim.summits.motions import hold_vote
 from sim.summits.night import answers_phone, dial
 from sim.summits.outlook import attends
 from sim.summits.pledges import DRAW_CALL, answer_call, go_abroad, make_pledge, offered_by
 from sim.summits.plots import effort, end_summit
 from sim.summits.rival import choose_courted, rival_moves
+from sim.summits.visits import end_visit, make_visit, open_visit
 from sim.vocab import calendars, kinds
 from sim.world.chronicle import schedule_wakeup
 from sim.world.pools import close_decision, open_decision
@@ -63,7 +66,9 @@ def ask_state(world: WorldRows, setting: SettingRows, index: int, deadline: int)
     """Open the decision of a step, if there is anything to decide. If not, the rival still makes its move."""
     step, state, focus = setting.calendar_steps[index], world.calendar[0].state, world.now[0].focus
     kind, legal, whom = kinds.VISIT, 0, -1
-    if step.kind == calendars.VISIT:
+    if step.kind == calendars.VISIT and has_appeals(setting):
+        legal = open_visit(world, setting)
+    elif step.kind == calendars.VISIT:
         legal = visits_available(world, setting)
         choose_courted(world, setting, False)
     elif step.kind == calendars.PHONE and is_member(world, focus, state):
@@ -81,6 +86,8 @@ def ask_state(world: WorldRows, setting: SettingRows, index: int, deadline: int)
             world.decisions[question].whom = whom
             world.calendar[0].pending = world.decisions[question].serial
             return
+    if has_appeals(setting):
+        make_visit(world, setting, calendars.STAY, -1)
     let_rival_move(world, setting, kinds.SUMMIT if step.kind == calendars.SUMMIT else kind, 0, -1)
 
 
@@ -105,9 +112,22 @@ def answer_for_government(world: WorldRows, setting: SettingRows, question: int)
 
 
 @rule
+def answer_in_chapter(world: WorldRows, setting: SettingRows) -> None:
+    """Take the state's position if its vote is due, by the rule of thumb unless it has been cast, and give what follows."""
+    question = position_due(world, setting)
+    if question >= 0 and world.decisions[question].deadline <= world.now[0].day:
+        if world.decisions[question].option < 0:
+            follow_advice(world, setting, question, setting.parameters[0].calendar_resolve)
+        take_position(world, setting, world.decisions[question].option)
+    follow_position(world, setting)
+
+
+@rule
 def make_own_move(world: WorldRows, setting: SettingRows, kind: int, option: int, whom: int) -> None:
     """Apply the answer to a visit or a telephone call, without the rival's move."""
-    if kind == kinds.PHONE and option == calendars.DIAL:
+    if has_appeals(setting):
+        make_visit(world, setting, option, whom)
+    elif kind == kinds.PHONE and option == calendars.DIAL:
         dial(world, setting, whom)
     elif kind == kinds.VISIT and option == calendars.PLEDGE:
         make_pledge(world, setting, offered_by(world, setting, whom))
@@ -118,6 +138,9 @@ def make_own_move(world: WorldRows, setting: SettingRows, kind: int, option: int
 @rule
 def let_rival_move(world: WorldRows, setting: SettingRows, kind: int, option: int, whom: int) -> None:
     """Apply the rival's move after the answer to a visit, a summit or a telephone call."""
+    if has_appeals(setting):
+        end_visit(world, setting, option, whom)
+        return
     if kind == kinds.SUMMIT:
         end_summit(world, setting)
         return

@@ -1,11 +1,15 @@
 """How the council would answer the announced crisis if it came today. These functions overwrite free rows of the world."""
 
+from sim.charter.contributions import assigned
 from sim.charter.powers import claim_needed, owes_help
 from sim.compiler import rule
+from sim.judgement.headcount import has_a_say
+from sim.judgement.vote import odds
 from sim.living.deterrence import chance_of_request, chance_of_vote, forget_attack, imagine_attack
 from sim.script.opcodes import DELIMITED, ON_TERRITORY, SELF_INFLICTED
 from sim.vocab import calendars, law
-from sim.vocab.arithmetic import clamp
+from sim.vocab.arithmetic import clamp, ratio
+from sim.world.pools import IMAGINED
 from sim.world.queries import is_boycotting, is_member
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -43,16 +47,18 @@ def rival_strength(world: WorldRows, setting: SettingRows) -> float:
 
 @rule
 def save_stances(world: WorldRows) -> None:
-    """Remember all stances, so that a move can be weighed by making it. `restore_stances` undoes it exactly."""
+    """Remember all stances and favours, so that a move can be weighed by making it. `restore_stances` undoes it exactly."""
     for state in range(world.states.shape[0]):
-        world.outcomes[state].saved_stance = world.pairs[state, world.calendar[0].state].stance
+        pair = world.pairs[state, world.calendar[0].state]
+        world.outcomes[state].saved_stance, world.outcomes[state].saved_debt = pair.stance, pair.debt
 
 
 @rule
 def restore_stances(world: WorldRows) -> None:
-    """Return to the stances that `save_stances` remembered."""
+    """Return to the stances and favours that `save_stances` remembered."""
     for state in range(world.states.shape[0]):
-        world.pairs[state, world.calendar[0].state].stance = world.outcomes[state].saved_stance
+        pair = world.pairs[state, world.calendar[0].state]
+        pair.stance, pair.debt = world.outcomes[state].saved_stance, world.outcomes[state].saved_debt
 
 
 @rule
@@ -103,3 +109,23 @@ def chance_of_rescue(world: WorldRows, setting: SettingRows) -> float:
     chance = chance_of_request(world, setting, crisis)
     forget_attack(world, crisis)
     return chance
+
+
+@rule
+def troops_in_prospect(world: WorldRows, setting: SettingRows) -> tuple[float, float]:
+    """Return the allied troops to expect if the council agrees, and all that the allies have assigned. Only the ayes send any."""
+    row, expected, whole = world.now[0].proposals_used, 0.0, 0.0
+    crisis = imagine_announced(world, setting) if row < world.proposals.shape[0] else -1
+    if crisis < 0:
+        return 0.0, 0.0
+    poll_first_vote(world, setting, crisis)
+    world.proposals[row].serial = IMAGINED
+    for member in range(world.states.shape[0]):
+        if is_ally(world, member) and has_a_say(world, row, member):
+            yes, bearable = odds(world, setting, row, member, world.votes[row, member].utility)
+            troops = assigned(world, world.now[0].focus, member, setting.calendar_plan[0].measure)
+            expected += troops * ratio(yes, bearable)
+            whole += troops
+    world.proposals[row].serial = 0
+    forget_attack(world, crisis)
+    return expected, whole

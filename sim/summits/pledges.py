@@ -10,7 +10,7 @@ from sim.world.chronicle import log_event
 from sim.world.rng import L_CALENDAR, random_uniform
 from sim.world.row_types import SettingRows, WorldRows
 
-DRAW_DECK, DRAW_CALL, DRAW_START, DRAW_VOTE, DRAW_NIGHT, DRAW_RIVAL, DRAW_AGENDA = range(7)
+DRAW_DECK, DRAW_CALL, DRAW_START, DRAW_VOTE, DRAW_NIGHT, DRAW_RIVAL, DRAW_AGENDA, DRAW_TERMS = range(8)
 """The occasions of a calendar's random numbers."""
 MOST_AWAY = 0.9
 """The largest share of the defenders that can serve elsewhere."""

@@ -5,7 +5,9 @@ from sim.script.effects import apply_effects
 from sim.script.goals import judge_goal
 from sim.script.interpreter import open_crisis_of, truth
 from sim.summits.agenda import deal_agenda
-from sim.summits.decisions import answer_for_government, ask_state, pending_decision, settle
+from sim.summits.brigade import has_appeals
+from sim.summits.chapters import begin_chapter, is_fought_over, review_chapter
+from sim.summits.decisions import answer_for_government, answer_in_chapter, ask_state, pending_decision, settle
 from sim.summits.night import begin_night
 from sim.summits.outlook import chance_of_rescue, is_ally, shift_stance
 from sim.summits.pledges import DRAW_START, deal_asks, shift_outcomes, withdraw_asks
@@ -26,6 +28,17 @@ def first_draw(world: WorldRows, state: int, purpose: int) -> float:
 
 
 @rule
+def dealt_mood(world: WorldRows, setting: SettingRows, member: int) -> float:
+    """Return a member's first stance in a calendar of appeals. The smaller allies' are evenly spaced, so no deal is hopeless."""
+    leading, others, cooler = world.organisations[world.now[0].focus].leading, 0, 0
+    for other in range(world.states.shape[0]):
+        if is_ally(world, other) and other != leading and other != member:
+            others += 1
+            cooler += 1 if first_draw(world, other, DRAW_STANCE) < first_draw(world, member, DRAW_STANCE) else 0
+    return 0.0 if member == leading or others == 0 else setting.parameters[0].calendar_moods * (2.0 * cooler / others - 1.0)
+
+
+@rule
 def open_calendar(world: WorldRows, setting: SettingRows) -> None:
     """Set the outcomes, and draw the members' stances and who defends its veto."""
     calendar, plan, lowest = world.calendar[0], setting.calendar_plan[0], 1.0
@@ -35,6 +48,8 @@ def open_calendar(world: WorldRows, setting: SettingRows) -> None:
     for member in range(world.states.shape[0]):
         if is_ally(world, member):
             spread = setting.parameters[0].calendar_spread * normal(first_draw(world, member, DRAW_STANCE))
+            if has_appeals(setting):
+                spread = dealt_mood(world, setting, member)
             shift_stance(world, member, setting.ally_definitions[member].lean + spread)
             draw = first_draw(world, member, DRAW_DEFENDER)
             if draw < lowest and member != world.organisations[world.now[0].focus].leading:  # its veto is not at stake
@@ -47,7 +62,7 @@ def begin_crisis(world: WorldRows, setting: SettingRows) -> None:
     calendar, event = world.calendar[0], setting.calendar_plan[0].event
     withdraw_asks(world)
     calendar.stage, calendar.chance = calendars.IN_CRISIS, chance_of_rescue(world, setting)
-    calendar.next_step = setting.calendar_steps.shape[0]
+    calendar.next_step, calendar.chapter = setting.calendar_steps.shape[0], -1
     if world.now[0].crises_mode == kinds.DRAWN:
         apply_effects(world, setting, setting.script[event].effects, event)
 
@@ -56,7 +71,7 @@ def begin_crisis(world: WorldRows, setting: SettingRows) -> None:
 def day_of_next_step(world: WorldRows, setting: SettingRows) -> int:
     """Return the day on which the next step begins. A decision is opened on the eve, so that a player is asked on its day."""
     step = setting.calendar_steps[world.calendar[0].next_step]
-    return step.day if step.kind == calendars.ACT or step.kind == calendars.CRISIS else step.day - 1
+    return step.day if step.kind in (calendars.ACT, calendars.CHAPTER, calendars.CRISIS) else step.day - 1
 
 
 @rule
@@ -68,6 +83,8 @@ def begin_step(world: WorldRows, setting: SettingRows, earliest: int) -> None:
     if step.kind == calendars.ACT:
         deal_asks(world, setting, step.subject)
         deal_agenda(world, setting)
+    elif step.kind == calendars.CHAPTER:
+        begin_chapter(world, setting, step.subject)
     elif step.kind == calendars.NIGHT:
         begin_night(world, setting)
     else:
@@ -98,6 +115,8 @@ def take_due_steps(world: WorldRows, setting: SettingRows, earliest: int) -> Non
         take_step(world, setting, earliest)
     question = pending_decision(world)
     calendar.due = world.decisions[question].deadline if question >= 0 else day_of_next_step(world, setting)
+    if calendar.chapter >= 0:
+        calendar.due = today
     schedule_wakeup(world, calendar.due)
 
 
@@ -139,7 +158,7 @@ def advance_calendar(world: WorldRows, setting: SettingRows) -> None:
     """Do what the calendar has due at the start of today."""
     calendar, today = world.calendar[0], world.now[0].day
     if world.states[calendar.state].present == 0:
-        calendar.stage, calendar.due = calendars.CLOSED, NEVER
+        calendar.stage, calendar.due, calendar.chapter = calendars.CLOSED, NEVER, -1
         return
     # The computer settles decisions of one day a day apart, except that none may delay the crisis.
     is_last_day = today >= setting.calendar_steps[setting.calendar_steps.shape[0] - 1].day
@@ -152,6 +171,9 @@ def advance_calendar(world: WorldRows, setting: SettingRows) -> None:
         take_due_steps(world, setting, today + 1)
         if not is_last_day or pending_decision(world) < 0:
             break
+    if calendar.chapter >= 0:
+        answer_in_chapter(world, setting)
+        calendar.due = today + 1
     if calendar.stage == calendars.IN_CRISIS:
         appeal_as_planned(world, setting)
         charge_refused_ruling(world, setting)
@@ -191,18 +213,18 @@ def close_calendar(world: WorldRows, setting: SettingRows) -> None:
 
 @rarely_called
 @rule
+def review_calendar(world: WorldRows, setting: SettingRows) -> None:
+    """At the end of a day, follow the open chapter or the announced crisis."""
+    if world.calendar[0].chapter >= 0:
+        review_chapter(world, setting)
+    else:
+        close_if_decided(world, setting)
+
+
+@rule
 def close_if_decided(world: WorldRows, setting: SettingRows) -> None:
     """Close the calendar if its crisis has ended, the government has fallen, or its last day has come."""
     plan = setting.calendar_plan[0]
     goes_on = open_crisis_of(world, plan.event, 0) >= 0 or is_fought_over(world, plan.event)
     if not goes_on or is_deposed(world) or world.now[0].day >= plan.last_day:
         close_calendar(world, setting)
-
-
-@rule
-def is_fought_over(world: WorldRows, event: int) -> bool:
-    """Return True until the theatre of an event's crisis has closed, which can be a day after the crisis has ended."""
-    for theatre in range(world.theatres.shape[0]):
-        if world.theatres[theatre].crisis > 0 and world.theatres[theatre].crisis == world.events[event].crisis:
-            return True
-    return False

@@ -22,6 +22,7 @@ def record_setbacks(world: WorldRows, theatre: int) -> None:
                 world.places[location].lost = 1 if final_status(world, theatre, index) != words.HELD else 0
     if holder < 0:
         return
+    world.setbacks[holder].ground_lost = share_lost(world, theatre)
     has_gained = contest.outcome == words.FROZEN_LINE and ratio(contest.taken, contest.wanted) > contest.begun
     if contest.outcome == words.TERRITORY_LOST or has_gained:
         world.setbacks[holder].lost_land = 1

@@ -4,17 +4,22 @@ STAGES = ("none", "waiting", "open", "crisis", "closed")
 """none: the scenario has no calendar. waiting: its first day has not come. crisis: the announced crisis has begun."""
 NO_CALENDAR, WAITING, OPEN, IN_CRISIS, CLOSED = range(5)
 
-STEPS = ("none", "act", "visit", "call", "summit", "crisis", "night", "phone")
-"""night: the members make up their minds on the eve of the crisis. phone: one telephone call in that night."""
-NO_STEP, ACT, VISIT, CALL, SUMMIT, CRISIS, NIGHT, PHONE = range(8)
+STEPS = ("none", "act", "visit", "call", "summit", "crisis", "night", "phone", "chapter")
+"""night: the members make up their minds on the eve of the crisis. phone: one telephone call in that night.
+chapter: an ally appeals for troops."""
+NO_STEP, ACT, VISIT, CALL, SUMMIT, CRISIS, NIGHT, PHONE, CHAPTER = range(9)
+
+MOST_ACTS = 4
+MOST_TERMS = 8
+"""The most objectors, bills or tours from which an appeal's are dealt."""
 
 ASK_STATUSES = ("unseen", "offered", "owed", "kept", "broken", "taken", "withdrawn", "released")
 """taken: the rival has met it. withdrawn: its act ended without a pledge. released: its holder voted no at a summit."""
 UNSEEN, OFFERED, OWED, KEPT, BROKEN, TAKEN, WITHDRAWN, RELEASED = range(8)
 
-VISITS = ("stay", "abroad", "pledge")
-"""The options of a visit. A pledge names the member as `whom`."""
-STAY, ABROAD, PLEDGE = range(3)
+VISITS = ("stay", "abroad", "pledge", "recall", "pay")
+"""The options of a visit. A pledge or a payment names the member as `whom`. Only a calendar of appeals has the last two."""
+STAY, ABROAD, PLEDGE, RECALL, PAY = range(5)
 
 CALLS = ("break", "keep")
 BREAK, KEEP = range(2)

@@ -858,6 +858,39 @@ E_END_OPENED_BY_ABSENCE = event(
     "end opened by missing help", "crises",
     "The fight in {who} need not end as on record, because its allies are absent: the odds against it are {odds}, not {recorded}",
 )
+E_OBJECTED = event(
+    "troops opposed", "diplomacy",
+    "{who} lobbies against troops for {whom|an ally}",
+)
+E_ASK_PAID = event(
+    "ask paid", "diplomacy",
+    "{who} does {whom|an ally} a favour[: {ask}]",
+    Hook("ask_paid", "a calendar's state pays an ask at a visit", "the state", "the holder"),
+)
+E_RIVAL_COURTED = event(
+    "rival courted", "diplomacy",
+    "{rival|A rival} courts {whom|a member}",
+)
+E_BRIGADE_PLEDGED = event(
+    "brigade pledged", "diplomacy",
+    "{who} pledges its brigade to {whom|an ally}",
+)
+E_BRIGADE_WITHHELD = event(
+    "brigade withheld", "diplomacy",
+    "{who} withholds the brigade that it pledged to {whom|an ally}",
+)
+E_BRIGADE_STAYS = event(
+    "brigade stays", "forces",
+    "{who} leaves its brigade on guard in {whom|an allied country}",
+)
+E_BRIGADE_RECALLED = event(
+    "brigade recalled", "forces",
+    "{who} takes its brigade out of {whom|an allied country} before the agreed day",
+)
+E_BRIGADE_RESTED = event(
+    "brigade rested", "forces",
+    "{who} brings its brigade back to full strength",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

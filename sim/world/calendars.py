@@ -25,6 +25,13 @@ def is_announced(world: WorldRows, setting: SettingRows, serial: int) -> bool:
 
 
 @rule
+def is_chapter(world: WorldRows, setting: SettingRows, serial: int) -> bool:
+    """Return True if the crisis with this serial is that of the ally's appeal which a calendar has open."""
+    chapter = world.calendar[0].chapter
+    return chapter >= 0 and serial > 0 and serial == world.events[setting.appeal_definitions[chapter].event].crisis
+
+
+@rule
 def charge_office(world: WorldRows, state: int, points: float) -> None:
     """Take points of office from a state, if it follows a calendar."""
     if state >= 0 and has_calendar(world, state):

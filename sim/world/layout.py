@@ -104,6 +104,7 @@ class World(Tables):
     asks: np.ndarray
     summit_motions: np.ndarray
     outcomes: np.ndarray
+    chapters: np.ndarray
     clauses: np.ndarray
     clause_interests: np.ndarray
     office_risks: np.ndarray
@@ -146,6 +147,8 @@ class Setting(Tables):
     ask_definitions: np.ndarray
     motion_definitions: np.ndarray
     ally_definitions: np.ndarray
+    appeal_definitions: np.ndarray
+    appeal_terms: np.ndarray
     clause_definitions: np.ndarray
     clause_levels: np.ndarray
     clause_stakes: np.ndarray

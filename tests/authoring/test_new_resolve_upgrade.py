@@ -41,7 +41,7 @@ def test_a_new_world_from_any_shipped_one_is_clean(parent, tmp_path, capsys):
     path = tmp_path / "mine"
     assert [one.render() for one in report(path).findings] == []
     found = load(path).scenario
-    assert found.organisations[found.focus].charter.votes["aid"].rule == "2/3"
+    assert found.id == "mine" and found.events["mine-attack"].crisis.target == found.play
 
 
 def test_a_new_world_holds_a_copy_of_the_one_that_it_changes(tmp_path, monkeypatch):
@@ -119,6 +119,8 @@ def test_the_flat_result_loads_to_the_same_world(tmp_path, capsys):
 def test_where_a_value_came_from_is_told_step_by_step(tmp_path, capsys):
     assert main(["new", "one", "--into", str(tmp_path)]) == 0
     assert main(["new", "two", "--from", str(tmp_path / "one"), "--into", str(tmp_path)]) == 0
+    with (tmp_path / "two" / "scenario.yaml").open("a", encoding="utf-8") as file:
+        file.write("organisations: {PACT: {charter: {votes: {aid: 2/3}}}}\n")
     capsys.readouterr()
     path = "organisations.PACT.charter.votes.aid"
     assert main(["resolve", str(tmp_path / "two"), "--why", path, "--set", f"{path}=unanimity"]) == 0

@@ -5,7 +5,7 @@ from functools import cache
 
 from sim.authoring.field_descriptions import models
 from sim.authoring.reference import deprecated_keys_reference, format_reference
-from sim.authoring.reference_examples import EXAMPLE
+from sim.authoring.reference_examples import EXAMPLE, EXAMPLES
 from sim.authoring.reference_types import heading_of
 from sim.lint.check import report
 from sim.scenario.models.effects import EFFECTS
@@ -29,16 +29,16 @@ def is_excerpt(part, whole) -> bool:
 
 
 def test_the_example_passes_check():
-    assert [one.render() for one in report(EXAMPLE).findings] == []
+    assert [one.render() for file in EXAMPLES for one in report(file).findings] == []
 
 
 def test_every_mapping_has_a_section_with_an_excerpt_of_the_example():
     assert sections().keys() == {heading_of(model.__name__) for model in models() if model not in EFFECTS} - NOT_FOR_AUTHORS
-    whole = read(EXAMPLE).data
+    wholes = [read(file).data for file in EXAMPLES]
     for heading, text in sections().items():
         block = re.search(r"```yaml\n(.*?)```", text, re.DOTALL)
         assert block, f"use {heading} in {EXAMPLE.name}"
-        assert is_excerpt(read_text(block[1], "a.yaml").data, whole), heading
+        assert any(is_excerpt(read_text(block[1], "a.yaml").data, whole) for whole in wholes), heading
         assert max(map(len, block[1].splitlines())) <= 100, heading
 
 

@@ -15,10 +15,6 @@ speed 5     time passes, 90 days a second: every frame has a new day
 A frame is the whole of it: events, simulation of the days that pass, widgets, painting, handing over to the (dummy) window. `ms`
 is time on the clock, with the map's worker and the forecast threads at work beside it; `CPU` is what the frame's own thread used,
 which a busy machine disturbs less: judge by that. `anew` is the same when everything is drawn and painted anew in every frame.
-
-`bench_frames.py --council [OTHER_PYTHON]` prints the worst frames while bargaining instead (`council_frames.py`). With the
-interpreter of an environment in which another version is installed, it also prints the ratios to that version.
-`bench_frames.py --cards` prints the worst frames at the card table (`card_frames.py`), and `--calendar` those of a calendar.
 """
 
 import itertools
@@ -36,7 +32,6 @@ sys.path.insert(0, str(Path(__file__).parents[2]))
 sys.path.insert(0, str(Path(__file__).parents[1]))
 
 import pygame
-from bench import calendar_frames, card_frames, council_frames
 from gui.games import leave_fights
 from gui.stage import Stage
 
@@ -58,7 +53,7 @@ def opened(size: tuple[int, int], scale: float) -> Stage:
     game.advance(date(2022, 1, 6), answers=False)
     stage = Stage(lambda app: GameScreen(app, game), size=size, scale=scale, pause_on=())
     leave_fights(stage)
-    screenshot.open_place(stage.app.top, "council", "")
+    screenshot.open_place(stage.app.top, "votes", "")
     settle(stage)
     stage.point(*stage.ui.place_of("top.cohesion").centre)
     stage.key("left shift")
@@ -130,7 +125,7 @@ def passing(speed: int) -> Way:
         view = stage.app.top.view
         while True:
             if not view.running:
-                view.paused, view.speed, view.dialog, view.count = False, speed, None, None
+                view.paused, view.speed, view.dialog = False, speed, None
                 yield from (None for _ in range(5))
             yield []
 
@@ -177,19 +172,13 @@ def released(stage: Stage) -> None:
     """Hand and clock at rest again."""
     view = stage.app.top.view
     stage.step([pygame.event.Event(pygame.MOUSEBUTTONUP, pos=(5, 5), button=1)])
-    view.paused, view.dialog, view.count = True, None, None
+    view.paused, view.dialog = True, None
     stage.step(count=5)
 
 
 def main() -> None:
     """Print the table."""
     given = sys.argv[1:]
-    if given[:1] == ["--council"]:
-        council_frames.print_table(given[1] if len(given) > 1 else None)
-        return
-    if given in (["--cards"], ["--calendar"]):
-        (card_frames if given == ["--cards"] else calendar_frames).print_table()
-        return
     sizes = SIZES
     if given:
         wide, high = given[0].split("x")

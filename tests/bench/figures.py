@@ -92,16 +92,14 @@ GROUPS = {
     "random-play": Group("campaign_targets:measure_random_play", scenario_pages("random-play", CAMPAIGNS)),
     "turning-points": Group("campaigns:measure_turning_points", scenario_pages("turning-points", CAMPAIGNS)),
     "steering": Group("campaigns:measure_steering", scenario_pages("steering", CAMPAIGNS)),
-    "summits": Group("summits:measure_summits", {"summits": BALANCE}),
-    "reserves": Group("summits:measure_reserves", {"reserves": BALANCE}),
-    "campaign-seats": Group("summits:measure_campaign_seats", {"campaign-seats": BALANCE}),
-    "tutorial": Group("tutorial:measure_tutorial", scenario_pages("advice", ["kyrgyzstan-2000"])),
+    "chapters": Group("chapters:measure_chapters", {"chapters": BALANCE}),
     "strategies": Group("players:measure_strategies", {"strategies": BALANCE}),
     "cards": Group("players:measure_cards", {"cards": BALANCE}),
     "deployment": Group("deployment:measure_deployment", {"deployment": BALANCE}),
     "battles": Group("battles:measure_battles", {"battles": BALANCE}),
     "baselines": Group("players:measure_baselines", {"baselines": "docs/how-to/benchmark.md"}),
     "ladder": Group("skill:measure_ladder", {"ladder": "docs/how-to/benchmark.md"}),
+    "ladder-v3": Group("skill:measure_third_ladder", {"ladder-v3": "docs/how-to/benchmark.md"}),
     "learner": Group("skill:measure_learner", {"learner": "docs/how-to/play-from-a-program.md"}),
     "speed": Group(
         "speed:measure_speed", {"headline-speed": "README.md", "runs": PERFORMANCE, "batches": PERFORMANCE}, is_timed=True

@@ -186,7 +186,7 @@ def test_a_failure_names_the_agent_seed_day_and_question(agents, tmp_path, name,
         (["no_such_module:play"], "ModuleNotFoundError"),
         (["{}:pases"], "did you mean passes?"),
         (["{}:NUMBER"], "an agent is a function or class"),
-        (["random", "--suite", "v9"], "the suites are v1, quick-v1, v2, quick-v2"),
+        (["random", "--suite", "v9"], "the suites are v1, quick-v1, v2, quick-v2, v3, quick-v3"),
         (["random", "--against", "serch"], "cannot compare with serch: name one of"),
     ],
 )

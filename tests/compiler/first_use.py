@@ -16,7 +16,6 @@ from unittest.mock import patch
 
 import gui.conftest  # noqa: F401  # maps are drawn only on demand
 from calibration.test_calibrate_command import OWN, rows_of
-from gui.screens.test_tutorial import guided, play
 from gui.stage import Stage
 from random_play import EAGER
 
@@ -33,12 +32,12 @@ from sim.game.view.calendar import DECISIONS, Calendar
 from sim.gui import app
 from sim.gui.screens.flow import dialogs, game_screen, scenario_loader
 from sim.gui.screens.inspectors import registry
+from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen, settle_forecasts
 from sim.hindcast.questions import ALLIANCES, RECORD
 from sim.orders import dispatch
 from sim.orders.initiatives import OPTIONS
-from sim.orders.order import Order
 from sim.scenario.reader.discovery import find
 from sim.vocab import kinds
 
@@ -87,13 +86,12 @@ SEAT_REQUESTS = b'{"do": "start"}\n{"do": "look", "initiatives": true}\n{"do": "
 
 
 def play_tutorial() -> None:
-    """Follow the tutorial's advice to its ending."""
-    stage = guided()
-    screen = play(stage)
-    stage.app.top.wait()
-    stage.step(count=2)
-    USED["advice"] = set(screen.tutorial.known)
-    stage.app.close()
+    """Play the tutorial to its ending."""
+    app = render_screen(ScreenshotRequest("tutorial", panel="tutorial:99", size=(800, 600)))
+    app.top.wait()
+    app.settle(2)
+    app.close()
+    USED["opened"].add("tutorial")
 
 
 def play_short_game() -> Game:
@@ -112,14 +110,11 @@ def subjects_today(game: Game) -> dict[str, object]:
     def serial(rows):
         return int(rows["serial"].max(initial=0)) or None
 
-    motion = serial(world.proposals[world.proposals["stage"] == kinds.PROPOSAL_OPEN])
     raised = serial(world.deployments[world.deployments["stage"] == kinds.MOBILISING])
     return {
-        "state": STATE, "crisis": serial(world.crises), "force": raised, "contingents": raised, "council": motion, "cut": motion,
-        "breach": motion and (Order(STATE, "vote", "no", motion), "a warning"), "amend": game.names.organisations[0],
+        "state": STATE, "crisis": serial(world.crises), "force": raised, "contingents": raised,
+        "amend": game.names.organisations[0],
         "vote": game.rulings[-1].serial if game.rulings else None,
-        "decision": next((one.serial for one in game.waiting(STATE) if one.kind != "vote"), None),
-        "aim": next((goal for goal in game.goals(STATE) if goal.result != "open"), None),
         "amount": next((one for one in actions if one.value_span is not None), None),
         "sure": next((one for one in actions if one.value_span is None), None),
     }  # fmt: skip
@@ -128,14 +123,14 @@ def subjects_today(game: Game) -> dict[str, object]:
 def open_panels(game: Game) -> None:
     """Open each panel and dialog that has not been opened yet and has something to show today."""
     subjects = subjects_today(game)
-    wanted = {"council", "aim", *registry.PANELS, *dialogs.DIALOGS} - USED["opened"]
+    wanted = {*registry.PANELS, *dialogs.DIALOGS} - USED["opened"]
     names = sorted(name for name in wanted if subjects.get(name, "") is not None)
     if not names:
         return
     stage = Stage(lambda app: game_screen.GameScreen(app, game), size=(1000, 620), reduced_motion=True)
     view = stage.app.top.view
     for name in names:
-        view.asked_card, view.dialog = "", None
+        view.dialog = None
         if name in (*dialogs.DIALOGS, *dialogs.SCENES):
             view.dialog = (name, subjects.get(name))
         else:
@@ -235,7 +230,7 @@ def run_commands() -> None:
 
     def show_until_loaded(self):
         show_frame(self)
-        self.running = not isinstance(self.top, (game_screen.GameScreen, WatchScreen))
+        self.running = not isinstance(self.top, (PlayScreen, WatchScreen))
 
     with (
         patch.object(app.display, "open_window", lambda size, headless, full: open_window(size, True, full)),

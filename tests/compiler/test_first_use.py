@@ -14,7 +14,6 @@ from sim.compiler import PLAIN
 from sim.compiler.program import SHIPPED, path_here, read_program
 from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS
 from sim.gui.screens.flow.dialogs import DIALOGS, SCENES
-from sim.gui.screens.flow.tutorial_steps import LESSONS
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screenshot import CARDS, PLACES
 from sim.orders.initiatives import OPTIONS
@@ -36,7 +35,6 @@ EVERYTHING = {
     "orders": {DECISION_KINDS[kind] for kind in OPTIONS},
     "opened": {*PLACES, *CARDS, *PANELS, *DIALOGS},
     "drawn": {*PANELS, *DIALOGS, *SCENES},
-    "advice": set(LESSONS),
 }
 
 

@@ -10,6 +10,7 @@ from sim.game.battles.battle import led_by
 from sim.game.core.branch import GameBranch
 from sim.game.core.standing_orders import HANDED_OVER
 from sim.game.session import Game
+from sim.game.turns.questions import FIGHT, HAND
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.orders.order import Order
 from sim.report.events import ChronicleEvent
@@ -70,3 +71,14 @@ def stage_on(day: str = "2022-01-04", seat: str | None = "KAZ", size=(1920, 1080
     """A stage with the game screen on a morning."""
     game = game_on(day, seat)
     return Stage(lambda app: GameScreen(app, game), size=size, **settings)
+
+
+def leave_questions(view) -> None:
+    """Leave to ministers what the council scene would ask today."""
+    while (turn := view.turn) is not None and turn.kind != FIGHT:
+        if turn.kind == HAND:
+            view.game.cabinets[turn.seat].deal_cards()
+            view.game.cabinets[turn.seat].close()
+        else:
+            view.schedule.close(turn)
+    view.asked = None

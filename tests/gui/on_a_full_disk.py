@@ -26,13 +26,14 @@ def fill(folder: Path) -> Path:
 
 def autosaved(stage, view, times: int) -> None:
     """Let a month pass by keys as if it were the sixth, as often as said, until it has been tried to save."""
-    from gui.games import leave_fights
+    from gui.games import leave_fights, leave_questions
 
     for _ in range(times + (not view.saved_month)):  # the first month only begins the count
         view.saved_month = before = view.saved_month and view.saved_month - 5
         while view.saved_month == before:
             leave_fights(stage)
-            if view.dialog is not None or view.count is not None:
+            leave_questions(view)
+            if view.dialog is not None:
                 stage.key("escape")
             elif view.paused:
                 stage.key("5")

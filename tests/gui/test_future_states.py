@@ -10,6 +10,7 @@ from sim.game.session import Game
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.inspectors.registry import PANELS
+from sim.gui.screens.play.screen import PlayScreen
 
 LATE = str(Path(__file__).parents[1] / "worlds" / "late-gamma.yaml")
 TOLD = "Gamma is founded on 1 January 2001"
@@ -35,9 +36,8 @@ def test_before_a_game_it_is_said_when_the_state_comes():
     made.until(lambda: made.ui.place_of("opening.seat.GAM") is not None)
     assert made.has(f"{TOLD}.")
     made.click("opening.begin")
-    made.until(lambda: isinstance(made.app.top, GameScreen))
-    made.step(count=3)
-    assert made.has(TOLD) and made.app.top.view.turn is None
+    made.until(lambda: isinstance(made.app.top, PlayScreen))
+    assert made.app.top.game.today > made.app.top.game.scenario.span.first, "it asks nothing before the state exists"
     made.app.close()
 
 

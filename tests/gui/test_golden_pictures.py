@@ -19,7 +19,7 @@ SMALL = (480, 270)
 TOLERANCE = 6.0
 """Mean difference of a colour, of 255, that is forgiven."""
 SCREENS = {
-    "council": ("2022-01-06", "KAZ", "council"),
+    "council": ("2022-01-06", None, "council"),
     "state": ("2010-06-12", "KGZ", "state:KGZ"),
     "organisation": ("2010-06-12", None, "organisation"),
     "votes": ("2015-01-01", "ARM", "votes"),

@@ -18,10 +18,9 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.widgets import button, drop_down
 from sim.gui.number_format import format_number
 from sim.gui.place_names import translated
-from sim.gui.screens.common.objective_text import aims_of
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.inspectors.registry import PANELS
-from sim.gui.screens.voting.council import RULE_WORDS
 from sim.gui.screens.voting.vote_count import VERDICT_WORDS
 from sim.orders.edits import Refusal
 from sim.report.choices import scripted_choice
@@ -96,7 +95,7 @@ def test_nothing_is_said_that_the_catalogues_do_not_know(tmp_path, monkeypatch):
     assert english == set()
 
 
-@pytest.mark.parametrize(("words", "names"), [(VERDICT_WORDS, kinds.VERDICTS), (RULE_WORDS, kinds.DECISION_RULES)])
+@pytest.mark.parametrize(("words", "names"), [(VERDICT_WORDS, kinds.VERDICTS)])
 def test_whatever_a_council_may_do_has_words(words, names):
     assert words.keys() == set(names)
 
@@ -110,7 +109,7 @@ def test_a_russian_game_says_nothing_in_english(tmp_path, monkeypatch):
     """The month, a card, a call for help, the council: names, dates, motions and refusals too."""
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     game = Game.start("real-timeline", 3, {"KAZ": "person"}, bookmark="bloody-january")
-    stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), language="ru", reduced_motion=True)
+    stage = Stage(lambda app: game_screen(app, game), size=(1600, 900), language="ru", reduced_motion=True)
     screen, english = stage.app.top, {}
 
     def read(where):
@@ -118,15 +117,16 @@ def test_a_russian_game_says_nothing_in_english(tmp_path, monkeypatch):
         found = {text for text in stage.ui.texts() if {*LATIN.findall(text)} - SAME}
         english.update({text: where for text in found})
 
-    stage.until(lambda: bool(screen.table.hand()))
-    read("the month")
-    screen.table.event.open(screen.table.hand()[0])
     read("a card")
     assert game.cabinet.take("the-airport-is-gone", "call") is None
     game.cabinet.close()
     while not screen.view.motions():
         game.advance(game.day + 1, answers=False)
-    for panel in ("council", "crisis", "votes", "actions", "tree", ""):
+    read("a beat")
+    screen.beat = len(screen.round.beats)
+    read("the council")
+    stage.app.replace(screen := GameScreen(stage.app, game))
+    for panel in ("crisis", "votes", "actions", "tree", ""):
         screenshot.open_place(screen, panel, "")
         read(panel or "the map")
     stage.app.close()
@@ -143,11 +143,6 @@ def test_choices_and_what_they_change_are_told_in_russian(in_russian, world):
             choice = scripted_choice(start.space, start.setting, names, names.event(name), i18n.translate_term)
             told += [choice.title, choice.text, *(part for one in choice.answers for part in (one.title, one.text, *one.effects))]
     assert len(told) > 10 and [text for text in told if LATIN.search(text)] == []
-
-
-def test_the_aims_of_a_government_are_told_in_russian(in_russian):
-    aims = aims_of(load("ecowas").scenario, "SLE") + aims_of(load("ecowas").scenario, "GHA")
-    assert [part for aim in aims for part in (aim.title, aim.text) if LATIN.search(part)] == []
 
 
 def test_numbers_are_written_as_the_language_has_them():

@@ -1,12 +1,13 @@
 """A newcomer plays a short game from the start screen to the verdict with the keyboard alone."""
 
 import pytest
+from gui.scene import prompts, seated
 from gui.stage import Stage
 
 from sim.game.session import Game
-from sim.gui.screens.flow.dialogs import SCENES
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.play.screen import PlayScreen
 
 PRESSES = 400
 """More presses than any way through a screen takes."""
@@ -59,44 +60,16 @@ def test_a_world_a_state_and_a_length_are_chosen_with_the_keys():
     press(stage, "opening.mark.first-day")
     press(stage, "opening.seat.VAL")
     press(stage, "opening.begin")
-    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     assert [*stage.app.top.view.game.cabinets] == ["VAL"]
     stage.app.close()
 
 
-def play_to_the_end(stage) -> int:
-    """Answer what is asked with the keys, let time pass otherwise, until the game is over. Returns how often it answered."""
-    view, answered = stage.app.top.view, 0
-    for _ in range(3 * PRESSES):
-        if view.game.is_over:
-            break
-        if view.count is not None or (view.dialog is not None and view.dialog[0] in SCENES):
-            stage.key("return")
-        elif view.dialog is not None:
-            options = [note.id for note in stage.ui.notes if note.id.startswith("decision.") and not note.state]
-            choices = [id for id in options if id not in ("decision.later", "decision.close", "decision.troops")]
-            choices = [id for id in choices if id in ("decision.no", "decision.yes")] or choices  # the others only arrange
-            press(stage, choices[min(1, len(choices) - 1)])
-            answered += 1
-        elif view.panel == "council" and any(one.kind == "vote" for one in view.waiting()):
-            press(stage, "council.vote.yes")
-            answered += 1
-            stage.key("escape")
-        elif view.fight_waits and not view.paused and view.panel != "operations":  # its chances are being weighed
-            stage.until(lambda: not view.fight_waits or view.paused or bool(view.panel) or view.dialog is not None)
-        else:
-            stage.key("n")
-    return answered
-
-
-@pytest.mark.release
 def test_a_game_without_cards_is_played_to_the_verdict():
-    stage = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), size=(1280, 720))
-    view = stage.app.top.view
-    assert play_to_the_end(stage) >= 4
-    stage.step(count=3)
-    assert view.game.is_over
-    stage.until(lambda: stage.has("WITHOUT YOU"))
+    stage, screen = seated(Game.start("tutorial", 1, {"VAL": "person"}))
+    view = screen.view
+    assert len([stage.key("1") for _ in prompts(stage, screen)]) >= 4 and view.game.is_over
+    stage.until(lambda: stage.has("Without you"))
     stage.key("escape")
     stage.key("escape")
     assert view.dialog is not None and view.dialog[0] == "menu"

@@ -27,7 +27,7 @@ LAYOUTS = {
 
 @pytest.fixture
 def player(tmp_path, display):
-    saved = saves.save(Game.start("tutorial", 1, {"VAL": "person"}), tmp_path / "begun.article4")
+    saved = saves.save(Game.start("tutorial", 1, {}), tmp_path / "begun.article4")  # a spectator's opens on the map
     made = Player(tmp_path, display, saved, "--full-screen")
     yield made
     made.close()

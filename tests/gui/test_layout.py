@@ -20,7 +20,7 @@ SIZES = {
     "1280x720": ((1280, 720), 0.0),
     "2x": ((3840, 2160), 2.0),
 }
-PARTS = ("panel", "stakes", "outliner", "top", "log", "legend", "decision", "menu", "settings", "save", "load", "amend")
+PARTS = ("panel", "outliner", "top", "log", "legend", "decision", "menu", "settings", "save", "load", "amend")
 NEAR = 2.0
 """Logical pixels by which the boxes of two lines may meet: letters do not fill their box."""
 
@@ -72,14 +72,14 @@ def explained(stage, cut: Note) -> bool:
     return False
 
 
-PLACES = (*screenshot.PANELS, "menu", "settings", "save", "load", "amend")
+PLACES = (*(name for name in screenshot.PANELS if name != "council"), "menu", "settings", "save", "load", "amend")
 
 
 @pytest.mark.parametrize("place", PLACES)
 def test_no_text_lies_on_another_or_beyond_its_part(stage, place):
     view = stage.app.top.view
     view.leave()
-    view.dialog = view.count = None
+    view.dialog = None
     screenshot.open_place(stage.app.top, place, "")
     stage.step(count=4)
     assert view.panel or view.dialog or place == "force"

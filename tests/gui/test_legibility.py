@@ -1,16 +1,13 @@
 """What a newcomer has to be able to read: names in whole, what bars measure, keys of buttons, nothing before its time."""
 
-from datetime import date
-
 import pytest
-from gui.games import game_on, leave_fights, stage_on
+from gui.games import stage_on
 from gui.stage import Stage
 
 from sim.game.session import Game
 from sim.gui.screens.common.panel import headline
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
-from sim.gui.screens.voting.vote_count import VERDICT_WORDS
 
 
 @pytest.fixture(autouse=True)
@@ -68,51 +65,22 @@ def test_on_the_first_day_the_date_covers_no_button():
     stage.app.close()
 
 
-def test_while_votes_are_counted_the_panel_behind_does_not_tell_the_end():
-    game = game_on("2022-01-06")
-    stage = Stage(lambda app: GameScreen(app, game), size=(1600, 1000))
-    view = stage.app.top.view
-    view.open("council", view.motions()[0])
-    stage.step(count=3)
-    leave_fights(stage)
-    serial = view.shown
-    view.call_vote(serial)
-    stage.until(lambda: view.count is not None)  # the day's turn of the fight comes first, and closes the council
-    view.open("council", serial)
-    stage.step()
-    stage.until(lambda: stage.has("The members vote"))
-    assert not stage.has(VERDICT_WORDS[view.count.verdict]) and stage.ui.place_of("council.call") is None
-    stage.key("return")
-    stage.key("return")
-    assert view.count is None and view.panel != "council"
-    assert view.game.today >= date(2022, 1, 6)
-    stage.app.close()
-
-
-def test_larger_text_keeps_its_middle_and_runs_into_nothing():
+def test_larger_text_keeps_its_middle():
     stage = stage_on("2022-01-06", text_factor=1.3, reduced_motion=True)
-    view = stage.app.top.view
-    view.open("council", view.motions()[0])
-    stage.until(lambda: view.stakes(view.shown) is not None)
+    stage.app.top.view.dialog = ("menu", None)
+    stage.step(count=3)
 
     def box_of(words: str):
         found = [note.box for note in stage.ui.notes if note.kind == "text" and note.text.startswith(words)]
         assert found, words
         return found[-1]
 
-    texts = [note.text for note in stage.ui.notes if note.kind == "text"]
-    chance = next(text for text in texts[texts.index("It passes") :] if text.endswith(" %"))
-    apart = (
-        (chance, "likely "), ("‹ against", "for ›"), ("if it passes", "if blocked"), ("likely ", "Your vote"),
-    )  # fmt: skip
-    for left, right in apart:
-        assert box_of(left).right < box_of(right).x, (left, right)
-    large = box_of("Your vote")
+    large = box_of("Handbook")
     middle = large.y + large.h / 2
     stage.app.settings.text_factor = 1.0
     stage.app.apply()
     stage.step(count=3)
-    usual = box_of("Your vote")
+    usual = box_of("Handbook")
     assert usual.h < large.h and abs(usual.y + usual.h / 2 - middle) < 1.1
     stage.app.close()
 

@@ -13,7 +13,7 @@ from gui.stage import Stage
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.gui.kit.keys import ACTIONS
-from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.routes import game_screen
 from sim.orders.order import Order
 
 SEEDS = range(11, 11 + int(os.environ.get("MONKEY_SEEDS", "3")))
@@ -82,12 +82,12 @@ def test_inputs_at_random_break_nothing_and_play_back(seed, tmp_path, monkeypatc
     monkeypatch.setattr("sim.gui.screens.flow.save_dialogs.load_now", lambda *ignored: None)
     chance = random.Random(seed)
     game = Game.start("real-timeline", seed, {"KAZ": "person", "ARM": "person"} if seed % 2 else {"KGZ": "person"})
-    stage = Stage(lambda app: GameScreen(app, game), size=(1280, 800))
-    screen = stage.app.top
+    stage = Stage(lambda app: game_screen(app, game), size=(1280, 800))
+    screen = stage.app.stack[0]
     assert game.give(Order(screen.view.seat, "budget", "do", value=1.0)) is None
     for _ in range(INPUTS // A_FRAME):
         stage.step([event for _ in range(A_FRAME) for event in random_events(chance, stage)], seconds=0.05)
-        assert stage.app.top is screen, "the monkey left the game"
+        assert stage.app.stack[0] is screen, "the monkey left the game"
     path = saves.save(screen.view.game, tmp_path / "monkey.article4")
     digest = screen.view.game.digest()
     stage.app.close()

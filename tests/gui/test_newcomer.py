@@ -5,9 +5,11 @@ from datetime import date
 from pathlib import Path
 
 import pytest
-from gui.games import stage_on
+from gui.games import leave_questions, stage_on
+from gui.scene import prompts, seated
 from gui.stage import Stage
 
+from sim.game.briefs.decisions import decision_brief
 from sim.game.forecasting.service import Foresight
 from sim.game.session import Game
 from sim.gui.map.modes import MODES
@@ -123,16 +125,9 @@ def test_a_consultation_alone_is_told_as_nothing_beside_the_record():
 def test_who_takes_over_the_screen_finds_the_decision_that_waits():
     game = Game.start("siberia", 283401729, {"SIB": "person", "CUB": "person"})
     game.advance(date(2010, 2, 2).toordinal(), answers=False)  # past the choices on the treaty's clauses
-    stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
-    view = stage.app.top.view
-    while not game.waiting():
-        view.go(game.day + 60)
-    stage.step(count=3)
-    assert view.handing == "CUB" and stage.has("One decision is waiting")
-    stage.click("handover.go")
-    stage.step(count=3)
-    assert [one.state for one in view.waiting()] == ["CUB"]
-    assert view.dialog == ("decision", view.waiting()[0].serial) and stage.has("An invitation")
+    stage, screen = seated(game)
+    next(prompt for prompt in prompts(stage, screen) if prompt.question.seat == "CUB")
+    assert screen.view.seat == "CUB" and stage.has("You are invited to join.")
     stage.app.close()
 
 
@@ -141,16 +136,17 @@ def test_the_slider_of_troops_reaches_what_is_asked_and_a_bound_member_is_told_w
     stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
     view, seen = stage.app.top.view, {}
     while len(seen) < 2 and not game.is_over:
+        leave_questions(view)
         view.go(game.day + 400)
         for one in view.waiting():
             if one.kind == "contribute":
-                view.dialog = ("decision", one.serial)
+                view.dialog = ("contingents", one.subject)
                 stage.step(count=2)
                 assert stage.note("decision.troops").text == men(one.value)
                 seen["no" in one.options] = stage.has("so we cannot refuse")
             elif one.kind == "vote":
                 view.give(Order("SIB", "vote", "yes", one.subject, organisation=one.organisation))
-        view.dialog = view.count = None
+        view.dialog = None
     assert seen == {True: False, False: True}
     stage.app.close()
 
@@ -173,27 +169,19 @@ def test_an_appeal_that_the_law_rules_out_does_not_promise_what_it_asks_for():
     while not (waiting := [one for one in view.waiting() if one.kind == "appeal"]):
         view.go(view.game.day + 30)
     one = waiting[0]
-    view.dialog = ("decision", one.serial)
-    stage.step(count=2)
+    captions = decision_brief(view.game, one).captions
     found = {option: view.seen.council.appeal_prospect(one, option).result() for option in one.options}
     lower = {option: way.instrument for option, way in found.items() if way is not None and way.instrument != option}
     assert found["material_aid"].instrument == "material_aid" and lower
-    for instrument in set(lower.values()):
-        assert stage.has(f"ruled out; {instrument.replace('_', ' ')}")
+    assert all("The charter rules it out" in [effect.text for effect in captions[f"appeal:{option}"].effects] for option in lower)
     stage.app.close()
 
 
-def test_at_the_end_time_stands_still_and_each_player_has_a_verdict():
+def test_at_the_end_each_player_has_a_verdict():
     game = Game.start("tutorial", 1, {"VAL": "person", "COS": "person"})
-    stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
-    view = stage.app.top.view
-    view.paused = False
     game.advance(game.last_day + 1, answers=False)
-    assert game.is_over
-    stage.step(count=3)
-    stage.past_the_scenes()
+    stage, _ = seated(game)
     stage.until(lambda: stage.has("How it went for Costerra"))
-    assert view.paused
     stage.click("epilogue.other")
     stage.until(lambda: stage.has("How it went for Valden"))
     assert stage.app.top.state == "COS"

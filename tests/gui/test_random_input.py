@@ -15,9 +15,8 @@ from random_play import RandomPlayer, random_table
 
 from sim.game.storage import saves
 from sim.game.turns.questions import CARD, DECISION, FIGHT, VOTE
-from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.flow.tutorial import Tutorial, begin
-from sim.gui.screenshot_tutorial import follow
+from sim.gui.screens.flow.routes import game_screen
+from sim.gui.screens.flow.watching import FullMap
 from sim.scenario.reader.discovery import shipped
 
 SEED = int(os.environ.get("RANDOM_PLAY_SEED", "1"))
@@ -55,13 +54,13 @@ def test_random_input_breaks_no_screen_of_any_scenario(scenario, tmp_path, monke
     player, stage = RandomPlayer(random_table(scenario, chance), SEED, tmp_path), Stage(language=chance.choice(("en", "ru")))
     for _ in range(ROUNDS):
         stage.app.settings.nightly_orders = chance.random() < 0.5
-        screen, away = GameScreen(stage.app, player.table.game), 0
+        screen, away = game_screen(stage.app, player.table.game), 0
         stage.app.home(screen)
         for _ in range(FRAMES // ROUNDS):
             if chance.random() < 0.03:
                 resize(stage, chance)
             stage.step(random_input(stage, chance), seconds=chance.choice((0.02, 0.25, 0.6)))
-            away += stage.app.top is not screen
+            away += stage.app.top is not screen and not isinstance(stage.app.top, FullMap)
             if away > AWAY:
                 break
         while stage.app.stack:
@@ -75,25 +74,3 @@ def test_random_input_breaks_no_screen_of_any_scenario(scenario, tmp_path, monke
     stage.app.close()
     player.verify()
     assert all(save.fault is None for save in saves.listing(tmp_path / "saves"))
-
-
-@pytest.mark.release
-@pytest.mark.filterwarnings("error::pytest.PytestUnhandledThreadExceptionWarning")
-@pytest.mark.parametrize("attempt", range(3))
-def test_random_input_between_its_steps_does_not_break_the_tutorial(attempt, tmp_path, monkeypatch):
-    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
-    chance, stage = random.Random(f"tutorial {SEED} {attempt}"), Stage(lambda app: GameScreen(app, begin(), Tutorial()))
-    screen = stage.app.top
-    for _ in range(FRAMES):
-        if stage.app.top is not screen:
-            break
-        if chance.random() < 0.03:
-            resize(stage, chance)
-        if chance.random() < 0.7:
-            follow(stage.app, screen, "")
-            stage.now = stage.app.now
-        else:
-            stage.step(random_input(stage, chance), seconds=0.25)
-    print(f"reached {screen.game.today}, with the advice {screen.tutorial.known}")
-    stage.app.close()
-    assert saves.replay(saves.save(screen.game, tmp_path / "tutorial.article4")).digest == screen.game.digest()

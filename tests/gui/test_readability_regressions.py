@@ -9,8 +9,8 @@ from sim.game.storage.saves import save
 from sim.gui import screenshot
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.hud.timeline import coming
+from sim.gui.screens.inspectors.action_dialogs import lost_words
 from sim.gui.screens.inspectors.organisation import clause_sentence, clause_value
-from sim.gui.screens.voting.council_levers import lost_words
 from sim.orders.order import Order
 from sim.vocab import kinds
 
@@ -127,20 +127,17 @@ def test_an_appeal_tells_the_interval_of_its_chance():
     view = made.app.top.view
     under_consensus(view.game)
     one = next(one for one in view.waiting() if one.kind == "appeal")
-    view.dialog = ("decision", one.serial)
-    made.step(count=3)
     found = view.seen.council.appeal_prospect(one, "peacekeepers", advice=True).result()
     low, high = found.likely
     assert low < found.chance < high
-    assert made.has(f"likely {100 * low:.0f} to {100 * high:.0f} %")
     assert lost_words(view, found) == "", "nobody is warned of what may well pass"
     lost = found._replace(chance=0.0, against="BLR")
-    assert lost_words(view, lost) == "Belarus would block it. Calls and aid would not change that, but a deal might."
+    assert lost_words(view, lost) == "Belarus is likeliest to say no. Calls and aid would not change that, but a deal might."
     made.app.close()
 
 
 def test_the_ring_of_tab_goes_round_even_where_the_map_is_drawn_twice(stage):
-    stage.key("c")
+    stage.key("p")
     stage.step(count=2)
     seen = set()
     for _ in range(40):

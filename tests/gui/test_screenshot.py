@@ -16,9 +16,9 @@ from sim.gui.settings import Settings
 from sim.gui.view_state import View
 
 WORDS = {
-    "start": "Choose your country", "briefing": "Begin as Valden", "tutorial": "What is coming", "handover": "Hand over to",
+    "start": "Choose your country", "briefing": "Begin as Valden", "tutorial": "Almaty is burning", "handover": "Hand over to",
     "settings": "UI scale", "load": "There are no saved games yet.", "save": "Name of the save", "menu": "Continue",
-    "council": "COMPACT COUNCIL", "verdict": "YOUR HISTORY", "count": "Roll call", "decision": "Do we", "ledger": "LEDGER",
+    "council": "play.answer.vote:yes", "verdict": "YOUR HISTORY", "count": "Roll call", "decision": "Do you", "ledger": "LEDGER",
     "charts": "CHARTS",
 }  # fmt: skip
 """What some of them say; every one of them says something."""

@@ -17,6 +17,7 @@ from sim.gui.kit.textfield import EditBuffer
 from sim.gui.save_slots import file_name, save_folder
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.play.screen import PlayScreen
 
 WRITTEN = {
     "a raised 2": "²",
@@ -130,7 +131,7 @@ def test_the_seed_takes_digits_alone():
     assert stage.app.top.seed == "347"
     stage.click("options.done")
     stage.click("opening.begin")
-    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     assert stage.app.top.view.game.setup.seed == 347
     stage.app.close()
 

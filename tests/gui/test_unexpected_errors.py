@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pygame
 import pytest
+from gui.scene import seated
 from gui.stage import Stage, presses
 
 from sim.cli import main
@@ -17,10 +18,11 @@ from sim.gui import recovery
 from sim.gui.background import start_background_thread
 from sim.gui.save_slots import autosaved, list_saves, save_folder
 from sim.gui.scaling import LEAST_LAYOUT
-from sim.gui.screens.flow import game_screen
+from sim.gui.screens.flow import game_screen, routes
 from sim.gui.screens.flow.error_screens import ErrorScreen, FailureScreen
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen
 
 TESTS = Path(__file__).parents[1]
@@ -66,17 +68,17 @@ def shown_text(stage: Stage) -> str:
 
 def test_a_failed_simulation_shows_its_cause_instead_of_an_ending_and_can_be_rewound(tmp_path):
     game = Table.start(str(TESTS / "promises" / "overflowing.yaml"), "VAL", "first-quarter").game
-    stage = stage_with(game)
-    settings = stage.app.settings.model_dump()
     game.pass_time(game.last_day + 1, answers=False)
+    stage, _ = seated(game)
+    settings = stage.app.settings.model_dump()
     stage.step(count=3)
     stage.step(presses(pygame.K_RETURN))  # meant for the game
     assert isinstance(stage.app.top, FailureScreen) and stage.app.settings.model_dump() == settings
     assert stage.has("Too many crises were open at once.") and stage.has("Raise capacity.crises in the scenario above 4")
     save = saves.save(game, tmp_path / "failed.article4")
     stage.click("failure.rewind")
-    assert isinstance(stage.app.top, GameScreen) and (game.today, game.failure) == (date(2000, 12, 1), None)
-    stage.app.home(GameScreen(stage.app, saves.load(save)))
+    assert isinstance(stage.app.top, PlayScreen) and (game.today, game.failure) == (date(2000, 12, 1), None)
+    stage.app.home(routes.game_screen(stage.app, saves.load(save), is_loaded=True))
     stage.step(count=3)
     stage.click("failure.menu")
     assert isinstance(stage.app.top, OpeningScreen)
@@ -98,7 +100,7 @@ def test_an_error_in_a_frame_saves_the_game_beside_the_autosave_and_play_goes_on
     assert all(str(part).replace(" ", "") in shown_text(stage) for part in (save, report, "seeded bug"))
     assert "in fail" in report.read_text("utf-8") and f"The game is saved as {save}" in capsys.readouterr().err
     stage.click("error.continue")
-    stage.until(lambda: isinstance(stage.app.top, GameScreen), seconds=120)
+    stage.until(lambda: isinstance(stage.app.top, PlayScreen), seconds=120)
     assert stage.app.top.game.today == game.today
     stage.app.close()
 

@@ -11,10 +11,7 @@ from gui.window import PATIENCE, Player
 
 pytestmark = pytest.mark.needs("Xvfb", "xdotool")
 
-TO_GO_ON = ("#council.call [", "#count.", "#event.give [", "#aftermath.on [")
-"""Widgets that Enter presses, whichever of them a January brings."""
-LATER_MONTH = re.compile(r"month (?!1 )\d+ of 24")
-"""A February without cards can pass between two readings of the screen."""
+LATER_MONTH = re.compile(r"\d+ (?!January)\w+ 202\d")
 
 
 @pytest.fixture
@@ -27,8 +24,7 @@ def player(tmp_path, display):
 def test_menu_save_and_load_in_a_real_window(player, tmp_path):
     player.wait("Who comes?")
     player.click("opening.tutorial", until="#briefing.begin [")
-    player.click("briefing.begin", until="#tutorial.next [")
-    player.key("Escape", until="#table.calendar [")
+    player.click("briefing.begin", until="#play.menu [")
     player.key("Escape", until="#menu.save [")
     player.click("menu.save")
     player.wait("Name of the save")
@@ -39,7 +35,7 @@ def test_menu_save_and_load_in_a_real_window(player, tmp_path):
     player.click("menu.load")
     player.click("load.rows.0")
     player.click("load.do")
-    player.wait("#tutorial.next [")
+    player.wait("#play.menu [")
 
 
 @pytest.mark.extended
@@ -52,27 +48,14 @@ def test_the_first_month_in_a_real_window(player):
     player.click("opening.seed")
     player.key("5")  # with this seed the council votes
     player.click("options.done")
-    player.click("opening.begin", until="#table.start [")
-    player.click("table.card.0", until="#event.give [")
-    player.click("event.answer.1")
-    player.click("event.give", until="#table.start [")
-    player.click("table.start")  # the crisis can cover the top bar before the screen is read again
+    player.click("opening.begin", until="#play.on [")
     until = time.monotonic() + PATIENCE
     while not LATER_MONTH.search(said := player.screen()):
         assert time.monotonic() < until, said[:4000]
-        if "#war.confirm [" in said:
-            player.key("1")
-            player.key("Return")
-        elif "#table.start [" in said:
-            player.key("Return")
-        elif "#downfall.follow [" in said:  # a change of the rules may make the government fall
+        if "#downfall.follow [" in said:  # a change of the rules may make the government fall
             player.click("downfall.follow")
-        elif "choose an answer first" in said:
-            player.key("1")
-        elif any(one in said for one in TO_GO_ON):  # a vote, its count, the end of a fight, what was answered
-            player.key("Return")
-        elif "Paused (on)" in said:
-            player.key("space")
+        else:
+            player.key("1" if "#play.answer." in said else "space")
         time.sleep(0.3)
 
 

@@ -10,7 +10,7 @@ from sim.scenario.reader.strict_yaml import read_text
 from sim.utils.fast_yaml import DUMPER
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
-PAGES = [DOCS / "tutorials" / "first-scenario.md", *sorted((DOCS / "how-to").glob("*.md"))]
+PAGES = sorted((DOCS / "how-to").glob("*.md"))
 TEXT = "\n".join(page.read_text(encoding="utf-8") for page in PAGES)
 _BLOCK = re.compile(r"^```yaml\n# (step|recipe|extending)\b[^\n]*\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _MISTAKE = re.compile(r"^\| `(.+?)` \| `([a-z-]+)` \| (.+) \|$", re.MULTILINE)

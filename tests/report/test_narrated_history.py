@@ -180,8 +180,6 @@ def test_a_settlement_and_an_exit_say_why():
     )
     settled, left = texts(row(kinds.E_DISPUTE_SETTLED, "ARM", "AZE", detail=history.AFTER_MEDIATION), *exit_rows)
     assert settled.endswith("after mediation") and left.endswith("; Belarus has turned away from Russia")
-    (note,) = course_notes(table(*exit_rows), free().names)
-    assert note.describe()[1].endswith("turn -2.00, decline -0.50")
 
 
 def test_a_failed_presumption_changes_the_title_everywhere():

@@ -8,8 +8,9 @@ import pytest
 
 from sim.compiler import call
 from sim.engine.run import Ruling
+from sim.game.article.appeals import _defeat
 from sim.judgement.terms import can_block
-from sim.report.appeals import AppealSummary
+from sim.report.appeals import AppealSummary, vote_words
 from sim.report.law import describe_charter_on
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -79,3 +80,18 @@ def test_the_rules_claim_a_veto_only_under_consensus(rule):
     start = start_with(f"votes={{default: {rule}}}")
     clauses = describe_charter_on(start, start.scenario.focus, date(2000, 10, 1)).clauses
     assert any("no blocks the use of force" in clause for clause in clauses) == (rule == "consensus")
+
+
+@pytest.mark.parametrize(
+    ("verdict", "chronicle", "article"),
+    [(kinds.OBJECTION, "objects", "blocked the request"), (kinds.NOT_ENOUGH_YES, "(1 to 1, with", "too few members voted")],
+)
+def test_a_no_is_an_objection_only_under_consensus(verdict, chronicle, article):
+    start = start_with()
+    world = start.world(1).world
+    motion = Ruling(world.rulings[0], np.copy(world.ruling_votes[0]))
+    motion.ruling.verdict, motion.ruling.instrument, motion.ruling.yes, motion.ruling.no = verdict, kinds.MISSION, 1, 1
+    motion.votes["choice"][:2] = kinds.YES, kinds.NO
+    appeal = AppealSummary(1, world.chronicle[0], start.names)
+    assert chronicle in appeal.voted_down(motion, []) and chronicle in vote_words(motion, start.names)
+    assert article in _defeat(appeal, motion)

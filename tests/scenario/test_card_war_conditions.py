@@ -7,7 +7,6 @@ import pytest
 
 from sim.game.cards.dealing import fits
 from sim.game.session import Game
-from sim.gui.screens.cards.front_line import front_words
 from sim.scenario.load import load
 from sim.vocab import theatre as words
 from sim.world.rng import hash_id
@@ -34,17 +33,6 @@ def test_the_story_of_a_war_follows_the_front(kyiv, comes, stays_away):
     assert [name for name in (*comes, *stays_away) if fits(cabinet, name)] == [*comes]
     suburb = cabinet.script.holds("a-street-in-a-suburb", cabinet.whom_of("a-street-in-a-suburb"))
     assert suburb == (kyiv == words.HELD), "nobody has left a suburb of a city that he holds"
-
-
-def test_the_month_says_who_holds_what():
-    game = in_april(words.LOST)
-    theatres = game.space.world.theatres
-    war = next(
-        int(row.crisis) for row in theatres if row.crisis > 0 and game.theatre(int(row.crisis)).title == "Russia invades Ukraine"
-    )
-    seen = game.theatre(war)
-    attacker, holder = front_words(seen, words.CHALLENGER), front_words(seen, words.HOLDER)
-    assert "Kyiv" in attacker and "Kyiv" not in holder and "Kharkiv" in holder
 
 
 def test_cards_of_the_attacker_that_name_the_capital_ask_who_holds_it():

@@ -240,7 +240,7 @@ def test_what_the_scenario_itself_names_must_be_there(world):
 
 
 def test_a_removal_of_what_is_still_used_is_one_fault_of_the_removal(world):
-    text = "extends: base\nremove: [organisations.PACT.members.BET, states.BET]\n"
+    text = "extends: base\nremove: [organisations.PACT.members.BET, states.BET]\nevents: {riots: {at: 2000-11-01}}\n"
     with pytest.raises(ScenarioError) as refused:
         child(world, text)
     told = [fault for fault in refused.value.faults if fault.key == "removed-and-used"]

@@ -68,7 +68,7 @@ def crisis_totals(folder: Path, focus: str) -> Data:
     return {"crisis_totals": rows, "runs_with": {name: int((runs[name] > 0).sum()) for name in COUNTED_RUNS}}
 
 
-def _strength(column: str) -> pl.Expr:
+def strength_of(column: str) -> pl.Expr:
     """Return the position in `HELP` of the measures in a column, or -1 for none."""
     positions = {measure: index for index, measures in enumerate(HELP.values()) for measure in measures}
     return pl.col(column).replace_strict(positions, default=-1, return_dtype=pl.Int64)
@@ -78,7 +78,7 @@ def _named(position: pl.Expr, names: Data) -> pl.Expr:
     return position.replace_strict(dict(enumerate(names)), default="nothing", return_dtype=pl.String)
 
 
-def _by_state(rows: pl.LazyFrame, prefix: str, *index: str) -> pl.LazyFrame:
+def by_state(rows: pl.LazyFrame, prefix: str, *index: str) -> pl.LazyFrame:
     """Return a row with `state` and `value` for each column with this prefix. Tables of format 3 lack some and give no rows."""
     values = rows.with_columns(pl.selectors.starts_with(prefix).cast(pl.String), pl.lit(None, pl.String).alias(prefix))
     values = values.unpivot(pl.selectors.starts_with(prefix), index=[*CRISIS, *KEY, *index], variable_name="state")
@@ -89,23 +89,23 @@ def _counts(crises: pl.LazyFrame, decisions: pl.LazyFrame, forces: pl.LazyFrame,
     """Return frames with the columns `KEY`, then what is counted, then the count."""
     is_own = pl.col("organisation") == focus
     decisions = decisions.filter(is_own, pl.col("crisis") > 0)
-    grants = decisions.filter("last").group_by(CRISIS).agg(own=_strength("granted").max())
+    grants = decisions.filter("last").group_by(CRISIS).agg(own=strength_of("granted").max())
     crises = crises.join(grants, on=CRISIS, how="left").with_columns(
-        pl.col("own").fill_null(-1), wanted=_strength("sought"), best=_strength("best_response")
+        pl.col("own").fill_null(-1), wanted=strength_of("sought"), best=strength_of("best_response")
     )
     appeals = crises.filter("appealed", is_own).select(*CRISIS, *KEY, "own", "wanted", request=_named(pl.col("wanted"), HELP))
 
     motions = appeals.filter(pl.col("own") < pl.col("wanted")).join(decisions, on=CRISIS)
-    motions = motions.filter(pl.col("claim").is_not_null() | (_strength("instrument") == pl.col("wanted")))
+    motions = motions.filter(pl.col("claim").is_not_null() | (strength_of("instrument") == pl.col("wanted")))
     first = pl.min_horizontal(pl.when(applies).then(index) for index, applies in enumerate(OBSTACLES.values()))
     refused = motions.group_by(*CRISIS, *KEY, "request").agg(first=first.min()).drop_nulls("first")
-    noes = _by_state(motions.filter(OBSTACLES["noes"]), "vote_", "request", "motion").filter(value="no")
+    noes = by_state(motions.filter(OBSTACLES["noes"]), "vote_", "request", "motion").filter(value="no")
     why = pl.when(pl.col("claim").is_not_null() & (pl.col("value") == "legality")).then(pl.lit("merits")).otherwise("value")
-    motives = _by_state(motions.filter(OBSTACLES["noes"]), "why_", "request", "claim", "motion").select(
+    motives = by_state(motions.filter(OBSTACLES["noes"]), "why_", "request", "claim", "motion").select(
         *CRISIS, "state", "motion", why=why
     )
     reasons = noes.join(motives, on=[*CRISIS, "state", "motion"]).unique([*CRISIS, "state", "why"])
-    senders = _by_state(crises.join(forces, on=CRISIS), "sent_").filter(pl.col("value").cast(pl.Float64) > 0.0)
+    senders = by_state(crises.join(forces, on=CRISIS), "sent_").filter(pl.col("value").cast(pl.Float64) > 0.0)
 
     force = pl.when(is_own).then("instrument").otherwise(pl.lit("others_troops"))
     arrivals = forces.filter(pl.col("arrived").is_not_null()).select(*CRISIS, force=force).unique()

@@ -142,6 +142,11 @@ def _gravity(entry: Data) -> float:
     return entry["peak"] * (sum(appeals.values()) + troops) * entry["runs"] / entry["crises"]
 
 
+def label_of(summary: Data, name: str) -> str:
+    """Return the words for a stored value, such as an obstacle, a force or an outcome."""
+    return (name == "rapid_reaction_force" and summary["charter"]["rapid_force"]) or WORDS.get(name) or humanise(name)
+
+
 def crisis_row(summary: Data, entry: Data, most: int, most_objectors: int) -> CrisisRow:
     """Word an item of `crisis_totals`, with up to `most` answers and outcomes. Obstacles are those of the usual request."""
 
@@ -149,9 +154,7 @@ def crisis_row(summary: Data, entry: Data, most: int, most_objectors: int) -> Cr
         return ", ".join(f"{name} {percentage(count / entry['crises'])} %" for name, count in [*counts][:most])
 
     def labelled(counts: dict[str, int]) -> list[tuple[str, int]]:
-        force = summary["charter"]["rapid_force"]
-        words = WORDS | {"rapid_reaction_force": force} if force else WORDS
-        return [(words.get(name) or humanise(name), count) for name, count in counts.items()]
+        return [(label_of(summary, name), count) for name, count in counts.items()]
 
     asked, blocked = shares([("elsewhere", entry["asked_others"])], 1) if entry["asked_others"] else "no appeal", "-"
     for request in entry["requests"][:1]:

@@ -6,6 +6,7 @@ import numpy as np
 
 from sim.scenario.build import Start
 from sim.scenario.build_law import law_of
+from sim.scenario.merging.what_if import AMENDMENT
 from sim.scenario.models.amendments import charter_on
 from sim.scenario.models.charters import amended
 from sim.scenario.models.effects import bodies
@@ -32,7 +33,7 @@ def voting_sentence(start: Start) -> str:
     has_veto = bool((world.seats["vetoes"][focus] >> kinds.USE_OF_FORCE & 1).any())
     first = _rule_name(world.charters[focus], world.procedures[focus], has_veto)
     later: list[tuple[str, date | None]] = []
-    for event in scenario.events.values():
+    for name, event in scenario.events.items():
         for body in bodies(event.do):
             if (
                 isinstance(body, Amend | ProposeAmendment)
@@ -41,6 +42,7 @@ def voting_sentence(start: Start) -> str:
             ):
                 rows = law_of(amended(charter_on(scenario, scenario.focus, event.at or today), body.set), start.names)
                 later.append((_rule_name(rows.charter[0], rows.procedures, has_veto), event.at))
+                first = later[-1][0] if name == AMENDMENT else first  # it is certain, and comes before any vote
     others = {name for name, _ in later} - {first}
     if not others:
         return f"Voting rule on troops: {first}."

@@ -96,7 +96,7 @@ def tabled(
     if serial is None:
         return None
     aims = aims_on(stage, levels, serial)
-    motion = motion_view.read(stage.space, stage.setting, names, serial, aims)
+    motion = motion_view.read(stage.space, stage.setting, names, serial, aims, with_bids=False)  # as its interval and lever
     likely, then = None, 1.0
     if motion.claim is not None:
         then = troop_chance(MotionFork(stage.space, stage.setting, serial, aims))

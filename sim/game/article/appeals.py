@@ -74,8 +74,10 @@ def _defeat(appeal: AppealSummary, one: Ruling) -> str:
         return say(language, "ruled out", reason=say(language, REASONS.get(int(row.reason), "reason other")))
     keys = {kinds.WITHDRAWN: "dropped", kinds.NOBODY_PAYS: "unpaid", kinds.NO_QUORUM: "no quorum", kinds.NO_VERDICT: "too late"}
     against = objectors(one, appeal.names, language)
-    if not against and row.verdict == kinds.NOT_ENOUGH_YES:
-        states = abstainers(one, appeal.names, language)
+    if row.verdict == kinds.VETOED and len(against) > 1:  # the ruling does not record whose no was the veto
+        return say(language, "vetoed")
+    if len(against) <= MANY and row.verdict == kinds.NOT_ENOUGH_YES:
+        states = [] if against else abstainers(one, appeal.names, language)
         return say(language, "abstained" if states else "too few ayes", states=list_names(states, language))
     if int(row.verdict) in keys or not against:
         return say(language, keys.get(int(row.verdict), "no quorum"))

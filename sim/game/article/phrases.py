@@ -100,6 +100,7 @@ PHRASES = {
     "not an attack": "the council declined to treat the fighting as an armed attack",
     "not from abroad": "the council declined to treat the violence as directed from abroad",
     "blocked": "{states} blocked the request",
+    "vetoed": "the request was vetoed",
     "outvoted": "{n} members voted against the request",
     "dropped": "the request found too little support to be put to a vote",
     "unpaid": "no member would pay",

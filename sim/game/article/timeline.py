@@ -9,10 +9,10 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.engine.run import Ruling, Run
-from sim.game.core.bookmarks import past_of
 from sim.game.core.setup import GameStart, start_of
 from sim.game.core.story_readings import NamedEnding, named_ending_of
 from sim.game.session import Game
+from sim.history.late_start import past_of
 from sim.history.recorded_decisions import RecordError
 from sim.history.replay_record import HistoryReplay
 from sim.report.appeals import ADOPTED
@@ -161,7 +161,7 @@ def timeline_of_game(game: Game) -> Timeline:
         players=tuple(game.seats.people), ending=game.named_ending, first_world=game.beginning.start.space.world,
         answers=tuple(_card_answers(game)), installed=_installed_version(game.scenario),
     )  # fmt: skip
-    first = game.scenario.span.first.toordinal()
+    first = game.scenario.first_day.toordinal()
     if game.first_day <= first:
         return played
     start = GameStart(replace(game.setup, bookmark="", world=game.beginning.scenario_text)).start

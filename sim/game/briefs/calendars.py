@@ -13,6 +13,7 @@ from sim.scenario.models.calendars import BillEntry
 from sim.utils.translation import translate
 from sim.vocab.number_format import percent
 
+IDLE = ("visit:stay", "summit:nothing", "phone:wait")
 LEANING, NOTICED, MUCH = 0.6, 0.01, 0.1
 """The chance from which an ally leans to a ballot, and the changes in the chance of help that count, and count much."""
 
@@ -94,7 +95,9 @@ def bill_words(bill: BillEntry, language: str) -> str:
 
 def _caption(calendar: Calendar, answer: Answer) -> Caption:
     language, order, entry = calendar.game.names.language, answer.order, calendar.entry
-    gain = help_effect(calendar.outlook().troops, answer.after.troops, language)
+    # The rival moves after any answer, so that against today's chance a useful one would look harmful.
+    idle = next((one.after for one in calendar.answers() if one.id in IDLE), calendar.outlook())
+    gain = help_effect(idle.troops, answer.after.troops, language)
     if order.option == "abroad" and entry.abroad is not None:
         return Caption(calendar.say(entry.abroad.title), "plane", (*gain, Effect(calendar.say(entry.abroad.text))))
     if order.kind == "phone" and order.whom:

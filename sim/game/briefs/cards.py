@@ -1,15 +1,22 @@
 """The briefs of cards: each answer with its price, its odds in words and its main effects."""
 
+import re
+
 from sim.game.briefs import wording
-from sim.game.briefs.records import Brief, Caption, Effect
+from sim.game.briefs.records import Brief, Caption, Effect, Tone
+from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.hand import DealtCard, Offer
+from sim.game.cards.meters import unit
 from sim.game.view.calendar_cards import CalendarCards, describe_shifts
 from sim.game.view.cards import Cards, describe_cost_if_left, describe_outcomes
 from sim.game.view.situation import format_money, format_points
+from sim.report.names import sentence_case
 from sim.utils.messages import translatable
 from sim.utils.translation import translate
 from sim.vocab.cards import ASKED
 
+CHANGE = re.compile(r"(?<!\S)([+\N{MINUS SIGN}])(\d+)(?:[.,]\d+)*(?:\s%)?")
+"""A signed figure in the description of an effect. One of two digits gets two arrows."""
 OFFICES = translatable({
     "chief of staff": "Chief of the General Staff", "minister": "Minister", "minister of energy": "Minister of Energy",
     "ambassador": "Ambassador", "secretary general": "Secretary General", "commander": "Commander",
@@ -37,7 +44,10 @@ def card_briefs(cards: Cards, only: str = "") -> tuple[Brief, ...]:
 
 def _brief(cards: Cards, card: DealtCard, is_alone: bool) -> Brief:
     language = cards.game.names.language
-    captions = {f"{card.name}:{offer.name}": _caption(cards, card, offer) for offer in card.offers if not offer.refusal}
+    offers = [offer for offer in card.offers if not offer.refusal]
+    if not card.name.startswith(ASKED):  # authors put the free answer first and the bold one last, which players would learn
+        offers.sort(key=lambda offer: unit(cards.game.setup.seed, "order", card.name, offer.name))
+    captions = {f"{card.name}:{offer.name}": _caption(cards, card, offer) for offer in offers}
     if is_alone and not card.name.startswith(ASKED):
         captions["pass"] = Caption(translate("Leave it to your ministers", language), "minus", _if_left(cards, card))
     return Brief(
@@ -54,7 +64,18 @@ def _if_left(cards: Cards, card: DealtCard) -> tuple[Effect, ...]:
 
 
 def _effects(*texts: str) -> tuple[Effect, ...]:
-    return tuple(Effect(text) for text in texts if text)
+    """Return some effects with arrows in the place of their figures, which the move's own text has."""
+
+    def arrows(change: re.Match[str]) -> str:
+        return ("↑" if change[1] == "+" else "↓") * (1 + (len(change[2]) > 1))
+
+    return tuple(Effect(sentence_case(CHANGE.sub(arrows, text))) for text in texts if text)
+
+
+def _tone_of(threat: float, home: float, trust: float) -> Tone:
+    """Return whether some changes of the meters are all good, all bad, or mixed."""
+    signs = {gain > 0.0 for gain in (-threat, home, trust) if abs(gain) >= 0.5}
+    return "gold" if len(signs) != 1 else "good" if True in signs else "bad"
 
 
 def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
@@ -65,7 +86,11 @@ def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
         shifts = next(option.works for option in calendar.options(card.name) if option.answer == offer.name)
         effects = _effects(*describe_shifts(shifts, names).split(" · "))
     else:
-        effects = _effects(describe_outcomes(offer, language)[0], *offer.effects[int(is_appeal) :])
+        meters = (effect._replace(tone=_tone_of(*offer.works)) for effect in _effects(describe_outcomes(offer, language)[0]))
+        effects = (*meters, *_effects(*offer.effects[int(is_appeal) :]))
+    aside = entry.later or (entry.works.says if card.name.startswith(CHOICE) else None)
+    effects = (*_effects(card.say(aside)), *effects) if aside else effects
+    effects = tuple(effect for effect in effects if effect.text != card.say(entry.title))
     if outlook.instead:
         effects = (Effect(translate("The charter rules it out", language), "danger"), *effects)
     elif outlook.chance < 1.0 or outlook.prospect is not None:

@@ -15,16 +15,6 @@ class Effect(NamedTuple):
     state: str = ""
 
 
-class Caption(NamedTuple):
-    """An answer at a glance. One that has `whom` is offered under that member, and not among the others."""
-
-    title: str
-    icon: str
-    effects: tuple[Effect, ...] = ()
-    price: str = ""
-    whom: str = ""
-
-
 class Stand(NamedTuple):
     """Where a member stands, with its one reason and the `figures` behind both."""
 
@@ -36,12 +26,43 @@ class Stand(NamedTuple):
 
 
 class Reading(NamedTuple):
-    """A line on how things stand, such as the chance of help."""
+    """A line on how things stand, such as the chance of help, with a `level` from 0 to 1 and the `stands` behind it."""
 
     heading: str
     result: str
     tone: Tone = "gold"
     detail: str = ""
+    stands: Mapping[str, Stand] = {}
+    level: float | None = None
+
+
+class Way(NamedTuple):
+    """Somebody's journey to the state `to`, or to the crisis if that is "". `flag` and `origin` are state ids, or ""."""
+
+    label: str
+    icon: str
+    tone: Tone
+    flag: str
+    origin: str
+    to: str = ""
+
+
+class Caption(NamedTuple):
+    """An answer at a glance.
+
+    Attributes:
+        whom: The member under which it is offered, if it does not stand among the others.
+        reading: What the brief's first reading would become.
+        way: The journey that it takes.
+    """
+
+    title: str
+    icon: str
+    effects: tuple[Effect, ...] = ()
+    price: str = ""
+    whom: str = ""
+    reading: Reading | None = None
+    way: Way | None = None
 
 
 class Brief(NamedTuple):
@@ -57,6 +78,10 @@ class Brief(NamedTuple):
         crisis: The serial of the crisis that it is about, or 0.
         speaker: The id of the state that raises it, or "".
         card: The id of the card that presents it, or "".
+        lines: A list below the text, as (icon, sentence).
+        ways: The journeys that are in view whatever the answer.
+        picture: The name of its illustration, if not that of its crisis, card or council.
+        about: The id of the state that the map shows, if it has no crisis or card; "" for the whole alliance.
     """
 
     kicker: str
@@ -71,3 +96,7 @@ class Brief(NamedTuple):
     crisis: int = 0
     speaker: str = ""
     card: str = ""
+    lines: tuple[tuple[str, str], ...] = ()
+    ways: tuple[Way, ...] = ()
+    picture: str = ""
+    about: str = ""

@@ -43,7 +43,8 @@ def vote_brief(council: Council, serial: int) -> Brief:
     return Brief(
         kicker, title or question, question if title else "",
         translate("Do you go?" if is_asked_to_go else "How do you vote?", language),
-        dict(_ballots(council, motion, is_asked_to_go)), wording.rule_words(game.space, names, organisation, matter),
+        dict(_ballots(council, motion, is_asked_to_go) if council.seat else ()),
+        wording.rule_words(game.space, names, organisation, matter),
         stands_on(council, motion), (*_last_offer(council, serial),),
         motion.organisation, max(0, motion.crisis),
     )  # fmt: skip
@@ -100,9 +101,9 @@ def _stand(council: Council, motion: MotionReading, voter: Voter) -> Stand:
     if voter.state == motion.target and motion.crisis > 0 and voter.yes >= LEANING:
         return Stand(translate("Asks for help", language), "megaphone", "blue", figures=figures)
     if voter.yes >= LEANING:
-        return Stand(translate("Will say yes" if voter.yes >= SURE else "Leans yes", language), "check", "good", reason, figures)
+        return Stand(translate("Firmly for" if voter.yes >= SURE else "Leans yes", language), "check", "good", reason, figures)
     if voter.no >= LEANING:
-        return Stand(translate("Will say no" if voter.no >= SURE else "Leans no", language), "x", "danger", reason, figures)
+        return Stand(translate("Firmly against" if voter.no >= SURE else "Leans no", language), "x", "danger", reason, figures)
     if voter.absent >= LEANING:
         return Stand(translate("Stays away", language), "door-open", "second", figures=figures)
     if voter.abstain >= LEANING:
@@ -129,6 +130,8 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
         "no": (translate("Veto" if has_veto else "Vote no", language), "ban"),
         "absent": (translate("Stay away", language), "door-open"),
     }
+    if motion.target == seat and motion.crisis > 0:
+        ballots["yes"] = translate("Call the vote", language), "gavel"
     memories = {
         "yes": Effect(translate("{state} will owe you", language, state=state), "good", target),
         "no": Effect(translate("{state} will not forgive it soon", language, state=state), "bad", target),
@@ -143,6 +146,9 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
                     "It breaks your word to {state}", language, state=wording.states_words(names, names.state(promise.to))
                 )
                 effects.append(Effect(broken, "danger", promise.to))
+        if choice == "yes" and (bearing := council.goal_bearing(motion.serial)):
+            words = translate("It serves a goal of yours" if bearing > 0.0 else "It harms a goal of yours", language)
+            effects.append(Effect(words, "good" if bearing > 0.0 else "bad"))
         effects += [memories.get(choice, slight)] if is_remembered else []
         price = translate("{n:,.0f} troops", language, n=share) if choice == "yes" and share >= 1.0 else ""
         is_aside = choice == "absent" or (choice != "yes" and seat == (target if motion.crisis > 0 else motion.proposer))

@@ -1,28 +1,59 @@
 """The briefs of a war: the appeal in an announced crisis, reserves, terms, and a turn that waits for orders."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 
+from sim.game.battles.battle import suing_enemy
 from sim.game.briefs import wording
-from sim.game.briefs.records import Brief, Caption, Effect
+from sim.game.briefs.records import Brief, Caption, Effect, Reading
 from sim.game.view.fights import Fights
 from sim.game.view.wars import HEADINGS, WarForecast, Wars
 from sim.orders.troop_orders import theatre_of
-from sim.utils.messages import Message
+from sim.report.names import sentence_case
+from sim.utils.messages import Message, join_messages, translatable
 from sim.utils.translation import translate, translate_message
 
 ICONS = {
     "reserves:none": "minus", "reserves:some": "users", "reserves:all": "siren", "terms:fight": "swords",
     "terms:offer": "handshake", "appeal:none": "minus",
 }  # fmt: skip
+PLACES = {
+    "held": ("shield", translatable("Held: {places}")), "contested": ("swords", translatable("Under attack: {places}")),
+    "lost": ("x", translatable("Lost: {places}")),
+}  # fmt: skip
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.03, 0.15, 10.0
 """The least differences that are told: in ground or in a chance, and in deaths, as a share and as a number."""
 
 
-def _summary(wars: Wars, crisis: int) -> str:
-    game = wars.game
+def places_lines(places: Sequence[tuple[str, str]], language: str) -> tuple[tuple[str, str], ...]:
+    """Return a line with an icon for each status (`held`, `contested`, `lost`) of a defender's places, given with their names."""
+    names = {status: ", ".join(name for name, own in places if own == status) for status in PLACES}
+    return tuple(
+        (icon, translate(words, language, places=names[status])) for status, (icon, words) in PLACES.items() if names[status]
+    )
+
+
+def _situation(wars: Wars, crisis: int, kicker: str, ask: str, captions: Mapping[str, Caption]) -> Brief:
+    """Return a brief with the two sides of a crisis's fight, if it has one."""
+    game, language = wars.game, wars.game.names.language
+    brief = Brief(kicker, wording.crisis_title(game.space, game.names, crisis), "", ask, captions, crisis=crisis)
     if theatre_of(game.space, crisis) < 0:
-        return ""
-    return translate_message(Fights(game, wars.seat).battlefield(crisis).summary, game.names.language)
+        return brief
+    field = Fights(game, wars.seat).battlefield(crisis)
+    own, enemy = (round(men, -1) for men in field.strengths)
+    ours, theirs = (
+        translate("{n:,.0f} more are coming", language, n=round(men, -1)) if men >= 5 else "" for men in field.joining
+    )
+    count = translate("About {n:,.0f} people" if field.faces_crowd else "About {n:,.0f} troops", language, n=enemy)
+    readings = (
+        Reading(sentence_case(field.theatre.sides[1 - field.battle.side].name), count, "danger", theirs),
+        Reading(translate("Your side", language), translate("{n:,.0f} troops", language, n=own), "good", ours),
+    )
+    places = [place for place in field.theatre.places if place.worth > 0.0 and not field.is_challenger]
+    lines = places_lines([(place.name, place.status) for place in places], language)
+    sentences = [field.morale]
+    sentences += [Message("Dead so far: {:,.0f}.", field.dead)] if field.dead >= 1.0 else []
+    sentences += [Message("Alliance troops are on their way.")] if field.is_help_coming else []
+    return brief._replace(text=translate_message(join_messages(" ", sentences), language), readings=readings, lines=lines)
 
 
 def has_choice(wars: Wars, topic: str, crisis: int) -> bool:
@@ -33,7 +64,7 @@ def has_choice(wars: Wars, topic: str, crisis: int) -> bool:
 
 def war_brief(wars: Wars, topic: str, crisis: int) -> Brief:
     """Return the brief of one of a war's questions. Each answer is compared with the first, which changes nothing."""
-    game, language, answers = wars.game, wars.game.names.language, wars.options(topic, crisis)
+    language, answers = wars.game.names.language, wars.options(topic, crisis)
     forecasts, captions = wars.rehearse(topic, crisis).result(), {}
     for answer in answers:
         forecast = forecasts[answer.id]
@@ -42,20 +73,39 @@ def war_brief(wars: Wars, topic: str, crisis: int) -> Brief:
         elif answer is answers[0] or topic == "appeal":
             effects = [Effect(translate_message(answer.text, language))]
         else:
-            differences = _differences(forecasts[answers[0].id], forecast) or [Effect(Message("It changes little in the fight"))]
+            quarter = forecasts.get("reserves:some") if answer.id == "reserves:all" else None
+            differences = _differences(forecasts[answers[0].id], forecast, quarter)
+            differences = differences or [Effect(Message("It changes little in the fight"))]
+            is_refusable = answer.id == "terms:offer" and not suing_enemy(wars.game, crisis, str(wars.seat))
+            if is_refusable and all(effect.tone != "bad" for effect in differences):
+                differences.append(Effect(Message("Each refusal costs morale"), "bad"))
+            if topic == "reserves" and answer.office < 0.5:
+                differences.append(Effect(Message("It costs morale at home"), "bad"))
+            differences[1:] = sorted(differences[1:], key=lambda effect: effect.tone != "bad")  # a small screen drops the last
             effects = [effect._replace(text=translate_message(effect.text, language)) for effect in differences]
         price = translate("Office \N{MINUS SIGN}{n:.0f}", language, n=answer.office) if answer.office >= 0.5 else ""
         captions[answer.id] = Caption(
             translate_message(answer.title, language), ICONS.get(answer.id, "megaphone"), (*effects,), price
         )
-    title, ask = wording.crisis_title(game.space, game.names, crisis), translate_message(HEADINGS[topic], language)
-    return Brief(translate("Your crisis", language), title, _summary(wars, crisis), ask, captions, crisis=crisis)
+    captions = dict(sorted(captions.items())) if topic == "terms" else captions  # so that an answer keeps its key
+    return _situation(wars, crisis, translate("Your crisis", language), translate_message(HEADINGS[topic], language), captions)
 
 
-def _differences(usual: WarForecast, other: WarForecast) -> list[Effect]:
+def _ground_kept(usual: WarForecast, other: WarForecast, quarter: WarForecast | None) -> Effect:
+    """Word a gain of ground. If a `quarter` of the reserves gains some too, compare with that, so that the two read apart."""
+    if quarter is None or quarter.ground - usual.ground < NOTICED:
+        return Effect(Message("You keep more ground"), "good")
+    if other.ground - quarter.ground >= NOTICED:
+        return Effect(Message("You keep even more ground"), "good")
+    if quarter.ground - other.ground >= NOTICED:
+        return Effect(Message("Less ground than with a quarter"), "bad")
+    return Effect(Message("About as much ground as with a quarter"))
+
+
+def _differences(usual: WarForecast, other: WarForecast, quarter: WarForecast | None = None) -> list[Effect]:
     def each() -> Iterator[Effect]:
         if other.ground - usual.ground >= NOTICED:
-            yield Effect(Message("You keep more ground"), "good")
+            yield _ground_kept(usual, other, quarter)
         if usual.ground - other.ground >= NOTICED:
             yield Effect(Message("You lose more ground"), "bad")
         if other.settled - usual.settled >= NOTICED:
@@ -74,6 +124,5 @@ def _differences(usual: WarForecast, other: WarForecast) -> list[Effect]:
 
 def fight_brief(wars: Wars, crisis: int) -> Brief:
     """Return the brief of a fight's turn. Orders to units need the battle map, so it captions none."""
-    game, language = wars.game, wars.game.names.language
-    title, ask = wording.crisis_title(game.space, game.names, crisis), translate("Your units wait for orders", language)
-    return Brief(translate("The fight", language), title, _summary(wars, crisis), ask, {}, crisis=crisis)
+    language = wars.game.names.language
+    return _situation(wars, crisis, translate("The fight", language), translate("Your units wait for orders", language), {})

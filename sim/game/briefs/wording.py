@@ -74,7 +74,7 @@ def rule_words(space: StateBuffer, names: Names, council: int, matter: int) -> s
     """Return what it takes to carry or to stop a motion."""
     rule, language = rule_in_force(space, council, matter, names), names.language
     if rule.is_blocked_by_any_no:
-        return translate("Every member has a veto: a single “no” is enough.", language)
+        return translate("One “no” is a veto, and stops it.", language)
     if rule.rule == "leader":
         return translate("The leading power decides.", language)
     if rule.tolerated == 1:
@@ -92,7 +92,7 @@ def rule_words(space: StateBuffer, names: Names, council: int, matter: int) -> s
 
 def crisis_title(space: StateBuffer, names: Names, serial: int) -> str:
     """Return the title of an open crisis: its event's, or else its kind and its target. Empty once it is over."""
-    for row in space.world.crises[space.world.crises["serial"] == serial][:1]:
+    for row in space.world.crises[space.world.crises["serial"] == serial][:1] if serial > 0 else ():
         kind = translate(kinds.CRISIS_KINDS[int(row["kind"])].replace("_", " "), names.language)
         return names.title(int(row["event"])) or f"{sentence_case(kind)}: {names.text('states', int(row['target']))}"
     return ""

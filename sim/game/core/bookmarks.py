@@ -3,16 +3,13 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from functools import lru_cache
 
-from sim.hindcast.questions import history_with
-from sim.history.recorded_decisions import Occasion
+from sim.history.late_start import past_of
 from sim.history.replay_record import as_recorded
 from sim.scenario.build import Start
 from sim.scenario.models.bookmarks import BookmarkEntry, SeatStart
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.schema import Scenario
-from sim.scenario.reader.discovery import shipped
 
 HOUR, EVENING, CAMPAIGN = "hour", "evening", "campaign"
 LENGTHS = (HOUR, EVENING, CAMPAIGN)
@@ -37,15 +34,9 @@ class Begun:
     """The digest of the scenario on its first day. That of the start also covers the history up to the bookmark."""
 
 
-@lru_cache(maxsize=4)
-def past_of(world: str) -> tuple[Occasion, ...]:
-    """Return a shipped scenario's record. A user's own is not read, because saves must load without its folder."""
-    return history_with(world, ()) if world in shipped() else ()
-
-
 def bookmarks_of(scenario: Scenario) -> dict[str, BookmarkEntry]:
     """Return a scenario's bookmarks, followed by `FIRST_DAY` unless it defines one of that name."""
-    first, last = scenario.span.first, scenario.span.last
+    first, last = scenario.first_day, scenario.span.last
     until = min(last, date(min(first.year + SHORTEST, date.max.year), first.month, 1))
     about = scenario.summary or scenario.title
     scene = next((mark.scene for mark in scenario.bookmarks.values()), "night")

@@ -11,7 +11,8 @@ from sim.game.core.bookmarks import HOUR, Begun, begun_at, with_seats
 from sim.game.core.card_triggers import CardTriggers
 from sim.game.core.goals import GoalBook
 from sim.game.core.players import Seats
-from sim.scenario.build import Start, build
+from sim.history.late_start import build_at_start
+from sim.scenario.build import Start
 from sim.scenario.load import load, load_text
 from sim.scenario.merging.resolve import accepting_later_effects
 from sim.scenario.models.name_index import Names
@@ -47,7 +48,7 @@ class Setup:
 @lru_cache(maxsize=8)
 def start_of(scenario: str, overrides: tuple[str, ...], crises: str, uncertain: bool) -> Start:
     """Build a scenario's initial state, cached across games. Raises ScenarioError with all diagnostics."""
-    return build(load(scenario, overrides), crises=crises, uncertain=uncertain)
+    return build_at_start(load(scenario, overrides), crises=crises, uncertain=uncertain)
 
 
 class GameStart:
@@ -70,7 +71,7 @@ class GameStart:
         self.setup = setup
         if start is None and setup.world:
             loaded = load_text(decoded(setup.world, setup.scenario), setup.scenario)
-            start = build(loaded, crises=setup.crises, uncertain=setup.uncertain)
+            start = build_at_start(loaded, crises=setup.crises, uncertain=setup.uncertain)
         self.start = start or start_of(setup.scenario, tuple(setup.overrides), setup.crises, setup.uncertain)
         self.seats = Seats(self.names.states, setup.governors)
         self.begun = begun

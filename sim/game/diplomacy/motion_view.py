@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.bargaining.bidding import bid_for_votes
 from sim.charter.council import bind_voters
 from sim.compiler import call
 from sim.engine import motions
@@ -42,6 +43,8 @@ KEY = np.uint64(0x41525449434C4534)
 """The RNG key for these samples."""
 COALITIONS = 24
 """Samples of who votes for a ruling that is upheld."""
+BIDDINGS = 16
+"""Samples of the deals that computer states make on the eve of a vote."""
 
 
 class Voter(NamedTuple):
@@ -244,13 +247,36 @@ def troop_chance(ruling: MotionFork) -> float:
     return total / COALITIONS
 
 
+def chance_after_bids(space: StateBuffer, reading: MotionFork) -> float:
+    """Return the probability of passing, averaged over the votes that computer states may still buy on the eve of the count.
+
+    `space` is the world state from which `reading` was made.
+    """
+    today, setting = reading.chance(), reading.setting
+    if reading.proposal.deadline <= reading.day or reading.proposal.claim or reading.is_withdrawn:
+        return today
+    eve, gain = space.fork(), 0.0
+    for seed in range(int(KEY), int(KEY) + BIDDINGS):
+        np.copyto(eve.buffer, space.buffer)
+        world = eve.world
+        motions.carry_out_initiatives(world, setting)
+        world.now["seed"], world.proposals["deadline"][reading.slot] = seed, reading.day + 1
+        before = world.deals.tobytes()
+        call(bid_for_votes, world, setting)
+        if world.deals.tobytes() != before:
+            gain += MotionFork(eve, setting, int(reading.proposal.serial), reading.aims).chance() - today
+    return today + gain / BIDDINGS
+
+
 def read(
-    space: StateBuffer, setting: Setting, names: Names, serial: int, aims: Aims | None = None, with_troops: bool = True
-) -> MotionReading:
+    space: StateBuffer, setting: Setting, names: Names, serial: int, aims: Aims | None = None, with_troops: bool = True,
+    with_bids: bool = True,
+) -> MotionReading:  # fmt: skip
     """Evaluate an open motion today. Raises ValueError for an unknown serial.
 
     `aims` are those of the AI states that pursue objectives (`sim.game.ai.vote_prediction`). Without `with_troops`, a ruling's
-    `troops_chance` is left out, which takes most of the time.
+    `troops_chance` is left out, which takes most of the time. Without `with_bids`, `chance` is that of a vote held today, as the
+    voters' own chances always are.
     """
     reading = MotionFork(space, setting, serial, aims)
     row, world, odds = reading.proposal, reading.space.world, reading.odds()
@@ -264,7 +290,7 @@ def read(
         date.fromordinal(int(row.opened)), date.fromordinal(int(row.deadline)),
         rule_in_force(space, int(row.organisation), int(row.matter), names, int(row.claim)), refusal_of(reading, names),
         tuple(voter(reading, state, names, odds[state]) for state in range(world.states.shape[0]) if reading.bars[state, 1] >= 0),
-        reading.chance(), describe_motion(row, names), claim,
+        chance_after_bids(space, reading) if with_bids else reading.chance(), describe_motion(row, names), claim,
         troop_chance(reading) if claim is not None and with_troops else None,
     )  # fmt: skip
 

@@ -8,14 +8,15 @@ from datetime import date
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from sim.game.core.bookmarks import past_of
 from sim.game.core.snapshot import Snapshot
 from sim.game.session import Game
 from sim.game.turns.copies import copy_of
+from sim.history.late_start import past_of
 from sim.history.replay_record import HistoryReplay
 from sim.orders import card_actions
 from sim.report.clauses import declared_clauses
 from sim.report.facts import CATEGORIES, CLAUSE, FIGHT, FORCE, VOID, Fact, Key, facts
+from sim.vocab import calendars
 from sim.vocab.theatre import OUTCOMES, RUNNING
 
 GOAL = "goal"
@@ -216,11 +217,22 @@ class Alternatives:
             game = copy_of(self._game)
             game.speak(self._game.names)
             play_on_from(game, self.decisions[decision])
-            # A calendar is scored when its crisis has ended, which may take longer in another history.
-            leave_to_ministers(game, game.last_day + 1 if self._game.is_calendar_over else self._game.day)
-            outcome = outcome_of(game)
+            leave_to_ministers(game, self._game.day)
+            outcome = _with_calendar_scored(game, self._game.day) if self._game.is_calendar_over else outcome_of(game)
             self._outcomes[decision] = outcome._replace(facts=match_fights(outcome.facts, self.yours.facts))
         return self._outcomes[decision]
+
+
+def _with_calendar_scored(game: Game, day: int) -> Outcome:
+    """Return the facts of a history on a day, with the goals and scores of its calendar, which may close earlier or later."""
+    world_on_day = copy_of(game)
+    world_on_day.speak(game.names)
+    if world_on_day.day < day:  # its calendar has closed, which stops a game but not the world
+        world_on_day.space.world.calendar["stage"] = calendars.NO_CALENDAR
+        leave_to_ministers(world_on_day, day)
+    leave_to_ministers(game, game.last_day + 1)
+    seen, scored = outcome_of(world_on_day), outcome_of(game)
+    return Outcome(seen.snapshot, seen.facts | {key: fact for key, fact in scored.facts.items() if key[0] == GOAL}, scored.scores)
 
 
 def leave_to_ministers(game: Game, until: int | date) -> None:

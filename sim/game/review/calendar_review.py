@@ -9,10 +9,13 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.compiler import call
+from sim.game.briefs.chapters import memory_of
 from sim.game.core.goals import Goal
 from sim.game.review.alternatives import is_traceable, leave_to_ministers
 from sim.game.session import Game
 from sim.game.turns.copies import copy_of, reseeded_opening
+from sim.game.turns.idle_play import expected_when_idle
+from sim.game.view.appeals import Appeals
 from sim.game.view.calendar import AskView, Calendar, Outcomes
 from sim.game.view.calendar_records import offence_against
 from sim.game.view.wars import NightCall, Wars
@@ -29,15 +32,10 @@ MINISTERS_GAMES = 100
 
 
 class Expectation(NamedTuple):
-    """The chance of allied troops on the morning of the crisis, and the outcomes to expect then.
-
-    Attributes:
-        standing: The outcomes as they stood on that morning.
-    """
+    """The chance of allied troops on the morning of the crisis, and the outcomes to expect then."""
 
     troops: float
     outcomes: Outcomes
-    standing: Outcomes
 
 
 class CalendarResult(NamedTuple):
@@ -56,17 +54,9 @@ class CalendarResult(NamedTuple):
 
 
 class WithoutYou(NamedTuple):
-    """The games that ministers have played alone from the player's opening position.
-
-    Attributes:
-        scores: The score of each game.
-        outcomes: The mean of each outcome, as it counts in the score.
-        troops: The share of the games in which allies sent troops.
-    """
+    """The scores of the games that ministers have played alone from the player's opening position."""
 
     scores: tuple[float, ...]
-    outcomes: Outcomes
-    troops: float
 
     @property
     def score(self) -> float:
@@ -86,9 +76,9 @@ class AllyRecord(NamedTuple):
         ruling, force: Its votes (`kinds.CHOICES`) on the ruling and on troops; "" if no such vote was held.
         arrived: Its troops that arrived before the calendar closed.
         has_sent: Whether it has sent troops, even if they are still on their way.
-        lesser: Its vote on the strongest help short of troops that was adopted; "" if none was.
         call: The telephone call to it in the last night, or None.
         offence: The kept pledge that has crossed its red line and has not been made up for, or None.
+        memory: What it remembers of the player in a calendar of appeals, in words.
     """
 
     state: str
@@ -97,9 +87,9 @@ class AllyRecord(NamedTuple):
     force: str
     arrived: float
     has_sent: bool
-    lesser: str = ""
     call: NightCall | None = None
     offence: AskView | None = None
+    memory: str = ""
 
 
 def graded_seat(game: Game) -> str:
@@ -138,6 +128,9 @@ def expectation_of(game: Game, seat: str) -> Expectation | None:
     chance, past = Calendar(game, seat).chance_at_crisis(), copy_of(game)
     past.rewind(day)
     morning = Calendar(past, seat)
+    if morning.entry.appeals:  # as for `expected_when_idle`, so that the two compare
+        outcomes = Appeals(past, seat).expected().result() if past.day == day else None
+        return None if outcomes is None else Expectation(chance, outcomes)
     stakes = morning.stakes().result() if past.day == day else None
     if stakes is None:
         return None
@@ -149,7 +142,7 @@ def expectation_of(game: Game, seat: str) -> Expectation | None:
         if (appeal := wars.appeal()) is not None:
             outcomes = next(iter(wars.rehearse("appeal", appeal.subject).result().values())).outcomes or outcomes
             break
-    return Expectation(chance, outcomes, standing)
+    return Expectation(chance, outcomes)
 
 
 class CalendarReview:
@@ -163,7 +156,7 @@ class CalendarReview:
     def __init__(self, game: Game, seat: str) -> None:
         """Read the result of `graded_seat(game)`."""
         self._game, self.seat, calendar = copy_of(game), seat, Calendar(game, seat)
-        self.yours = result_of(game, seat)
+        self.yours, self.has_appeals = result_of(game, seat), bool(calendar.entry.appeals)
         votes = [one for one in game.rulings if one.event == calendar.entry.crisis.event and one.target == seat and one.votes]
         on_troops = [one for one in votes if one.claim is None and one.matter == kinds.MATTERS[kinds.USE_OF_FORCE]]
         self.ruling = next((one for one in reversed(votes) if one.claim is not None), None)
@@ -181,8 +174,8 @@ class CalendarReview:
         return [
             AllyRecord(
                 state, tuple(ask for ask in pledges if ask.entry.holder == state), ruling.get(state, ""), force.get(state, ""),
-                float(arrived[state]), state in senders, _choices(self.lesser).get(state, ""), calls.get(state),
-                offence_against(pledges, state),
+                float(arrived[state]), state in senders, calls.get(state),
+                offence_against(pledges, state), memory_of(Appeals(game, self.seat), state) if calendar.entry.appeals else "",
             )
             for state in dict.fromkeys((*calendar.members(), *game.names.states))
             if state in known
@@ -192,22 +185,23 @@ class CalendarReview:
         """Return what the player could expect on the morning of the crisis. This takes longer than a frame."""
         return expectation_of(self._game, self.seat)
 
+    def when_idle(self) -> Outcomes | None:
+        """Return `expected_when_idle` for a calendar of appeals; None if part of the game was played under other rules."""
+        return expected_when_idle(self._game, self.seat) if is_traceable(self._game) else None
+
     def without_you(self) -> Iterator[WithoutYou]:
         """Let ministers play `MINISTERS_GAMES` games from the same opening with other seeds, and yield the tally after each.
 
         Yield nothing if part of the game was played under other rules, which would explain a difference too.
         """
-        scores, outcomes, helped = [], [], []
+        scores = []
         for sample in range(MINISTERS_GAMES if is_traceable(self._game) else 0):
             game = reseeded_opening(self._game, sample)
             leave_to_ministers(game, game.last_day + 1)
             if game.failure is not None:
                 raise RuntimeError(game.failure.text)
-            values = {goal.name: calendars.FULL * goal.value for goal in game.goals(self.seat)}
             scores.append(game.score(self.seat))
-            outcomes.append([values[name] for name in calendars.OUTCOMES])
-            helped.append(bool(helpers_of(game, self.seat)))
-            yield WithoutYou(tuple(scores), Outcomes(*map(fmean, zip(*outcomes, strict=True))), fmean(helped))
+            yield WithoutYou(tuple(scores))
 
 
 def helpers_of(game: Game, seat: str) -> set[str]:

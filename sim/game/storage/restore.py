@@ -39,8 +39,9 @@ from sim.game.storage.migration_ad70412 import MigrationAd70412
 from sim.game.storage.migration_before_meters import MigrationBeforeMeters
 from sim.game.storage.save_header import Branch, Header, check_days
 from sim.game.storage.world_validation import WorldValidator
+from sim.history.late_start import build_at_start
 from sim.orders.meter_readings import Meters
-from sim.scenario.build import Start, build
+from sim.scenario.build import Start
 from sim.scenario.bytecode.compile_script import compile_script
 from sim.scenario.load import load_text, use_installed_fonts
 from sim.scenario.migration.upgrade_keys import upgrade_entry
@@ -77,7 +78,7 @@ def _built(text: bytes, name: str, crises: str, uncertain: int, goals: str, slot
     if [*generic.items()] != [*generic_goals().items()] or slots > goal_slots(loaded.scenario):
         scenario = SavedScenario.of(loaded.scenario, generic, slots)
         loaded = replace(loaded, scenario=scenario, script=compile_script(scenario, loaded.names))
-    return build(loaded, crises=crises, uncertain=uncertain)
+    return build_at_start(loaded, crises=crises, uncertain=uncertain)
 
 
 class _Reader:

@@ -21,7 +21,7 @@ REFERENCES = {
         pieces.control fading.first fading.second openings.first openings.second deals.giver deals.taker deals.proposer
         promises.debtor promises.creditor goals.rival goal_clock.me goal_clock.rival contingents.lifter voyages.origin
         garrisons.location garrisons.commander garrisons.payer questions.state questions.whom advance_answers.state
-        advance_answers.whom calendar.state calendar.defender calendar.courted office_risks.state states.front
+        advance_answers.whom calendar.state calendar.defender calendar.courted chapters.objector office_risks.state states.front
         votes.front votes.beneficiary votes.patron ruling_votes.front ruling_votes.beneficiary ruling_votes.patron
         question_votes.front question_votes.beneficiary question_votes.patron""",
     "organisations": """now.focus charters.arbiter crises.organisation crises.first_asked proposals.organisation
@@ -30,6 +30,7 @@ REFERENCES = {
     "variables": "clauses.variable",
     "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event",
     "summit_motions": "calendar.plot",
+    "chapters": "calendar.chapter calendar.tour",
     "disputes": "crises.dispute",
     "units": "contingents.unit",
     "routes": "voyages.route",
@@ -120,8 +121,12 @@ class WorldValidator:
         if calendar["stage"] in (calendars.WAITING, calendars.OPEN):
             _require(calendar["next_step"] < len(steps), "calendar.next_step", calendar["next_step"])
         _require(calendar["state"] >= 0 or calendar["stage"] == calendars.NO_CALENDAR, "calendar.state", calendar["state"])
+        appeals = int((steps["kind"] == calendars.CHAPTER).sum())
+        for field in ("chapter", "tour"):
+            _require(calendar[field] < appeals, f"calendar.{field}", calendar[field])
         motions = int(self._setting.motion_definitions["is_used"].sum())
         options = {kind: len(OPTIONS[kind]) for kind in STEP_OF_DECISION} | {kinds.SUMMIT: 1 + motions}
+        options[kinds.VISIT] = len(calendars.VISITS) if appeals else calendars.RECALL
         for decision in world.decisions[world.decisions["serial"] > 0]:
             kind, subject, legal, option = (int(decision[name]) for name in ("kind", "subject", "legal", "option"))
             if kind not in STEP_OF_DECISION:
@@ -132,7 +137,7 @@ class WorldValidator:
             _require(-1 <= option < options[kind], "decisions.option", option)
             if kind == kinds.CALL:
                 _require(world.asks["status"][steps["subject"][subject]] != calendars.UNSEEN, "decisions.subject", subject)
-            elif (kind, option) == (kinds.VISIT, calendars.PLEDGE):
+            elif kind == kinds.VISIT and option == (calendars.PAY if appeals else calendars.PLEDGE):
                 holders = self._setting.ask_definitions["holder"][world.asks["status"] == calendars.OFFERED]
                 _require(decision["whom"] in holders, "decisions.whom", decision["whom"])
             elif (kind, option) == (kinds.PHONE, calendars.DIAL):

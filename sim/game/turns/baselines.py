@@ -6,7 +6,8 @@ from sim.game.session import Game
 from sim.game.turns.bargains import made_today
 from sim.game.turns.questions import CARD, FIGHT, HAND, PASS, VOTE, WAR_KINDS, Move, Question
 from sim.game.turns.table import Table
-from sim.game.view.calendar import DECISIONS, Calendar
+from sim.game.view.appeals import calendar_of, is_position
+from sim.game.view.calendar import DECISIONS
 from sim.game.view.calendar_cards import CalendarCards
 from sim.game.view.wars import Wars
 
@@ -52,9 +53,9 @@ def judgement(table: Table, bargains: bool = True) -> Move:
     that it has prepared for.
     """
     question = open_question(table)
-    calendar = Calendar(table.game, question.seat)
+    calendar = calendar_of(table.game, question.seat)
     stage = calendar.stage if calendar.exists else ""
-    if is_calendar_question(question):
+    if is_calendar_question(table):
         return next(move for move in question.answers if move.id == calendar.advice())
     if question.kind in (HAND, CARD) and (card := (cards := CalendarCards(table.game, question.seat)).waiting()):
         return question.move(cards.advice_on(card)) or question.answers[0]
@@ -79,15 +80,16 @@ def planner(table: Table) -> Move:
     is_appeal = decision is not None and decision == wars.appeal()
     if is_appeal or (question.kind in WAR_KINDS and wars.is_announced(int(question.turn.subject))):
         return max(question.answers[1:], key=lambda move: move.facts["outlook"]["score"])
-    if not is_calendar_question(question):
+    if not is_calendar_question(table):
         return judgement(table)
-    values = Calendar(table.game, question.seat).plan().result()
+    values = calendar_of(table.game, question.seat).plan().result()
     return max(question.answers[1:], key=lambda move: values[move.id])
 
 
-def is_calendar_question(question: Question) -> bool:
-    """Return whether a question is a calendar's visit, call or summit."""
-    return any(move.order is not None and move.order.kind in DECISIONS for move in question.answers)
+def is_calendar_question(table: Table) -> bool:
+    """Return whether the open question is a calendar's visit, call or summit, or the vote on one of its appeals."""
+    decision = table.schedule.decision_of(open_question(table).turn)
+    return decision is not None and (decision.kind in DECISIONS or is_position(table.game, decision))
 
 
 def advised_side(table: Table) -> str:

@@ -5,12 +5,14 @@ from collections.abc import Iterable
 from sim.game.briefs import wording
 from sim.game.briefs.calendars import MUCH, NOTICED, calendar_brief
 from sim.game.briefs.cards import card_briefs
+from sim.game.briefs.chapters import appeal_brief, help_reading, visit_brief
 from sim.game.briefs.decisions import decision_brief
 from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.votes import vote_brief
 from sim.game.briefs.wars import fight_brief, war_brief
 from sim.game.turns.questions import FIGHT, HAND, VOTE, Move, Turn
 from sim.game.turns.schedule import Schedule
+from sim.game.view.appeals import Appeals
 from sim.game.view.calendar import DECISIONS
 from sim.game.view.seat import SeatView
 from sim.report.names import sentence_case
@@ -40,7 +42,10 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
     if decision is None:
         return (war_brief(seen.wars, turn.kind, int(turn.subject)),)
     if decision == seen.wars.appeal():
-        return (war_brief(seen.wars, decision.kind, decision.subject),)
+        stands = help_reading(seen.calendar).stands if isinstance(seen.calendar, Appeals) else {}
+        return (war_brief(seen.wars, decision.kind, decision.subject)._replace(stands=stands),)
+    if isinstance(calendar := seen.calendar, Appeals) and calendar.exists and decision == calendar.decision():
+        return (appeal_brief(calendar, seen.council, decision.subject) if turn.kind == VOTE else visit_brief(calendar),)
     if turn.kind == VOTE:
         return (vote_brief(seen.council, decision.subject),)
     return (calendar_brief(seen.calendar) if decision.kind in DECISIONS else decision_brief(schedule.game, decision),)

@@ -23,7 +23,8 @@ SUMMIT_RESULTS = translatable({
 })  # fmt: skip
 
 
-def _name(seen: Calendar, state: str) -> str:
+def state_text(seen: Calendar, state: str) -> str:
+    """Return the name of the state with this id."""
     names = seen.game.names
     return names.text("states", names.state(state))
 
@@ -32,14 +33,14 @@ def _parameter(seen: Calendar, name: str) -> float:
     return float(seen.game.setting.parameters[name][0])
 
 
-def _join(lines: Iterable[str | Description], facts: Facts, separator: str = "\n") -> Description:
+def join_texts(lines: Iterable[str | Description], facts: Facts, separator: str = "\n") -> Description:
     """Join texts. Those that are descriptions have another form, possibly empty, without effects and chances."""
     parts = [Description(line, {}) if isinstance(line, str) else line for line in lines]
     text, plain = (separator.join(filter(None, texts)) for texts in ([p.text for p in parts], [p.plain for p in parts]))
     return Description(text, facts, plain)
 
 
-def _forecast(text: str) -> Description:
+def forecast_text(text: str) -> Description:
     """Mark a text as one that a seat without numbers does not get."""
     return Description(text, {}, "")
 
@@ -49,12 +50,13 @@ def outcome_facts(outcomes: Outcomes) -> dict[str, float]:
     return {name: round(value, 1) for name, value in outcomes._asdict().items()}
 
 
-def _odds_facts(odds: Mapping[str, Odds]) -> Facts:
+def odds_facts(odds: Mapping[str, Odds]) -> Facts:
+    """Return each member's chances of a yes and of a no."""
     return {state: {"yes": round(one.yes, 3), "no": round(one.no, 3)} for state, one in odds.items()}
 
 
 def _outlook_facts(outlook: Outlook) -> Facts:
-    return {"ruling": round(outlook.ruling, 3), "troops": round(outlook.troops, 3), "odds": _odds_facts(outlook.odds)}
+    return {"ruling": round(outlook.ruling, 3), "troops": round(outlook.troops, 3), "odds": odds_facts(outlook.odds)}
 
 
 def _terms(ask: AskView) -> Facts:
@@ -90,8 +92,8 @@ def describe_bill(seen: Calendar, ask: AskView) -> str:
     language, entry = seen.game.names.language, ask.entry
     parts = [*_list_costs(ask.bill, language), *describe_changes(ask.changes, seen.game.names)]
     if entry.offends:
-        parts.append(translate("it offends {state}", language, state=_name(seen, entry.offends)))
-    parts += [translate("it breaks your pledge to {state}", language, state=_name(seen, other)) for other in ask.conflicts]
+        parts.append(translate("it offends {state}", language, state=state_text(seen, entry.offends)))
+    parts += [translate("it breaks your pledge to {state}", language, state=state_text(seen, other)) for other in ask.conflicts]
     return translate("Bill if kept: {bill}.", language, bill=", ".join(parts) or translate("none", language))
 
 
@@ -114,7 +116,7 @@ def describe_position(seen: Calendar) -> Description:
             "When the announced crisis began, the chance of troops was {chance}.", language,
             chance=f"{seen.chance_at_crisis():.0%}",
         )  # fmt: skip
-        return _join((describe_outcomes(seen), _forecast(chance)), {"calendar": facts})
+        return join_texts((describe_outcomes(seen), forecast_text(chance)), {"calendar": facts})
     outlook = seen.outlook()
     facts["outlook"] = _outlook_facts(outlook)
     warning = translate(
@@ -126,13 +128,15 @@ def describe_position(seen: Calendar) -> Description:
         ruling=f"{outlook.ruling:.0%}", troops=f"{outlook.troops:.0%}",
     )  # fmt: skip
     allies = (_describe_ally(seen, state, odds, asks) for state, odds in outlook.odds.items())
-    return _join((describe_outcomes(seen), warning, _forecast(chances), *allies, rival, summit, agenda), {"calendar": facts})
+    return join_texts(
+        (describe_outcomes(seen), warning, forecast_text(chances), *allies, rival, summit, agenda), {"calendar": facts}
+    )
 
 
 def _describe_ally(seen: Calendar, state: str, odds: Odds, asks: Iterable[AskView]) -> Description:
     language = seen.game.names.language
     chances = translate("Yes {yes}, no {no}.", language, yes=f"{odds.yes:.0%}", no=f"{odds.no:.0%}")
-    parts: list[str | Description] = [f"* {_name(seen, state)} ({state}).", _forecast(chances)]
+    parts: list[str | Description] = [f"* {state_text(seen, state)} ({state}).", forecast_text(chances)]
     ally = seen.allies()[state]
     if ally.relation != "neutral":
         parts.append(translate(RELATION_TEXTS[ally.relation], language))
@@ -144,7 +148,7 @@ def _describe_ally(seen: Calendar, state: str, odds: Odds, asks: Iterable[AskVie
             parts += [translate('You owe "{title}".', language, title=title), describe_bill(seen, ask)]
         else:
             parts.append(translate('It asks for "{title}".', language, title=title))
-    return _join(parts, {}, " ")
+    return join_texts(parts, {}, " ")
 
 
 def _describe_rival(seen: Calendar) -> Description:
@@ -154,7 +158,7 @@ def _describe_rival(seen: Calendar) -> Description:
     whom, how = taken.entry.holder, seen.say(taken.entry.taken).rstrip(".")
     text = translate(
         "On {day} your rival courted {state}: {how}.", seen.game.names.language,
-        day=taken.since, state=_name(seen, whom), how=how,
+        day=taken.since, state=state_text(seen, whom), how=how,
     )  # fmt: skip
     return Description(text, {"rival": {"day": taken.since.isoformat(), "whom": whom, "ask": taken.id, "text": how}})
 
@@ -166,7 +170,7 @@ def _describe_agenda(seen: Calendar) -> Description:
     if titles := " · ".join(seen.say(seen.entry.motions[id].title) for id in seen.agenda()):
         lines.append(translate("At the next summit: {motions}", language, motions=titles))
     known = {"title": seen.say(plot.title), "targets": list(plot.targets)} if plot is not None else None
-    return _join(lines, {"agenda": list(seen.agenda()), "plot": known})
+    return join_texts(lines, {"agenda": list(seen.agenda()), "plot": known})
 
 
 def _describe_last_summit(seen: Calendar) -> Description:
@@ -178,7 +182,7 @@ def _describe_last_summit(seen: Calendar) -> Description:
     against = [str(one.who) for one in events if (one.kind, one.day, one.detail) == ("summit vote", result.day, kinds.NO)]
     text = translate(SUMMIT_RESULTS[result.kind], language, day=result.date, title=seen.say(motion.title))
     if against:
-        text += " " + translate("Against: {states}.", language, states=", ".join(_name(seen, state) for state in against))
+        text += " " + translate("Against: {states}.", language, states=", ".join(state_text(seen, state) for state in against))
     facts = {"day": result.date.isoformat(), "motion": id, "passed": result.kind == "summit motion passed", "against": against}
     return Description(text, {"summit": facts})
 
@@ -191,7 +195,7 @@ def describe_matter(seen: Calendar) -> Description:
     if (call := seen.call()) is not None:
         ask, scene = call
         facts["call"] = {"ask": ask.id, "whom": ask.entry.holder, "text": scene}
-        values = {"state": _name(seen, ask.entry.holder), "title": seen.say(ask.entry.title)}
+        values = {"state": state_text(seen, ask.entry.holder), "title": seen.say(ask.entry.title)}
         opening = translate('{state} calls in your pledge "{title}".', language, **values)
         lines = [opening, scene, translate("If you pass: your ministers decide.", language)]
     elif decision.kind == "summit":
@@ -206,22 +210,28 @@ def describe_matter(seen: Calendar) -> Description:
         lines = [translate("You may make one visit, and then your rival moves. If you pass, you stay at home.", language)]
         if (abroad := seen.entry.abroad) is not None and (reason := seen.why_not_abroad()):
             lines.append(f"{seen.say(abroad.title)}: {translate(reason, language)}")
-        lines += [f'{_name(seen, ask.entry.holder)}: "{seen.say(ask.entry.text)}"' for ask in seen.asks() if ask.id in open_asks]
+        lines += [
+            f'{state_text(seen, ask.entry.holder)}: "{seen.say(ask.entry.text)}"' for ask in seen.asks() if ask.id in open_asks
+        ]
     if courted := seen.courted():
-        name = _name(seen, courted)
+        name = state_text(seen, courted)
         lines.append(translate("Your rival is courting {state}, and wins it unless you go there now.", language, state=name))
-    stakes = seen.stakes().result()
+    stakes = describe_stakes(seen)
+    return join_texts((stakes, *lines), {**facts, **stakes.facts})
+
+
+def describe_stakes(seen: Calendar) -> Description:
+    """Describe what the crisis would cost today without and with allied troops."""
+    stakes, language = seen.stakes().result(), seen.game.names.language
     assert stakes is not None  # decisions come only before the crisis
-    facts["outlook"] = {
-        case: {name: round(value, 1) for name, value in one._asdict().items()} for case, one in stakes._asdict().items()
-    }
+    cases = {case: {name: round(value, 1) for name, value in one._asdict().items()} for case, one in stakes._asdict().items()}
     at_stake = translate(
         "At stake: without troops, the crisis leaves about {alone} security and costs {alone_cost} office; with troops, "
         "{helped} and {helped_cost}.", language,
         alone=f"{stakes.alone.security:.0f}", alone_cost=f"{stakes.alone.office_lost:z.0f}",
         helped=f"{stakes.helped.security:.0f}", helped_cost=f"{stakes.helped.office_lost:z.0f}",
     )  # fmt: skip
-    return _join((_forecast(at_stake), *lines), facts)
+    return Description(at_stake, {"outlook": cases}, "")
 
 
 def answer_numbers(seen: Calendar, order: Order, subject: str) -> Facts:
@@ -245,7 +255,7 @@ def describe_answer(seen: Calendar, id: str) -> Description:
     changes = "; ".join(_describe_changes(seen, answer))
     if answer.order.kind == "summit" and answer.subject:
         rebuff, office = _parameter(seen, "calendar_rebuff"), seen.outcomes().office
-        outlook["votes"] = dict(_odds_facts(answer.votes))
+        outlook["votes"] = dict(odds_facts(answer.votes))
         facts |= {"chance": round(answer.passes, 3), "fails": {"office": -round(min(rebuff, office), 1)}}
         effects = translate(
             "If it passes (chance {chance}): {changes}. If not: office {before} → {after}.", language,
@@ -254,7 +264,7 @@ def describe_answer(seen: Calendar, id: str) -> Description:
         )  # fmt: skip
     else:
         effects = translate("Effect: {works}.", language, works=changes) if changes else ""
-    return _join((*_describe_act(seen, answer), _forecast(effects)), facts, " ")
+    return join_texts((*_describe_act(seen, answer), forecast_text(effects)), facts, " ")
 
 
 def describe_card_effects(seen: CalendarCards, card: str, answer: str | None) -> Description:
@@ -283,7 +293,7 @@ def _describe_act(seen: Calendar, answer: Answer) -> list[str]:
         sentences = (f"{sentence_case(part)}." for part in parts if part)
         return [translate('Table "{title}".', language, title=seen.say(motion.title)), *sentences]
     ask = next(one for one in seen.asks() if one.id == answer.subject)
-    state, has_phone = _name(seen, ask.entry.holder), seen.allies()[ask.entry.holder].price is not None
+    state, has_phone = state_text(seen, ask.entry.holder), seen.allies()[ask.entry.holder].price is not None
     if option == "break":
         later = translate("It takes no call in the last night, unless you keep a later pledge.", language) if has_phone else ""
         rival = translate("It takes the rival's offer after all.", language) if ask.has_outbid else ""
@@ -300,12 +310,12 @@ def _describe_phone(seen: Calendar, whom: str | None) -> str:
     if not whom:
         return translate("Call nobody.", language)
     if seen.allies()[whom].relation == "friend":
-        return translate("Call in the favour that {state} owes you.", language, state=_name(seen, whom))
+        return translate("Call in the favour that {state} owes you.", language, state=state_text(seen, whom))
     phone, costs = seen.entry.allies[whom].phone, _list_costs(seen.phone_bill(whom), language)
     assert phone is not None
     return translate(
         'Give {state} "{title}" tonight. Bill: {bill}.', language,
-        state=_name(seen, whom), title=seen.say(phone.title), bill=", ".join(costs) or translate("none", language),
+        state=state_text(seen, whom), title=seen.say(phone.title), bill=", ".join(costs) or translate("none", language),
     )  # fmt: skip
 
 

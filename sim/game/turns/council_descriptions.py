@@ -2,10 +2,12 @@
 
 from sim.game.cards.ledger import season_price
 from sim.game.session import Game
+from sim.game.turns.appeal_descriptions import describe_appeal, describe_visit
 from sim.game.turns.calendar_descriptions import describe_matter
 from sim.game.turns.fight_descriptions import describe_reaction, describe_reaction_option, describe_request
 from sim.game.turns.questions import Description, Facts
 from sim.game.view import calendar
+from sim.game.view.appeals import Appeals, calendar_of
 from sim.game.view.bargains import Offer
 from sim.game.view.council import Action, Council
 from sim.game.view.fights import Fights
@@ -29,7 +31,8 @@ BALLOTS = {
 def describe_decision(game: Game, decision: OpenDecision) -> Description:
     """Describe a decision that has no card."""
     if decision.kind in calendar.DECISIONS:
-        return describe_matter(calendar.Calendar(game, str(decision.state)))
+        seen = calendar_of(game, str(decision.state))
+        return describe_visit(seen) if isinstance(seen, Appeals) else describe_matter(seen)
     language = game.names.language
     facts = {"decision": decision.kind, "organisation": decision.organisation, "subject": decision.subject}
     if decision.kind in ("deal", "keep"):
@@ -179,6 +182,19 @@ def describe_motion(council: Council, serial: int) -> Description:
         translate_message(join_messages("\n", [*lines, last]), names.language) for last in (join_messages(" ", odds), voters)
     )
     return Description(text, {"motion": facts, "promised": promise_facts(council, serial), "visits": council.visits()}, plain)
+
+
+def describe_appeal_vote(council: Council, serial: int) -> Description:
+    """Describe the vote by which a calendar's state takes its position on an ally's appeal."""
+    motion, names = council.motion(serial), council.game.names
+    leanings = {voter.state: voter.yes for voter in motion.voters if voter.barred is None and voter.state != council.seat}
+    others = join_messages(", ", [Message("{} {:.0%}", state, yes) for state, yes in leanings.items()])
+    lines = [Message("Rule: {}.", motion.rule.text), Message("If you pass: your ministers decide.")]
+    plain, odds = (translate_message(one, names.language) for one in (join_messages(" ", lines), others))
+    text = f"{plain}\n{translate_message(Message('Chance of a yes from the others: {}.', odds), names.language)}"
+    return describe_appeal(Appeals(council.game, council.seat)).then(
+        Description(text, describe_motion(council, serial).facts, plain)
+    )
 
 
 def describe_stakes(council: Council, serial: int) -> str:

@@ -7,12 +7,13 @@ from sim.game.cards.hand import DealtCard
 from sim.game.cards.hand import Offer as CardOffer
 from sim.game.core.goals import Goal
 from sim.game.session import Game
+from sim.game.turns import appeal_descriptions
 from sim.game.turns.calendar_descriptions import describe_card_effects, describe_position
 from sim.game.turns.convoys import describe_fleet
 from sim.game.turns.council_descriptions import describe_decision
 from sim.game.turns.finance_moves import describe_ledger
 from sim.game.turns.questions import Description, Facts
-from sim.game.view.calendar import Calendar
+from sim.game.view.appeals import Appeals, calendar_of
 from sim.game.view.calendar_cards import CalendarCards, describe_shifts
 from sim.game.view.cards import Cards, describe_cost_if_left, describe_outcomes
 from sim.game.view.convoys import Convoys
@@ -43,7 +44,7 @@ def situation(game: Game, seat: str) -> Description:
 
     In the text of a seat that follows a calendar, its position replaces the meters and the graded goals.
     """
-    calendar = Calendar(game, seat)
+    calendar = calendar_of(game, seat)
     seen, names, language = Situation(game, seat), game.names, game.names.language
     debts = [{"deal": deal.number, "text": deal.text.rstrip("."), "until": deal.due.isoformat()} for deal in seen.debts()]
     facts: dict[str, Any] = {
@@ -85,6 +86,8 @@ def situation(game: Game, seat: str) -> Description:
         general = general.then(describe_fleet(convoys, fleet))
     if (finances := Finances(game, seat)).exists:
         general = general.then(describe_ledger(finances))
+    if isinstance(calendar, Appeals) and calendar.exists:
+        return general.then(appeal_descriptions.describe_position(calendar))
     return general.then(describe_position(calendar)) if calendar.exists else general
 
 
@@ -189,7 +192,9 @@ def answer(seen: Cards, name: str, answer: str) -> Description:
         effects = translate("Effect: {works}.", language, **values) if any(good) or not name.startswith(ASKED) else ""
     notes = [translate_message(outlook.note or "", language)]
     if outlook.prospect is not None and outlook.prospect.against and not outlook.instead:
-        notes.append(translate("{state} would block it.", language, state=state_name(seen.game, outlook.prospect.against)))
+        notes.append(
+            translate("{state} is likeliest to say no.", language, state=state_name(seen.game, outlook.prospect.against))
+        )
     later = translate("Later: {text}", language, text=card.say(entry.later)) if entry.later is not None else ""
     return Description(" ".join(filter(None, (label, effects, *notes, later))), facts, f"{label} {later}".rstrip())
 

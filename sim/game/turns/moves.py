@@ -6,11 +6,12 @@ from functools import partial
 from sim.game.battles.battle import fight
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
-from sim.game.turns import calendar_descriptions, descriptions, fight_descriptions, war_descriptions
+from sim.game.turns import appeal_descriptions, calendar_descriptions, descriptions, fight_descriptions, war_descriptions
 from sim.game.turns.bargains import vote_bargains
 from sim.game.turns.council_descriptions import describe_option
 from sim.game.turns.questions import FIGHT, VOTE, Move
 from sim.game.view import calendar
+from sim.game.view.appeals import Appeals, calendar_of, is_position
 from sim.game.view.cards import Cards
 from sim.game.view.fights import Fights
 from sim.game.view.wars import Wars
@@ -44,8 +45,8 @@ def card_moves(seen: Cards, only: str = "") -> Iterator[Move]:
 
 def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
     """Yield the answers to an open decision."""
-    if decision.kind in calendar.DECISIONS:
-        yield from calendar_moves(calendar.Calendar(game, str(decision.state)))
+    if decision.kind in calendar.DECISIONS or is_position(game, decision):
+        yield from calendar_moves(calendar_of(game, str(decision.state)))
         return
     for option in decision.options:
         order = answer_order(decision, option)
@@ -58,9 +59,14 @@ def decision_moves(game: Game, decision: OpenDecision) -> Iterator[Move]:
 def calendar_moves(seen: calendar.Calendar) -> Iterator[Move]:
     """Yield the answers to a calendar's decision."""
     for id, (order, subject) in seen.orders().items():
-        make, describe = partial(seen.game.give, order), partial(calendar_descriptions.describe_answer, seen, id)
-        numbers = partial(calendar_descriptions.answer_numbers, seen, order, subject)
-        yield Move(id, "decision", make, describe, order, ends_turn=True, option=order.option, estimate=numbers)
+        if isinstance(seen, Appeals):
+            describe = partial(appeal_descriptions.describe_answer, seen, id)
+            numbers = partial(appeal_descriptions.answer_numbers, seen, order, subject)
+        else:
+            describe = partial(calendar_descriptions.describe_answer, seen, id)
+            numbers = partial(calendar_descriptions.answer_numbers, seen, order, subject)
+        category, make = CATEGORIES.get(order.kind, "decision"), partial(seen.game.give, order)
+        yield Move(id, category, make, describe, order, ends_turn=True, option=order.option, estimate=numbers)
 
 
 def war_moves(seen: Wars, topic: str, crisis: int) -> Iterator[Move]:
@@ -80,6 +86,8 @@ def lawful(game: Game, decision: OpenDecision, moves: Iterable[Move]) -> Iterato
 
 def bargaining_moves(game: Game, decision: OpenDecision | None) -> Iterator[Move]:
     """Yield what a seat can do before it answers a decision: influence a motion, or arrange a contingent."""
+    if decision is not None and is_position(game, decision):
+        return  # a calendar's state wins votes only by its deeds and visits
     if decision is not None and decision.kind == VOTE:
         yield from vote_bargains(game, str(decision.state), decision.subject)
     elif decision is not None and decision.kind == "contribute":

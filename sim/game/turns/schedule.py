@@ -13,6 +13,7 @@ from sim.game.turns.positions import answer_by_position
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn
 from sim.game.turns.votes import is_grave, is_worth_asking
 from sim.game.turns.wars import due_question, renew_offer
+from sim.game.view.appeals import is_position
 from sim.game.view.calendar import DECISIONS, Calendar
 from sim.game.view.wars import Wars
 from sim.orders.dispatch import OpenDecision
@@ -39,9 +40,13 @@ class Schedule:
         """Counts the calls of `close`, for caches."""
         self.worth: dict[tuple[int, int, Turn], bool] = {}
         """Whether a vote is put to its player. It is decided once a day, so that lobbying cannot take the question away."""
-        self.routine_until = NEVER
+        self.early: Turn | None = None
+        """A card, a decision or a vote that its player wants to answer before it is due. It is put first."""
+        calendar = game.scenario.calendar
+        self.routine_until = 0 if calendar is not None and calendar.brigade is not None else NEVER
         """The last day on which routine is put. After it, a player takes one position on every appeal, ministers keep the
-        routine votes and offers, and a war asks only where an answer would gain something."""
+        routine votes and offers, and a war asks only where an answer would gain something. A calendar of appeals
+        never puts routine."""
 
     @property
     def seats(self) -> tuple[str, ...]:
@@ -59,6 +64,7 @@ class Schedule:
         """Note that a turn needs no more input on `day`, by default today."""
         self.closed.add((self.game.branch.number, day or self.game.day, turn))
         self.closings += 1
+        self.early = None if turn == self.early else self.early
         if turn.kind in WAR_KINDS:
             self.fights.asked.add(self._key(turn))
         if turn.kind == DECISION:  # it may be the answer to an offer, which the other player wants to know before voting
@@ -81,6 +87,8 @@ class Schedule:
         if game.is_past or game.is_over:
             return
         seats = self.seats
+        if self.early is not None and (self.early.kind == CARD or self.decision_of(self.early) is not None):
+            yield self.early
         yield from self._cards(seats)
         due = [one for seat in seats for one in game.waiting(seat) if one.deadline.toordinal() <= game.day]
         yield from self._decisions(sorted(due, key=lambda one: one.kind == VOTE))
@@ -101,7 +109,11 @@ class Schedule:
     def _decisions(self, due: list[OpenDecision]) -> Iterator[Turn]:
         for decision in due:
             turn, cabinet = turn_of(decision), self.game.cabinets.get(str(decision.state))
-            if turn.kind not in self.ask or self.is_closed(turn) or self._is_beside_calendar(decision):
+            if turn.kind not in self.ask or self.is_closed(turn):
+                continue
+            if is_position(self.game, decision):
+                yield turn
+            if self._is_beside_calendar(decision):
                 continue
             if self._is_lean and answer_by_position(self.game, decision) is not None:
                 continue
@@ -127,7 +139,7 @@ class Schedule:
         return (decision.kind, decision.subject) == (VOTE, motion) and answer_by_position(self.game, decision) is None
 
     def _is_beside_calendar(self, decision: OpenDecision) -> bool:
-        """Return whether a decision is other business of a seat that prepares for its crisis. It moves nothing scored."""
+        """Return whether a decision is not one of a calendar's steps, while its seat prepares for the crisis."""
         calendar = Calendar(self.game, str(decision.state))
         return decision.kind not in DECISIONS and calendar.exists and calendar.stage == "open"
 

@@ -15,7 +15,7 @@ from sim.game.turns import descriptions, fight_descriptions, moves, war_descript
 from sim.game.turns.bargains import initiatives
 from sim.game.turns.briefing import briefs_of
 from sim.game.turns.copies import copy_of, parts_of
-from sim.game.turns.council_descriptions import describe_decision, describe_motion, describe_stakes
+from sim.game.turns.council_descriptions import describe_appeal_vote, describe_decision, describe_motion, describe_stakes
 from sim.game.turns.finance_moves import explain_refused_move
 from sim.game.turns.pickling import pickle_parts, unpickle_parts
 from sim.game.turns.questions import (
@@ -36,6 +36,7 @@ from sim.game.turns.questions import (
 )
 from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
+from sim.game.view.appeals import is_position
 from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
@@ -276,7 +277,8 @@ class Table:
             topic, crisis = (turn.kind, serial) if decision is None else (decision.kind, decision.subject)
             return moves.war_moves(wars, topic, crisis), partial(war_descriptions.describe_question, wars, topic, crisis)
         if turn.kind == VOTE:
-            return moves.decision_moves(game, decision), partial(describe_motion, Council(game, turn.seat), serial)
+            describe = describe_appeal_vote if is_position(game, decision) else describe_motion
+            return moves.decision_moves(game, decision), partial(describe, Council(game, turn.seat), serial)
         return moves.lawful(game, decision, moves.decision_moves(game, decision)), partial(describe_decision, game, decision)
 
     def _leave(self, turn: Turn, card: str) -> None:

@@ -166,10 +166,21 @@ class Battlefield:
         return float(more[~is_enemy].sum()), float(more[is_enemy].sum())
 
     @property
+    def strengths(self) -> tuple[float, float]:
+        """The troops that are present on the seat's side and on the enemy's."""
+        return sum(unit.men for unit in self.units if not unit.arrives), sum(one.enemies for one in self.locations.values())
+
+    @property
+    def is_help_coming(self) -> bool:
+        """Whether a force of an alliance is on its way."""
+        forces = self._world.deployments
+        is_coming = (forces["crisis"] == self.battle.serial) & np.isin(forces["stage"], (kinds.MOBILISING, kinds.MOVING))
+        return bool((is_coming & (forces["organisation"] >= 0)).any())
+
+    @property
     def summary(self) -> Message:
         """Who fights whom, with what troops, and the dead so far."""
-        present = [unit for unit in self.units if not unit.arrives]
-        own, enemy = sum(unit.men for unit in present), sum(one.enemies for one in self.locations.values())
+        own, enemy = self.strengths
         sentence = Message("Against you: {}, with about {:,.0f} troops. Your side has {:,.0f}. Dead so far: {:,.0f}.")
         if self.faces_crowd:
             sentence = Message("Against you: {}, about {:,.0f} people. Your side has {:,.0f}. Dead so far: {:,.0f}.")
@@ -178,10 +189,7 @@ class Battlefield:
         sentences += [self.morale]
         sentences += [Message("{:,.0f} more are joining you.", ours)] if ours else []
         sentences += [Message("{:,.0f} are joining the enemy.", theirs)] if theirs else []
-        forces = self._world.deployments
-        is_coming = (forces["crisis"] == self.battle.serial) & np.isin(forces["stage"], (kinds.MOBILISING, kinds.MOVING))
-        is_coming &= forces["organisation"] >= 0
-        return join_messages(" ", sentences + ([Message("Alliance troops are on their way.")] if is_coming.any() else []))
+        return join_messages(" ", sentences + ([Message("Alliance troops are on their way.")] if self.is_help_coming else []))
 
     @cached_property
     def reinforcements(self) -> tuple[Reinforcement, ...]:

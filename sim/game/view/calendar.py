@@ -15,7 +15,7 @@ from sim.game.forecasting.crisis_rehearsals import CrisisStakes, Rehearsed, fore
 from sim.game.forecasting.fight_scores import scores_of
 from sim.game.forecasting.hidden_information import fork_without_script
 from sim.game.view.calendar_indicators import indicator_changes
-from sim.game.view.calendar_records import Ally, Answer, AskView, Consequence, Odds, Outcomes, Outlook, Prospects, Step
+from sim.game.view.calendar_records import Ally, Answer, AskView, Chapter, Consequence, Odds, Outcomes, Outlook, Prospects, Step
 from sim.game.view.situation import localise
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
@@ -26,6 +26,7 @@ from sim.orders.order import Order
 from sim.orders.prices import open_crisis_index
 from sim.scenario.models.calendars import AllyEntry, BillEntry, CalendarEntry, PlotEntry
 from sim.utils.messages import Message
+from sim.utils.translation import translate
 from sim.vocab import calendars, kinds, law
 from sim.vocab.events import EVENTS
 from sim.world.buffer import StateBuffer
@@ -33,7 +34,10 @@ from sim.world.buffer import StateBuffer
 DECISIONS = ("visit", "call", "summit", "phone")
 """The kinds of decision that a calendar opens."""
 ABOUT_ASKS = (kinds.E_PLEDGED, kinds.E_PLEDGE_KEPT, kinds.E_PLEDGE_BROKEN, kinds.E_PLEDGE_RELEASED, kinds.E_ASK_TAKEN)
-ABOUT_STATES = (kinds.E_WENT_ABROAD, kinds.E_RIVAL_OUTBID, kinds.E_FAVOUR_CALLED, kinds.E_PRICE_PAID, kinds.E_RIVAL_PHONED)
+ABOUT_STATES = (
+    kinds.E_WENT_ABROAD, kinds.E_RIVAL_OUTBID, kinds.E_FAVOUR_CALLED, kinds.E_PRICE_PAID, kinds.E_RIVAL_PHONED,
+    kinds.E_RIVAL_COURTED, kinds.E_BRIGADE_PLEDGED, kinds.E_BRIGADE_RECALLED, kinds.E_BRIGADE_RESTED,
+)  # fmt: skip
 
 
 def multiply(bill: BillEntry, factor: float) -> BillEntry:
@@ -71,8 +75,8 @@ class Calendar(Subject):
 
     def steps(self) -> list[Step]:
         """Return the visits, summits, telephone calls and the crisis, in order. One whose decision is open is not past."""
-        decision, begun = self.decision(), self.game.space.world.calendar["next_step"].item(0)
-        titles = {act.summit.day: self.say(act.summit.title) for act in self.entry.acts}
+        decision, begun = Calendar.decision(self), self.game.space.world.calendar["next_step"].item(0)
+        titles = {summit.day: self.say(summit.title) for summit in self.entry.summits}
         steps = []
         for index, (ordinal, kind, *_) in enumerate(self.game.setting.calendar_steps.tolist()):
             if kind in (calendars.VISIT, calendars.SUMMIT, calendars.PHONE, calendars.CRISIS):
@@ -82,10 +86,23 @@ class Calendar(Subject):
                 steps.append(Step(day, calendars.STEPS[kind], title, index < begun and not is_open))
         return steps
 
+    def chapters(self) -> list[Chapter]:
+        """Return the allies' appeals, the visits and the seat's own crisis, in order; none in a calendar of summits."""
+        language, appeals, chapters = self.game.names.language, self.entry.appeals, []
+        for ordinal, kind, subject, _ in self.game.setting.calendar_steps.tolist() if appeals else ():
+            day = date.fromordinal(ordinal)
+            if kind == calendars.CHAPTER:
+                chapters.append(Chapter(self.say(appeals[subject].label), "appeal", day))
+            elif kind == calendars.VISIT:
+                chapters.append(Chapter(translate("Visit", language), "visit", day))
+            else:
+                chapters.append(Chapter(self.say(self.entry.crisis.label) or translate("Your crisis", language), "crisis", day))
+        return chapters
+
     @cached_until_change
     def asks(self) -> tuple[AskView, ...]:
         """Return the asks that have been shown so far, in the scenario's order."""
-        rows = [*zip(self.entry.asks.items(), self.game.space.world.asks.tolist(), strict=True)]
+        rows = [*zip(self.entry.asks.items(), self.game.space.world.asks.tolist(), strict=False)]
         owed = [(name, ask) for (name, ask), (status, *_) in rows if status == calendars.OWED and ask.thing]
         return tuple(
             AskView(
@@ -231,6 +248,7 @@ class Calendar(Subject):
         for serial in range(world.now["chronicle_drained"].item(0), world.now["chronicle_written"].item(0)):
             event = world.chronicle[serial % len(world.chronicle)]
             kind, who, whom, subject, detail = (int(event[name]) for name in ("kind", "who", "whom", "subject", "detail"))
+            kind = kinds.E_PLEDGE_KEPT if kind == kinds.E_ASK_PAID else kind  # both deliver an ask
             if kind in ABOUT_ASKS:
                 followed.append(Consequence(EVENTS[kind].name, states[whom], [*self.entry.asks][subject]))
             elif kind in (kinds.E_SUMMIT_PASSED, kinds.E_SUMMIT_FAILED, kinds.E_PLOT_SUCCEEDED):
@@ -238,7 +256,7 @@ class Calendar(Subject):
             elif kind == kinds.E_SUMMIT_VOTE:
                 followed.append(Consequence(EVENTS[kind].name, states[who], kinds.CHOICES[detail]))
             elif kind in ABOUT_STATES:
-                followed.append(Consequence(EVENTS[kind].name, states[whom], ""))
+                followed.append(Consequence(EVENTS[kind].name, states[whom] if whom >= 0 else "", ""))
         return followed
 
     def members(self) -> dict[str, bool]:
@@ -280,6 +298,24 @@ class Calendar(Subject):
         """Return what the crisis would cost today without and with allied troops; None once it has begun."""
         space, setting, is_open = self.game.space.fork(), self.game.setting, self.stage == "open"
         return lambda: forecast_crisis(fork_without_script(space, setting)) if is_open else None
+
+    @slow_query
+    def expected(self) -> Callable[[], Outcomes | None]:
+        """Return the outcomes to expect if the crisis came today; None once it has begun.
+
+        On the morning of the crisis, their `score` is what the seat's play has earned before the last vote and the fight.
+        """
+        if self.stage != "open":
+            return lambda: None
+        rehearse, chance, standing = self.stakes().job(), self.outlook().troops, self.outcomes()
+
+        def compute() -> Outcomes | None:
+            if (stakes := rehearse()) is None:
+                return None
+            case = stakes.expected(chance)
+            return Outcomes(case.security, max(0.0, standing.office - case.office_lost), standing.independence)
+
+        return compute
 
     @slow_query
     def stakes_if_kept(self, ask: str) -> Callable[[], CrisisStakes]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from sim.game.core.story_readings import Indicator
 from sim.orders.order import Order
@@ -108,6 +108,14 @@ class Step(NamedTuple):
     kind: str
     title: str
     is_past: bool
+
+
+class Chapter(NamedTuple):
+    """An ally's appeal, a visit or the seat's own crisis, on the course of a calendar of appeals."""
+
+    label: str
+    kind: Literal["appeal", "visit", "crisis"]
+    day: date
 
 
 class Answer(NamedTuple):

@@ -1,6 +1,7 @@
 """One seat's view of a game. The window draws it, the text seat prints it and the environment encodes it."""
 
 from sim.game.session import Game
+from sim.game.view.appeals import calendar_of
 from sim.game.view.calendar import Calendar
 from sim.game.view.calendar_cards import CalendarCards
 from sim.game.view.cards import Cards
@@ -72,8 +73,8 @@ class SeatView:
 
     @property
     def calendar(self) -> Calendar:
-        """Visits, pledges, summits and the three outcomes, in a start that has a calendar."""
-        return Calendar(self.game, self.seat)
+        """Visits, appeals or summits, and the three outcomes, in a start that has a calendar."""
+        return calendar_of(self.game, self.seat)
 
     @property
     def calendar_cards(self) -> CalendarCards:

@@ -99,7 +99,7 @@ class Episode(NamedTuple):
         """What came of it at the council."""
         vote = self.roll_call
         if self.granted in kinds.TROOPS:
-            return "troops" if self.contingents else "promised"
+            return "troops" if self.contingents or self.ending is None else "promised"
         if vote is not None and is_about_troops(vote) and vote.ruling.verdict not in ADOPTED:
             return "blocked"
         if self.asked in kinds.TROOPS and self.bar:

@@ -12,16 +12,20 @@ from sim.game.core.players import PERSON
 from sim.game.core.setup import GameStart, Setup
 from sim.game.core.story_readings import NamedEnding, named_ending_of
 from sim.game.session import Game
+from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Morning, Story
 from sim.orders.order_log import EDIT_KEYS, EDIT_KIND, Desk, OrderRefused, Orders
 from sim.report.invented_names import Name
 from sim.report.leaders import Leaders
 from sim.report.narrator import FOLLOWED
 from sim.report.sentences import EventContext
+from sim.scenario.load import load
+from sim.scenario.merging.what_if import CRISIS_MATTERS
+from sim.scenario.own_entries import own_entries
 from sim.vocab import kinds
 
-CRISIS_MATTERS = ("use_of_force", "aid", "statement")
-"""The matters whose voting rule a replay changes."""
+MOST_ADDED = 20
+"""How many of an author's crises are looked for, since an event may repeat without end."""
 
 
 class RuleChange(NamedTuple):
@@ -78,6 +82,19 @@ class History(Story):
         super().__init__(setup.scenario, self.start.scenario, self.start.names, *logs)
         self.digest = run.space.digest()
         self.ending: NamedEnding | None = named_ending_of(self.start, run.space.world, date.fromordinal(self.last_day))
+
+    @cached_property
+    def added(self) -> frozenset[int]:
+        """The serials of the crises that a variant's author has added. They are told however slight they are."""
+        own = own_entries(load(self.setup.scenario, self.setup.overrides)).get("events", ())
+        happened = self.events[self.events["kind"] == kinds.E_HAPPENED]
+        days = happened["day"][np.isin(happened["subject"], [self.names.event(name) for name in own])].tolist()
+        crises = (self.morning(day + 1).space.world.crises for day in days[:MOST_ADDED])
+        rows = (row for table in crises for row in table if row["serial"] > 0 and 0 <= row["event"] < len(self.names.events))
+        return frozenset(int(row["serial"]) for row in rows if self.names.events[row["event"]] in own)
+
+    def _is_told(self, episode: Episode) -> bool:
+        return episode.serial in self.added or super()._is_told(episode)
 
     def _live(self, run: Run, day: int) -> Iterator[Drained]:
         """Simulate from the first day to the morning of `day`, making the changes of that morning too."""

@@ -7,6 +7,18 @@ from sim.game.turns.copies import copy_of
 from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Morning, Story
 from sim.vocab import kinds
+from sim.world.layout import World
+
+
+def _outbreaks_before(world: World, events: np.ndarray) -> np.ndarray:
+    """Return the rows of outbreak and appeal for the open crises that began before a game's log, as one from a bookmark has."""
+    logged, rows = events["subject"][events["kind"] == kinds.E_CRISIS_OPENED], []
+    for crisis in world.crises[(world.crises["stage"] == kinds.CRISIS_OPEN) & ~np.isin(world.crises["serial"], logged)]:
+        day, target, serial = crisis["opened"], crisis["target"], crisis["serial"]
+        rows.append((-1, day, kinds.E_CRISIS_OPENED, target, crisis["aggressor"], -1, serial, crisis["kind"], crisis["peak"]))
+        if crisis["appeal"] == kinds.APPEAL_ASKED:
+            rows.append((-1, day, kinds.E_APPEAL, target, -1, crisis["organisation"], serial, crisis["sought"], 0.0))
+    return np.array(rows, events.dtype)
 
 
 class PlayedStory(Story):
@@ -21,6 +33,8 @@ class PlayedStory(Story):
         self._today = self._read(game)
         world = game.space.world
         events = np.frombuffer(b"".join(row.tobytes() for row in game.branch.events[: game.seen_events]), world.chronicle.dtype)
+        self._before = _outbreaks_before(world, events) if earlier is None else earlier._before
+        events = np.concatenate((self._before, events))
         super().__init__(
             game.setup.scenario, game.scenario, game.beginning.names, events, game.branch.rulings[: game.seen_rulings]
         )

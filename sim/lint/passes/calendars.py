@@ -22,11 +22,15 @@ def occasions_that_never_arise(view: LintContext) -> None:
     calendar = view.scenario.calendar
     if calendar is None:
         return
-    beginnings = [calendar.opens, *(act.summit.day + DAY for act in calendar.acts[:-1])]
+    beginnings = [calendar.opens, *(summit.day + DAY for summit in calendar.summits[:-1])]
+    occasion, occasions = "when an act begins", "acts begin on"
+    if calendar.appeals:
+        beginnings = [day - DAY for act in calendar.acts for day in act.visits]
+        occasion, occasions = "on the eve of a visit", "those eves are"
     for name, ask in calendar.asks.items():
         if ask.when is not None and not any(_can_hold(view, ask.when, day) for day in beginnings):
-            message = "this ask is never shown: its condition cannot be true when an act begins"
-            hint = f"acts begin on {', '.join(map(str, beginnings))}"
+            message = f"this ask is never shown: its condition cannot be true {occasion}"
+            hint = f"{occasions} {', '.join(map(str, beginnings))}"
             view.tell("ask-never-arises", ("calendar", "asks", name, "if"), message, hint, confidence=CERTAIN)
         for index, call in enumerate(ask.calls):
             if call.when is not None and not _can_hold(view, call.when, call.day - DAY):

@@ -47,6 +47,7 @@ from sim.lint.passes.seizures import seizures_without_crisis
 from sim.lint.passes.stray_keys import keys_without_effect
 from sim.lint.passes.texts import answers_that_read_the_same, texts_without_words, threads_of_nothing, unknown_placeholders
 from sim.lint.passes.translations import missing_translations, unused_entries
+from sim.lint.passes.undone_changes import ignored_base_dates, undone_changes
 from sim.lint.passes.units import absurd_strengths, figures_in_another_unit
 from sim.scenario.errors import Diagnostic
 
@@ -72,6 +73,8 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     clauses_without_use,
     rulings_without_effect,
     seats_by_date,
+    undone_changes,
+    ignored_base_dates,
     neutral_states_asked,
     goals_that_never_hold,
     endings_that_never_hold,

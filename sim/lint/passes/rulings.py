@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from sim.lint.context import LintContext
-from sim.scenario.models.charters import Charter, amended
+from sim.scenario.models.charters import Charter, versions_of
 from sim.scenario.models.effects.organisations import Amend, ProposeAmendment
 from sim.scenario.reader.document import KeyPath
 from sim.vocab import law
@@ -21,7 +21,7 @@ def rulings_without_effect(view: LintContext) -> None:
         for path, charter in ((("organisations", name, "charter"), organisation.charter), *changes):
             for index, case in enumerate(charter.contestable):
                 ruling.add(name)
-                if all(_why_idle(version, case) for version in _versions(organisation.charter, [one for _, one in changes])):
+                if all(_why_idle(version, case) for version in versions_of(organisation.charter, [one for _, one in changes])):
                     hint = f"remove it, or let `in_case_of` allow more troops for `{law.GRAVER[case]}` than for `{case}`"
                     reason = _why_idle(organisation.charter, case)
                     view.tell("clause-without-use", (*path, "contestable", index), reason, hint)
@@ -54,11 +54,3 @@ def _amendments(view: LintContext, organisation: str) -> Iterator[tuple[KeyPath,
         if path[-1] in (Amend.key, ProposeAmendment.key) and mapping.get("organisation") == organisation:
             with suppress(ValueError):  # a template's parameters are not filled in here
                 yield (*path, "set"), Charter.model_validate(mapping.get("set"))
-
-
-def _versions(charter: Charter, changes: list[Charter]) -> Iterator[Charter]:
-    """Yield a charter as written, with each amendment alone, and with all of them."""
-    yield charter
-    for chosen in (*([change] for change in changes), changes):
-        with suppress(ValueError):  # an amendment can depend on an earlier one
-            yield amended(charter, *chosen)

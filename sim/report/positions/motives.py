@@ -64,7 +64,7 @@ MOTIVES = {
     ))),
     "legality": Motive("scale", *translatable((
         "the legal case", "The strength of the legal case.",
-        "the charter provides for such help", "the legal case is weak",
+        "the charter allows it", "the legal case is weak",
     ))),
     "merits": Motive("scale", *translatable((
         "the merits", "How far the facts bear out the claim: the scale of the fighting, or the signs of foreign backing.",

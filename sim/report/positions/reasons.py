@@ -113,7 +113,7 @@ def _of_circumstances(motive: str, vote: np.record, is_for: bool, voter: int, na
     if motive == "anticipation" and vote["on_claim"] == (kinds.YES if is_for else kinds.NO):
         return translate("it stands by its vote on the claim", language)
     if motive == "anticipation" and vote["patron"] == voter and is_for:
-        return translate("it leads the alliance and cannot stand aside", language)
+        return translate("its standing as leader is at stake", language)
     return ""
 
 

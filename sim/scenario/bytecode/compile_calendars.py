@@ -1,12 +1,14 @@
 """Compile a calendar into the rows of its static tables (`sim.world.tables.calendars`)."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
 from sim.scenario.models.calendars import AskEntry, CalendarEntry
 from sim.scenario.models.effects.base import Encoder
+from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.encoder import Instruction
+from sim.scenario.reader.document import KeyPath
 from sim.script import opcodes
 from sim.script.opcodes import A_TRUTH
 from sim.vocab import calendars
@@ -14,6 +16,7 @@ from sim.world.rng_keys import hash_id
 
 ORDER_IN_DAY = (
     calendars.ACT,
+    calendars.CHAPTER,
     calendars.CALL,
     calendars.VISIT,
     calendars.SUMMIT,
@@ -48,16 +51,22 @@ class AskRow(NamedTuple):
 
 
 class CompiledCalendar(NamedTuple):
-    """The rows of a calendar that hold instructions or depend on their order. Both are empty without a calendar."""
+    """The rows of a calendar that hold instructions or depend on their order. They are empty without a calendar.
+
+    Attributes:
+        brigade: The first instructions of the effects of the brigade's leaving, return and rest.
+    """
 
     steps: tuple[StepRow, ...] = ()
     asks: tuple[AskRow, ...] = ()
+    brigade: tuple[int, ...] = (0, 0, 0)
 
 
-def compile_calendar(calendar: CalendarEntry, crisis_day: date, encoder: Encoder) -> CompiledCalendar:
-    """Compile a calendar whose crisis comes on `crisis_day`. Errors are appended to the encoder's lookup."""
+def compile_calendar(calendar: CalendarEntry, days: Mapping[str, date], encoder: Encoder) -> CompiledCalendar:
+    """Compile a calendar. `days` has the day of each dated event. Errors are appended to the encoder's lookup."""
+    crisis_day = days.get(calendar.crisis.event, calendar.crisis.until)
     asks = tuple(compile_ask(name, ask, encoder) for name, ask in calendar.asks.items())
-    steps = [*steps_of_acts(calendar), StepRow(crisis_day.toordinal(), calendars.CRISIS)]
+    steps = [*steps_of_acts(calendar, days), StepRow(crisis_day.toordinal(), calendars.CRISIS)]
     if calendar.last_night is not None:
         night = (calendars.NIGHT, *[calendars.PHONE] * calendars.PHONE_CALLS)
         steps += [StepRow(crisis_day.toordinal() - 1, kind) for kind in night]
@@ -65,27 +74,42 @@ def compile_calendar(calendar: CalendarEntry, crisis_day: date, encoder: Encoder
         for index, call in enumerate(ask.calls):
             when = encoder.expression(call.when, ("calendar", "asks", name, "occasions", index, "if"), (A_TRUTH,))
             steps.append(StepRow(call.day.toordinal(), calendars.CALL, number, when))
-    return CompiledCalendar(tuple(sorted(steps, key=lambda step: (step.day, ORDER_IN_DAY.index(step.kind)))), asks)
+    brigade = tuple(
+        compile_effects(getattr(calendar.brigade, key, ()), ("calendar", "brigade", key), encoder, "the brigade")
+        for key in ("leaves", "returns", "rests")
+    )
+    return CompiledCalendar(tuple(sorted(steps, key=lambda step: (step.day, ORDER_IN_DAY.index(step.kind)))), asks, brigade)
 
 
-def steps_of_acts(calendar: CalendarEntry) -> Iterator[StepRow]:
-    """Yield the beginning, the visits and the summit of each act. An act begins on the day after the previous summit."""
+def steps_of_acts(calendar: CalendarEntry, days: Mapping[str, date]) -> Iterator[StepRow]:
+    """Yield the steps of each act. One with a summit begins on the day after the previous summit."""
     begins = calendar.opens.toordinal()
-    for act in calendar.acts:
-        yield StepRow(begins, calendars.ACT, max(act.visits).toordinal())
+    for number, act in enumerate(calendar.acts):
         yield from (StepRow(day.toordinal(), calendars.VISIT) for day in act.visits)
-        yield StepRow(act.summit.day.toordinal(), calendars.SUMMIT)
-        begins = act.summit.day.toordinal() + 1
+        if act.appeal is not None:
+            yield StepRow(days.get(act.appeal.event, calendar.opens).toordinal(), calendars.CHAPTER, number)
+        elif act.summit is not None:
+            yield StepRow(begins, calendars.ACT, max(act.visits, default=calendar.opens).toordinal())
+            yield StepRow(act.summit.day.toordinal(), calendars.SUMMIT)
+            begins = act.summit.day.toordinal() + 1
+
+
+def compile_effects(effects: Sequence[PlainEffect], path: KeyPath, encoder: Encoder, owner: str) -> int:
+    """Compile a list of effects, and return its first instruction, or 0 if it is empty. `owner` names it in errors."""
+    encoder.rows = []
+    for index, effect in enumerate(effects):
+        effect.encode(encoder, path, index)
+        if encoder.later:
+            remedy = "write an event with `on: pledge_kept`" if path[1] == "asks" else "undo it under `returns`"
+            encoder.misstep("later-in-option", f"{owner} cannot have an effect that expires: {remedy}")
+            encoder.later.clear()
+    return encoder.put([*encoder.rows, Instruction(opcodes.END)]) if encoder.rows else 0
 
 
 def compile_ask(name: str, ask: AskEntry, encoder: Encoder) -> AskRow:
     """Compile one ask with its effects."""
-    path, encoder.rows = ("calendar", "asks", name), []
-    for index, effect in enumerate(ask.do):
-        effect.encode(encoder, (*path, "do"), index)
-        if encoder.later:
-            encoder.misstep("later-in-option", "an ask cannot have an effect that expires: write an event with `on: pledge_kept`")
-            encoder.later.clear()
+    path = ("calendar", "asks", name)
+    effects = compile_effects(ask.do, (*path, "do"), encoder, "an ask")
     encoder.path = path
     return AskRow(
         number=hash_id(name),
@@ -95,7 +119,7 @@ def compile_ask(name: str, ask: AskEntry, encoder: Encoder) -> AskRow:
         independence=ask.bill.independence,
         troops=ask.bill.troops,
         offends=encoder.state(ask.offends, "offends"),
-        effects=encoder.put([*encoder.rows, Instruction(opcodes.END)]) if encoder.rows else 0,
+        effects=effects,
         when=encoder.expression(ask.when, (*path, "if"), (A_TRUTH,)),
-        last_call=max(call.day for call in ask.calls).toordinal(),
+        last_call=max((call.day.toordinal() for call in ask.calls), default=0),
     )

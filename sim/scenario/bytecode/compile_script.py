@@ -204,8 +204,12 @@ class _ScriptCompiler:
                 encoder.state(state, "motions", name, "interests", state)
             for index, state in enumerate(motion.plot.targets if motion.plot else ()):
                 encoder.state(state, "motions", name, "plot", "targets", index)
-        event = self.scenario.events.get(calendar.crisis.event)
-        return compile_calendar(calendar, event.at if event and event.at else calendar.crisis.until, encoder)
+        for number, act in enumerate(calendar.acts):
+            if act.appeal is not None:
+                encoder.event(act.appeal.event, "acts", number, "appeal", "event")
+                for state in act.appeal.objectors:
+                    encoder.state(state, "acts", number, "appeal", "objectors", state)
+        return compile_calendar(calendar, {name: event.at for name, event in self.scenario.events.items() if event.at}, encoder)
 
     def event(self, name: str, event: EventEntry) -> None:
         """Compile one event and its effects."""

@@ -8,7 +8,7 @@ from sim.scenario.bytecode.compile_script import Script, compile_script
 from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.merging.hidden_events import add_hidden_events
 from sim.scenario.merging.implied_pieces import implied_pieces, with_pieces
-from sim.scenario.merging.inherited_game import leave_out, misfits_in
+from sim.scenario.merging.misfits import leave_out_misfits
 from sim.scenario.merging.removals import NEVER
 from sim.scenario.models.card_logic.card_events import PREFIX, is_in_trigger_event
 from sim.scenario.models.name_index import Names
@@ -41,7 +41,7 @@ def diagnose(written: MergedSource, own: MergedSource | None) -> Diagnosis:
     """Check a scenario whose shorthand is expanded.
 
     Args:
-        written: The merged data. Hidden events are added to it, and inherited cards and goals that no longer fit are dropped.
+        written: The merged data. Hidden events are added to it, and inherited parts that no longer fit are dropped.
         own: What the scenario itself writes, if it extends others.
     """
     while True:
@@ -50,10 +50,8 @@ def diagnose(written: MergedSource, own: MergedSource | None) -> Diagnosis:
         faults = [fault for fault in found.faults if not is_in_trigger_event(fault.path)]
         if any(fault.severity == "error" for fault in faults):  # an error in a trigger is repeated in its hidden events
             found = found._replace(faults=faults)
-        misfits = misfits_in(found.faults, own) if own is not None else {}
-        if own is None or not any(written.value(path) is not None for path in misfits):
+        if own is None or not leave_out_misfits(written, own, found.faults):
             return found
-        leave_out(written, own, misfits)
         for name in [name for name in written.never if name.startswith(PREFIX)]:
             written.drop(("events", name))
             written.never.discard(name)

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
-from sim.scenario.merging.removals import mapping_entries, names_in
+from sim.scenario.merging.removals import list_ids, mapping_entries, names_in, note_left_out
 from sim.scenario.models.card_logic.card_conditions import ANSWERED
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
@@ -33,8 +33,6 @@ ONLY_SHOWN = (
     "name", "short", "flag", "at", "briefing", "playable", "difficulty", "goals", "source", "note", "title", "secretaries",
 )  # fmt: skip
 """Keys of their entries that no run reads."""
-SHOWN = 4
-"""Maximum number of ids in a note."""
 
 
 def game_entries(data: dict[str, Any]) -> Iterator[tuple[str, KeyPath, dict[str, Any]]]:
@@ -133,38 +131,24 @@ def mark_differences(base: MergedSource, own: MergedSource, since: str | None) -
             marked.append(name)
     if marked:
         base.notes += (
-            f"history differs since {since}, before the inherited {_listed(BOOKMARK, marked)}: the changes apply, governments "
+            f"history differs since {since}, before the inherited {list_ids(BOOKMARK, marked)}: the changes apply, governments "
             "otherwise decide as recorded until the game starts, and the briefing warns that it describes the original",
         )
 
 
-def misfits_in(faults: Iterable[Diagnostic], own: MergedSource) -> dict[KeyPath, str]:
-    """Return the inherited entries that name something unknown, each with the reason."""
-    misfits: dict[KeyPath, str] = {}
-    for fault in faults:
-        path = fault.path
-        if fault.severity == "error" and fault.key.startswith("unknown-") and fault.key != "unknown-key" and path[1:]:
-            depth = {"cards": 2, "bookmarks": 6 if path[4:5] == ("goals",) else 4 if path[2:3] == ("seats",) else 2}.get(
-                str(path[0])
-            )
-            if depth is not None and own.value(path[:depth]) is None:
-                misfits.setdefault(path[:depth], fault.message.rpartition(": ")[2])
-    return misfits
-
-
 def leave_out(base: MergedSource, own: MergedSource, misfits: dict[KeyPath, str]) -> None:
     """Drop some entries and then the inherited ones that cannot do without them, and add a note for each reason."""
-    dropped: dict[tuple[str, str], list[str]] = {}
+    dropped: list[tuple[str, str, str]] = []
     while True:
         for path, reason in misfits.items():
             if base.value(path) is not None:
                 kind = CARD if path[0] == "cards" else {2: BOOKMARK, 4: SEAT, 6: GOAL}[len(path)]
-                dropped.setdefault((kind, reason), []).append("/".join(map(str, path[1::2])))
+                dropped.append((kind, "/".join(map(str, path[1::2])), reason))
                 base.drop(path)
         misfits = dict(_orphans(base, own))
         if not misfits:
             break
-    base.notes += tuple(f"left out the inherited {_listed(kind, ids)}: {reason}" for (kind, reason), ids in dropped.items())
+    note_left_out(base, dropped)
 
 
 def _orphans(base: MergedSource, own: MergedSource) -> Iterator[tuple[KeyPath, str]]:
@@ -206,9 +190,3 @@ def _awaited(card: dict[str, Any]) -> set[str]:
     answered = past.get("answered") if isinstance(past, dict) else None
     awaited = {other for other, _ in ANSWERED.findall(str(card.get("if")))} | {*(answered if isinstance(answered, dict) else ())}
     return awaited | ({str(follows.get("card"))} if isinstance(follows, dict) else set())
-
-
-def _listed(kind: str, ids: list[str]) -> str:
-    """Format a kind with some ids, such as `cards a, b, c, d and 3 more`."""
-    more = f" and {len(ids) - SHOWN} more" if len(ids) > SHOWN else ""
-    return f"{kind}{'s' if len(ids) > 1 else ''} {', '.join(ids[:SHOWN])}{more}"

@@ -15,8 +15,8 @@ WHOLE_STATE = {"name", "capital", "population"}
 def fit_to_own_states(base: MergedSource, own: MergedSource, removed: set[str]) -> None:
     """Drop what contradicts the states that a file removes or defines.
 
-    That is the pairs of a removed state and, for a defined one, the pairs that the file writes in the other order, and its seats
-    if it appears only later.
+    That is the pairs of a removed state and its place in groups and under `for`; and for a defined one, the pairs that the file
+    writes in the other order, and its seats if it appears only later.
     """
     own_states = _entries(own, "states")
     defined = {name for name, state in own_states.items() if isinstance(state, dict) and set(state) >= WHOLE_STATE}
@@ -27,6 +27,10 @@ def fit_to_own_states(base: MergedSource, own: MergedSource, removed: set[str]) 
             if {first, second} <= states and (is_rewritten or {first, second} & gone):
                 base.drop(("pairs", key))
                 break
+    repeated = (event.get("for") for event in _entries(base, "events").values() if isinstance(event, dict))
+    for listed in (*_entries(base, "groups").values(), *repeated) if gone else ():
+        if isinstance(listed, list):
+            listed[:] = [state for state in listed if str(state) not in gone]
     for state in (name for name in defined if own_states[name].get("appears")):
         for organisation in _entries(base, "organisations"):
             if state in _entries(base, "organisations", organisation, "members"):

@@ -22,7 +22,11 @@ NEVER = {
 OF_AN_EVENT = ("of", "crisis", "event", "after")
 """Keys that name an event."""
 _ASKED = re.compile(r"\b(?:fired|days_since|crisis_open|granted|outcome|chosen)\s*\(\s*([A-Za-z][A-Za-z0-9_-]*)\s*[,)]")
-_UNKNOWN = re.compile(r'there is no [a-z ]+ "([^"]+)"')
+UNKNOWN_ID = re.compile(r'there is no [a-z ]+ "([^"]+)"')
+LEFT_OUT = "left out the inherited "
+"""How each note on something that no longer fits begins."""
+SHOWN = 4
+"""Maximum number of ids in a note."""
 
 
 def events_outside(base: MergedSource, own: MergedSource) -> set[str]:
@@ -48,22 +52,53 @@ def with_followers(base: MergedSource, gone: Iterable[str]) -> set[str]:
 def drop_dependents(base: MergedSource, own: MergedSource, gone: Iterable[str]) -> None:
     """Drop inherited entries that depend on dropped events or dates, and add placeholders for events still mentioned."""
     lost = {name for name in gone if base.value(("events", name)) is None}
-    span = own.data.get("span")
+    span, dropped = own.data.get("span"), []
     for path, body in list(_questions(base)):
         dates = [body.get(key) for key in ("at", "by")]
         is_outside = isinstance(span, dict) and not all(_is_day(day) is False or _within(day, span) for day in dates)
-        if own.value(path) is None and (is_outside or names_in(body) & lost):
+        overridden = {*re.findall(r"(?<=\.)[\w-]+(?=[.=])", str(body.get("set")))} & (lost | removed_ids(own, whole=True))
+        if own.value(path) is None and (is_outside or names_in(body) & lost or overridden):
             base.drop(path)
+            dropped.append((path, "dated outside the span" if is_outside else "something that it names is gone"))
     measures = base.data.get("measures")
     for path, body in list(_questions(base)):
         if path[0] == "expect" and own.value(path) is None and body.get("measure") not in (None, *(measures or ())):
             base.drop(path)
+            dropped.append((path, "the measure is not in this scenario"))
+    note_left_out(base, [(kind_of(str(path[-2])), str(path[-1]), reason) for path, reason in dropped])
     spoken_of = set().union(*(names_in(body) for _, body in _inherited_events(base, own))) & lost if lost else set()
     spoken_of |= names_in(base.data.get("clauses")) & lost
     for name in spoken_of:
         base.data["events"][name] = dict(NEVER)
         base.origins["events", name] = own.origin(())
     base.never |= spoken_of
+
+
+def removed_ids(own: MergedSource, whole: bool = False) -> set[str]:
+    """Return the last part of each path under `remove`; with `whole`, only of those that name an entry of a section."""
+    listed = own.data.get("remove")
+    paths = [str(text).split(".") for text in listed] if isinstance(listed, list) else []
+    return {path[-1] for path in paths if len(path) == 2 or not whole}
+
+
+def note_left_out(base: MergedSource, dropped: list[tuple[str, str, str]]) -> None:
+    """Record what was left out, given as (kind, id, reason), with a note for each kind and reason."""
+    groups: dict[tuple[str, str], list[str]] = {}
+    for kind, name, reason in dropped:
+        groups.setdefault((kind, reason), []).append(name)
+    base.left_out += tuple((kind, name) for kind, name, _ in dropped)
+    base.notes += tuple(f"{LEFT_OUT}{list_ids(kind, ids)}: {reason}" for (kind, reason), ids in groups.items())
+
+
+def kind_of(section: str) -> str:
+    """Return the word for one entry of a section."""
+    return {"expect": "expectation", "supplies": "supply line"}.get(section, section.removesuffix("s").replace("_", " "))
+
+
+def list_ids(kind: str, ids: list[str]) -> str:
+    """Format a kind with some ids, such as `cards a, b, c, d and 3 more`."""
+    more = f" and {len(ids) - SHOWN} more" if len(ids) > SHOWN else ""
+    return f"{kind}{'s' if len(ids) > 1 else ''} {', '.join(ids[:SHOWN])}{more}"
 
 
 def drop_endings_about(base: MergedSource, own: MergedSource, gone: Iterable[str]) -> None:
@@ -131,7 +166,7 @@ def blamed_on_removals(
     kept: list[Diagnostic] = []
     users: dict[str, list[Diagnostic]] = {}
     for fault in faults:
-        named = _UNKNOWN.search(fault.message)
+        named = UNKNOWN_ID.search(fault.message)
         if named and named.group(1) in by_name and fault.place is not None and fault.place.file not in files:
             users.setdefault(named.group(1), []).append(fault)
         else:

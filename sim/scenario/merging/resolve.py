@@ -229,10 +229,10 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
     if faults:
         raise ScenarioError(faults)
     mark_free_history(written)
-    if any(layer.cuts for layer in layers) and len(layers) > 1 and written.data.get("bookmarks"):
+    if any(layer.cuts or layer.shipped_parents for layer in layers):
         from sim.scenario.merging.diagnosis import diagnose  # deferred, as above
 
-        diagnose(written, layers[-1].written)  # drops the inherited cards and goals that name something removed
+        diagnose(written, layers[-1].written)  # drops the inherited parts that no longer fit
     return Resolved(written, layers, given, tuple(applied))
 
 

@@ -1,4 +1,4 @@
-"""Schema of a calendar: the visits, asks and summits by which one state prepares for an announced crisis."""
+"""Schema of a calendar: the appeals or summits, visits and asks by which one state prepares for an announced crisis."""
 
 from datetime import date
 from typing import Annotated, Literal, Self
@@ -9,7 +9,7 @@ from sim.scenario.models.common import Day, Identifier, Strict, Text
 from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.objectives import Expression, Level100
 from sim.scenario.models.rungs import TroopRung
-from sim.scenario.models.short_text import AnswerTitle, Line, Said, Story, Title
+from sim.scenario.models.short_text import AnswerTitle, Label, Line, Said, Story, Title
 from sim.vocab import calendars
 
 Deed = Annotated[Text | None, Field(description="the same for the article, as an infinitive: `to lease its railways`")]
@@ -29,6 +29,8 @@ class AnnouncedCrisis(Strict):
 
     event: Identifier = Field(description="a dated event with a `crisis` whose target is the calendar's state")
     title: AnswerTitle = Field(description="the warning that stays on screen")
+    label: Label | None = Field(None, description="its name on a calendar of appeals, such as `Syunik`")
+    supposed: Title | None = Field(None, description="the heading of the chance of help, such as `If Baku attacked today`")
     ruling: Line = Field(description="what the council must find, such as `call it aggression`")
     measure: TroopRung = Field("collective_defence", description="the troops that the state asks for")
     until: Day = Field(description="the day on which the calendar closes if the fighting goes on")
@@ -41,11 +43,43 @@ class SummitEntry(Strict):
     title: Title
 
 
-class ActEntry(Strict):
-    """An act: every member shows one new ask, the state makes its visits, and a summit meets."""
+class AppealEntry(Strict):
+    """An ally's appeal for troops, on which the state takes one position. One of each of its lists is dealt for each game."""
 
-    visits: Annotated[list[Day], Field(min_length=1, max_length=4)] = Field(description="the days of the visits")
-    summit: SummitEntry
+    event: Identifier = Field(description="a dated event with a `crisis` whose target is another member")
+    label: Label = Field(description="its name on the calendar, such as `Batken`")
+    title: AnswerTitle = Field(description="its headline")
+    text: Said = Field(description="what has happened")
+    preview: Said | None = Field(None, description="what is known of it at the visit before")
+    objectors: Annotated[dict[Identifier, Title], Field(max_length=calendars.MOST_TERMS)] = Field(
+        default_factory=dict, description="the members that may want it stopped, each with its reason"
+    )
+    bills: Annotated[list[Annotated[float, Field(ge=-50, le=50)]], Field(min_length=1, max_length=calendars.MOST_TERMS)] = Field(
+        [0.0], description="the office that sending the brigade may cost; negative if the cause is popular at home"
+    )
+    tours: Annotated[list[Literal["short", "long"]], Field(min_length=1, max_length=calendars.MOST_TERMS)] = Field(
+        ["short"], description="`long` keeps the brigade until the next appeal is over, or through the state's own crisis"
+    )
+    days: Annotated[int, Field(ge=7, le=180)] = Field(25, description="days after which a truce ends the crisis")
+
+
+class ActEntry(Strict):
+    """An act: visits that lead to a summit, or an ally's appeal and the visits after it."""
+
+    appeal: AppealEntry | None = Field(None, description="the appeal that begins the act")
+    visits: Annotated[list[Day], Field(max_length=4)] = Field(default_factory=list, description="the days of the visits")
+    summit: SummitEntry | None = None
+
+
+class BrigadeEntry(Strict):
+    """The one unit with which the state answers appeals."""
+
+    unit: Identifier = Field(description="one of the state's `units`, of the force that the calendar's `crisis.measure` names")
+    share: Annotated[float, Field(ge=0, le=0.9)] = Field(0.6, description="its share of the defenders in the state's own crisis")
+    wear: Annotated[float, Field(ge=0, le=0.9)] = Field(0.3, description="the share of it that a tour wears out, besides losses")
+    leaves: list[PlainEffect] = Field(default_factory=list, description="further effects of sending it")
+    returns: list[PlainEffect] = Field(default_factory=list, description="further effects of its coming home")
+    rests: list[PlainEffect] = Field(default_factory=list, description="further effects of resting it")
 
 
 class AbroadEntry(Strict):
@@ -138,7 +172,7 @@ class CallEntry(Strict):
 
 
 class AskEntry(Strict):
-    """Something that a member wants. Pledging it wins the member at once, and the bill comes when it is called."""
+    """Something that a member wants. With summits it is pledged, and paid when it is called; with appeals it is paid at once."""
 
     holder: Identifier = Field(description="the member that asks")
     thing: Identifier | None = Field(None, description="asks with the same thing can all be pledged, but only one delivered")
@@ -148,10 +182,12 @@ class AskEntry(Strict):
     when: Expression | None = Field(None, alias="if", description="what must be true for the ask to be shown in an act")
     bill: BillEntry = Field(default_factory=BillEntry)
     offends: Identifier | None = Field(None, description="the member whose red line keeping it crosses")
-    calls: Annotated[list[CallEntry], Field(min_length=1, max_length=6)] = Field(alias="occasions", description="its occasions")
+    calls: Annotated[list[CallEntry], Field(max_length=6)] = Field(
+        default_factory=list, alias="occasions", description="its occasions; required with summits"
+    )
     kept: Said = Field(description="what follows if it is kept")
-    broken: Said = Field(description="what follows if it is broken")
-    taken: Line = Field(description="how the rival meets it")
+    broken: Said | None = Field(None, description="what follows if it is broken; required with summits")
+    taken: Line | None = Field(None, description="how the rival meets it; required with summits")
     do: list[PlainEffect] = Field(default_factory=list, description="further effects of keeping it")
 
 
@@ -164,7 +200,8 @@ class CalendarEntry(Strict):
     independence: Level100 = Field(70.0, description="its initial independence")
     rival: RivalEntry
     crisis: AnnouncedCrisis
-    acts: Annotated[list[ActEntry], Field(min_length=1, max_length=4)] = Field(description="its acts, in order")
+    acts: Annotated[list[ActEntry], Field(min_length=1, max_length=calendars.MOST_ACTS)] = Field(description="its acts, in order")
+    brigade: BrigadeEntry | None = Field(None, description="required if the acts have appeals")
     abroad: AbroadEntry | None = None
     last_night: Story | None = Field(
         None, description="the scene of the night before the crisis, which gives two telephone calls"
@@ -173,7 +210,19 @@ class CalendarEntry(Strict):
     motions: Annotated[dict[Identifier, SummitMotionEntry], Field(max_length=calendars.MOST_MOTIONS)] = Field(
         default_factory=dict, description="the deck from which each summit's agenda of three is dealt"
     )
-    asks: Annotated[dict[Identifier, AskEntry], Field(min_length=1, max_length=64)] = Field(description="what members want")
+    asks: Annotated[dict[Identifier, AskEntry], Field(max_length=64)] = Field(
+        default_factory=dict, description="what members want; required with summits"
+    )
+
+    @property
+    def appeals(self) -> list[AppealEntry]:
+        """The acts' appeals in order; none in a calendar of summits."""
+        return [act.appeal for act in self.acts if act.appeal is not None]
+
+    @property
+    def summits(self) -> list[SummitEntry]:
+        """The acts' summits in order; none in a calendar of appeals."""
+        return [act.summit for act in self.acts if act.summit is not None]
 
     def is_played_by(self, state: str, first_day: date) -> bool:
         """Return whether a game of a state that begins on a day is a game of this calendar."""

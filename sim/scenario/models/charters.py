@@ -4,7 +4,8 @@ The vocabulary has three lists: cases, measures and matters. An organisation ord
 rung allowed in each case. It has no powers beyond those written.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import reduce
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 
@@ -333,6 +334,14 @@ def merged(below: Any, above: Any) -> Any:
 def amended(charter: Charter, *changes: Charter) -> Charter:
     """Return a charter with changes applied in order. Raises ValueError if the result is invalid."""
     return Charter.model_validate(reduce(merged, map(_written, changes), _written(charter)))
+
+
+def versions_of(charter: Charter, changes: list[Charter]) -> Iterator[Charter]:
+    """Yield a charter as written, with each amendment alone, and with all of them."""
+    yield charter
+    for chosen in (*([change] for change in changes), changes):
+        with suppress(ValueError):  # an amendment can depend on an earlier one
+            yield amended(charter, *chosen)
 
 
 def _written(charter: Charter) -> dict[str, Any]:

@@ -378,7 +378,8 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
         yield ("calendar", "rival"), calendar.rival.name
         for number, ask in enumerate(calendar.asks.values()):
             yield ("asks", str(number)), ask.title
-            yield ("asks_taken", str(number)), ask.taken
+            if ask.taken is not None:
+                yield ("asks_taken", str(number)), ask.taken
         for number, motion in enumerate(calendar.motions.values()):
             yield ("summit_motions", str(number)), motion.title
             if motion.plot is not None:

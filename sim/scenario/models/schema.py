@@ -5,6 +5,7 @@ Dates are `YYYY-MM-DD` strings. A *coded* quantity is a number, or a number with
 series of these by date.
 """
 
+from datetime import date
 from typing import Annotated, Any, ClassVar, Literal
 
 from pydantic import AfterValidator, BeforeValidator, Field, model_validator
@@ -337,8 +338,8 @@ class Scenario(Strict):
     format: Literal[2, 3, 4, 5] = Field(
         description="version of this file format: write 5. Older files still load, and `article4 upgrade` rewrites them"
     )
-    id: Identifier
-    title: Text
+    id: Identifier = Field(description="with `extends`, by default the name of the file or folder")
+    title: Text = Field(description="with `extends`, by default its id")
     summary: Text | None = None
     briefing: Text | None = Field(
         None, description="briefing shown to every player at the start: the setting and its central question"
@@ -360,6 +361,11 @@ class Scenario(Strict):
     )
     include: list[str] = Field(default_factory=list, description="additional files in the same folder")
     span: Span
+    start: Day | None = Field(None, description="the day on which runs and games begin; until then history is as recorded")
+    play: Identifier | None = Field(None, description="the state that a game offers first")
+    voting: Literal["consensus", "ballot"] | None = Field(
+        None, description="how the focus decides on troops, aid and statements from `start` on; `ballot` is a simple majority"
+    )
     focus: Identifier = Field(description="the organisation in focus")
     history: Literal["scripted", "living"] = Field(
         "scripted",
@@ -419,3 +425,8 @@ class Scenario(Strict):
         default_factory=dict, description="how leaders look, by a leader's name, or by a state's id for its other leaders"
     )
     map: MapEntry = Field(default_factory=MapEntry)
+
+    @property
+    def first_day(self) -> date:
+        """The day on which runs and games begin."""
+        return self.start or self.span.first

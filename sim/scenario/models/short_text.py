@@ -41,6 +41,7 @@ def at_most_letters(most: int) -> AfterValidator:
     return AfterValidator(fits)
 
 
+Label = Annotated[Text, at_most_letters(14), MaxLength(14)]
 Title = Annotated[Text, at_most_letters(32), MaxLength(32)]
 AnswerTitle = Annotated[Text, at_most_letters(44), MaxLength(44)]
 Line = Annotated[Text, at_most_letters(60), MaxLength(60)]

@@ -81,6 +81,8 @@ class MergedSource:
     """What became of inherited bookmarks and cards that do not simply fit."""
     english_texts: dict[KeyPath, str] = field(default_factory=dict)
     """If the scenario has catalogues, the texts that were looked up in them."""
+    left_out: tuple[tuple[str, str], ...] = ()
+    """The kind and id of each inherited part that no longer fits."""
 
     def value(self, path: KeyPath) -> Any:
         """Return the value at a path, or None."""

@@ -4,6 +4,7 @@ from datetime import date
 
 from sim.scenario.models.calendars import CalendarEntry
 from sim.scenario.reader.document import KeyPath
+from sim.scenario.validation.check_appeals import check_appeals
 from sim.scenario.validation.context import ValidationContext
 
 
@@ -16,8 +17,41 @@ def check_calendar(review: ValidationContext) -> None:
     check_night(review, calendar)
     check_motions(review, calendar)
     crisis_day = check_crisis(review, calendar)
-    if crisis_day is not None and check_acts(review, calendar, crisis_day):
+    if not check_kinds_of_act(review, calendar) or crisis_day is None:
+        return
+    if calendar.appeals:
+        check_appeals(review, calendar, crisis_day)
+    elif check_keys_of_summits(review, calendar) and check_acts(review, calendar, crisis_day):
         check_calls(review, calendar, crisis_day)
+
+
+def check_kinds_of_act(review: ValidationContext, calendar: CalendarEntry) -> bool:
+    """Check that every act has an appeal, or every act a summit. Return whether that is so."""
+    for number, act in enumerate(calendar.acts):
+        path = ("calendar", "acts", number)
+        if (act.appeal is None) == (act.summit is None):
+            message = f"this act has {'neither an appeal nor' if act.appeal is None else 'both an appeal and'} a summit"
+            review.error("calendar", path, message, "give it one of `appeal` and `summit`")
+            return False
+        if (act.appeal is None) != (calendar.acts[0].appeal is None):
+            hint = f"give it {'a `summit`' if act.summit is None else 'an `appeal`'}, like the first act"
+            review.error("calendar", path, "a calendar cannot have both appeals and summits", hint)
+            return False
+    return True
+
+
+def check_keys_of_summits(review: ValidationContext, calendar: CalendarEntry) -> bool:
+    """Check that a calendar of summits has the keys which one of appeals can do without. Return whether it has."""
+    missing: list[tuple[KeyPath, str]] = [] if calendar.asks else [((), "asks")]
+    missing += [(("acts", number), "visits") for number, act in enumerate(calendar.acts) if not act.visits]
+    for name, ask in calendar.asks.items():
+        given = {"occasions": ask.calls, "broken": ask.broken, "taken": ask.taken}
+        missing += [(("asks", name), key) for key, value in given.items() if not value]
+    for path, key in missing:
+        review.error("calendar", ("calendar", *path), f"`{key}` is missing or empty", "a calendar of summits needs it")
+    if calendar.brigade is not None:
+        review.error("calendar", ("calendar", "brigade"), "no ally appeals for it", "give the acts appeals, or remove the key")
+    return not missing
 
 
 def check_parties(review: ValidationContext, calendar: CalendarEntry) -> None:
@@ -36,6 +70,9 @@ def check_parties(review: ValidationContext, calendar: CalendarEntry) -> None:
         if ask.offends == ask.holder:
             message = f"{ask.holder} would be offended by what it asked for"
             review.error("calendar", ("calendar", "asks", name, "offends"), message, "name another member, or remove the key")
+    for number, act in enumerate(calendar.acts):
+        objectors = act.appeal.objectors if act.appeal else ()
+        members += [(("acts", number, "appeal", "objectors", state), state) for state in objectors]
     for name, motion in calendar.motions.items():
         members += [(("motions", name, "interests", state), state) for state in motion.interests]
         targets = enumerate(motion.plot.targets if motion.plot else ())
@@ -101,9 +138,9 @@ def check_crisis(review: ValidationContext, calendar: CalendarEntry) -> date | N
 def check_acts(review: ValidationContext, calendar: CalendarEntry, crisis_day: date) -> bool:
     """Check that visits and summits follow each other between the first day and the crisis. Return whether they do."""
     previous: date | None = None
-    for number, act in enumerate(calendar.acts):
+    for number, (act, summit) in enumerate(zip(calendar.acts, calendar.summits, strict=True)):
         days: list[tuple[KeyPath, str, date]] = [(("visits", index), "visit", day) for index, day in enumerate(act.visits)]
-        for key, what, day in (*days, (("summit", "day"), "summit", act.summit.day)):
+        for key, what, day in (*days, (("summit", "day"), "summit", summit.day)):
             path = ("calendar", "acts", number, *key)
             if not calendar.opens <= day < crisis_day:
                 hint = f"write a day from {calendar.opens}, before the crisis on {crisis_day}"

@@ -136,6 +136,10 @@ def _check_later_effects(review: ValidationContext, steps: list[Step]) -> None:
             lookup = _Mentions(scenario, names)
             step.body.encode(Encoder(lookup, path=step.path))
             mentions += [(step.event, step.place, *found) for found in lookup.found]
+    if scenario.play in certain and str(certain[scenario.play][0]) < str(scenario.first_day):
+        day, ending = certain[scenario.play]
+        message = f"{scenario.play} does not exist on {scenario.first_day}: the event {ending.event} ends it on {day}"
+        review.error("absent-state", ("play",), message, "play another state, or write an earlier `start`")
     for event, place, state, path in dict.fromkeys(mentions):
         if state in certain:
             day, ending = certain[state]

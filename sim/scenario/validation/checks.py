@@ -26,6 +26,7 @@ from sim.scenario.validation.check_organisations import (
     check_terms,
 )
 from sim.scenario.validation.check_resources import check_choices, check_indicators, check_supplies, check_territory
+from sim.scenario.validation.check_start import check_start
 from sim.scenario.validation.check_states import check_states
 from sim.scenario.validation.context import ValidationContext
 from sim.scenario.validation.risks import check_history
@@ -96,6 +97,7 @@ CHECKS: tuple[Callable[[ValidationContext], None], ...] = (
     check_instruments,
     check_procedures,
     check_dates,
+    check_start,
     check_triggers,
     check_card_triggers,
     check_chains,

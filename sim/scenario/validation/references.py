@@ -23,6 +23,7 @@ PASTS = (("cards", ANY), ("cards", ANY, "variants", ANY), ("cards", ANY, "answer
 """The paths that may contain a `past` condition."""
 REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
     (("focus",), ORGANISATIONS),
+    (("play",), STATES),
     (("labels", KEY), ("flags", "variables")),
     (("states", ANY, "neighbours", ANY), STATES),
     (("disputes", ANY, "between", ANY), STATES),

@@ -11,7 +11,8 @@ from sim.batch.errors import BatchError
 from sim.batch.layout import SCENARIO_COPY
 from sim.batch.metadata_reader import read_summary
 from sim.batch.parquet import column_names, read_table, scan_table
-from sim.scenario.build import Start, build
+from sim.history.late_start import build_at_start
+from sim.scenario.build import Start
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import MAIN_FILE
@@ -87,6 +88,6 @@ def stored_scenario(folder: Path) -> Start | None:
     """Return the scenario that a batch simulated, or None if the folder has no copy that this version can read."""
     copy = folder / SCENARIO_COPY / MAIN_FILE
     try:
-        return build(load(copy)) if copy.is_file() else None
+        return build_at_start(load(copy)) if copy.is_file() else None
     except ScenarioError:
         return None

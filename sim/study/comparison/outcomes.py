@@ -111,6 +111,11 @@ class StoredOutcome(NamedTuple):
         if given is None:
             return text
         alone = Outcome.of(self.title, self.unit, {"first": 0.0, "second": 0.0, "value": 0.0, "low": None, "high": None})
+        if given["second"]["n"] and not given["first"]["n"]:  # as for a crisis that only the variant has
+            value, runs = alone.level(given["second"]["value"]), given["second"]["n"]
+            return (
+                f"{sentence_case(self.title)}: {value} in the {runs:,} runs in which {given['condition']}; the baseline has none."
+            )
         return f"{text} {condition_sentence(given, 0, alone.level)}"
 
 

@@ -25,6 +25,10 @@ CALENDAR_PARAMETERS: tuple[Parameter, ...] = (
     assumed("calendar_troops_bill", 30.0, 0.0, 200.0, "points", "bill that the computer sees in sending all defenders away"),
     assumed("calendar_defeat", 0.4, 0.0, 2.0, "factor", "office lost for each point of security below `calendar_safe`"),
     assumed("calendar_safe", 70.0, 0.0, 100.0, "points", "security below which the crisis costs office"),
+    assumed("calendar_moods", 2.5, 0.0, 10.0, "logit", "with appeals: the warmest first stance; the coolest is its negative"),
+    assumed("calendar_objection", 1.4, 0.0, 3.0, "index", "favour that a no earns with an appeal's objector; a yes loses half"),
+    assumed("calendar_gift", 1.0, 0.0, 3.0, "index", "with appeals: favour that paying an ask earns"),
+    assumed("calendar_applause", 0.5, 0.0, 2.0, "share", "office that a no to an appeal gains, relative to the bill of sending"),
     assumed("security_war", 0.6, 0.1, 1.0, "index", "intensity from which losing all that is fought over costs all security"),
     assumed("security_dead", 0.001, 0.000001, 0.1, "share", "share of the population whose death in a fight halves security"),
 )

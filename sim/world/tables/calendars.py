@@ -22,6 +22,28 @@ CALENDAR = Table(
         flag("has_flown", "whether the state has visited the outside power in this act"),
         flag("is_rebuffed", "whether it has paid for a rejected ruling"),
         real("chance", "share", UNIT, "the chance of allied troops on the morning of the crisis"),
+        index("chapter", "the chapter whose appeal is open"),
+        index("tour", "the chapter in which the brigade left, while it is away"),
+        real("wear", "share", UNIT, "the share of the brigade that is unfit"),
+    ),
+)
+
+CHAPTERS = Table(
+    "chapters",
+    (str(calendars.MOST_ACTS),),
+    "The terms of each ally's appeal, which are dealt when it begins, and what came of it.",
+    (
+        index("objector", "the member that wants the troops stopped"),
+        real("bill", "points", "", "office that sending the brigade costs; negative if the cause is popular"),
+        flag("is_long", "whether the brigade must stay on"),
+        flag("is_pledged", "whether the brigade was pledged beforehand"),
+        integer("choice", "0..5", "the state's position (`kinds.CHOICES`)"),
+        real("sent", "persons", "0..", "the troops that it sent"),
+        real("earned", "index", "0..3", "the favour that they earned"),
+        flag("is_forfeited", "whether they left early"),
+        real("dead_before", "persons", "0..", "the state's `soldiers_lost` when they left"),
+        real("casualties", "persons", "0..", "their losses"),
+        real("ground_lost", "share", UNIT, "the share of the contested ground that the appellant lost"),
     ),
 )
 
@@ -61,6 +83,7 @@ OUTCOMES = Table(
         flag("has_spoken", "whether the calendar's state has telephoned it in the last night"),
         flag("has_heard_rival", "whether the rival has telephoned it in the last night"),
         real("saved_stance", "logit", "", "its stance on the calendar's state, while a move is being weighed"),
+        real("saved_debt", "index", "-3..3", "the favours that it owes that state, likewise"),
     ),
 )
 
@@ -77,6 +100,13 @@ CALENDAR_PLAN = Table(
         day("last_day", "day on which it closes if the fighting goes on"),
         real("office", "points", POINTS, "initial office"),
         real("independence", "points", POINTS, "initial independence"),
+        index("brigade", "the unit that answers appeals; -1 in a calendar of summits"),
+        real("brigade_men", "persons", "0..", "its full strength"),
+        real("brigade_share", "share", UNIT, "its share of the defenders"),
+        real("tour_wear", "share", UNIT, "the share of it that a tour wears out"),
+        integer("on_leaving", "0..", "first instruction of the effects of its leaving; 0 for none"),
+        integer("on_return", "0..", "the same for its return"),
+        integer("on_rest", "0..", "the same for its rest"),
     ),
 )
 
@@ -87,8 +117,33 @@ CALENDAR_STEPS = Table(
     (
         day("day", "its day"),
         integer("kind", f"0..{len(calendars.STEPS) - 1}", "`calendars.STEPS`"),
-        integer("subject", "0..", "the ask of a call; the day of an act's last visit"),
+        integer("subject", "0..", "the ask of a call; the day of an act's last visit; the number of a chapter"),
         integer("when", "0..", "first instruction of a call's condition; 0 for none"),
+    ),
+)
+
+APPEAL_DEFINITIONS = Table(
+    "appeal_definitions",
+    (str(calendars.MOST_ACTS),),
+    "The allies' appeals.",
+    (
+        index("event", "the event that opens the crisis"),
+        index("host", "the member that appeals"),
+        day("last_day", "day on which a truce ends the crisis if it goes on"),
+        integer("objectors", f"0..{calendars.MOST_TERMS}", "how many of its `appeal_terms` have an objector"),
+        integer("bills", f"0..{calendars.MOST_TERMS}", "how many have a bill"),
+        integer("tours", f"0..{calendars.MOST_TERMS}", "how many have a tour"),
+    ),
+)
+
+APPEAL_TERMS = Table(
+    "appeal_terms",
+    (str(calendars.MOST_ACTS), str(calendars.MOST_TERMS)),
+    "The lists from which an appeal's terms are dealt. Each column is drawn separately.",
+    (
+        index("objector", "a member that may object"),
+        real("bill", "points", "", "office that sending may cost"),
+        flag("is_long", "whether the tour is long"),
     ),
 )
 
@@ -154,5 +209,8 @@ ALLY_DEFINITIONS = Table(
     ),
 )
 
-WORLD_TABLES = (CALENDAR, ASKS, SUMMIT_MOTIONS, OUTCOMES)
-SETTING_TABLES = (CALENDAR_PLAN, CALENDAR_STEPS, ASK_DEFINITIONS, MOTION_DEFINITIONS, MOTION_INTERESTS, ALLY_DEFINITIONS)
+WORLD_TABLES = (CALENDAR, ASKS, SUMMIT_MOTIONS, OUTCOMES, CHAPTERS)
+SETTING_TABLES = (
+    CALENDAR_PLAN, CALENDAR_STEPS, ASK_DEFINITIONS, MOTION_DEFINITIONS, MOTION_INTERESTS, ALLY_DEFINITIONS, APPEAL_DEFINITIONS,
+    APPEAL_TERMS,
+)  # fmt: skip

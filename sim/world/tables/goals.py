@@ -39,6 +39,7 @@ SETBACKS = Table(
         flag("overthrown", "whether a government of the state was overthrown"),
         flag("lost_land", "whether a war ended with the attacker holding more of its land than before"),
         real("soldiers_lost", "persons", "0..", "its soldiers killed, at home and abroad"),
+        real("ground_lost", "share", "0..1", "the share of the contested ground that its latest fight has cost it"),
     ),
 )
 

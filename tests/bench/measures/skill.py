@@ -1,4 +1,4 @@
-"""Whether the featured starts rank skill: the baselines on suite v2, and the example of a learner."""
+"""Whether the starts with a calendar rank skill: the baselines on suites v2 and v3, and the example of a learner."""
 
 import runpy
 from itertools import pairwise
@@ -7,7 +7,7 @@ from bench.measures.figure import ROOT, Figure, number, scaled, table
 
 from sim.benchmark.agents import Agent
 from sim.benchmark.games import Task, play
-from sim.benchmark.suites import SUITES
+from sim.benchmark.suites import SUITES, Suite
 from sim.benchmark.summary import Estimate
 
 LADDER = ("random", "autopilot", "judgement", "planner")
@@ -21,8 +21,17 @@ def estimate(values: list[float], sign: str = "") -> str:
 
 
 def measure_ladder(scale: float) -> dict[str, Figure]:
-    """Play the first rounds of suite v2 by each baseline, and pair it with the one below."""
-    suite = SUITES["v2"]
+    """Rank the baselines on suite v2."""
+    return {"ladder": rank_baselines(SUITES["v2"], scale)}
+
+
+def measure_third_ladder(scale: float) -> dict[str, Figure]:
+    """Rank the baselines on suite v3."""
+    return {"ladder-v3": rank_baselines(SUITES["v3"], scale)}
+
+
+def rank_baselines(suite: Suite, scale: float) -> Figure:
+    """Play the first rounds of a suite by each baseline, and pair it with the one below."""
     cases = suite.cases[: len(suite.starts) * scaled(suite.rounds, scale)]
     scores = {name: [play(Task(Agent(name), case)).score for case in cases] for name in LADDER}
     leads = {high: [a - b for a, b in zip(scores[high], scores[low], strict=True)] for low, high in pairwise(LADDER)}
@@ -37,8 +46,8 @@ def measure_ladder(scale: float) -> dict[str, Figure]:
     ]
     head = ("Player", "Score", "Lead over the row above", *(seat for _, seat in suite.starts))
     clear = sum(lead.mean > lead.margin for lead in map(Estimate.of, leads.values()))
-    method = f"{len(cases)} of the {len(suite.cases)} games of `v2`. Leads that exceed their interval: {clear} of {len(leads)}."
-    return {"ladder": Figure(table(head, rows), method)}
+    games = f"{len(cases)} of the {len(suite.cases)} games of `{suite.name}`."
+    return Figure(table(head, rows), f"{games} Leads that exceed their interval: {clear} of {len(leads)}.")
 
 
 def measure_learner(scale: float) -> dict[str, Figure]:

@@ -29,7 +29,7 @@ def motion(game: Game) -> int:
 
 def test_the_chance_is_made_of_what_each_member_may_say():
     """Whoever is looked at: its chances to say each thing, times the chance of passing if it does, add up to the whole."""
-    tutorial, seen = Game.start("tutorial", 2, {"VAL": "person"}, bookmark="first-quarter"), []
+    tutorial, seen = Game.start("tutorial", 4, {"VAL": "person"}, bookmark="first-quarter"), []
     while not tutorial.is_over:
         tutorial.pass_time(tutorial.day + 1, answers=False)
         for serial in tutorial.motions():

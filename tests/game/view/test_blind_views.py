@@ -141,6 +141,11 @@ def test_every_view_of_a_calendar_equals_its_blind_copy():
     assert all(compared[name] for name in ("outlook", "answers", "advice", "plan", "stakes", "forecasts"))
 
 
+def test_every_view_of_a_calendar_of_appeals_equals_its_blind_copy():
+    compared = check_game("armenia-2021", "ARM", "one-brigade", 6, 6, SLOWEST[1:])
+    assert all(compared[name] for name in ("previews", "appeals", "advice", "plan", "expected"))
+
+
 @pytest.mark.release
 def test_every_view_equals_its_blind_copy_in_long_games():
     starts = [("real-timeline", "ARM", "forty-four-days"), ("real-timeline", "KAZ", "bloody-january")]

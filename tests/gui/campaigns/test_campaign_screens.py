@@ -1,8 +1,10 @@
 """A campaign on screen: its story is told, its motions are named, and its maps show something."""
 
 from datetime import date
+from itertools import islice
 
 import pytest
+from gui.scene import prompts, seated
 from gui.stage import Stage
 
 from sim.game.session import Game
@@ -47,34 +49,17 @@ def test_each_part_of_the_story_is_told_once():
     assert not any("Cuba decides" in one for one in told) and "Cedar and Palm 2010" not in told
 
 
-def test_the_story_stays_on_screen_while_time_passes():
-    stage = on_stage(campaign("CRI", date(2010, 2, 11)))
-    stage.step(count=4)
-    assert stage.has("NEWS") and stage.has("Tuleyev visits San José") and not stage.app.top.view.messages
-    stage.app.close()
-
-
-def test_a_confirmation_starts_one_month_only():
-    stage = on_stage(campaign("SIB"))
-    stage.step(count=4, seconds=0.3)
-    table = stage.app.top.table
-    assert stage.has("Three signatures")
-    stage.key("space")
-    assert table.is_open and table.is_asked(stage.ui)
-    stage.key("space")
-    assert not table.is_open and not table.is_asked(stage.ui)
+def test_the_story_is_told_beside_the_next_card():
+    stage, screen = seated(campaign("CRI", date(2010, 1, 5)))
+    told = [block.detail for prompt in islice(prompts(stage, screen), 6) for block in prompt.pages[0].stage.tally]
+    assert any("Tuleyev visits" in text for text in told)
     stage.app.close()
 
 
 def test_a_turning_point_shows_what_its_author_says_of_each_option():
-    stage = on_stage(campaign("SIB", date(2009, 12, 21)))
-    stage.app.top.view.open_next_decision()
-    stage.step(count=4, seconds=0.3)
-    assert stage.has("A contract with the South will be a breach.") and stage.has("Members may buy southern oil")
-    stage.app.top.view.tell("A long notification, wide enough to reach the story that stands to the left of the card. " * 2)
-    stage.step(count=2)
-    story, toast = stage.ui.place_of("event.before"), next(one for one in stage.ui.notes if "A long notification" in one.text)
-    assert toast.box.y > story.bottom
+    stage, screen = seated(campaign("SIB", date(2009, 12, 21)))
+    details = " ".join(tile.caption.effects[0].text for tile in screen.round.prompt.pages[0].tiles)
+    assert "A contract with the South will be a breach." in details and "Members may buy southern oil" in details
     stage.app.close()
 
 
@@ -137,5 +122,5 @@ def test_a_screenshot_of_a_save_shows_the_council_and_its_warning_about_a_goal(t
     save(game, tmp_path / "game.article4")
     panel = f"council:{max(game.motions())}"
     app = render_screen(ScreenshotRequest("real-timeline", panel=panel, save=tmp_path / "game.article4", size=(1280, 720)))
-    assert "Harms a goal of yours" in app.ui.texts()
+    assert "It harms a goal of yours" in app.ui.texts()
     app.close()

@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pygame
 import pytest
-from gui.games import game_on, under_consensus
 from gui.stage import Stage, presses
 
 import sim.gui
@@ -21,7 +20,7 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
 from sim.orders.order import Order
 
-OWN = ("menu", "call_vote", "full_screen", "pin")
+OWN = ("menu", "full_screen", "pin")
 """Actions that a dialog may hear: it is closed, confirmed, and the window's own keys work everywhere."""
 
 
@@ -38,7 +37,7 @@ def council():
         game.advance(game.day + 1, answers=False)
     stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
     stage.app.top.ground.wait()
-    stage.app.top.show("council")
+    stage.app.top.show("votes")
     stage.step(count=3)
     yield stage
     stage.app.close()
@@ -55,7 +54,7 @@ def beneath(stage) -> tuple:
     )  # fmt: skip
 
 
-@pytest.mark.parametrize("name", [*(name for name in DIALOGS if name != "contingents"), "count", "handover"])
+@pytest.mark.parametrize("name", [*(name for name in DIALOGS if name != "contingents"), "handover"])
 def test_below_a_dialog_nothing_hears_anything(council, name):
     stage, view = council, council.app.top.view
     open_over(stage, name)
@@ -72,7 +71,7 @@ def test_below_a_dialog_nothing_hears_anything(council, name):
     stage.step(count=2)
     assert stage.ui.top_level > 0, "the dialog is gone"
     assert beneath(stage) == before
-    view.dialog = view.count = view.handing = None
+    view.dialog = view.handing = None
     stage.ui.memory.pop("save.words", None)
     stage.step(count=2)
 
@@ -82,22 +81,15 @@ def open_over(stage, name: str) -> None:
     view = stage.app.top.view
     if name in ("amount", "sure"):
         view.dialog = (name, next(one for one in view.seen.council.actions() if (one.value_span is None) == (name == "sure")))
-    elif name == "breach":
-        view.dialog = (name, (Order("VAL", "vote", "no", view.motions()[0], organisation="COMPACT"), "You promised."))
-    elif name == "cut":
-        view.dialog = (name, view.motions()[0])
     elif name == "handover":
         view.handing = "VAL"
-    elif name == "count":
-        view.count, view.count_since = view.game.rulings[-1], -1e9
     else:
         screenshot.open_place(stage.app.top, name, "")
-    assert view.dialog or view.count or view.handing, name
+    assert view.dialog or view.handing, name
 
 
 def test_enter_presses_what_is_on_top_and_never_the_button_below(council):
     view = council.app.top.view
-    assert not council.note("council.call").state, "the council has a button that Enter presses"
     for name in ("settings", "load", "amend"):
         view.dialog = (name, "COMPACT")
         council.step(count=2)
@@ -148,86 +140,33 @@ def test_enter_that_is_held_presses_once():
     assert stage.app.top.below == 2, "it is let go, and pressed again"
 
 
-@pytest.fixture
-def motion():
-    """Kazakhstan's motion of January 2022 before the council."""
-    game = under_consensus(game_on("2022-01-05"))
-    one = next(one for one in game.waiting("KAZ") if one.kind == "appeal")
-    assert game.give(Order("KAZ", "appeal", "peacekeepers", one.subject, 0.0, None, str(one.organisation))) is None
-    while not game.motions():
-        game.advance(game.day + 1, answers=False)
-    stage = Stage(lambda app: GameScreen(app, game), size=(1920, 1080), reduced_motion=True)
-    stage.app.top.show("council")
-    stage.step(count=3)
-    stage.click("council.side.all")
-    yield stage
-    stage.app.close()
-
-
-def test_a_lever_is_one_order_at_the_price_that_it_names_and_one_that_gains_nothing_is_none(motion):
-    view, pressed, idle = motion.app.top.view, [], []
-    for voter in [one for one in view.motion(view.shown).voters if one.state != "KAZ" and one.barred is None]:
-        if not motion.has(f"Why {view.state_name(voter.state)}"):
-            motion.click(f"council.member.{voter.state}")
-        id = f"council.lever.{voter.state}.lobby.do.6"
-        while motion.ui.place_of(id) and voter.state not in idle:  # until another call would gain nothing
-            lever = motion.note(id)
-            assert "6 influence" in lever.text
-            before = len(view.game.course.entries)
-            motion.click(lever.id)
-            entries = [(entry["whom"], entry["value"]) for entry in view.game.course.entries[before:]]
-            assert entries == ([] if lever.state else [(voter.state, 6.0)]), lever
-            (idle if lever.state else pressed).append(voter.state)
-    assert pressed and len(pressed) + len(idle) > 1, "nothing was to be lobbied"
-
-
 STANDING = [
-    *(one for one in OPENINGS if one[0] != "agenda"),
+    *(one for one in OPENINGS if one[0] != "council"),
     *((panel, "", panel, "") for panel in ("ledger", "charts", "handbook")),
 ]
 
 
 @pytest.mark.parametrize(("panel", "action"), [(panel, action) for panel, _, action, _ in STANDING])
 def test_the_key_of_a_panel_closes_it_only_for_who_has_opened_it_so(council, panel, action):
-    """Somebody reaches for C to open the council, and time has opened it a moment before."""
+    """Somebody reaches for a key to open a panel, and time has opened it a moment before."""
     view, key = council.app.top.view, council.ui.keymap.key(action)
-    others = {"council": view.motions()[0], "state": "COS", "organisation": "COMPACT", "handbook": "Charter 12"}
+    others = {"state": "COS", "organisation": "COMPACT", "handbook": "Charter 12"}
     view.leave()
     view.open(panel, others.get(panel))
     council.step(count=2)
     council.key(key)
     assert view.panel == panel, "it came up by itself, or shows something else: it is what was asked for"
-    assert (panel, view.shown) in (("council", others["council"]), ("state", "VAL"), ("organisation", "COMPACT"), (panel, None))
+    assert (panel, view.shown) in (("state", "VAL"), ("organisation", "COMPACT"), (panel, None))
     council.key(key)
     assert view.panel == ""
-
-
-def test_the_council_shows_the_motion_that_comes_while_it_is_open(tmp_path):
-    game = Game.start("tutorial", 1, {"VAL": "person"})
-    stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
-    view = stage.app.top.view
-    stage.key("c")
-    assert stage.has("No motion is before the council")
-    while not view.motions():
-        game.advance(game.day + 1, answers=False)
-    stage.step(count=3)
-    stage.past_the_scenes()
-    assert stage.has("Call the vote") and not stage.has("No motion")
-    stage.key("c")
-    assert view.panel == "council", "a new motion is what one asks to see"
-    stage.key("c")
-    assert view.panel == ""
-    stage.app.close()
 
 
 def test_every_key_of_the_settings_is_heard_by_somebody(council, monkeypatch):
     heard, take = set(), Ui.take
     monkeypatch.setattr(Ui, "take", lambda ui, *names, **how: heard.update(names) or take(ui, *names, **how))
-    for panel in ("council", "votes"):  # the council has the screen for itself: the log is beside other panels
-        council.app.top.view.leave()  # `show` closes a panel that is open already, as the council is at first
-        council.app.top.show(panel)
-        council.ui.layers.forget()
-        council.step(count=2)
+    council.app.top.view.leave()
+    council.ui.layers.forget()
+    council.step(count=2)
     assert {action.key for action in ACTIONS} - {"y"} <= heard  # test_convoy_board.py presses the key of the convoys
 
 
@@ -240,10 +179,10 @@ def test_screens_hear_through_the_kit_alone():
     assert {path.name: found for path in beside if (found := raw.findall(path.read_text(encoding="utf-8")))} == {}
 
 
-def test_what_was_ordered_is_gone_from_the_purse_at_once(motion):
-    view = motion.app.top.view
+def test_what_was_ordered_is_gone_from_the_purse_at_once(council):
+    view = council.app.top.view
     before = view.free()
-    lever = next(note for note in motion.ui.notes if note.id.endswith(".lobby.do.6"))
-    motion.click(lever.id)
+    assert view.give(Order("VAL", "lobby", "do", view.motions()[0], 6.0, "COS"))
+    council.step(count=2)
     assert view.free() == (before[0] - 6.0, before[1])
-    assert motion.note("top.influence").text == f"Influence {before[0] - 6.0:.0f}"
+    assert council.note("top.influence").text == f"Influence {before[0] - 6.0:.0f}"

@@ -6,6 +6,7 @@ import pytest
 from gui.stage import Stage
 
 from sim.game.session import Game
+from sim.game.turns.table import Table
 from sim.gui.screens.common.card_text import format_budget
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.inspectors.action_dialogs import limits, price, price_words
@@ -21,15 +22,9 @@ def stage(tmp_path, monkeypatch):
 
 
 def test_a_small_matter_costs_no_billions(stage):
-    screen = stage.app.top
-    stage.until(lambda: bool(screen.table.hand()))
-    for card in screen.table.hand():
-        if any(offer.treasury for offer in card.offers):
-            screen.table.event.open(card)
-            stage.step(count=3)
-            assert not [said for said in stage.ui.texts() if re.search(r"\$|\bbn\b", said)]
-            return
-    pytest.fail("no card of this month costs money")
+    briefs = Table(stage.app.top.game).question.briefs
+    prices = [caption.price for brief in briefs for caption in brief.captions.values()]
+    assert any("Money" in price for price in prices) and not [price for price in prices if re.search(r"\$|\bbn\b", price)]
 
 
 def test_an_act_of_ones_own_is_priced_in_points_of_the_season(stage):

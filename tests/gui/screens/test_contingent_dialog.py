@@ -4,7 +4,6 @@ import pytest
 from game.forecasting.test_fight_forecast import after_the_vote, request_of
 from gui.stage import Stage
 
-from sim.game.turns.questions import DECISION, Turn
 from sim.gui.screens.flow.game_screen import GameScreen
 
 
@@ -13,7 +12,7 @@ def opened(**settings) -> Stage:
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), **settings)
     stage.past_the_scenes()
     view = stage.app.top.view
-    view.present(Turn("RUS", DECISION, request_of(game).serial))
+    view.dialog = ("contingents", request_of(game).subject)
     stage.step(count=30)
     return stage
 

@@ -6,19 +6,18 @@ from functools import cache
 import pygame
 import pytest
 from gate.cases import MULTI_FILE_SCENARIOS
-from gui.stage import Stage
 
+from sim.game.briefs.decisions import ASKS, decision_brief
+from sim.game.briefs.votes import vote_brief
 from sim.game.core.setup import start_of
 from sim.game.diplomacy.agenda import ASKED
 from sim.game.session import Game
+from sim.game.view.calendar import DECISIONS
 from sim.gui.app import App
-from sim.gui.screens.common.decision_text import ICONS, TITLE_WORDS
 from sim.gui.screens.flow.dialogs import DIALOGS, draw_dialog
-from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.settings import Settings
-from sim.gui.view_state import WAR, View
+from sim.gui.view_state import View
 from sim.orders.dispatch import ANSWERS
-from sim.orders.order import Order
 from sim.report.choices import scripted_choice
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.name_index import SORTS
@@ -42,6 +41,8 @@ class Read:
 
     def words(self, dialog: str, about: object = None) -> list[str]:
         """What can be read in a dialog."""
+        if dialog == "decision":
+            return self.brief(about)
         self.view.dialog = (dialog, about)
         ui = self.app.ui
         for _ in range(2):
@@ -50,6 +51,15 @@ class Read:
             ui.end()
         assert self.view.dialog is not None, f"{dialog} about {about} closed by itself"
         return ui.texts()
+
+    def brief(self, serial: int) -> list[str]:
+        """What the council scene says of a decision."""
+        decision = next(one for one in self.game.decisions_of(self.state) if one.serial == serial)
+        is_vote = decision.kind == "vote"
+        brief = vote_brief(self.view.seen.council, decision.subject) if is_vote else decision_brief(self.game, decision)
+        captions = [(one.title, one.price, *(effect.text for effect in one.effects)) for one in brief.captions.values()]
+        assert brief.ask and captions and all(title for title, *_ in captions)
+        return [brief.kicker, brief.title, brief.text, brief.ask, brief.note, *(text for texts in captions for text in texts)]
 
     def asked(self, kind: int, subject: int, organisation: int = -1, legal: int = 3, value: float = 0.0) -> int:
         """The serial of a decision that the state is asked to take."""
@@ -72,9 +82,8 @@ def ids(world: str) -> frozenset[str]:
 
 
 def test_every_decision_that_a_government_owes_has_a_title_and_answers_in_words():
-    assert {kinds.DECISION_KINDS[kind] for kind in (*ANSWERS, kinds.CHANGE_MEMBERSHIP)} == ICONS.keys()
-    assert ICONS.keys() - TITLE_WORDS.keys() == {"choose"}
-    assert {kind for kind, name in ASKED.items() if name} == TITLE_WORDS.keys() - {"vote"}
+    assert {kinds.DECISION_KINDS[kind] for kind in (*ANSWERS, kinds.CHANGE_MEMBERSHIP)} == ASKS.keys()
+    assert {kind for kind, name in ASKED.items() if name} == ASKS.keys() - {"vote", "choose"}
 
 
 def unfit(world: str, words: list[str]) -> list[str]:
@@ -117,21 +126,19 @@ def test_no_dialog_shows_a_placeholder_or_an_id(world):
     playable = [name for name, state in scenario.states.items() if state.playable and state.appears is None]
     read = Read(world, next((name for name in playable if name in focus.members), playable[0]))
     game, view = read.game, read.view
-    seen = {"decision": [words for kind in ICONS if kind != "choose" for words in decisions(read, kind)]}
+    seen = {"decision": [words for kind in ASKS if kind not in ("choose", *DECISIONS) for words in decisions(read, kind)]}
     actions = view.seen.council.actions()
     seen["amount"] = [word for action in actions if action.value_span for word in read.words("amount", action)]
     seen["sure"] = [word for action in actions for word in read.words("sure", action)]
-    seen["cut"] = read.words("cut", motion(read))
     seen["amend"] = []
     # Clauses are called the same in every world: one world shows them all, the others a few with their own states in them.
     for clause in view.seen.council.clauses(scenario.focus)[:: 1 if world == "tutorial" else 9]:
         read.app.ui.memory["amend.clause"] = clause.clause
         seen["amend"] += read.words("amend", scenario.focus)
     seen["contingents"] = read.words("contingents", 700_000)
-    seen["breach"] = read.words("breach", (Order(read.state, "vote", "no"), "You promised a yes vote."))
     for name in DIALOGS.keys() - seen.keys():
         seen[name] = read.words(name)
-    assert game.day == game.first_day and seen.keys() == DIALOGS.keys()
+    assert game.day == game.first_day and seen.keys() == {"decision", *DIALOGS}
     assert {name: bad for name, words in seen.items() if (bad := unfit(world, list(dict.fromkeys(words))))} == {}
     pygame.event.clear()
 
@@ -143,6 +150,7 @@ def decisions(read: Read, kind: str) -> list[str]:
     crisis, found = 800_000, []
     row = world.crises[0]
     row.serial, row.stage, row.target, row.organisation, row.intensity = crisis, kinds.CRISIS_OPEN, state, focus, 0.6
+    row.kind = kinds.UNREST
     every = (1 << len(kinds.INSTRUMENTS)) - 1
     if kind in ("appeal", "escalate"):
         for sort in range(1, len(kinds.CRISIS_KINDS)):
@@ -183,12 +191,3 @@ def motion(read: Read) -> int:
     world.now["proposals_used"] = max(1, int(world.now["proposals_used"][0]))
     read.game._moved()
     return serial
-
-
-def test_a_war_question_that_is_raised_in_mid_frame_is_not_drawn_as_a_dialog(monkeypatch):
-    stage = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})))
-    screen = stage.app.top
-    monkeypatch.setattr(screen.war, "tend", lambda ui: setattr(screen.view, "dialog", (WAR, ("terms", 1))))
-    stage.step()
-    assert stage.app.top is screen and screen.view.dialog[0] == WAR
-    stage.app.close()

@@ -3,13 +3,15 @@
 from datetime import date
 from itertools import combinations
 
+from gui.scene import seated, to_the_question
 from gui.stage import Stage
 
 from sim.game.session import Game
 from sim.gui.kit.painter import overlap
 from sim.gui.screens.flow.downfall import Downfall, ending_of
-from sim.gui.screens.flow.epilogue import Epilogue
-from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.ending import Ending
+from sim.gui.screens.flow.routes import game_screen
+from sim.gui.screens.play.screen import PlayScreen
 
 
 def doomed(tmp_path, *seats: str) -> Game:
@@ -34,20 +36,21 @@ def doomed(tmp_path, *seats: str) -> Game:
 
 def test_one_of_several_players_sees_the_fall_once_and_the_others_play_on(tmp_path):
     game = doomed(tmp_path, "ARM", "RUS")
-    stage = Stage(lambda app: GameScreen(app, game))
+    stage, _ = seated(game)
     game.pass_time(date(2022, 2, 11), answers=False)
     stage.step(count=3)
     assert isinstance(stage.app.top, Downfall) and stage.app.top.cabinet.state == "ARM"
     stage.click("downfall.leave")
     stage.step(count=3)
-    assert isinstance(stage.app.top, GameScreen) and not game.is_over
+    assert isinstance(stage.app.top, PlayScreen) and not game.is_over
     stage.app.close()
 
 
 def test_who_has_lost_office_is_told_why_and_plays_on_from_where_it_turned_or_as_his_successor(tmp_path):
     game = doomed(tmp_path, "ARM")
-    cabinet, stage = game.cabinet, Stage(lambda app: GameScreen(app, game), size=(900, 520))
+    cabinet, stage = game.cabinet, Stage(lambda app: game_screen(app, game), size=(900, 520))
     game.pass_time(game.last_day, answers=False)
+    to_the_question(stage, stage.app.top, check=lambda stage: None)
     stage.step(count=3)
     ending = stage.app.top
     assert isinstance(ending, Downfall), "it comes up by itself"
@@ -60,7 +63,7 @@ def test_who_has_lost_office_is_told_why_and_plays_on_from_where_it_turned_or_as
     assert not [pair for pair in pairs if pair[0] != pair[1]], "no words lie on others; those of the title have a shadow"
 
     stage.click("downfall.aims")
-    assert isinstance(stage.app.top, Epilogue)
+    assert isinstance(stage.app.top, Ending)
     stage.app.top.wait()
     stage.key("escape")
     stage.click("downfall.back.0")
@@ -72,5 +75,5 @@ def test_who_has_lost_office_is_told_why_and_plays_on_from_where_it_turned_or_as
     stage.app.push(ending_of(stage.app, game))
     stage.step(count=2)
     stage.click("downfall.follow")
-    assert isinstance(stage.app.top, GameScreen) and not game.is_over and cabinet.ledger.falls == [fall]
+    assert isinstance(stage.app.top, PlayScreen) and game.day > lost and cabinet.ledger.falls == [fall]
     stage.app.close()

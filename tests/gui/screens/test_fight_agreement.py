@@ -10,7 +10,7 @@ from gui.stage import Stage
 
 from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.turns.copies import copy_of
-from sim.game.turns.questions import DECISION, FIGHT, Turn
+from sim.game.turns.questions import DECISION, FIGHT
 from sim.game.turns.table import Table
 from sim.gui.date_format import short_day
 from sim.gui.screens.common.battle_text import format_troops
@@ -70,7 +70,7 @@ def test_both_show_the_same_contingents(open_window):
     game, _ = after_the_vote("yes", ("RUS",))
     matter = Table(copy_of(game), ask=(DECISION,)).question.matter
     stage = open_window(game, (DECISION,))
-    stage.app.top.view.present(Turn("RUS", DECISION, request_of(game).serial))
+    stage.app.top.view.dialog = ("contingents", request_of(game).subject)
     stage.until(lambda: stage.has("if we send") and stage.has("if we do not"), 60)
     shown = " ".join(stage.ui.texts())
     assert len(matter.facts["contingents"]) > 2

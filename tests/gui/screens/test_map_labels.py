@@ -1,33 +1,13 @@
 """What a player reads on the map: each place where it lies, with one name, and no name on another."""
 
 import math
-from itertools import combinations, pairwise
+from itertools import pairwise
 
 import pytest
 from gui.screens.test_operations import leading
-from gui.stage import Stage
 
 from sim.engine.compiling import ABOUT_SECONDS
-from sim.game.session import Game
-from sim.gui.map.marker_layout import shared
-from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.loading import compile_progress
-
-
-@pytest.mark.parametrize("size", [(1280, 800), (1920, 1080)])
-def test_the_places_of_cards_have_one_name_each(size):
-    """In September 2020 a card lies in the capital, which the map would name too."""
-    game = Game.start("real-timeline", 1, {"ARM": "person"}, bookmark="forty-four-days")
-    stage = Stage(lambda app: GameScreen(app, game), size, reduced_motion=True)
-    screen = stage.app.top
-    stage.until(lambda: bool(screen.table.hand()))
-    screen.ground.wait()
-    stage.step(count=4)
-    named = screen.ground.map.layer.named
-    assert {card.spot.name for card in screen.table.hand()} <= set(named)
-    assert all(shared(one, other) == 0.0 for one, other in combinations(named.values(), 2)), named
-    assert stage.ui.texts().count("Yerevan") <= 1
-    stage.app.close()
 
 
 @pytest.mark.parametrize("size", [(1280, 800), (1920, 1080)])

@@ -5,6 +5,7 @@ import pytest
 from gui.games import stage_on
 
 from sim.engine.run import Ruling
+from sim.game.briefs.votes import vote_brief
 from sim.gui.screens.common import decision_text
 from sim.gui.screens.hud import alerts, timeline
 from sim.gui.screens.voting import vote_count
@@ -56,13 +57,11 @@ def test_a_motion_has_one_name_on_all_screens_and_in_the_chronicle(stage, title)
     matter, instrument, subject = ASKED[title]
     row = game.space.world.proposals[place]
     row.matter, row.instrument, row.subject, row.target = matter, instrument, subject, names.state("RUS")
-    row.value = 1.0
+    row.value, row.crisis = 1.0, 0
     game._moved()
     vote = next(one for one in view.waiting() if one.kind == "vote" and one.subject == serial)
-    view.open("council", serial)
-    stage.step(count=3)
     whole = sentence_case(view.motion(serial).words)
-    assert whole.startswith(title) and stage.has(whole)
+    assert whole.startswith(title) and vote_brief(view.seen.council, serial).title == whole
     assert alerts.motions(view).rows[0][0] == whole
     assert decision_text.subject_of(view, vote).endswith(whole)
     assert whole in [name for _, name in timeline.coming(view)]

@@ -5,6 +5,7 @@ from datetime import date
 
 import pygame
 import pytest
+from gui.games import leave_questions
 from gui.stage import Stage, presses
 
 from sim.game.battles.battle import is_left, led_by
@@ -91,13 +92,9 @@ def test_who_leaves_it_to_the_staff_is_not_asked_again(fight):
         seen.add(view.panel)
         if view.game.day >= day + 3 or theatre_of(view.game.space, serial) < 0:
             break
-        if view.panel == "council" and stage.ui.place_of("council.vote.yes") is not None:
-            stage.click("council.vote.yes")
-        if view.asked_card:  # what is asked beside the fight is left to ministers
-            stage.key("escape")
-        elif view.panel or view.dialog is not None or view.count is not None:
-            view.leave()
-            view.dialog = view.count = None
+        leave_questions(view)
+        view.leave()
+        view.dialog = None
         view.paused = False
         stage.step(seconds=0.2)
         if stage.app.top.operations.front is not None:
@@ -169,27 +166,21 @@ def test_a_turn_that_is_left_open_waits_and_space_goes_back_to_it():
     stage.app.close()
 
 
-def test_the_council_votes_before_the_night_and_its_ballots_are_counted():
+def test_the_council_votes_before_the_night():
     stage, view = leading()
     appeal = next(one for one in view.waiting() if one.kind == "appeal")
     assert view.give(Order("KAZ", "appeal", "peacekeepers", appeal.subject, organisation=str(appeal.organisation)))
-    while view.panel != "council":
+    while view.asked is None or view.asked.kind != "vote":
         assert view.game.day < view.game.first_day + 10
         if view.panel == PANEL and stage.ui.place_of("operations.begin") is not None:
             stage.click("operations.begin")
-        elif view.asked_card:
-            stage.key("escape")
+        elif view.asked is not None:
+            view.schedule.close(view.asked)
+            view.asked = None
         else:
             view.paused = False
             stage.step(seconds=0.1)
-    stage.step(count=4)
-    assert view.has_fight()
-    stage.click("council.vote.yes")
-    stage.click("council.call")
-    stage.until(lambda: view.panel == PANEL and stage.ui.place_of("operations.begin") is not None)
-    stage.click("operations.begin")
-    stage.until(lambda: view.count is not None)
-    assert view.count.target == "KAZ" and view.count.yes > 1
+    assert any(view.schedule.due_fights()) and view.panel != PANEL
     stage.app.close()
 
 
@@ -199,7 +190,7 @@ def test_a_fight_ends_in_a_scene_of_its_own_and_can_be_fought_again():
     began = view.game.day
     stage.click("operations.staff")
     while view.dialog is None:
-        view.count, view.asked_card = None, ""
+        leave_questions(view)
         if view.panel:
             view.leave()
         assert view.game.day < began + 120

@@ -10,8 +10,8 @@ from sim.game.session import Game
 from sim.gui import i18n
 from sim.gui.map import adapter
 from sim.gui.place_names import translated
-from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.flow.routes import game_screen
 
 EXAMPLE = Path(__file__).parents[3] / "docs" / "examples" / "warsaw-pact"
 
@@ -46,10 +46,11 @@ def test_own_scenarios_head_the_list_and_a_broken_one_says_why(own_folder, monke
 
 def test_cards_and_names_use_the_further_language_and_bases_their_coordinates():
     game = Game.start(str(EXAMPLE), 1, {"POL": "person"}, bookmark="hot-summer")
-    stage = Stage(lambda app: GameScreen(app, game), scenario_language="pl")
-    stage.until(lambda: stage.has("Okrągły stół"), 30)
+    stage = Stage(lambda app: game_screen(app, game), scenario_language="pl")
+    assert "Okrągły stół" in [page.stage.card.title for page in stage.app.top.round.prompt.pages]
+    stage.key("m")
     assert translated(game.names).words("states", "POL") == "Polska"
-    ground = stage.app.top.ground
+    ground = stage.app.top.inner.ground
     marks = adapter.marks(ground.view.snapshot, ground.territory, ground.seen(stage.ui)[0], ground.capitals, sites=ground.sites)
     assert [base.at for base in marks.bases] == [(16.16, 51.21), (13.47, 52.17)]
     stage.app.close()

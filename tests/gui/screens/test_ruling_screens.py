@@ -1,6 +1,7 @@
 """The council on a ruling, the standoff and the attacker's reaction in the window."""
 
 from game.contested import UNWILLING, WORLD, is_reaction, is_ruling, is_standoff, play_to, table_of
+from gui.scene import seated, to_the_question
 from gui.stage import Stage
 
 from sim.game.session import Game
@@ -18,16 +19,14 @@ def stage_of(table):
 
 def test_the_council_shows_a_ruling_and_its_count():
     table = play_to(table_of("DUN"), is_ruling)
-    (stage, view), serial = stage_of(table), table.question.turn.subject
-    view.open("council", serial)
-    stage.until(lambda: stage.has("if rejected"))
-    assert all(map(stage.has, ("A ruling that Dunia is under armed attack", "Facts support it", "It is upheld")))
-    assert stage.ui.place_of("council.amend") is None and not stage.has("renewable")
-    table.game.advance(answers=False)
-    view.show_count(next(ruling for ruling in table.game.rulings if ruling.serial == serial))
-    view.count_since = -1e9
-    stage.until(lambda: stage.has("Claim upheld"))
-    assert "Next, the council votes on sending them" in " ".join(stage.ui.texts())
+    stage, screen = seated(table.game, is_loaded=True)
+    assert "Is Dunia under armed attack?" in " ".join(stage.ui.texts())
+    screen.answer("vote:yes")
+    while not (beats := to_the_question(stage, screen)):
+        screen.answer("pass")
+    verdict, sequel = next(beat for beat in beats if beat.name == "roll call").stage.tally
+    assert verdict.result == "Claim upheld" and "Next, the council votes on sending them" in sequel.detail
+    stage.app.close()
 
 
 def test_the_crisis_and_the_battle_show_a_standoff():
@@ -42,11 +41,9 @@ def test_the_crisis_and_the_battle_show_a_standoff():
     assert stage.has("PACT was asked earlier") and stage.has("Standoff: both sides wait")
 
 
-def test_an_attacker_without_cards_gets_the_reaction_as_a_dialog():
+def test_an_attacker_without_cards_gets_the_reaction_as_a_question():
     table = play_to(Table(Game.start(WORLD, 1, {"EST": "person"})), is_reaction)
-    stage, view = stage_of(table)
-    view.dialog = ("decision", table.question.turn.subject)
-    stage.until(lambda: stage.has("Their allies have answered"))
+    stage, _ = seated(table.game, is_loaded=True)
     assert all(map(stage.has, ("Withdraw", "Hold", "Press on", "The allies send")))
 
 

@@ -2,17 +2,18 @@
 
 import pygame
 import pytest
-from gui.games import next_day, stage_on, under_consensus
+from gui.games import leave_questions, next_day, stage_on
 from gui.stage import Stage
 
+from sim.game.diplomacy.available_orders import answer_order
+from sim.game.storage import saves
 from sim.gui import screenshot
 from sim.gui.screens.flow.dialogs import DIALOGS
-from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.inspectors.registry import PANELS
+from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.watch.screen import WatchScreen
-from sim.report.names import display_name
 
 
 @pytest.fixture(autouse=True)
@@ -57,7 +58,7 @@ def test_start_screen_offers_worlds_states_and_begins(tmp_path):
     stage.click("opening.shared")
     assert opening.beside == set()
     stage.click("opening.begin")
-    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     assert stage.app.top.view.seat == "KAZ"
     stage.app.close()
 
@@ -81,7 +82,7 @@ def test_every_panel_draws_and_closes(calm, panel):
     assert view_of(calm).panel == ""
 
 
-@pytest.mark.parametrize("name", sorted(set(DIALOGS) - {"decision", "cut", "amount", "sure", "contingents", "breach"}))
+@pytest.mark.parametrize("name", sorted(set(DIALOGS) - {"amount", "sure", "contingents"}))
 def test_every_dialog_draws_and_closes_by_escape(calm, name):
     screenshot.open_place(calm.app.top, name, "")
     calm.step(count=3)
@@ -91,10 +92,10 @@ def test_every_dialog_draws_and_closes_by_escape(calm, name):
     assert view_of(calm).dialog is None
 
 
-@pytest.mark.parametrize("panel,action", [(panel, action) for panel, _, action, _ in OPENINGS])
+@pytest.mark.parametrize("panel,action", [(panel, action) for panel, _, action, _ in OPENINGS if panel != "council"])
 def test_standing_panels_open_by_their_keys(calm, panel, action):
     calm.key(calm.ui.keymap.key(action))
-    assert view_of(calm).panel == {"agenda": "actions"}.get(panel, panel), "without cards, the agenda's key opens the orders"
+    assert view_of(calm).panel == panel
     calm.key("escape")
     assert view_of(calm).panel == ""
 
@@ -102,77 +103,27 @@ def test_standing_panels_open_by_their_keys(calm, panel, action):
 def appeal(stage, option="peacekeepers"):
     """Go on to the appeal and choose an instrument."""
     for _ in range(3):
-        if view_of(stage).dialog:
+        if view_of(stage).asked:
             break
         next_day(stage)
-    assert stage.has("Do we ask for help?")
-    stage.click(f"decision.{option}")
-
-
-def test_appeal_vote_lever_count_and_history(stage):
     view = view_of(stage)
-    under_consensus(view.game)
-    appeal(stage)
-    assert view.dialog is None and view.game.course.entries[-1]["option"] == "peacekeepers"
-    for _ in range(4):
-        if view.motions():
-            break
-        next_day(stage)
-    stage.key("c")
-    assert view.panel == "council" and stage.has("Peacekeepers for Kazakhstan")
-    assert "Charter 12" in stage.note("council.rule").state
-    motion = view.motion(view.shown)
-    for voter in motion.voters:
-        assert stage.note(f"council.member.{voter.state}").text == view.state_name(voter.state)
-    stage.click("council.member.RUS")
-    assert stage.has("Why Russia")
-    strongest = display_name(motion.voters[0].terms[0][0])
-    assert any(note.id.startswith("council.offer.RUS") for note in stage.ui.notes), strongest
-    stage.click("council.vote.yes")
-    assert [entry["option"] for entry in view.game.course.entries if entry["kind"] == "vote"] == ["yes"]
-    stage.click("council.call")
-    assert view.count is not None and view.count.serial == motion.serial
-    stage.step(count=40, seconds=0.5)
-    assert any(words in " ".join(stage.ui.texts()) for words in ("Adopted", "Vetoed", "Too few"))
-    stage.click("count.on")
-    assert view.panel != "council" and view.count is None
-    stage.key("k")
-    assert stage.has("VOTING HISTORY")
+    assert view.give(answer_order(view.schedule.decision_of(view.asked), option))
+    view.asked = None
 
 
-def test_a_lever_is_ordered_and_refused_orders_change_nothing(stage):
+def test_refused_orders_change_nothing(stage):
     view = view_of(stage)
     appeal(stage)
     for _ in range(4):
         if view.motions():
             break
         next_day(stage)
-    stage.key("c")
-    motion = view.motion(view.shown)
+    motion = view.motion(view.motions()[0])
     digest = view.game.digest()
     assert not view.give(view.seen.council.levers(motion.serial).result()[0].order._replace(value=9999.0))
     assert view.game.digest() == digest
     stage.step(count=2)
     assert any(message.kind == "refusal" for message in view.messages)
-    stage.click("council.member.RUS")
-    levers = [note.id for note in stage.ui.notes if note.id.startswith("council.offer.RUS") and not note.state]
-    before = len(view.game.course.entries)
-    stage.click(levers[0])
-    assert len(view.game.course.entries) == before + 1
-
-
-def test_the_article_is_one_click_away(stage):
-    view = view_of(stage)
-    appeal(stage)
-    for _ in range(4):
-        if view.motions():
-            break
-        next_day(stage)
-    stage.key("c")
-    stage.click("council.rule")
-    assert view.panel == "handbook" and stage.has("Charter 12: Decisions of the council")
-    stage.click("panel.back")
-    assert view.panel == "council"
 
 
 def test_disabled_actions_name_article_or_price(stage):
@@ -209,7 +160,7 @@ def test_an_amendment_is_tabled(stage):
     assert stage.note("amend.do").state == ""
     stage.click("amend.do")
     assert view.game.course.entries[-1]["option"] == "table_amendment"
-    assert view.panel == "council" and stage.has("Amendment: withdrawal requires ")
+    assert view.motion(view.asked.subject).words.startswith("amendment: withdrawal requires ")
 
 
 def test_save_load_and_the_same_digest(stage, tmp_path):
@@ -230,11 +181,8 @@ def test_save_load_and_the_same_digest(stage, tmp_path):
     mine = next(row for row in range(3) if "Before the storm" in stage.note(f"load.rows.{row}").text)  # beside autosaves
     stage.click(f"load.rows.{mine}")
     stage.click("load.do")
-    stage.until(lambda: isinstance(stage.app.top, GameScreen) and stage.app.top.view is not view)
-    assert stage.app.top.view.game.digest() == digest
-    operations = stage.app.top.operations
-    stage.until(lambda: not operations.view.has_fight())  # the General Staff has looked at the fight again
-    assert stage.app.top.view.game.digest() == digest
+    stage.until(lambda: isinstance(stage.app.top, PlayScreen))
+    assert stage.app.top.game is not view.game and saves.load(tmp_path / "saves" / "Before-the-storm.article4").digest() == digest
 
 
 def test_closing_the_window_keeps_what_was_played_and_nothing_else(stage, tmp_path):
@@ -262,7 +210,7 @@ def test_rewind_and_a_new_branch(stage):
     appeal(stage)
     for _ in range(5):
         next_day(stage)
-        view.dialog = view.count = None
+        leave_questions(view)
     later = view.game.today
     stage.step(seconds=0.6)  # a key right after something has opened by itself was meant for what was there before
     stage.key("b")
@@ -292,26 +240,6 @@ def test_time_passes_stops_and_speeds(stage):
     assert not view.paused
     stage.key("space")
     assert view.paused
-
-
-def test_two_people_hand_over():
-    from datetime import date
-
-    from sim.game.session import Game
-
-    game = Game.start("real-timeline", 7, {"KAZ": "person", "RUS": "person"})
-    game.advance(date(2022, 1, 4), answers=False)
-    stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900))
-    view = view_of(stage)
-    view.take_seat("RUS")
-    for _ in range(3):
-        next_day(stage)
-        if view.handing:
-            break
-    assert view.handing == "KAZ" and stage.has("Hand over to") and stage.has("I am ready")
-    stage.click("handover.go")
-    assert view.seat == "KAZ" and view.handing is None
-    stage.app.close()
 
 
 def test_keys_are_remapped_and_conflicts_shown(stage):
@@ -345,7 +273,7 @@ def test_everything_can_be_reached_by_keyboard(calm):
 @pytest.mark.parametrize("size,scale", [((800, 600), 0.0), ((1024, 768), 1.0), ((1366, 768), 1.0), ((3840, 2160), 2.0)])
 def test_windows_small_and_large(size, scale):
     stage = stage_on(size=size, scale=scale)
-    for panel in ("council", "state", "organisation"):
+    for panel in ("votes", "state", "organisation"):
         stage.app.top.show(panel)
         stage.step(count=3)
         box = stage.ui.place_of("panel.close")

@@ -1,7 +1,5 @@
 """What can be heard of a game: a crisis at home, a place that changes hands, a card that is taken up and answered."""
 
-from types import SimpleNamespace
-
 from gui.games import game_on
 from gui.stage import Stage
 
@@ -25,17 +23,6 @@ def test_a_crisis_at_home_and_its_places_are_heard():
     place = next(place for place, status in hearing.places.items() if status != words.CONTESTED)
     status, hearing.places[place] = hearing.places[place], words.CONTESTED
     assert hearing.ground() == ["lost" if status == words.LOST else "held"]
-    stage.app.close()
-
-
-def test_a_card_is_heard_when_it_is_taken_up_put_back_and_answered():
-    stage = Stage(lambda app: GameScreen(app, game_on("2022-01-04")), size=(1600, 900), reduced_motion=True)
-    hearing, ui = stage.app.top.hearing, SimpleNamespace(sounds=[])
-    for card in ("a", "", "b"):
-        hearing.cards(ui, SimpleNamespace(event=SimpleNamespace(card=card)))
-    hearing.orders -= 1
-    hearing.cards(ui, SimpleNamespace(event=SimpleNamespace(card="")))
-    assert ui.sounds == ["taken", "taken", "taken", "sealed"]
     stage.app.close()
 
 

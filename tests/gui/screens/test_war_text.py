@@ -7,7 +7,7 @@ from gui.stage import Stage
 
 from sim.game.review.epilogue import greatest_war
 from sim.game.session import Game
-from sim.gui.screens.common.war_text import headline_words, meanwhile_words
+from sim.gui.screens.common.war_text import headline_words
 from sim.gui.screens.flow.epilogue import Epilogue
 
 
@@ -34,12 +34,8 @@ def test_the_end_of_a_game_is_called_after_its_war(russia):
     assert stage.has("Your war in Ukraine")
 
 
-def test_an_aim_is_not_praised_as_if_there_were_no_war(russia):
-    assert "Your war in Ukraine has" in meanwhile_words(russia.cabinet)
-
-
 def test_where_there_was_no_war_an_aim_gives_the_end_its_name():
     game = lived_until("KAZ", date(2024, 1, 1))
     named = next(goal for goal in game.goals("KAZ") if goal.headline is not None)
-    assert greatest_war(game.cabinet) is None and meanwhile_words(game.cabinet) == ""
+    assert greatest_war(game.cabinet) is None
     assert headline_words(game, "KAZ")[0] == (named.headline if named.is_won else named.missed)["en"]

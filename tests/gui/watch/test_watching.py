@@ -3,11 +3,10 @@
 import re
 from datetime import date
 
-import pygame
 import pytest
 from gate.cases import variants_for_release
+from gui.scene import assert_readable, blank_maps  # noqa: F401
 from gui.stage import Stage
-from gui.watch.limits import assert_readable
 from theatre.arena import state, write_world
 
 from sim import lab
@@ -16,7 +15,6 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.watching import FullMap, WatchExits, load_history
 from sim.gui.screens.play.screen import PlayScreen
-from sim.gui.screens.scene import backdrop
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.programme import OPENING
 from sim.gui.screens.watch.screen import WatchScreen
@@ -26,12 +24,6 @@ from sim.scenario.reader.discovery import shipped
 from sim.vocab import kinds
 
 BALLOTS = {kinds.YES: "Yes", kinds.NO: "No", kinds.ABSTAIN: "Abstains", kinds.ABSENT: "Stays away", kinds.BARRED: "Has no vote"}
-
-
-@pytest.fixture(autouse=True)
-def blank_maps(monkeypatch, tmp_path):
-    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
-    monkeypatch.setattr(backdrop, "render_view", lambda view, camera, density: pygame.Surface((camera.wide, camera.high)))
 
 
 def watch(world, seed=None, **settings):
@@ -75,6 +67,7 @@ def test_every_beat_is_readable_and_true_to_the_log(world):
     stage, screen = watch(world)
     for beat in each_beat(stage, screen):
         assert_readable(stage)
+        assert not [text for text in stage.ui.texts() if text.startswith("“")], "nobody is quoted"
         if screen.is_crisis:
             assert_true_to_the_log(stage, screen.history, screen.history.episodes[screen.act], beat)
     assert screen.act == screen.last_act

@@ -10,7 +10,7 @@ states:
 organisations:
   CSTO:
     charter:
-      votes: {use_of_force: majority}
+      votes: {use_of_force: majority}  # article4: ignore[change-undone] two thirds from May 2010, as in ballot-2010
 events:
   quake:
     hazard: {per_year: 0.2, times: 1 + stability(ARM)}

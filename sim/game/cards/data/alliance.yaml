@@ -450,7 +450,7 @@ the-ally-who-does-not-pay:
 
 an-old-favour:
   whom: close_ally
-  if: debt(me, whom) > 0.15 and not at_war(me, whom)
+  if: debt(me, whom) > 0.15 and debt(me, whom) > debt(whom, me) and not at_war(me, whom)
   rate: 0.12
   peacetime: true
   speaker: {office: ambassador, of: whom, line: "Between friends one does not count. I have the total."}

@@ -17,9 +17,9 @@ from sim.gui.kit.theme import Colour, mix_colours
 from sim.gui.kit.widgets import button
 from sim.gui.notifications import BY_PERSON
 from sim.gui.number_format import format_number
+from sim.gui.portrait_choice import government_in
 from sim.gui.screens.common.battle_result_text import ally_deed, ally_line, fate_look, story_words, what_stays
 from sim.gui.screens.common.battle_text import PLACE_ICONS, PLACE_MEANINGS
-from sim.gui.screens.voting.council_members import face_of
 from sim.gui.view_state import View
 from sim.report.theatres import TheatreView
 from sim.vocab import theatre as words
@@ -77,7 +77,7 @@ class BattleEndWatcher:
                 elif found is not None:
                     self.waiting.append(found._replace(before=self.before.get((found.crisis, found.state))))
             self.heard = game.seen_events
-        if view.dialog is not None or view.count is not None or view.handing is not None:
+        if view.dialog is not None or view.handing is not None:
             return
         if self.waiting:
             after = self.waiting.pop(0)
@@ -273,7 +273,7 @@ def ally_row(ui: Ui, view: View, ally: Ally, nth: int, box: Box) -> None:
     c, large = ui.colours, box.h >= 70
     hue: Colour = getattr(c, ALLY_HUES.get(ally.part, "bad"))
     size = min(66.0, box.h - 8)
-    draw_face(ui, face_of(view, ally.state)[0], hue, box.x, box.y, size, view.flag(ally.state))
+    draw_face(ui, government_in(view.game, ally.state, "neutral")[0], hue, box.x, box.y, size, view.flag(ally.state))
     x, room, text = box.x + size + 18, box.w - size - 18, 18 if large else 15
     y = box.y + size / 2 - text * 1.45
     spare = max(room * 0.42, room - 14 - ui.text_width(ally_deed(ally), text - 1))

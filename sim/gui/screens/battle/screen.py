@@ -138,7 +138,7 @@ class Operations:
             view.schedule.close(asked)
         elif front.state != view.seat:
             view.handing = front.state
-        elif view.dialog is None and view.count is None:
+        elif view.dialog is None:
             self.stepping = False
             self.opened.add(turn)
             view.leave()
@@ -220,8 +220,7 @@ class Operations:
         view = self.view
         view.leave()
         self.close()
-        if any(cabinet.is_open for cabinet in view.game.cabinets.values()):
-            view.tell(translate("Your orders are set. The night begins when you start the month; its cards are here."))
+        if view.ask_next():
             return
         if is_due and self.due() is None:
             view.fight_waits = False
@@ -231,7 +230,7 @@ class Operations:
     def keys(self, ui: Ui) -> None:
         """Handle keys: 1 to 6 select an order or option, Backspace removes the last order, Space starts the turn."""
         view, front = self.view, self.front
-        if view.dialog is not None or view.count is not None or view.handing is not None:
+        if view.dialog is not None or view.handing is not None:
             return
         if view.fight_waits and view.panel != PANEL and (ui.action("step_day") or ui.action("step_event")):
             self.stepping = True
@@ -294,7 +293,7 @@ class Operations:
     def way_back(self, ui: Ui) -> None:
         """Draw a button that returns to the waiting turn, when nothing else is open."""
         view, front = self.view, self.front
-        is_open = view.panel or view.dialog is not None or view.count is not None or view.asked_card
+        is_open = view.panel or view.dialog is not None
         if front is None or is_open or not view.fight_waits:
             return
         if (turn := self.turn(front.serial, front.state)) not in self.opened:

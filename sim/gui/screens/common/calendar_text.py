@@ -1,7 +1,6 @@
 """Names and explanations of a calendar's outcomes, steps and bills."""
 
-from sim.game.view.calendar import AskView, Calendar, Step
-from sim.game.view.calendar_indicators import describe_changes
+from sim.game.view.calendar import Calendar, Step
 from sim.game.view.calendar_records import ENOUGH
 from sim.gui.date_format import short_day
 from sim.gui.i18n import translate
@@ -35,16 +34,6 @@ def format_ruling(readings: Readings) -> str:
     return percent(readings.ruling) if readings.ruling is not None else UNKNOWN
 
 
-def format_shift(before: float, after: float) -> str:
-    """Format a change of a chance, as in `40 → 65 %`. A change that rounds to nothing gives one number."""
-    return percent(after) if percent(before) == percent(after) else f"{100 * before:.0f} → {percent(after)}"
-
-
-def format_gain(before: float, after: float) -> str:
-    """Format the difference of two chances as they are shown, as in `+25 %`."""
-    return f"{signed(round(100 * after) - round(100 * before), 0)}\u00a0%"
-
-
 def format_points(before: float, after: float) -> str:
     """Format a change of an outcome, as in `64 → 52`. A change that rounds to nothing gives one number."""
     return " → ".join(dict.fromkeys((f"{before:.0f}", f"{after:.0f}")))
@@ -57,12 +46,6 @@ def describe_bill(bill: BillEntry) -> str:
     if bill.troops:
         parts.append(translate("{share} of your defenders", share=percent(bill.troops).replace(" ", "\u00a0")))
     return ", ".join(parts) or translate("No bill")
-
-
-def describe_cost(calendar: Calendar, ask: AskView) -> str:
-    """Describe an ask's bill, and what keeping it does to the scenario's indicators."""
-    changes = describe_changes(ask.changes, calendar.game.names)
-    return ", ".join(changes if changes and ask.bill == BillEntry() else (describe_bill(ask.bill), *changes))
 
 
 def next_step(calendar: Calendar) -> Step | None:

@@ -1,9 +1,7 @@
 """Text for cards: the speaker, the topic, and each answer's effects, costs and results."""
 
-from datetime import date
-
 from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.hand import DealtCard, Offer
+from sim.game.cards.hand import DealtCard
 from sim.game.cards.subjects import is_ally
 from sim.game.core.objectives import localised_text
 from sim.game.view.meters import describe_changes
@@ -11,12 +9,11 @@ from sim.game.view.situation import (
     describe_story,
     format_money,
 )
-from sim.gui.date_format import format_day
 from sim.gui.i18n import chosen, text_languages, translate, translate_term
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
 from sim.gui.number_format import format_number
-from sim.gui.portrait_choice import face_of, flag_beside, local_face
+from sim.gui.portrait_choice import flag_beside
 from sim.gui.screens.common.icons import dollars
 from sim.gui.view_state import View
 from sim.scenario.models.bookmarks import BookmarkEntry
@@ -53,11 +50,6 @@ def speaker_of(view: View, card: DealtCard) -> str:
     return translate("{office} of {state}", office=office, state=view.state_name(whom))
 
 
-def speaker_face(view: View, card: DealtCard) -> str:
-    """Return the face of a card's speaker."""
-    return local_face(view.game.scenario, face_of(card.entry.speaker), card.entry.speaker.of or card.whom or str(view.seat))
-
-
 def flag_of(view: View, card: DealtCard) -> str:
     """Return the flag for a card's speaker."""
     return flag_beside(card.entry.speaker, card.whom or str(view.seat), view.flag)
@@ -92,30 +84,3 @@ def money_words(cabinet: Cabinet, months: float) -> str:
     """Format months of budget as dollars."""
     million = abs(months) * cabinet.month_money
     return dollars(million) if million >= 10 else translate("${n} m", n=format_number(million, 1))
-
-
-def price_ranges(card: DealtCard) -> list[tuple[str, str]]:
-    """Return (icon, text) for the range of influence and of money that a card's answers cost."""
-    found = []
-    prices = (
-        ("landmark", translate("Influence"), [offer.influence for offer in card.offers]),
-        ("coins", translate("Money"), [max(0.0, offer.treasury) for offer in card.offers]),
-    )
-    for icon, word, amounts in prices:
-        if any(amounts):
-            low, high = (format_budget(one(amounts), card.cash_unit if icon == "coins" else 0.0) for one in (min, max))
-            found.append((icon, f"{word} {low}" if low == high else f"{word} {low}–{high}"))
-    return found or [("check", translate("Costs nothing"))]
-
-
-def by_words(offer: Offer, today: date) -> str:
-    """Return when an answer's result is due. The council, and not the card, sets the day on which an appeal is answered."""
-    if offer.entry.order is not None and offer.entry.order.asks_council:
-        return translate("after the vote")
-    return translate("at once") if offer.day == today else format_day(offer.day, False)
-
-
-def odds_colour(ui: Ui, chance: float) -> Colour:
-    """Return the colour for a chance."""
-    c = ui.colours
-    return c.good if chance >= LIKELY else c.gold if chance >= 0.35 else c.bad

@@ -20,11 +20,6 @@ def grave_meters(levels: Meters) -> dict[str, float]:
     return {level: points for level, points in (("home", 100.0 - levels.home), ("threat", levels.threat)) if points >= GRAVE}
 
 
-def count_cause_rows(change: MeterChange) -> int:
-    """Return the number of lines needed to list a change's causes without hiding a large one."""
-    return 1 if len(change.causes) <= 2 else 2 if len(change.causes) <= 4 else 3
-
-
 def fit_causes(ui: Ui, change: MeterChange, room: float, size: float, most: int = 1) -> list[str]:
     """Return as many causes of a change as fit in `most` lines of width `room`, with the remainder."""
     for count in range(len(change.causes), 1, -1):

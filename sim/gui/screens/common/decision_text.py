@@ -16,7 +16,7 @@ from sim.report.choices import option_index, scripted_choice
 from sim.report.deals import BUSINESS, payment_words, term_words
 from sim.report.motions import describe_motion
 from sim.report.names import describe_clause, sentence_case
-from sim.report.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction
+from sim.report.standoffs import REACTIONS, is_reaction
 from sim.vocab import calendars, deals
 
 if TYPE_CHECKING:
@@ -72,41 +72,6 @@ CONTINGENT_WORDS = {
 }
 """What each order that arranges a contingent does."""
 
-OPTION_MEANINGS = {
-    "appeal none": "You risk no refusal, but get no help.",
-    "appeal consultation": "Members hold talks. This has little effect.",
-    "appeal statement": "A public statement of support.",
-    "appeal mission": "Observers establish the facts, adding evidence.",
-    "appeal material_aid": "Arms, money and supplies without troops.",
-    "appeal peacekeepers": "Troops separate the sides. Outside member territory, the arbiter must agree.",
-    "appeal rapid_reaction_force": "The joint force, within its designated tasks.",
-    "appeal collective_defence": "Mutual defence: an attack on one is an attack on all.",
-    "contribute no": "Keep the troops at home. Others will remember.",
-    "contribute yes": "They cost money and readiness while they are away.",
-    "consent no": "It cannot go ahead on our territory without consent.",
-    "consent yes": "Allow it on our territory.",
-    "escalate stand_down": "Withdraw and let it cool.",
-    "escalate hold": "Stay as we are.",
-    "escalate escalate": "Hit back harder. We may win, or the fight may spread.",
-    "renew no": "Membership ends with the term.",
-    "renew yes": "Stay in the alliance for another term.",
-    "sign no": "Stay outside. The others go on without us.",
-    "sign yes": "Parliament has to ratify it before it binds us.",
-    "deal no": "Nothing changes hands, and we stay free.",
-    "deal yes": "Payments are made at once. Promises are remembered.",
-    "keep no": "Every member will trust us less and charge us more.",
-    "keep yes": "We deliver what we promised.",
-    "membership stay": "Stay outside.",
-    "membership apply": "The members vote on whether to admit us.",
-    "vote yes": "Vote in favour.",
-    "vote no": "Vote against. Under a strict consensus, this blocks the motion.",
-    "vote abstain": "Attend, but vote neither for nor against.",
-    "vote absent": "Stay away: cast no vote and do not count towards the quorum.",
-}
-
-UNBROKEN = 60
-"""Effects of up to this many characters are not broken across lines."""
-
 
 class Answer(NamedTuple):
     """An answer's title, its meaning, and those of its effects that are certain."""
@@ -123,21 +88,6 @@ def title_of(view: View, one: "OpenDecision") -> str:
     if is_reaction(one.kind, one.organisation):
         return translate("Their allies have answered")
     return translate(TITLE_WORDS[one.kind])
-
-
-def answer_of(view: View, one: "OpenDecision", option: str) -> Answer:
-    """One of the options of a decision."""
-    if one.kind == "choose":
-        found = scripted_choice(view.game.space, view.game.setting, view.game.names, one.subject, translate_term).answers[
-            option_index(option)
-        ]
-        listed = *map(translate_term, view.seen.finances.follow_ups(one, option_index(option))), *found.effects
-        effects = " · ".join(effect.replace(" ", "\u00a0") if len(effect) <= UNBROKEN else effect for effect in listed)
-        return Answer(found.title, found.text, effects[:1].upper() + effects[1:])
-    if is_reaction(one.kind, one.organisation):
-        title, meaning = (sentence_case(translate_term(table[option])) for table in (REACTIONS, REACTION_MEANINGS))
-        return Answer(title, f"{meaning}.", "")
-    return Answer(option_words(one.kind, option), translate(OPTION_MEANINGS.get(f"{one.kind} {option}", "")), "")
 
 
 def option_words(kind: str, option: str) -> str:

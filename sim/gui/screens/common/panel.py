@@ -26,7 +26,7 @@ def head(ui: Ui, view: View, box: Box, icon: str, title: str, right: str = "") -
     if view.back and button(ui, "panel.back", Box(far - 48, box.y + 6, 24, 24), icon="arrow-left", quiet=True):
         view.close()
     if button(ui, "panel.close", Box(far - 20, box.y + 6, 24, 24), icon="x", quiet=True):
-        view.dismiss()
+        view.leave()
     return box.y + 36
 
 

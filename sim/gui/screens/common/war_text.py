@@ -1,8 +1,7 @@
 """Text about wars for the epilogue and the goal scenes, so that no result is reported as if there had been no war."""
 
-from sim.game.cards.cabinet import Cabinet
 from sim.game.core.monthly_samples import TerritorialWar
-from sim.game.review.epilogue import deadliest_war, greatest_war
+from sim.game.review.epilogue import deadliest_war
 from sim.game.session import Game
 from sim.game.view.situation import goal_text
 from sim.gui.i18n import translate
@@ -55,14 +54,3 @@ def other_side(names: Names, place: int, war: TerritorialWar) -> str:
 def dead_words(dead: float) -> str:
     """How many have died in a war, in a sentence."""
     return translate("{n} people have died in it.", n=format_number(dead))
-
-
-def meanwhile_words(cabinet: Cabinet) -> str:
-    """Return a reminder of the war's death toll for a goal scene. Empty if there was no war."""
-    war = greatest_war(cabinet)
-    if war is None:
-        return ""
-    state = other_side(cabinet.game.names, cabinet.state_index, war)
-    if war.by == cabinet.state_index:
-        return translate("Your war in {state} has killed {n} so far.", state=state, n=format_number(war.dead))
-    return translate("The war with {state} has killed {n} so far.", state=state, n=format_number(war.dead))

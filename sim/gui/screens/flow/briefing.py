@@ -22,7 +22,6 @@ from sim.gui.screens.flow.fitted_text import draw_fitted
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.gui.screens.flow.routes import game_screen
-from sim.gui.screens.flow.tutorial import Tutorial, set_tutorial_done
 from sim.gui.screens.flow.tutorial import begin as begin_tutorial
 
 if TYPE_CHECKING:
@@ -33,20 +32,14 @@ GAP = 14.0
 
 def rules_of(start: FeaturedStart) -> list[tuple[str, str, str]]:
     """Return the icon, title and text of each rule, in the order in which the player meets them."""
-    visits, summits = sum(len(act.visits) for act in start.acts), len(start.acts)
-    pledge = translate("Each ally asks for something. Pledge it, and that ally warms to you. Your rival bids for allies too.")
-    call = translate("A pledge may be called. Keep it and pay the bill, or break it and lose what it won you.")
-    summit = translate("Table a motion that makes the last vote easier. If it fails, your standing at home suffers.")
-    ruling = translate(
-        "For troops to come, the council must {ruling}. One veto can stop that.", ruling=localised_name(start.crisis.ruling)
-    )
-    if start.has_last_night:
-        ruling += " " + translate("The night before, you can telephone allies.")
+    visits, appeals = sum(len(act.visits) for act in start.acts), len(start.acts)
+    appeal = translate("Allies ask for your one brigade. Send it, stand aside or veto: each will remember your answer.")
+    visit = translate("Between appeals, rest the brigade, pledge it, or do an ally a favour. Your rival courts your allies too.")
+    crisis = translate("Then you ask for their troops. One veto can stop them, and your brigade is needed at home.")
     return [
-        ("plane", translate_plural("{n} visit", "{n} visits", visits), pledge),
-        ("hand-coins", translate("The bills"), call),
-        ("landmark", translate_plural("{n} summit", "{n} summits", summits), summit),
-        ("gavel", translate("The last vote"), ruling),
+        ("megaphone", translate_plural("{n} appeal", "{n} appeals", appeals), appeal),
+        *[("plane", translate_plural("{n} visit", "{n} visits", visits), visit)] * bool(visits),
+        ("gavel", translate("Your own crisis"), crisis),
     ]
 
 
@@ -56,8 +49,7 @@ class Briefing(Loading[Game]):
     def __init__(self, app: "App", start: FeaturedStart) -> None:
         """Begin to build the tutorial, or a game with a random seed. The other governments play as the start was balanced for."""
         if start.world.id == TUTORIAL:
-            set_tutorial_done(app, False)
-            super().__init__(app, begin_tutorial, partial(game_screen, app, tutorial=Tutorial()), start.mark)
+            super().__init__(app, begin_tutorial, partial(game_screen, app), start.mark)
         else:
             make = partial(Game.start, start.world.id, secrets.randbelow(10**9), {start.state: PERSON}, bookmark=start.bookmark)
             super().__init__(app, make, partial(game_screen, app), start.mark)
@@ -71,20 +63,24 @@ class Briefing(Loading[Game]):
         screen, k = ui.screen, zoom_of(ui)
         wide, high = min(screen.w - 48 * k, 1180 * k), min(screen.h - 44 * k, 676 * k)
         page = Box((screen.w - wide) / 2, (screen.h - high) / 2, wide, high)
-        rules = Box(page.x, page.bottom - 350 * k, wide, 176 * k)
+        rules = Box(page.x, page.bottom - 350 * k, wide, 116 * k)
         draw_night(ui)
         draw_scene(ui, self.start.mark.scene, Box(0, 0, screen.w, rules.y), 0, 0.6, NIGHT, 0.5)
         self.draw_story(ui, page._replace(h=rules.y - page.y - 18 * k))
-        for rule, part in zip(rules_of(self.start), rules.columns(4, GAP), strict=True):
+        for rule, part in zip(told := rules_of(self.start), rules.columns(len(told), GAP), strict=True):
             self.draw_rule(ui, *rule, part)
-        self.draw_score(ui, Box(page.x, rules.bottom + 12 * k, wide, 96 * k))
+        self.draw_score(ui, Box(page.x, rules.bottom + 12 * k, wide, 84 * k))
+        departures = Box(page.x, rules.bottom + 106 * k, wide, 70 * k)
+        draw_fitted(ui, departures, localised_name(self.start.departures), 16 * k, ui.colours.second)
         back, *_, begin = Box(page.x, page.bottom - 50 * k, wide, 50 * k).columns(4, GAP)
         credit = localised_name(world_title(self.start.campaign).credit) if self.start.campaign else ""
         note = credit or translate("This start departs from the record. Its scenes and all that is said in them are invented.")
         draw_fitted(ui, Box(back.right + GAP, back.y, begin.x - back.right - 2 * GAP, back.h), note, 13 * k, ui.colours.second)
         if button(ui, "briefing.back", back, translate("Back"), "arrow-left", size=17 * k) or ui.take("escape"):
             self.app.pop()
-        if button(ui, "briefing.begin", begin, translate("Begin"), "play", primary=True, default=True, size=19 * k):
+        if button(ui, "briefing.begin", begin, translate("Begin"), "play", primary=True, default=True, size=19 * k) or ui.take(
+            "space"
+        ):
             self.is_accepted = True
 
     def draw_story(self, ui: Ui, box: Box) -> None:
@@ -118,7 +114,7 @@ class Briefing(Loading[Game]):
         c, k, aims = ui.colours, zoom_of(ui), self.start.mark.seats[self.start.state].aims.values()
         first, *parts = (part.inset(16 * k, 10 * k) for part in box.columns(len(aims) + 1, GAP))
         ui.panel(box, 8)
-        words = translate("Your score is the mean of three outcomes. Each is won from {n}.", n=f"{ENOUGH:g}")
+        words = translate("Your score is the mean of these three. Aim to keep each above {n}.", n=f"{ENOUGH:g}")
         ui.paragraph(first, words, 18 * k, c.gold, "medium")
         for aim, part in zip(aims, parts, strict=True):
             ui.text(part.x, part.y, localised_name(aim.title), 19 * k, c.text, "bold", most=part.w)

@@ -5,24 +5,18 @@ from typing import Any
 
 from sim.gui.kit.core import Ui
 from sim.gui.screens.battle.result import aftermath_dialog
-from sim.gui.screens.cards.goal_result import aim_dialog
 from sim.gui.screens.flow.game_menu import menu_dialog
 from sim.gui.screens.flow.rules_dialog import rules_dialog
 from sim.gui.screens.flow.save_dialogs import load_dialog, save_dialog
 from sim.gui.screens.flow.settings_dialog import settings_dialog
-from sim.gui.screens.inspectors.action_dialogs import amend_dialog, amount_dialog, confirm_dialog, cut_dialog
+from sim.gui.screens.inspectors.action_dialogs import amend_dialog, amount_dialog, confirm_dialog
 from sim.gui.screens.inspectors.contingent_dialog import contingent_dialog
-from sim.gui.screens.inspectors.decision_dialog import decision_dialog
-from sim.gui.screens.voting.own_vote import breach_dialog
 from sim.gui.view_state import View
 
 DIALOGS: dict[str, Callable[[Ui, View, Any], None]] = {
-    "decision": decision_dialog,
     "contingents": contingent_dialog,
     "amount": amount_dialog,
     "sure": confirm_dialog,
-    "breach": breach_dialog,
-    "cut": cut_dialog,
     "amend": amend_dialog,
     "menu": menu_dialog,
     "rules": rules_dialog,
@@ -30,7 +24,7 @@ DIALOGS: dict[str, Callable[[Ui, View, Any], None]] = {
     "load": load_dialog,
     "settings": settings_dialog,
 }
-SCENES: dict[str, Callable[[Ui, View, Any], None]] = {"aftermath": aftermath_dialog, "aim": aim_dialog}
+SCENES: dict[str, Callable[[Ui, View, Any], None]] = {"aftermath": aftermath_dialog}
 """Full scenes shown over a game to report an event."""
 
 

@@ -30,7 +30,7 @@ from sim.gui.screens.common.cause_text import ICONS, format_causes
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.common.icons import signed
 from sim.gui.screens.common.meter_tooltips import risk_words
-from sim.gui.screens.flow.calendar_ending import CalendarEnding
+from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.epilogue import Epilogue
 from sim.vocab.cards import HOME, LEVELS
 
@@ -269,10 +269,11 @@ class Downfall:
         self.app.pop()
 
 
-def results_of(app: "App", game: Game) -> CalendarEnding | Epilogue:
-    """Return the screen with a game's results: that of its calendar once it is over, and otherwise the epilogue."""
-    seat = graded_seat(game) if game.is_over else ""
-    return CalendarEnding(app, game, seat) if seat else Epilogue(app, game)
+def results_of(app: "App", game: Game) -> Ending | Epilogue:
+    """Return the screen with a game's results: the ending of its one player once it is over, and otherwise the epilogue."""
+    people = game.seats.people
+    seat = graded_seat(game) or (people[0] if len(people) == 1 and game.goals(people[0]) else "")
+    return Ending(app, game, seat) if seat and game.is_over else Epilogue(app, game)
 
 
 def ending_of(app: "App", game: Game) -> "Screen":

@@ -53,7 +53,7 @@ class Epilogue:
     def __init__(self, app: "App", game: Game, state: str = "", is_over_ending: bool = False) -> None:
         """Show the game as it ended for the player of `state`, by default the one at the screen.
 
-        With `is_over_ending`, a calendar's ending lies between this screen and the game's.
+        With `is_over_ending`, the `Ending` lies between this screen and the game's.
         """
         self.is_over_ending = is_over_ending
         self.app, self.game, self.view = app, game, GameQueries(app, game)
@@ -235,8 +235,6 @@ class Epilogue:
             parts.append(translate("Apart from your three outcomes, nothing that lasts has changed."))
         elif self.state:
             parts.append(translate("Your ministers would have made the same history."))
-        if self.state and self.has_calendar:
-            parts.append(translate("This is one game with your seed; the ending's “Without you” is the mean of many."))
         if self.alternatives.record is not None:
             off = sum(row.difference.leaves_record for row in self.rows)
             differs = translate_plural("{n} result differs from the record.", "{n} results differ from the record.", off)

@@ -13,10 +13,10 @@ from sim.scenario.reader.discovery import MAIN_FILE, find, shipped
 from sim.scenario.reader.merged_source import read_scenario
 
 CALENDAR = re.compile(rb"^calendar:", re.MULTILINE)
-TUTORIAL = "kyrgyzstan-2000"
+TUTORIAL = "first-appeal"
 CAMPAIGNS = ("siberia", "preserved-ussr")
 """The alternate worlds that the start screen offers beside the real timeline."""
-SECTIONS = ("title", "summary", "bookmarks", "calendar", "endings", "states")
+SECTIONS = ("title", "summary", "briefing", "bookmarks", "calendar", "endings", "states")
 
 
 class WorldTitle(NamedTuple):
@@ -29,10 +29,11 @@ class WorldTitle(NamedTuple):
 
 
 class FeaturedStart(NamedTuple):
-    """A shipped scenario with a calendar, and the bookmark at which the calendar's state is played.
+    """A shipped scenario with a calendar of appeals, and the bookmark at which the calendar's state is played.
 
     Attributes:
         campaign: The one of `CAMPAIGNS` that it extends, or "" for a start in the real timeline.
+        departures: What happened on record or in the source, and what the start invents.
         flag: The state's flag as SVG, if the scenario itself draws one, or "".
     """
 
@@ -44,7 +45,7 @@ class FeaturedStart(NamedTuple):
     crisis: AnnouncedCrisis
     acts: tuple[ActEntry, ...]
     endings: tuple[str, ...]
-    has_last_night: bool
+    departures: Any
     campaign: str
     flag: str
 
@@ -69,19 +70,27 @@ def world_title(id: str) -> WorldTitle:
     return WorldTitle(id, data.get("title", id), data.get("summary"), data.get("credit", ""))
 
 
+def _campaign_of(id: str) -> str:
+    """Return the one of `CAMPAIGNS` on which a shipped scenario builds, or ""."""
+    if id in CAMPAIGNS:
+        return id
+    parent = _read(id, ("extends",)).get("extends")
+    return _campaign_of(parent) if isinstance(parent, str) else ""
+
+
 def _start_of(id: str) -> FeaturedStart | None:
-    """Return a scenario's featured start, or None if it has no bookmark of its own for its calendar's state."""
+    """Return a scenario's featured start, or None if its calendar has no appeals, or no bookmark of its own for its state."""
     data = _read(id, SECTIONS)
     calendar = data.get("calendar", {})
     for name, mark in data.get("bookmarks", {}).items():
-        if calendar.get("state") in mark.get("seats", ()):
+        if calendar.get("state") in mark.get("seats", ()) and any("appeal" in act for act in calendar.get("acts", ())):
             flag = data.get("states", {}).get(calendar["state"], {}).get("flag")
             return FeaturedStart(
                 WorldTitle(id, data.get("title", id), data.get("summary")), calendar["state"], name,
                 BookmarkEntry.model_validate(mark), RivalEntry.model_validate(calendar.get("rival")),
                 AnnouncedCrisis.model_validate(calendar.get("crisis")), tuple(map(ActEntry.model_validate, calendar["acts"])),
-                tuple(data.get("endings", ())), "last_night" in calendar,
-                data["extends"] if data.get("extends") in CAMPAIGNS else "",
+                tuple(data.get("endings", ())), data.get("briefing", ""),
+                _campaign_of(id),
                 svg_of(FlagEntry.model_validate(flag)) if flag else "",
             )  # fmt: skip
     return None

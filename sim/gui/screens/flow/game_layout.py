@@ -2,46 +2,33 @@
 
 from sim.gui.kit.boxes import Box
 from sim.gui.screens.battle.screen import PANEL, Operations
-from sim.gui.screens.hud.council_layout import council_layout
 from sim.gui.screens.hud.indicators import STRIP
 from sim.gui.screens.hud.topbar import HEIGHT
 from sim.gui.screens.inspectors.convoys import HEIGHT as BOARD
 from sim.gui.view_state import View
 
-COUNCIL_WITH_STRIP = 760.0
-"""The height from which the council leaves room for the scenario's indicators."""
 
-
-def lay_out(screen: Box, view: View, operations: Operations, has_cards: bool, outliner_open: bool | None) -> dict[str, Box]:
+def lay_out(screen: Box, view: View, operations: Operations, outliner_open: bool | None) -> dict[str, Box]:
     """Return the boxes of the parts by name. `outliner_open` is None unless the player has opened or closed the outliner."""
     wide, high = screen.w, screen.h
     strip = {"indicators": Box(0, HEIGHT, wide, STRIP)} if view.seen.situation.indicators() else {}
     top = HEIGHT + STRIP * len(strip)
-    if has_cards and not view.panel and not outliner_open:
-        table = Box(0, top, wide, high - top)
-        return {"screen": screen, "map": table, "free": table, "table": table, **strip}
     if view.panel == PANEL and operations.front is not None:
         return operations.room(screen)
-    if view.panel == "council" and view.shown in view.motions():
-        strip = strip if high >= COUNCIL_WITH_STRIP else {}
-        places = council_layout(screen, bool(outliner_open), STRIP * len(strip)) | strip
-        view.beside = "stakes" in places
-        return places
     if view.panel == "convoys":
         board = Box(10, high - 8 - min(BOARD, high - top - 20), wide - 20, min(BOARD, high - top - 20))
         sea = Box(0, top, wide, max(160.0, board.y + 8 - top))
         return {"screen": screen, "map": Box(0, top, wide, high - top), "free": sea, "panel": board, **strip}
     roomy = wide >= 1360 and high >= 760
-    is_bare = has_cards and not outliner_open  # a card game shows the lists only on request
-    foot = 166.0 if high >= 760 and not is_bare else 0.0
+    foot = 166.0 if high >= 760 else 0.0
     panel_wide = 440.0 if wide >= 1360 else min(410.0, wide * 0.42)
-    if view.panel in ("council", "diplomacy"):  # offers are tables
+    if view.panel == "diplomacy":  # offers are tables
         panel_wide = min(600.0, wide - 20)
     low = high - 8 - foot
     places = {"screen": screen, "map": Box(0, top, wide, high - top), **strip}
     if view.panel:
         places["panel"] = Box(wide - 10 - panel_wide, top + 12, panel_wide, low - top - 12 - 8)
-    usual = not is_bare and (roomy or (wide >= 1000 and not view.panel))
+    usual = roomy or (wide >= 1000 and not view.panel)
     shown = outliner_open if outliner_open is not None else usual
     legend = 164.0 if high >= 900 else 0.0
     if shown:

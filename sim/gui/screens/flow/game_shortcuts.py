@@ -14,7 +14,6 @@ SPEEDS = 5
 OPENINGS = (
     ("council", "gavel", "council", "Council"),
     ("diplomacy", "handshake", "diplomacy", "Diplomacy"),
-    ("agenda", "calendar-days", "agenda", "Monthly agenda"),
     ("state", "flag", "state", "State"),
     ("actions", "scroll-text", "actions", "Orders"),
     ("organisation", "shield", "organisation_panel", "Organisation"),
@@ -24,10 +23,10 @@ OPENINGS = (
 """Each main panel with its icon, the action of its key, and its name."""
 
 
-def draw_shortcuts(ui: Ui, view: View, edge: Box, has_cards: bool, show: Callable[[str], None]) -> None:
+def draw_shortcuts(ui: Ui, view: View, edge: Box, show: Callable[[str], None]) -> None:
     """Draw the buttons of the main panels in a column, and call `show` with the panel of one that is pressed."""
     for place, (panel, icon, action, name) in enumerate(OPENINGS):
-        if (panel in ("actions", "diplomacy") and view.seat is None) or (panel == "agenda" and not has_cards):
+        if panel in ("actions", "diplomacy") and view.seat is None:
             continue
         box = Box(edge.x, edge.y + place * 48, 42, 42)
         ui.panel(box, 8, 225)
@@ -37,8 +36,8 @@ def draw_shortcuts(ui: Ui, view: View, edge: Box, has_cards: bool, show: Callabl
         ui.text(box.x + 21, box.y + 24, ui.hint(action), 13, ui.colours.third, align="middle")
 
 
-def clock_keys(ui: Ui, view: View, is_month_open: bool) -> None:
-    """Handle the keys that pause, set the speed or take a step. No step is taken while cards or a fight wait."""
+def clock_keys(ui: Ui, view: View) -> None:
+    """Handle the keys that pause, set the speed or take a step. No step is taken while a fight waits."""
     if ui.action("pause"):
         view.paused = not view.paused
     for number in range(1, SPEEDS + 1):
@@ -48,12 +47,10 @@ def clock_keys(ui: Ui, view: View, is_month_open: bool) -> None:
         view.speed = max(1, view.speed - 1)
     if ui.action("faster"):
         view.speed = min(SPEEDS, view.speed + 1)
-    is_asked = bool(view.asked_card) or view.fight_waits
-    waits = (is_month_open and not view.game.is_past) or is_asked
-    if ui.action("step_day") and not waits:
+    if ui.action("step_day") and not view.fight_waits:
         view.paused = True
         view.go(view.game.day + 1)
-    if ui.action("step_event") and not waits:
+    if ui.action("step_event") and not view.fight_waits:
         view.paused = True
         go_to_next_event(view)
 

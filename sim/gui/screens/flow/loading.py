@@ -25,7 +25,6 @@ from sim.gui.memory_tuning import freeze_gc, release_memory
 from sim.gui.screens.common.card_text import scenario_text, story_text
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.routes import game_screen
-from sim.gui.screens.flow.tutorial import resume_tutorial
 from sim.history.recorded_decisions import RecordError
 from sim.scenario.errors import ScenarioError
 from sim.scenario.models.bookmarks import BookmarkEntry
@@ -84,7 +83,7 @@ class Loading(Generic[Loaded]):
     @staticmethod
     def of_save(app: "App", path: Path) -> "Loading[Game]":
         """Load a saved game."""
-        return Loading(app, lambda: saves.load(path), lambda game: game_screen(app, game, resume_tutorial(app.settings, game)))
+        return Loading(app, lambda: saves.load(path), lambda game: game_screen(app, game, is_loaded=True))
 
     def _work(self) -> None:
         """Compile the simulation if needed, then create the game. Errors are shown on the screen."""

@@ -29,7 +29,7 @@ from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.map_preview import Previews
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.main_menu_countries import details, options_dialog, stars
-from sim.gui.screens.flow.routes import RunningGameScreen, game_screen
+from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.flow.save_dialogs import draw_load, list_saves
 from sim.gui.screens.flow.scenario_loader import ScenarioList, ScenarioSummary, world_of
 from sim.gui.screens.flow.scenario_picker import FEATURED, WORLD, all_worlds, featured_worlds, language_choice, world_map
@@ -199,7 +199,7 @@ class OpeningScreen:
         middle = Box(middle.x, row.bottom + 12, middle.w, middle.bottom - row.bottom - 12)
         scenario = self.scenario
         if scenario is not None:
-            self.chosen = self._start_in(scenario)
+            self.chosen, self.seat = self._start_in(scenario), self.seat or scenario.play or ""
             details(ui, self, scenario, self.summaries[self.world], chosen)
         if self.is_listing:
             self.listed = self.listed or ScenarioList(self.named)
@@ -249,7 +249,7 @@ class OpeningScreen:
             world_map(ui, self.previews, self.summaries[self.world], free)
         y = area.bottom + 12
         if has_bar:
-            words = translate("From the first day, {day}", day=format_day(scenario.span.first))
+            words = translate("From the first day, {day}", day=format_day(scenario.first_day))
             bar = Box(box.x, y, box.w, 42)
             if button(ui, f"opening.mark.{FIRST_DAY}", bar, words, "calendar", on=self.chosen == FIRST_DAY, size=16):
                 self.choose_start(FIRST_DAY)
@@ -349,17 +349,10 @@ class OpeningScreen:
             bookmark=self.chosen, length=self.length,
         )  # fmt: skip
         mark = bookmarks_of(self.scenario)[self.chosen]
-        self.app.push(Loading(self.app, lambda: make(known=cards_seen()), self._show, mark))
+        self.app.push(Loading(self.app, lambda: make(known=cards_seen()), partial(game_screen, self.app), mark))
 
     def watch(self) -> None:
         """Watch the chosen scenario, from the first crisis of the chosen start on."""
         if self.scenario is not None:
             setup = Setup(self.world, int(self.seed or 0), crises=CRISES_MODES[self.crises], uncertain=self.uncertain)
             self.app.push(watching(self.app, setup, bool(self.seed), bookmarks_of(self.scenario)[self.chosen].day))
-
-    def _show(self, game: Game) -> RunningGameScreen:
-        """Return the screen of a new game. Without cards to start with, say how the clock runs."""
-        screen = game_screen(self.app, game)
-        if not screen.view.game.cabinets or not screen.view.schedule.seats:
-            screen.view.tell(translate("Paused. Press {key} to resume or pause.", key=self.app.ui.hint("pause")))
-        return screen

@@ -5,9 +5,10 @@ from typing import TYPE_CHECKING
 from sim.game.session import Game
 from sim.gui.kit.core import Ui
 from sim.gui.screens.flow.dialogs import draw_dialog
-from sim.gui.screens.flow.downfall import ending_of
+from sim.gui.screens.flow.downfall import Downfall, ending_of
 from sim.gui.screens.flow.messages import draw_messages
 from sim.gui.screens.flow.records import remember
+from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.flow.watching import FullMap
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.view_state import View
@@ -21,13 +22,16 @@ class PlayExits:
 
     def __init__(self, app: "App") -> None:
         self.app = app
+        self._falls: set[tuple[int, str, int]] = set()
+        """The losses of office that have been shown, as (branch, state, day)."""
 
     def open_map(self, view: View, panel: str = "", shown: object = None) -> None:
-        """Show the full map, which asks what the scene would ask, with one of its panels if that is named."""
+        """Show the full map, with one of its panels if that is named. It closes when the player is asked something."""
         screen = FullMap(self.app, view.game)
-        screen.inner.view.schedule, screen.inner.view.seat = view.schedule, view.seat
+        inner = screen.inner.view
+        inner.schedule, inner.commands_fights, inner.seat = view.schedule, view.commands_fights, view.seat
         if panel:
-            screen.inner.view.open(panel, shown)
+            inner.open(panel, shown)
         self.app.push(screen)
 
     def draw_dialogs(self, ui: Ui, view: View) -> None:
@@ -35,10 +39,25 @@ class PlayExits:
         view.wait_for_autosave(patient=False)
         if view.dialog is not None:
             draw_dialog(ui, view)
+        elif ui.action("quick_save"):
+            view.quick_save()
+        elif ui.action("quick_load"):
+            view.dialog = ("load", None)
+        elif ui.action("handbook"):
+            view.open("handbook")
         draw_messages(ui, view)
         if view.panel:
             self.open_map(view, view.panel, view.shown)
             view.leave()
+
+    def show_fall(self, game: Game) -> bool:
+        """Show the downfall, once, of a player who has lost office while others play on. Return whether there was one."""
+        for state, cabinet in game.cabinets.items() if len(game.cabinets) > 1 and not (game.is_over or game.is_past) else ():
+            if (fall := cabinet.ledger.fallen) is not None and (game.branch.number, state, fall.day) not in self._falls:
+                self._falls.add((game.branch.number, state, fall.day))
+                self.app.push(Downfall(self.app, game, cabinet))
+                return True
+        return False
 
     def end(self, game: Game) -> None:
         """Store the players' results and show the ending. A failed game has no results."""
@@ -50,3 +69,11 @@ class PlayExits:
 def play_screen(app: "App", game: Game) -> PlayScreen:
     """Return the screen on which a game is played."""
     return PlayScreen(app, game, PlayExits(app))
+
+
+def open_replay(app: "App", game: Game) -> None:
+    """Show a game on the map from its first day. Its players, if it has any, can play on in the council scene."""
+    game.rewind(game.first_day)
+    app.push(screen := game_screen(app, game))
+    if isinstance(screen, PlayScreen):
+        screen.exits.open_map(screen.view)

@@ -1,13 +1,10 @@
-"""What the parts of the main menu and the tutorial use of the screens that draw them."""
+"""What the parts of the main menu use of the screen that draws them."""
 
 from collections.abc import Sequence
 from typing import Protocol
 
 from sim.game.storage.saves import SaveInfo
 from sim.gui.app import App
-from sim.gui.screens.summit.screen import SummitScreen
-from sim.gui.screens.war.screen import WarScreen
-from sim.gui.view_state import View
 from sim.scenario.models.schema import Scenario
 
 
@@ -41,12 +38,3 @@ class MenuState(Protocol):
     def begin(self) -> None: ...
     def watch(self) -> None: ...
     def leave(self) -> None: ...
-
-
-class TutorialHost(Protocol):
-    """The part of `sim.gui.screens.flow.game_screen.GameScreen` that the tutorial reads. The members are documented there."""
-
-    app: App
-    view: View
-    summit: SummitScreen
-    war: WarScreen

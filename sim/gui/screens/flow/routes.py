@@ -1,7 +1,7 @@
-"""The route to the game screen, which navigation comes back to.
+"""The routes to a game's screens, which navigation comes back to.
 
-Navigation is circular: the main menu opens the game screen, whose menu leads back to the main menu. A screen imports the
-screens that it leads to. Where that would close a cycle, it goes through this module, which looks the target up by name.
+Navigation is circular: the main menu opens a game, whose menu leads back to the main menu. A screen imports the screens that
+it leads to. Where that would close a cycle, it goes through this module, which looks the target up by name.
 """
 
 import pkgutil
@@ -9,10 +9,9 @@ from typing import Protocol
 
 from sim.game.session import Game
 from sim.gui.app import App, Screen
-from sim.gui.screens.flow.tutorial import Tutorial
 from sim.gui.view_state import View
 
-GAME_SCREEN = "sim.gui.screens.flow.game_screen:GameScreen"
+MAP_SCREEN = "sim.gui.screens.flow.game_screen:GameScreen"
 PLAY_SCREEN = "sim.gui.screens.flow.playing:play_screen"
 
 
@@ -22,13 +21,19 @@ class RunningGameScreen(Screen, Protocol):
     view: View
 
 
-def play_screen(app: App, game: Game) -> RunningGameScreen:
-    """Create the council scene for a game. The caller puts it on the screen stack."""
-    screen: RunningGameScreen = pkgutil.resolve_name(PLAY_SCREEN)(app, game)
+def map_screen(app: App, game: Game) -> RunningGameScreen:
+    """Create the full map of a game. The caller puts it on the screen stack."""
+    screen: RunningGameScreen = pkgutil.resolve_name(MAP_SCREEN)(app, game)
     return screen
 
 
-def game_screen(app: App, game: Game, tutorial: Tutorial | None = None) -> RunningGameScreen:
-    """Create the screen for a game, with an optional tutorial. The caller puts it on the screen stack."""
-    screen: RunningGameScreen = pkgutil.resolve_name(GAME_SCREEN)(app, game, tutorial)
+def game_screen(app: App, game: Game, is_loaded: bool = False) -> RunningGameScreen:
+    """Create the council scene for a game with players, or else its map. The caller puts it on the screen stack.
+
+    A game that `is_loaded` is asked today whatever it may have been saved at, even if that is routine.
+    """
+    if not game.seats.people:
+        return map_screen(app, game)
+    screen: RunningGameScreen = pkgutil.resolve_name(PLAY_SCREEN)(app, game)
+    screen.view.schedule.routine_until = game.day if is_loaded else 0
     return screen

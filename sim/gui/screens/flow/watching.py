@@ -14,7 +14,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.widgets import button
 from sim.gui.screens.flow.loading import Loading
-from sim.gui.screens.flow.routes import game_screen, play_screen
+from sim.gui.screens.flow.routes import game_screen, map_screen
 from sim.gui.screens.flow.settings_dialog import draw_settings
 from sim.gui.screens.watch.screen import WatchScreen
 
@@ -41,12 +41,17 @@ def load_history(setup: Setup, has_seed: bool) -> History:
 
 
 def watching(app: "App", setup: Setup, has_seed: bool = True, since: date = date.min) -> Loading[History]:
-    """Return the screen that loads a history, as `load_history` does, and then shows it, without the crises before `since`."""
+    """Return the screen that loads a history, as `load_history` does, and then shows it.
+
+    It opens on the first crisis from `since` on, or else on the first that the scenario adds to its parent's.
+    """
 
     def show(history: History) -> WatchScreen:
         screen = WatchScreen(app, history, WatchExits(app))
         if past := sum(episode.day < since.toordinal() for episode in history.episodes):
             screen.go_to(past)
+        elif history.added and since == date.min:
+            screen.go_to(next(act for act, episode in enumerate(history.episodes) if episode.serial in history.added))
         return screen
 
     return Loading(app, partial(load_history, setup, has_seed), show)
@@ -56,14 +61,14 @@ class FullMap:
     """A game in the map's screen, above the way back to the council. It has no `game`, so leaving saves nothing."""
 
     def __init__(self, app: "App", game: Game) -> None:
-        self.app, self.inner = app, game_screen(app, game)
+        self.app, self.inner = app, map_screen(app, game)
 
     def close(self) -> None:
         """Stop the game's threads."""
         self.inner.close()
 
     def draw(self, ui: Ui) -> None:
-        """Draw one frame. The key that opened the map closes it."""
+        """Draw one frame. The key that opened the map closes it, and so does a question for a player."""
         view = self.inner.view
         is_left = ui.action("minimap") or (not view.panel and view.dialog is None and ui.take("escape"))
         with ui.without_foot(STRIP) as strip:
@@ -71,7 +76,9 @@ class FullMap:
         ui.fill(strip, ui.colours.bar)
         label = translate("Back to the council ({key})", key=ui.hint("minimap"))
         box = Box(strip.centre[0] - 190.0, strip.y + 6.0, 380.0, STRIP - 12.0)
-        if (button(ui, "watch.council", box, label, "landmark", primary=True, size=19) or is_left) and self.app.top is self:
+        if (
+            button(ui, "watch.council", box, label, "landmark", primary=True, size=19) or is_left or view.asked
+        ) and self.app.top is self:
             self.app.pop()
 
 
@@ -87,7 +94,7 @@ class WatchExits:
 
     def take_seat(self, history: History, day: int, state: str) -> None:
         """Let the spectator play a state from a day on."""
-        self.app.push(Loading(self.app, partial(history.game_on, day, state), partial(play_screen, self.app)))
+        self.app.push(Loading(self.app, partial(history.game_on, day, state), partial(game_screen, self.app)))
 
     def watch_another(self, history: History) -> None:
         """Show the same scenario with a random seed."""

@@ -87,7 +87,7 @@ def motions(view: View) -> Alert | None:
     told = tuple((motion_title(view, place), "") for place in places[:6])
     serial = int(rows["serial"][places[0]])
     return Alert(
-        "motions", "hexagon", "gavel", len(places), translate("Before the council"), told, lambda: view.open("council", serial)
+        "motions", "hexagon", "gavel", len(places), translate("Before the council"), told, lambda: view.show_motion(serial)
     )
 
 

@@ -11,7 +11,7 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common import calendar_text as text
 from sim.gui.screens.common.calendar_readings import read_calendar
 from sim.gui.screens.hud.stats import Stat
-from sim.gui.view_state import CALENDAR, View
+from sim.gui.view_state import View
 
 ICONS = {"security": "shield", "office": "crown", "independence": "flag"}
 METERS = {"security": "threat", "office": "home", "ruling": "trust"}
@@ -19,12 +19,12 @@ METERS = {"security": "threat", "office": "home", "ruling": "trust"}
 
 
 def calendar_stats(ui: Ui, view: View, usual: list[Stat]) -> list[Stat]:
-    """Return the outcomes and the ruling, followed by the resources among the `usual` statistics. A click opens the calendar."""
+    """Return the outcomes and the ruling, followed by the resources among the `usual` statistics. A click opens the scene."""
     calendar, readings, by_id = view.seen.calendar, read_calendar(view), {stat.id: stat for stat in usual}
 
     def stat(id: str, name: str, icon: str, colour: Colour, shown: str, tell: Callable[[], Tip]) -> Stat:
         tell = partial(with_meter, tell, by_id.get(METERS.get(id, "")))
-        return Stat(id, name, icon, colour, 0.0, shown, [], 0, True, tell, go=partial(view.open, CALENDAR))
+        return Stat(id, name, icon, colour, 0.0, shown, [], 0, True, tell, go=view.open_next_decision)
 
     row = [
         stat(

@@ -124,7 +124,7 @@ def go_to(view: View, place: int) -> None:
     """Show what an event is about."""
     event = view.events()[place]
     if event.lane == "council" and event.subject in view.motions():
-        view.open("council", event.subject)
+        view.show_motion(event.subject)
     elif event.lane == "crises" and view.crisis_place(event.subject) >= 0:
         view.open("crisis", event.subject)
     elif event.kind in COUNTED and any(r.serial == event.subject for r in view.game.rulings):

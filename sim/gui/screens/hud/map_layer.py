@@ -16,21 +16,19 @@ from sim.gui.map.base_layer import BaseLayer as Land
 from sim.gui.map.blocs import united_in, with_background, with_union, with_wastelands
 from sim.gui.map.framing import framing_of
 from sim.gui.map.garrison_markers import garrison_markers
-from sim.gui.map.marker_data import CoveredArea, Deployment, Marks, Place
+from sim.gui.map.marker_data import CoveredArea, Marks, Place
 from sim.gui.map.minimap import Minimap
 from sim.gui.map.modes import MODES, ModeResult
-from sim.gui.map.sea_lanes import by_sea, with_sea_lanes
+from sim.gui.map.sea_lanes import with_sea_lanes
 from sim.gui.map.territory import Territory
 from sim.gui.map.territory_styles import membership
 from sim.gui.map.view import MapView, PointerTarget
-from sim.gui.number_format import format_number
 from sim.gui.place_names import capitals_on, localised_name, translate_place
 from sim.gui.screens.common.legend import legend, mode_bar
 from sim.gui.screens.common.quantity_labels import quantity_name
 from sim.gui.screens.hud.timeline import Timeline
 from sim.gui.screens.inspectors.finance_orders import Selection, open_ledger
 from sim.gui.screens.inspectors.ledger import widened
-from sim.gui.screens.voting.stakes_panel import PIECES
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
 from sim.vocab import kinds
@@ -71,7 +69,6 @@ class MapLayer:
         self.main = frozenset(names.states)
         self.there: tuple[frozenset[str], dict[str, str]] = (frozenset(), self.names)
         """The states that do not exist yet, and the map names without them."""
-        self.attended = 0
         """Serial of the motion whose location the camera last moved to."""
         self.lanes_shown: object = None
         """The sea lanes and the free area for which the camera last moved."""
@@ -107,14 +104,6 @@ class MapLayer:
         """Draw the map and handle pointer input on it."""
         view, box = self.view, places["map"]
         reading, land, marks = self.seen(ui)
-        if "cards" in places:  # cards point to their locations, so show only towns and crises
-            marks = view.read(
-                ("below cards", id(marks)), lambda: replace(marks, bases=(), forces=(), missions=(), chosen=str(view.seat))
-            )
-        if "stakes" in places:
-            marks = self.council(ui, places, marks)
-        else:
-            self.attended = 0
         if view.panel == "convoys":
             marks = self.ocean(ui, places, marks)
         else:
@@ -129,11 +118,9 @@ class MapLayer:
         pointed = self.map.draw(ui, box, land, self.there[1], self.main, marks, patient=self.waiting)
         if is_fight:
             return
-        if "cards" in places and not pointed.mark:
-            pointed = pointed._replace(clicked=False)  # a near miss of a card must not open a panel over all of them
-        if not view.is_reading:
+        if view.dialog is None:
             self.act(ui, pointed)
-        if not view.hidden and "table" not in places and view.panel != "convoys":
+        if not view.hidden and view.panel != "convoys":
             self.panels(ui, places, reading, land)
 
     def of_fight(self, ui: Ui, land: Land) -> Land:
@@ -150,21 +137,6 @@ class MapLayer:
             return replace(land, looks=tuple(sorted((state, look) for state, look in sides.items() if state)), allied=frozenset())
 
         found: Land = view.read(("land of a fight", view.shown, view.seat, palette, id(land)), make)
-        return found
-
-    def council(self, ui: Ui, places: dict[str, Box], marks: Marks) -> Marks:
-        """Move the camera to a motion's location once its panels are drawn, and add the planned troop routes to the markers."""
-        view, serial = self.view, int(self.view.shown)
-        goal = view.read(("goal", serial, id(marks)), lambda: spot_of(view, serial, marks, self.capitals))
-        if self.attended != serial and self.map.camera is not None and ui.unfold("council flight", PIECES + 2) > PIECES + 1:
-            self.attended = serial
-            self.map.show(ui, [goal] if goal else [], places["map"], places["free"], 3000.0)
-
-        def planned() -> Marks:
-            routes, host = planned_routes(view, serial, goal, self.capitals), view.motion(serial).target or ""
-            return replace(marks, deployments=(*marks.deployments, *(by_sea(one, view.seen.convoys, host) for one in routes)))
-
-        found: Marks = view.read(("planned", serial, id(marks)), planned)
         return found
 
     def ocean(self, ui: Ui, places: dict[str, Box], marks: Marks) -> Marks:
@@ -337,31 +309,6 @@ class MapLayer:
     def choose_mode(self, ui: Ui, box: Box) -> None:
         """Draw the buttons of the modes, and take the one that was pressed."""
         self.mode = mode_bar(ui, box, self.mode)
-
-
-def spot_of(view: View, serial: int, marks: Marks, capitals: dict[str, tuple[str, Place]]) -> Place | None:
-    """Return a motion's location: its crisis marker, or else the target's capital."""
-    motion = view.motion(serial)
-    capital = capitals[motion.target][1] if motion.target else None
-    return next((one.at for one in marks.crises if one.id == str(motion.crisis)), capital)
-
-
-def planned_routes(view: View, serial: int, goal: Place | None, capitals: dict[str, tuple[str, Place]]) -> tuple[Deployment, ...]:
-    """Return the routes of the troops that a motion would send, largest first."""
-    if goal is None:
-        return ()
-    return tuple(
-        Deployment(
-            f"0-{state}",
-            f"{view.state_name(state)} · {format_number(troops)}",
-            translate("if the vote passes"),
-            capitals[state][1],
-            goal,
-            -1.0,
-        )
-        for state, troops in view.seen.council.task(serial).sent
-        if state in capitals
-    )
 
 
 def existing(reading: ModeResult, view: View) -> ModeResult:

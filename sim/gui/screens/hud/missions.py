@@ -32,7 +32,7 @@ class MissionSpan(NamedTuple):
 
 def missions(view: View) -> list[MissionSpan]:
     """All forces of the organisation in focus that were mobilised so far, oldest first."""
-    return view.read(("missions", view.count is None), lambda: build_missions(view))
+    return view.read("missions", lambda: build_missions(view))
 
 
 def build_missions(view: View) -> list[MissionSpan]:

@@ -210,7 +210,7 @@ def motion_row(view: View, place: int, serial: int, days: int) -> Row:
             "right",
         )
 
-    return str(serial), 22.0, draw, lambda: view.open("council", serial), title
+    return str(serial), 22.0, draw, lambda: view.show_motion(serial), title
 
 
 def members(view: View) -> list[Row]:

@@ -1,7 +1,5 @@
 """Trigger game sounds from changes since the last frame, so that the simulation and panels need not know about sound."""
 
-from typing import Protocol
-
 import numpy as np
 
 from sim.gui.kit.core import Ui
@@ -20,26 +18,11 @@ SEASON = 3
 """Months of a season; the first begins in December."""
 
 
-class OpenCard(Protocol):
-    """The dialog of a card. `card` is the id of the open card, or empty."""
-
-    card: str
-
-
-class CardTable(Protocol):
-    """The part of the card table that triggers sounds."""
-
-    @property
-    def event(self) -> OpenCard: ...
-
-
 class SoundTriggers:
     """Tracks the previous frame's state to detect changes that make a sound."""
 
     def __init__(self, view: View) -> None:
         self.view = view
-        self.card = ""
-        self.orders = 0
         self.events = view.game.seen_events
         self.season = self.season_now()
         self.places: dict[tuple[int, int], int] = {}
@@ -50,29 +33,20 @@ class SoundTriggers:
         today = self.view.game.today
         return (12 * today.year + today.month) // SEASON
 
-    def listen(self, ui: Ui, table: CardTable | None) -> None:
+    def listen(self, ui: Ui) -> None:
         """Queue this frame's sounds. Of several event sounds, only the last is played."""
         game = self.view.game
-        if table is not None:
-            self.cards(ui, table)
         if game.seen_events == self.events:
             return
         new = game.events[self.events :] if game.seen_events > self.events else []
         self.events = game.seen_events
         season, self.season = self.season, self.season_now()
-        told = ["season"] if table is not None and new and season != self.season else []
+        told = ["season"] if game.cabinets and new and season != self.season else []
         told += [HEARD[event.kind] for event in new if event.kind in HEARD and self.view.seat in event.states]
         told += self.ground()
         if told and new and ui.instant - self.last >= BETWEEN:
             self.last = ui.instant
             ui.sounds.append(told[-1])
-
-    def cards(self, ui: Ui, table: CardTable) -> None:
-        """Queue a sound when a card is opened, closed or answered."""
-        card, orders = table.event.card, len(self.view.game.branch.entries)
-        if card != self.card:
-            ui.sounds.append("taken" if card or orders == self.orders else "sealed")
-        self.card, self.orders = card, orders
 
     def ground(self) -> list[str]:
         """Return a sound for each location in the player's crises that changed hands."""

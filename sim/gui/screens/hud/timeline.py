@@ -266,6 +266,6 @@ NOTABLE = {
 def _notable(view: View, lane: str) -> list[ChronicleEvent]:
     """Return a lane's notable events that concern the organisation in focus or no organisation."""
     return view.read(
-        ("lane", lane, view.count is None),
+        ("lane", lane),
         lambda: [event for event in view.events() if event.kind in NOTABLE[lane] and event.organisation in (None, view.focus)],
     )

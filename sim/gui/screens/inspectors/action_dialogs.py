@@ -2,7 +2,7 @@
 
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import season_price
-from sim.game.view.council import Action, AmendableClause
+from sim.game.view.council import Action, AmendableClause, Prospect
 from sim.game.view.law import sort_clauses
 from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
@@ -16,7 +16,6 @@ from sim.gui.screens.common.card_text import format_budget
 from sim.gui.screens.common.icons import dollars, money
 from sim.gui.screens.common.measure_text import effect_preview
 from sim.gui.screens.inspectors.organisation import choice_label, clause_sentence, clause_value
-from sim.gui.screens.voting.council_levers import lost_words
 from sim.gui.screens.voting.offer_rows import influence_words, visits_words
 from sim.gui.view_state import View
 from sim.orders.card_actions import POINT
@@ -28,6 +27,11 @@ from sim.vocab.number_format import percent
 WIDE = 560.0
 LIST = 420.0
 """Width of the list of clauses."""
+TURN_WORDS = {
+    "lobby": "A call to {capital} would make that {chance}.", "pay": "Aid for {capital} would make that {chance}.",
+    "amend": "Asking for less would make that {chance}.",
+}  # fmt: skip
+"""Text for the lever that would rescue a lost motion, by order kind."""
 
 
 def amount_dialog(ui: Ui, view: View, action: Action) -> None:
@@ -170,67 +174,26 @@ def confirm_dialog(ui: Ui, view: View, action: Action) -> None:
         view.dialog = None
 
 
+def lost_words(view: View, found: Prospect) -> str:
+    """Say who would oppose a prospective motion and what would change that. Empty if the motion has a chance."""
+    if not found.against:
+        return ""
+    lever = found.lever
+    blocks = translate("{state} is likeliest to say no.", state=view.state_name(found.against))
+    if lever is None or lever.gain is None:
+        return f"{blocks} {translate('Calls and aid would not change that, but a deal might.')}"
+    capital = view.capital(lever.order.whom or found.against)
+    return f"{blocks} {translate(TURN_WORDS[lever.order.kind], capital=capital, chance=percent(found.chance + lever.gain))}"
+
+
 def tabled(view: View, order: Order) -> None:
     """Open the council on the motion that an order has just tabled, or say that it opens tomorrow."""
     pending = [view.motion(serial) for serial in view.motions()]
     mine = [one for one in pending if one.proposer == order.state and one.opened.toordinal() == view.game.day]
     if mine and (order.kind == "propose" or mine[-1].clause == order.subject):
-        view.open("council", mine[-1].serial)
+        view.show_motion(mine[-1].serial)
     else:
         view.tell(translate("Your motion comes before the council tomorrow."))
-
-
-def cut_dialog(ui: Ui, view: View, serial: int) -> None:
-    """Draw the dialog that reduces a motion's mandate, with the resulting gain in its chance."""
-    if serial not in view.motions() or view.seat is None:
-        view.dialog = None
-        return
-    motion = view.motion(serial)
-    lowest = float(view.game.setting.parameters["lowest_burden"][0])
-    key = f"cut.{serial}"
-    known = ui.memory.get(key, max(lowest, round(motion.burden - 0.2, 2)))
-    value = float(known) if isinstance(known, (int, float)) else motion.burden
-    with dialog(ui, "cut", translate("Ask for less"), 560, 280, "file-pen-line") as opened:
-        inner = opened.inner
-        ui.text(
-            inner.x,
-            inner.y,
-            translate(
-                "The motion asks for {share} of the original request. A smaller one passes more easily.",
-                share=percent(motion.burden),
-            ),
-            14,
-            ui.colours.second,
-        )
-        value = slider(
-            ui,
-            "cut.value",
-            Box(inner.x, inner.y + 30, inner.w, 36),
-            value,
-            lowest,
-            max(lowest + 0.05, motion.burden),
-            0.05,
-            percent(value),
-        )
-        ui.memory[key] = value
-        order = Order(view.seat, "amend", "cut_motion", serial, round(value, 4))
-        reason = view.refusal(order)
-        levers = view.latest(view.seen.council.levers(serial)) or []
-        tried = [lever for lever in levers if lever.order.kind == "amend" and lever.gain is not None]
-        if tried:
-            nearest = min(tried, key=lambda lever: abs(lever.order.value - value))
-            words = translate(
-                "At {share}: {gain} points in the chance of passing",
-                share=percent(nearest.order.value),
-                gain=f"{100 * (nearest.gain or 0):+.0f}",
-            )
-            ui.text(inner.x, inner.y + 76, words, 14, ui.colours.good)
-        if reason:
-            ui.text(inner.x, inner.y + 100, reason, 13, ui.colours.bad, most=inner.w)
-        if confirm(ui, inner, "cut", translate("Amend the motion"), reason) and view.give(order):
-            opened.closed = True
-    if opened.closed:
-        view.dialog = None
 
 
 def amend_dialog(ui: Ui, view: View, organisation: str) -> None:

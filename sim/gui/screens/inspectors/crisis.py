@@ -2,6 +2,7 @@
 
 from sim.game.battles.battle import fights_of, is_left
 from sim.game.core.standing_orders import TAKEN_OVER
+from sim.game.turns.schedule import turn_of
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -117,7 +118,7 @@ def appeal(ui: Ui, view: View, row, flow: Flow) -> None:
             primary=True,
             size=14,
         ):
-            view.dialog = ("decision", one.serial)
+            view.present(turn_of(one))
     for place in view.snapshot.open_rows("proposals"):
         motion = view.snapshot.world.proposals[place]
         if int(motion["crisis"]) == int(row["serial"]):
@@ -125,7 +126,7 @@ def appeal(ui: Ui, view: View, row, flow: Flow) -> None:
                 f"{translate_term(view.game.names.organisations[int(motion['organisation'])])}: {motion_title(view, int(place))}"
             )
             if button(ui, f"crisis.motion.{int(motion['serial'])}", flow.take(34, 4), words, "gavel", size=14):
-                view.open("council", int(motion["serial"]))
+                view.show_motion(int(motion["serial"]))
 
 
 def draw_answers(view: View, serial: int, organisation: int, flow: Flow) -> None:

@@ -109,7 +109,7 @@ def contingents(ui: Ui, view: View, place: int, flow: Flow) -> None:
         if button(
             ui, f"force.contribute.{one.serial}", flow.take(36, 4), translate("Decide on troops"), "users", primary=True, size=14
         ):
-            view.dialog = ("decision", one.serial)
+            view.dialog = ("contingents", one.subject)
     is_raised = int(view.snapshot.world.deployments["stage"][place]) == kinds.MOBILISING
     if is_raised and not mine and view.seat is not None:
         if button(ui, "force.offers", flow.take(36, 4), translate("Make offers"), "handshake", size=14):

@@ -14,7 +14,7 @@ from sim.gui.kit.textfield import text_field
 from sim.gui.kit.widgets import button, tabs
 from sim.gui.number_format import exact
 from sim.gui.screens.common.panel import body, head
-from sim.gui.view_state import CALENDAR, View
+from sim.gui.view_state import View
 from sim.living.meters import MIDDLE_RISK
 from sim.report.names import sentence_case
 from sim.vocab.number_format import percent
@@ -30,8 +30,12 @@ STATUS_WORDS = {
 LAW = 1
 """Index of the articles tab."""
 
+CALENDAR = "calendar"
+"""The subject of the page on calendars."""
 CALENDAR_TERMS = ("Calendar", "Visit", "Pledge", "Rival", "Call", "Red line", "Summit", "Plot", "The last night", "Outcomes")
 """The glossary's terms that make up the page on calendars, in the order in which a player meets them."""
+APPEAL_TERMS = ("Calendar", "Ally's appeal", "Objector", "Your brigade", "Between appeals", "Outcomes")
+"""The same for a calendar of appeals."""
 
 UNMODELLED = "Not modelled"
 """Marks a clause, in its English text, as described but not simulated."""
@@ -119,23 +123,17 @@ def reading(ui: Ui, view: View, box: Box, y: float, article: Article) -> None:
 def calendar_rules(view: View) -> list[tuple[str, str]]:
     """Return the title and the text of each rule of a calendar, with this game's numbers."""
     values, glossary = rule_numbers(view), read_glossary()
-    return [
-        (translate(word, context="glossary"), translate(glossary[word], context="glossary", **values)) for word in CALENDAR_TERMS
-    ]
+    terms = APPEAL_TERMS if (entry := view.game.scenario.calendar) is not None and entry.appeals else CALENDAR_TERMS
+    return [(translate(word, context="glossary"), translate(glossary[word], context="glossary", **values)) for word in terms]
 
 
 def calendar_page(ui: Ui, view: View, box: Box, y: float) -> None:
     """Draw the rules of a calendar."""
-    with body(ui, "handbook.calendar", box, y, box.bottom - 52) as flow:
+    with body(ui, "handbook.calendar", box, y, box.bottom - 8) as flow:
         for title, text in calendar_rules(view):
             flow.words(title, 16, ui.colours.gold)
             flow.words(text, 15, ui.colours.text)
             flow.y += 6
-    if view.seen.calendar.exists:
-        back = Box(box.x + 16, box.bottom - 44, box.w - 32, 34)
-        if button(ui, "handbook.to.calendar", back, translate("Calendar"), "calendar-days", primary=True):
-            view.leave()
-            view.open(CALENDAR)
 
 
 LINES = 4

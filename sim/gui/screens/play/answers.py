@@ -12,9 +12,10 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
 from sim.gui.screens.scene.text import LEAST_TEXT, draw_text, line_step, size_within, text_height
 
+PREFIX = "play.answer."
 MARGIN, INDENT, GAP, WIDEST = 14.0, 32.0, 12.0, 520.0
-EFFECT_WORDS = 40
-"""The words of effects that a row has room for. The tooltips have the rest."""
+MOST_WORDS, MOST_EFFECT_WORDS = 156, 48
+"""The words that a screen has room for beside those of a preview, and those for effects. The tooltips have the rest."""
 
 
 class Tile(NamedTuple):
@@ -25,15 +26,31 @@ class Tile(NamedTuple):
     details: str
 
 
-def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str], str]) -> str:
-    """Draw some answers side by side. Return the id of the one that was pressed or whose number was typed, or ""."""
+def words_drawn(ui: Ui) -> int:
+    """Return the number of words that this frame has drawn so far, without figures."""
+    return sum(word[0].isalpha() for note in ui.notes if note.kind == "text" for word in note.text.split())
+
+
+def tile_in_view(ui: Ui) -> str:
+    """Return the id of the answer under the pointer or, failing that, under the keyboard's focus; else ""."""
+    ids = (ui.hot, ui.focus if ui.focus_shown else None)
+    return next((id.removeprefix(PREFIX) for id in ids if id and id.startswith(PREFIX)), "")
+
+
+def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str], str], used: int) -> str:
+    """Draw some answers side by side, on a screen that has `used` words.
+
+    Returns:
+        The id of the one that was pressed or whose number was typed, or "".
+    """
+    used += sum(len(f"{tile.caption.title} {tile.caption.price}".split()) for tile in tiles)
     wide, pressed = min(row.w, WIDEST * len(tiles)), ""
     boxes = row._replace(x=row.centre[0] - wide / 2, w=wide).columns(len(tiles), GAP) if tiles else ()
     for index, (tile, box) in enumerate(zip(tiles, boxes, strict=True)):
-        id, c = f"play.answer.{tile.id}", ui.colours
+        id, c = PREFIX + tile.id, ui.colours
         hit = ui.hit(id, box, text=tile.caption.title, group="play.answers")
         ui.box(box, mix_colours(c.panel, c.gold, 0.12) if hit.hovered else c.panel, 10, c.gold if hit.hovered else c.edge, 1.4)
-        _draw_caption(ui, tile.caption, box.inset(MARGIN, 9.0), flag_of, EFFECT_WORDS // len(tiles))
+        _draw_caption(ui, tile.caption, box.inset(MARGIN, 9.0), flag_of, min(MOST_EFFECT_WORDS, MOST_WORDS - used) // len(tiles))
         ui.focus_ring(id, box, 10)
         explain(ui, id, box, partial(Tip, tile.caption.title, str(index + 1), note=tile.details))
         if hit.clicked or ui.take(str(index + 1)):

@@ -1,13 +1,26 @@
 """The header of the player's screen: its state, the date, and the few gauges that its answers move."""
 
+from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple
 
+from sim.game.core.goals import Goal
+from sim.game.core.story_readings import Indicator
 from sim.game.session import Game
 from sim.game.view.calendar_cards import OUTCOME_NAMES
+from sim.game.view.calendar_records import Chapter
 from sim.game.view.meters import METER_NAMES
 from sim.game.view.seat import SeatView
-from sim.game.view.situation import format_money, format_points
+from sim.game.view.situation import (
+    describe_condition,
+    describe_deadline,
+    describe_result,
+    format_indicator,
+    format_money,
+    format_points,
+    goal_text,
+    localise,
+)
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
@@ -26,11 +39,14 @@ GAUGES = translatable({
     "threat": "The danger of an attack or a rising. Lower is better.",
     "home": "Your standing at home.",
     "trust": "How likely your allies are to send you troops.",
-    "influence": "What you can spend on answers this season.",
+    "influence": "What you can spend on answers and bargains.",
+    "goals": "Your score depends on them.",
     "money": "What is left in your treasury.",
 })  # fmt: skip
 """What each gauge means."""
 TONES = {"security": "good", "office": "gold", "independence": "blue", "threat": "danger", "home": "blue", "trust": "good"}
+COURSE_ICONS = {"appeal": "flame", "visit": "plane", "crisis": "swords"}
+MOST_GOALS, COURSE = 5, 440.0
 TITLE, CORNER, WIDEST = 300.0, 120.0, 176.0
 """The room of the state's name, that of the buttons, and the most for a gauge."""
 
@@ -42,23 +58,30 @@ class Gauge(NamedTuple):
     label: str
     value: str
     level: float | None = None
+    note: str = ""
+    """More for its tooltip."""
+    marks: tuple[tuple[str, str], ...] = ()
+    """Icons with their tones, in the place of a value."""
 
 
 class Header(NamedTuple):
-    """The player's state with its flag, and its gauges."""
+    """The player's state with its flag, its gauges, and the course of its calendar of appeals."""
 
     name: str
     flag: str
     gauges: tuple[Gauge, ...]
+    course: tuple[Chapter, ...] = ()
 
 
 def header_of(game: Game, seat: str) -> Header:
     """Return a player's header: the outcomes of its calendar, or else the meters and means of a game with cards."""
     seen, names, gauges = SeatView(game, seat), game.names, []
+    course = seen.calendar.chapters() if seen.calendar.exists else ()
     if seen.calendar.exists:
         levels = seen.calendar.outcomes()._asdict()
-        shown = [*levels][seen.calendar.stage == "open" :]  # security is open until the crisis
+        shown = [*levels][seen.calendar.stage != "closed" :]  # security is counted at the end
         gauges = [Gauge(id, translate(OUTCOME_NAMES[id]), f"{levels[id]:.0f}", levels[id]) for id in shown]
+        gauges += [_indicator_gauge(game, own)] if (own := seen.situation.indicators()) and seen.calendar.stage == "open" else []
     elif seat in game.cabinets:
         means, unit = seen.situation.resources(), game.cabinets[seat].cash_unit
         gauges = [
@@ -66,16 +89,73 @@ def header_of(game: Game, seat: str) -> Header:
         ]
         gauges.append(Gauge("influence", translate("Influence"), format_points(means.shown_influence, names.language)))
         gauges.append(Gauge("money", translate("Money"), format_money(means.money, unit, names.language)))
+        if goals := seen.situation.goals():
+            gauges.append(_goals_gauge(game, goals))
+    else:
+        influence = game.space.world.states["influence"][names.state(seat)]
+        gauges.append(Gauge("influence", translate("Influence"), f"{influence:.0f}"))
     name = sentence_case(names.text("states", names.state(seat)))
-    return Header(name, flag_code(seat, names.words("flags", seat), game.today), tuple(gauges))
+    return Header(name, flag_code(seat, names.words("flags", seat), game.today), tuple(gauges), tuple(course))
+
+
+def _indicator_gauge(game: Game, indicators: Sequence[Indicator]) -> Gauge:
+    """Return the first of a start's own indicators, with all of them in its tooltip."""
+    names, indicator = game.names, indicators[0]
+    lines = (
+        f"{localise(names, one.entry.label)}: {format_indicator(names, one)}. {localise(names, one.entry.text)}"
+        for one in indicators
+    )
+    return Gauge("indicator", localise(names, indicator.entry.label), format_indicator(names, indicator), note="\n".join(lines))
+
+
+def _goals_gauge(game: Game, goals: Sequence[Goal]) -> Gauge:
+    names, lines = game.names, []
+    for goal in goals:
+        terms = describe_condition(names, goal), describe_deadline(names, goal, format_day(goal.day))
+        lines.append(f"{goal_text(names, goal, goal.title)}: {' '.join(terms)}" if goal.is_open else describe_result(names, goal))
+    marks = (
+        ("target", "second") if goal.is_open else ("star", "gold") if goal.is_won else ("x", "danger")
+        for goal in goals[-MOST_GOALS:]
+    )
+    return Gauge("goals", translate("Your goals"), "", note="\n".join(lines), marks=tuple(marks))
+
+
+def _draw_course(ui: Ui, course: Sequence[Chapter], day: int, box: Box) -> None:
+    """Draw the appeals, the visits and the player's own crisis along a line, which is gold up to the present one."""
+    c, step = ui.colours, (box.w - 80.0) / max(1, len(course) - 1)
+    present = max(0, sum(chapter.day.toordinal() <= day for chapter in course) - 1)
+    ui.line(box.x + 40.0, 18.0, box.right - 40.0, 18.0, c.edge, 2.0)
+    ui.line(box.x + 40.0, 18.0, box.x + 40.0 + step * present, 18.0, c.gold, 2.0)
+    for index, chapter in enumerate(course):
+        x, tone = box.x + 40.0 + step * index, c.gold if index <= present else c.danger if chapter.kind == "crisis" else c.third
+        if chapter.kind == "visit" and index != present:
+            ui.circle(x, 18.0, 4.5, tone)
+            continue
+        ui.circle(x, 18.0, 12.0, tone if index == present else c.bar)
+        ui.circle(x, 18.0, 12.0, tone, 1.5)
+        ui.icon(
+            "check" if index < present else COURSE_ICONS[chapter.kind],
+            x,
+            18.0,
+            14,
+            c.dark if index == present else tone,
+            centre=True,
+        )
+        if chapter.kind != "visit":
+            ui.text(x, 33.0, chapter.label, 14, tone if index >= present else c.second, align="middle")
 
 
 def draw_player(ui: Ui, header: Header, day: int) -> None:
     """Draw the header, without its buttons."""
     draw_header(ui, header.name, format_day(day), TITLE - 50.0, header.flag)
-    c, wide = ui.colours, min(WIDEST * len(header.gauges), ui.screen.w - 2 * EDGE - TITLE - CORNER)
+    room = ui.screen.w - 2 * EDGE - TITLE - CORNER - (COURSE - 50.0) * bool(header.course)
+    c, wide = ui.colours, min(WIDEST * len(header.gauges), room)
     row = Box(ui.screen.w - EDGE - CORNER - wide, 8.0, wide, 40.0)
+    if header.course:
+        _draw_course(ui, header.course, day, Box(EDGE + TITLE - 70.0, 0.0, COURSE, 56.0))
     for gauge, box in zip(header.gauges, row.columns(len(header.gauges), 18.0) if header.gauges else (), strict=True):
+        for index, (icon, tone) in enumerate(gauge.marks):
+            ui.icon(icon, box.x + 22.0 * index, box.y + 19.0, 18, getattr(c, tone))
         if gauge.level is None:
             ui.text(box.x, box.y - 2.0, gauge.label, 14, c.second, most=box.w)
             ui.text(box.x, box.y + 16.0, gauge.value, 18, c.text, "bold", most=box.w)
@@ -85,5 +165,15 @@ def draw_player(ui: Ui, header: Header, day: int) -> None:
             bar = Box(box.x, box.y + 29.0, box.w, 7.0)
             ui.box(bar, c.raised, 3)
             ui.box(bar._replace(w=max(4.0, bar.w * gauge.level / 100.0)), getattr(c, TONES[gauge.id]), 3)
-        ui.hit(id := f"play.gauge.{gauge.id}", box, focusable=False)
-        explain(ui, id, box, partial(Tip, gauge.label, gauge.value, note=translate(GAUGES[gauge.id])))
+        ui.hit(id := f"play.gauge.{gauge.id}", box, focusable=False, text=f"{gauge.label}: {gauge.value}")
+        explain(
+            ui,
+            id,
+            box,
+            partial(
+                Tip,
+                gauge.label,
+                gauge.value,
+                note=f"{translate(GAUGES[gauge.id]) if gauge.id in GAUGES else ''}\n{gauge.note}".strip(),
+            ),
+        )

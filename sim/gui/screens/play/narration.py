@@ -3,11 +3,22 @@
 from collections.abc import Iterator
 
 from sim.engine.run import Ruling
+from sim.game.briefs.chapters import brigade_reading, help_change, help_reading
+from sim.game.briefs.records import Brief
+from sim.game.core.goals import Goal
+from sim.game.review.calendar_review import graded_seat
+from sim.game.review.crisis_account import account_of
 from sim.game.session import Game
 from sim.game.turns.questions import VOTE, Question
-from sim.game.watch.episodes import Episode, has_stands
+from sim.game.view.appeals import Appeals, calendar_of
+from sim.game.view.calendar import Calendar
+from sim.game.watch.episodes import ADOPTED, Episode, has_stands, is_about_troops
 from sim.game.watch.played import PlayedStory
+from sim.game.watch.story import Story
+from sim.gui.headlines import CHOSEN, HAPPENED, headlines
 from sim.gui.i18n import translate
+from sim.gui.screens.play import news
+from sim.gui.screens.play.prompts import stage_of
 from sim.gui.screens.scene.roll_call import roll_call_stage, sequel_words
 from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch.beats import (
@@ -22,8 +33,12 @@ from sim.gui.screens.watch.beats import (
     shown_ruling,
 )
 from sim.gui.screens.watch.bridges import bridge_between
+from sim.report.names import sentence_case
 from sim.vocab import kinds
 
+NEWS = "news"
+"""The name of a beat that belongs to no crisis."""
+HEADLINE_WORDS = 20
 PATIENCE = 7
 """Days after which a crisis is told without waiting for a late appeal, and a force without its last contingents."""
 
@@ -37,11 +52,19 @@ class Narration:
 
     def __init__(self, game: Game) -> None:
         self.game, self.story = game, PlayedStory(game, game.day)
-        self._day, self._rulings = game.day, game.seen_rulings
+        self._day, self._rulings, self._events = game.day, game.seen_rulings, game.seen_events
         self._motions: set[int] = set()
         """The serials of the motions that were put to a player."""
         self._told: set[tuple[int, str]] = set()
         """The beats that need no telling any more, by the serial of their crisis."""
+        self._results = {state: len(cabinet.ledger.told) for state, cabinet in game.cabinets.items()}
+        self._goals = {key for key, _ in self._decided_goals()}
+        self._asked: tuple[str, int, int] | None = None
+        """The seat and day of the last question, and how many consequences of its calendar had been told by then."""
+        self._help: float | None = None
+        self._earlier: float | None = None
+        """The chance of help at the open question and at the one before, in a calendar of appeals."""
+        self._has_account = game.is_over
         for episode in self.story.episodes:
             self._told |= {(episode.serial, name) for name in self._due(episode)}
 
@@ -51,22 +74,100 @@ class Narration:
         self.story.involved.update(brief.crisis for brief in question.briefs)
         if question.kind == VOTE:
             self._motions.add(int(question.turn.subject))
+        calendar = calendar_of(self.game, question.seat)
+        self._asked = (question.seat, self.game.day, len(calendar.consequences())) if calendar.exists else None
+        self._help = calendar.position().help if isinstance(calendar, Appeals) and calendar.stage == "open" else None
+
+    def answered(self, palette: str) -> list[Beat]:
+        """Return what the answer to the last question has done to a calendar. Call this before time passes."""
+        asked, self._asked, self._earlier = self._asked, None, self._help
+        if asked is None or asked[1] != self.game.day:
+            return []
+        calendar = calendar_of(self.game, asked[0])
+        brief = news.calendar_news(calendar, calendar.consequences()[asked[2] :])
+        if brief is not None and isinstance(calendar, Appeals):
+            brief = brief._replace(stands=help_reading(calendar).stands)
+        return [] if brief is None else [self._with_aftermath(self._tell(asked[0], brief, palette))]
+
+    def _appeals(self) -> Appeals | None:
+        """Return the player's calendar of appeals, if the last question came before its own crisis."""
+        entry = self.game.scenario.calendar
+        return None if self._earlier is None or entry is None else Appeals(self.game, entry.state)
+
+    def _with_aftermath(self, beat: Beat) -> Beat:
+        """Return a beat with where it leaves the player of a calendar of appeals, while its own crisis is still to come."""
+        if (calendar := self._appeals()) is None or self._earlier is None or calendar.stage != "open":
+            return beat
+        help, brigade = help_reading(calendar), brigade_reading(calendar)
+        change = help_change(self._earlier, calendar.position().help, self.game.names.language).text
+        blocks = Block(*help[:3], change, level=help.level), Block(*brigade[:3])
+        return beat._replace(stage=beat.stage._replace(aftermath=blocks))
+
+    def _with_objector(self, beat: Beat) -> Beat:
+        """Return a roll call in which a calendar's objector gives its own reason, since its motives did not decide."""
+        calendar = self._appeals()
+        appeals = [] if calendar is None else [one for one in calendar.appeals() if one.choice != "none"]
+        if calendar is None or not appeals or not (objector := appeals[-1].objector):
+            return beat
+        reason = calendar.say(appeals[-1].entry.objectors[objector])
+        stances = {seat.state: (seat.stance, reason) for seat in beat.stage.seats if seat.state == objector}
+        return beat._replace(stage=beat.stage.with_stances(stances))
+
+    def opening(self, palette: str) -> list[Beat]:
+        """Return the goals of a lone player without a calendar, on the first morning of its game."""
+        game, cabinets = self.game, [*self.game.cabinets.values()]
+        if len(cabinets) != 1 or game.day > game.first_day or cabinets[0].has_calendar or not game.goals(cabinets[0].state):
+            return []
+        return [self._tell(cabinets[0].state, news.opening_news(game, cabinets[0]), palette)]
+
+    def headlines(self, seat: str) -> str:
+        """Return the latest of the scenario's own events since the last call, as far as a few words allow."""
+        game, heard, self._events = self.game, self._events, self.game.seen_events
+        told = [
+            one.text for one in headlines(game.events[heard:], game.scenario, game.names, seat) if one.kind in (HAPPENED, CHOSEN)
+        ]
+        while len(" ".join(told).split()) > HEADLINE_WORDS:
+            del told[0]
+        return "\n".join(map(sentence_case, told))
+
+    def _tell(self, seat: str, brief: Brief, palette: str) -> Beat:
+        return Beat(NEWS, stage_of(self.game, seat, brief, palette), self.game.day, self.game.day)
+
+    def _decided_goals(self) -> list[tuple[tuple[str, str], Goal]]:
+        """Return the players' decided goals by seat and name. Those of a calendar are the matter of its ending."""
+        seats = [seat for seat in self.game.cabinets if not Calendar(self.game, seat).exists]
+        return [((seat, goal.name), goal) for seat in seats for goal in self.game.goals(seat) if not goal.is_open]
+
+    def _news(self) -> Iterator[tuple[str, Brief]]:
+        """Yield the results of cards, the goals and the end of a calendar that have not been told, each with its seat."""
+        game = self.game
+        for seat, cabinet in game.cabinets.items():
+            results, self._results[seat] = cabinet.ledger.told[self._results[seat] :], len(cabinet.ledger.told)
+            yield from ((seat, brief) for brief in news.results_news(game, cabinet, results))
+        for key, goal in self._decided_goals() if not game.is_over else ():
+            if key not in self._goals:
+                self._goals.add(key)
+                yield key[0], news.goal_news(game, goal)
+        if game.is_over and not self._has_account and (seat := graded_seat(game)) and (account := account_of(game, seat)):
+            self._has_account = True
+            yield seat, news.account_news(Calendar(game, seat), account)
 
     def catch_up(self, palette: str) -> list[Beat]:
         """Return the beats since the last call, in order of time. That simulates days again, so do it outside a frame."""
         story = self.story = self.story.today()
         votes = [one for one in story.rulings[self._rulings :] if one.ruling.serial in self._motions and has_stands(one)]
-        beats = [self._roll_call(vote, palette) for vote in votes]
+        beats = [self._with_objector(roll_call_of(story, vote, palette)) for vote in votes]
         for episode in story.episodes:
             if due := [name for name in self._due(episode) if (episode.serial, name) not in self._told]:
                 self._told |= {(episode.serial, name) for name in due}
                 if episode.roll_call is not None and episode.roll_call.ruling.serial in self._motions:
                     due = [name for name in due if name != ROLL_CALL]
-                beats += filter(None, map(EpisodeBeats(story, episode, palette).beat, due))
-        beats.sort(key=lambda beat: beat.day)
+                told = filter(None, map(EpisodeBeats(story, episode, palette).beat, due))
+                beats += (beat._replace(opened=episode.day) for beat in told)
+        beats = sorted((self._with_aftermath(one) if one.name == OUTCOME else one for one in beats), key=lambda beat: beat.day)
         bridge = bridge_between(story, self._day, self.game.day, palette) if self._day < self.game.day else None
         self._day, self._rulings = self.game.day, len(story.rulings)
-        return beats if bridge is None else [*beats, bridge]
+        return [*beats, *filter(None, [bridge]), *(self._tell(seat, brief, palette) for seat, brief in self._news())]
 
     def _due(self, episode: Episode) -> Iterator[str]:
         """Yield the beats of a crisis that later days can no longer change."""
@@ -75,19 +176,23 @@ class Narration:
         is_heard = not ((motions["stage"] == kinds.PROPOSAL_OPEN) & (motions["crisis"] == episode.serial)).any()
         if is_over or episode.appeal is not None or today > episode.day + PATIENCE:
             yield APPEAL
-        if is_heard and episode.roll_call is not None:
+        vote = episode.roll_call
+        is_decided = vote is not None and is_about_troops(vote) and not (vote.ruling.claim and vote.ruling.verdict in ADOPTED)
+        if vote is not None and (is_heard or is_decided):
             yield ROLL_CALL
         if episode.contingents and (is_over or today > episode.forces[0]["day"] + PATIENCE):
             yield DEPLOYMENT
         if episode.ending is not None and is_heard:
             yield OUTCOME
 
-    def _roll_call(self, vote: Ruling, palette: str) -> Beat:
-        row = vote.ruling
-        day, crisis, target, kind = int(row.day), int(row.crisis), int(row.target), int(row.crisis_kind)
-        chamber, enemy = chamber_on(self.story, day, int(row.organisation)), int(row.aggressor) if kind in BETWEEN_STATES else -1
-        spots = chamber.spots_of(crisis, target, enemy, kind) if crisis > 0 and target >= 0 else ()
-        view = chamber.map_of([spots[0].at], palette, target, enemy) if spots else chamber.alliance_map(palette)
-        ruling = shown_ruling(vote, chamber.names)
-        follows = Block(translate("What follows"), detail=sequel_words(chamber.names, ruling))
-        return Beat(ROLL_CALL, roll_call_stage(chamber, ruling, view, spots, follows), day, day)
+
+def roll_call_of(story: Story, vote: Ruling, palette: str) -> Beat:
+    """Return the beat of any vote that has been held."""
+    row = vote.ruling
+    day, crisis, target, kind = int(row.day), int(row.crisis), int(row.target), int(row.crisis_kind)
+    chamber, enemy = chamber_on(story, day, int(row.organisation)), int(row.aggressor) if kind in BETWEEN_STATES else -1
+    spots = chamber.spots_of(crisis, target, enemy, kind) if crisis > 0 and target >= 0 else ()
+    view = chamber.map_of([spots[0].at], palette, target, enemy) if spots else chamber.alliance_map(palette)
+    ruling = shown_ruling(vote, chamber.names)
+    follows = Block(translate("What follows"), detail=sequel_words(chamber.names, ruling))
+    return Beat(ROLL_CALL, roll_call_stage(chamber, ruling, view, spots, follows), day, day)

@@ -1,31 +1,41 @@
 """A question as the scene shows it: a stage and some answers for each of its briefs."""
 
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from sim.game.briefs.records import Brief, Caption
+from sim.game.briefs.records import Brief, Caption, Reading, Way
 from sim.game.session import Game
 from sim.game.turns.questions import Move, Question
-from sim.game.watch.story import Story
 from sim.gui.i18n import translate
 from sim.gui.illustration_choice import in_climate, scene_of
 from sim.gui.kit.portrait_drawing import Mood
-from sim.gui.place_names import translate_place
+from sim.gui.kit.tooltips import Tip
+from sim.gui.place_names import towns_in, translate_place
+from sim.gui.portrait_choice import face_of, local_face
 from sim.gui.screens.play.answers import Tile
 from sim.gui.screens.scene.chamber import Chamber
-from sim.gui.screens.scene.stage import Block, Card, MapView, Spot, Stage, Stance
-from sim.gui.screens.watch.beats import BETWEEN_STATES, PICTURES, chamber_on
+from sim.gui.screens.scene.roll_call import without_long_remarks
+from sim.gui.screens.scene.stage import Block, Card, Journey, MapView, Spot, Stage, Stance
+from sim.gui.screens.watch.beats import BETWEEN_STATES, PICTURES
 from sim.orders.prices import open_crisis_index
 from sim.report.names import sentence_case
 
+REASON_WORDS = 24
+"""The room for the members' reasons beside a row of answers."""
+
 
 class Page(NamedTuple):
-    """One matter of a question: its stage, what it asks, its answers, and the member that raises it or ""."""
+    """One matter of a question: its stage, what it asks, its answers, and the member that raises it or "".
+
+    Its `previews` are the stages to show while an answer is pointed at, by move id.
+    """
 
     stage: Stage
     ask: str
     tiles: tuple[Tile, ...]
     speaker: str
+    previews: Mapping[str, Stage]
 
 
 class Prompt(NamedTuple):
@@ -52,30 +62,82 @@ def tiles_of(question: Question, captions: dict[str, Caption]) -> tuple[Tile, ..
     return tuple(Tile(id, caption, sentence_case(moves[id].text)) for id, caption in captions.items() if id in moves)
 
 
-def prompt_of(story: Story, game: Game, question: Question, palette: str) -> Prompt:
-    """Return how a question is shown. That takes up to a second, so do it outside a frame."""
-    pages = tuple(
-        Page(_stage(story, game, question.seat, brief, palette), brief.ask, tiles_of(question, {**brief.captions}), brief.speaker)
-        for brief in question.briefs
-    )
+def prompt_of(game: Game, question: Question, palette: str, headlines: str = "") -> Prompt:
+    """Return how a question is shown, a card with the `headlines` beside it. That takes up to a second: do it outside a frame."""
+    news = (Reading(translate("Meanwhile"), "", detail=headlines),) if headlines else ()
+    briefs = [brief._replace(readings=brief.readings or news) if brief.card else brief for brief in question.briefs]
+    pages = tuple(_page_of(game, question, brief, palette) for brief in briefs)
     return Prompt(question, pages, frozenset(partner_of(question, move) for move in question.moves[len(question.answers) :]))
 
 
-def _stage(story: Story, game: Game, seat: str, brief: Brief, palette: str) -> Stage:
+def _page_of(game: Game, question: Question, brief: Brief, palette: str) -> Page:
+    chamber = _chamber_of(game, brief)
+    stage, previews = _stage_in(chamber, game, question.seat, brief, palette), {}
+    for id, caption in brief.captions.items():
+        if caption.reading is not None:
+            shown = stage._replace(tally=(_block_of(chamber, caption.reading), *stage.tally[1:]))
+            previews[id] = _with_ways(shown, chamber, [caption.way] if caption.way else [])
+    return Page(stage, brief.ask, tiles_of(question, {**brief.captions}), brief.speaker, previews)
+
+
+def _chamber_of(game: Game, brief: Brief) -> Chamber:
+    names, space = game.names, game.space.fork()
+    council = names.organisation(brief.organisation) if brief.organisation else int(space.world.now["focus"][0])
+    return Chamber(game.scenario, names, space, game.setting, council, lambda state: game.leader_name(names.states[state]))
+
+
+def _block_of(chamber: Chamber, reading: Reading) -> Block:
+    flags = []
+    for code, stand in reading.stands.items():
+        state = chamber.names.state(code)
+        tip = Tip(sentence_case(chamber.name_of(state)), stand.label, note=stand.figures, flag=chamber.flag_of(state))
+        flags.append((chamber.flag_of(state), Stance(stand.label, stand.icon, stand.tone), tip))
+    return Block(reading.heading, reading.result, reading.tone, reading.detail, flags=tuple(flags), level=reading.level)
+
+
+def stage_of(game: Game, seat: str | None, brief: Brief, palette: str) -> Stage:
+    """Return a brief as a player's `seat` sees it today, or as a spectator does."""
+    return _stage_in(_chamber_of(game, brief), game, seat, brief, palette)
+
+
+def _stage_in(chamber: Chamber, game: Game, seat: str | None, brief: Brief, palette: str) -> Stage:
     names = game.names
-    chamber = chamber_on(story, game.day, names.organisation(brief.organisation) if brief.organisation else story.focus)
-    picture, spots, view, worried = _setting(chamber, game, seat, brief, palette)
+    picture, spots, view, worried = _setting(chamber, game, str(seat), brief, palette)
     moods: dict[int, Mood] = {names.state(state): "angry" for state, stand in brief.stands.items() if stand.tone == "danger"}
-    seats = []
-    for one in chamber.seats(sorted({*chamber.members, names.state(seat)}), moods, worried):
+    seats, present = [], {*chamber.attending} | {names.state(seat)} - {-1}
+    for one in chamber.seats(sorted(present), moods, worried):
         if (stand := brief.stands.get(one.state)) is not None:
             tip = replace(one.tip, badge=stand.label, note=f"{stand.reason}\n{stand.figures}".strip())
             one = one._replace(stance=Stance(stand.label, stand.icon, stand.tone), reason=stand.reason, tip=tip)
         elif one.state == seat:
             one = one._replace(stance=Stance(translate("You"), "user-round", "gold"))
         seats.append(one)
-    card = Card(picture, brief.kicker, brief.title, brief.text, brief.note, tone="danger" if brief.crisis else "gold")
-    return Stage(card, view, tuple(seats), tuple(Block(*reading) for reading in brief.readings), spots)
+    card = Card(
+        picture, brief.kicker, brief.title, brief.text, brief.note, tone="danger" if brief.crisis else "gold", lines=brief.lines
+    )
+    if brief.card:
+        cabinet = game.cabinets[str(seat)]
+        speaker = cabinet.cards[brief.card].speaker
+        card = card._replace(face=local_face(game.scenario, face_of(speaker), brief.speaker or cabinet.state))
+    tally = tuple(_block_of(chamber, reading) for reading in brief.readings)
+    stage, ways = Stage(card, view, without_long_remarks(seats, REASON_WORDS), tally, spots), brief.ways
+    if not ways and spots and brief.crisis and any(caption.icon == "send" for caption in brief.captions.values()):
+        ways = (Way(translate("Your troops"), "send", "gold", str(seat), str(seat)),)
+    stage = _with_ways(stage, chamber, ways)
+    possible = _with_ways(stage, chamber, [caption.way for caption in brief.captions.values() if caption.way])
+    subject = tuple(place for journey in possible.journeys for place in journey.course)
+    return stage._replace(map=view._replace(subject=subject)) if subject else stage
+
+
+def _with_ways(stage: Stage, chamber: Chamber, ways: Sequence[Way]) -> Stage:
+    """Return a stage with more planned journeys, and with the states at which they end."""
+    for way in ways:
+        origin, to, owner = (chamber.names.state(state or None) for state in (way.origin, way.to, way.flag))
+        goal = Spot(chamber.capital_of(to), sentence_case(chamber.name_of(to))) if way.to else stage.spots[0]
+        course = (chamber.capital_of(origin), goal.at) if way.origin else (goal.at,)
+        journey = Journey(way.flag and chamber.flag_of(owner), way.label, way.icon, course, 0.0, Tip(way.label), way.tone)
+        stage = stage._replace(journeys=(*stage.journeys, journey), spots=tuple(dict.fromkeys((*stage.spots, goal))))
+    return stage
 
 
 def _setting(chamber: Chamber, game: Game, seat: str, brief: Brief, palette: str) -> tuple[str, tuple[Spot, ...], MapView, int]:
@@ -85,10 +147,17 @@ def _setting(chamber: Chamber, game: Game, seat: str, brief: Brief, palette: str
         enemy = enemy if kind in BETWEEN_STATES else -1
         spots = chamber.spots_of(brief.crisis, target, enemy, kind)
         picture = in_climate(PICTURES.get(kind, "night"), spots[0].at[1])
+        spots = tuple(spot for spot in spots if spot.tone != "second")  # the answers need the words more than neighbours do
+        spots = (spots[0]._replace(detail=""), *spots[1:]) if brief.ways else spots
         return picture, spots, chamber.map_of([spots[0].at], palette, target, enemy), target
+    if brief.about:
+        state = game.names.state(brief.about)
+        spot = Spot(chamber.capital_of(state), sentence_case(chamber.name_of(state)))
+        return in_climate(brief.picture or "hall", spot.at[1]), (spot,), chamber.map_of([spot.at], palette, state), -1
     if not brief.card:
-        return "hall", (), chamber.alliance_map(palette), -1
+        return brief.picture or "hall", (), chamber.alliance_map(palette), -1
     card = game.cabinets[seat].dealt(brief.card, game.cabinets[seat].card_log.whom[brief.card], False)
-    entry, spot = card.entry, Spot((card.spot.longitude, card.spot.latitude), translate_place(card.spot.name), "map-pin", "blue")
+    label = towns_in(game.scenario).get(card.spot.name) or translate_place(card.spot.name)
+    entry, spot = card.entry, Spot((card.spot.longitude, card.spot.latitude), label, "map-pin", "blue")
     picture = entry.picture or scene_of(entry.title, entry.text, entry.calls, card.name, game.today.year, card.spot)
     return picture, (spot,), chamber.map_of([spot.at], palette), -1

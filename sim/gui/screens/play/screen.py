@@ -1,12 +1,16 @@
 """The player's screen: the council scene with a seat. It puts each question of a `Table`, and tells what follows."""
 
+from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
+from sim.game.briefs.records import Brief
+from sim.game.core.standing_orders import TAKEN_OVER
 from sim.game.session import Game
 from sim.game.turns.briefing import bargain_captions
-from sim.game.turns.questions import FIGHT, HAND, PASS, IllegalMove
+from sim.game.turns.questions import FIGHT, HAND, PASS, WAR_KINDS, IllegalMove
 from sim.game.turns.table import Table
+from sim.gui.date_format import format_day
 from sim.gui.i18n import text_languages, translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -14,16 +18,20 @@ from sim.gui.kit.scenes import NIGHT
 from sim.gui.kit.widgets import button
 from sim.gui.map.worker import Worker
 from sim.gui.place_names import translated
-from sim.gui.screens.play.answers import Tile, draw_tiles
+from sim.gui.screens.battle.screen import PANEL as BATTLE
+from sim.gui.screens.hud.handover import handover
+from sim.gui.screens.play.answers import GAP, Tile, draw_tiles, tile_in_view, words_drawn
 from sim.gui.screens.play.header import Header, draw_player, header_of
-from sim.gui.screens.play.narration import Narration
-from sim.gui.screens.play.prompts import Page, Prompt, bargains_with, prompt_of, tiles_of
+from sim.gui.screens.play.narration import NEWS, Narration
+from sim.gui.screens.play.prompts import Page, Prompt, bargains_with, prompt_of, stage_of, tiles_of
 from sim.gui.screens.scene.controls import Control, draw_corner, draw_row
 from sim.gui.screens.scene.drawing import EDGE, JOURNEY_SECONDS, CouncilScene, Moment, ballot_seconds
-from sim.gui.screens.scene.stage import Stage
+from sim.gui.screens.scene.panels import draw_block
+from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.watch.beats import BRIDGE, DEPLOYMENT, OUTCOME, Beat
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_timeline, stops_of
 from sim.gui.view_state import View
+from sim.orders.order import Order
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -33,24 +41,34 @@ FOOT = HEADING + TILES + 12.0
 MOST_TILES, MOST_BARGAINS, HASTE = 4, 3, 1.5
 """The answers and the bargains that are shown at a time, and how much faster than for a spectator a beat plays."""
 STARTLED = 0.35
-"""Seconds for which a new round ignores input, which was meant for the one before."""
+"""Seconds for which a new round or question ignores input, which was meant for what came before."""
 
 
 class Exits(Protocol):
     """The screens and dialogs to which playing leads."""
 
-    def open_map(self, view: View) -> None: ...
+    def open_map(self, view: View, panel: str = "", shown: object = None) -> None: ...
+    def show_fall(self, game: Game) -> bool: ...
     def draw_dialogs(self, ui: Ui, view: View) -> None: ...
     def end(self, game: Game) -> None: ...
 
 
 class Round(NamedTuple):
-    """What has happened, the crises so far, the next question or None once the game is over, and who is asked."""
+    """What has happened, the crises so far, the next question, and who is asked.
+
+    There is no question once the game is over, nor while it stands in its own past.
+    """
 
     beats: tuple[Beat, ...]
     stops: tuple[Stop, ...]
     prompt: Prompt | None
     header: Header
+
+
+def foot_of(ui: Ui) -> tuple[Box, Box]:
+    """Return the boxes of the heading and of the answers."""
+    heading = Box(EDGE, ui.screen.h - FOOT, ui.screen.w - 2 * EDGE, HEADING - 6.0)
+    return heading, heading._replace(y=heading.y + HEADING, h=TILES)
 
 
 class PlayScreen:
@@ -78,13 +96,24 @@ class PlayScreen:
         self._last: tuple[Stage, int] | None = None
         self._header = Header("", "", ())
         """The last stage with its day, and the last header, which stay while the next round is prepared."""
+        self._words = 0
+        """The words beside a question's answers. They are not counted during a preview, which must not change the answers."""
+        self._answer = ""
+        """The title of the last answer."""
         self._prepared_for: object = None
+        self._has_ended = False
+        """Whether the ending has been shown for this round."""
 
     @property
     def game(self) -> Game:
         """The game, once no thread changes it."""
         self._collect(is_patient=True)
         return self.table.game
+
+    @property
+    def is_at_rest(self) -> bool:
+        """Whether the game waits for the player, so that another thread may read it."""
+        return self.round is not None and not self._is_busy
 
     def close(self) -> None:
         """Stop the threads."""
@@ -97,20 +126,27 @@ class PlayScreen:
     def _position(self, ui: Ui) -> object:
         """Return a key that changes if the round no longer fits the game or the settings."""
         game = self.table.game
-        return game.revision, game.branch.number, game.day, self.table.schedule.closings, text_languages(), ui.theme.palette_name
+        schedule, settings = self.table.schedule, (text_languages(), ui.theme.palette_name, self.app.settings.nightly_orders)
+        return game.revision, game.branch.number, game.day, game.is_over, schedule.closings, schedule.early, settings
 
     def _prepare(self, palette: str) -> Round:
         game, narration = self.table.game, self._narration
+        is_new = narration is None and not game.branch.orders_on(game.day)
         if narration is None or not narration.story.leads_to(game):
             narration = self._narration = Narration(game)
+        seat = str(self.view.seat)
+        if game.is_past:
+            text = translate("Play on from this day, and history takes a new branch. The old one is kept.")
+            past = Brief(translate("The past"), format_day(game.day), text, "", {})
+            self._last = stage_of(game, seat, past, palette), game.day
+            return Round((), (), None, header_of(game, seat))
         self.table.refresh()
+        beats = narration.opening(palette) if is_new else narration.answered(palette)
         if (question := self.table.advance()) is not None:
             narration.note(question)
-        beats = tuple(narration.catch_up(palette))
-        prompt = None if question is None else prompt_of(narration.story, game, question, palette)
-        return Round(
-            beats, stops_of(narration.story), prompt, header_of(game, question.seat if question else str(self.view.seat))
-        )
+        beats += narration.catch_up(palette)
+        prompt = None if question is None else prompt_of(game, question, palette, narration.headlines(question.seat))
+        return Round(tuple(beats), stops_of(narration.story), prompt, header_of(game, question.seat if question else seat))
 
     def _begin_round(self, ui: Ui) -> None:
         game = self.table.game
@@ -127,7 +163,10 @@ class PlayScreen:
         found = self._worker.finish()
         if isinstance(found, Round):
             self.round, self.beat, self.page, self.first, self.selected, self._since = found, 0, 0, 0, "", self.app.now
-            self._header = found.header
+            self._header, self._has_ended, self._words = found.header, False, 0
+            self.view.asked = None
+            asked = self.view.seat if found.prompt is None else found.prompt.question.seat
+            self.view.handing = None if asked == self.view.seat else asked
             self.view.autosave_monthly()
         elif found is not None:
             self._bargains |= found
@@ -151,7 +190,10 @@ class PlayScreen:
         except IllegalMove as error:
             self.view.tell(error.reason, "refusal")
         else:
-            self.round = None
+            pages = self.round.prompt.pages if self.round and self.round.prompt else ()
+            titles = (tile.caption.title for page in pages for tile in page.tiles if tile.id == id)
+            self.round, self._answer = None, next(titles, translate("Leave it to ministers") if id == PASS else "")
+            self.app.ui.sounds.append("sealed")
 
     # -- a frame --
     def draw(self, ui: Ui) -> None:
@@ -165,13 +207,20 @@ class PlayScreen:
                 self._prepared_for, ui.deaf_until = self._position(ui), ui.instant + STARTLED
         if (shown := self.round) is None:
             self._draw_waiting(ui)
+        elif not self._is_busy and self.exits.show_fall(self.table.game):
+            return
+        elif self.view.handing is not None:
+            handover(ui, self.view, self.view.handing)
+            return
         elif self.beat < len(shown.beats):
             self._draw_beat(ui, shown, shown.beats[self.beat])
         elif shown.prompt is not None:
             self._draw_question(ui, shown.prompt, shown.prompt.pages[self.page])
+        elif self.table.game.is_past:
+            self._draw_past(ui)
         else:
             self._draw_end(ui)
-        if self.round is not None and not self._is_busy:
+        if self.is_at_rest and self.app.top is self:
             self.exits.draw_dialogs(ui, self.view)
 
     def _draw_stage(self, ui: Ui, stage: Stage, day: int, moment: Moment | None = None, lit: str = "") -> str:
@@ -181,7 +230,9 @@ class PlayScreen:
         stages += [page.stage for page in shown.prompt.pages] if shown is not None and shown.prompt is not None else []
         moment = moment or Moment(len(stage.call_order) + 1)
         pressed = self.scene.draw(ui, stage, moment, FOOT, lit, stages).pressed
-        draw_player(ui, self._header, day)
+        is_in_crisis = shown is not None and self.beat < len(shown.beats) and shown.beats[self.beat].name != NEWS
+        is_in_crisis &= not stage.aftermath
+        draw_player(ui, self._header._replace(gauges=()) if is_in_crisis else self._header, day)  # they would give its end away
         if shown is not None:
             open_map, key = lambda: (self.game, self.exits.open_map(self.view)), ui.keymap.key("minimap")
             menu = Control("menu", "", "list", self._escape, "escape", translate("Menu"))
@@ -194,20 +245,18 @@ class PlayScreen:
         else:
             self.view.dialog = ("menu", None)
 
-    def _foot(self, ui: Ui) -> tuple[Box, Box]:
-        """Return the boxes of the heading and of the answers."""
-        heading = Box(EDGE, ui.screen.h - FOOT, ui.screen.w - 2 * EDGE, HEADING - 6.0)
-        return heading, heading._replace(y=heading.y + HEADING, h=TILES)
-
-    def _draw_waiting(self, ui: Ui) -> None:
+    def _draw_last(self, ui: Ui) -> None:
         if self._last is None:
             ui.fill(ui.screen, NIGHT)
         else:
             self._draw_stage(ui, self._last[0], self._last[1])
-        ui.middle_text(self._foot(ui)[1], translate("Time passes …"), 18, ui.colours.second)
 
-    def _draw_onward(self, ui: Ui, control: Control) -> None:
-        box = Box(ui.screen.centre[0] - 150.0, ui.screen.h - 58.0, 300.0, 44.0)
+    def _draw_waiting(self, ui: Ui) -> None:
+        self._draw_last(ui)
+        ui.middle_text(foot_of(ui)[1], translate("Time passes …"), 18, ui.colours.second)
+
+    def _draw_onward(self, ui: Ui, control: Control, box: Box | None = None) -> None:
+        box = box or Box(ui.screen.centre[0] - 150.0, ui.screen.h - 58.0, 300.0, 44.0)
         if button(ui, f"play.{control.id}", box, control.label, control.icon, primary=True, default=True, size=18) or ui.take(
             control.key
         ):
@@ -217,31 +266,55 @@ class PlayScreen:
         stage, played = beat.stage, 1e9 if ui.theme.reduced_motion else HASTE * (self.app.now - self._since)
         steps = len(stage.call_order) + 1
         moment = Moment(min(steps, int(played / ballot_seconds(stage))), min(1.0, played / JOURNEY_SECONDS))
-        self._draw_stage(ui, stage, round(beat.day + moment.progress * (beat.last_day - beat.day)), moment)
-        past = [stop for stop in shown.stops if stop.day <= beat.day]
-        if past:
+        day = round(beat.day + moment.progress * (beat.last_day - beat.day))
+        self._draw_stage(ui, stage, min(day, shown.prompt.question.day.toordinal()) if shown.prompt else day, moment)
+        past = [stop for stop in shown.stops if stop.day <= (beat.opened or beat.day)]
+        if past and beat.name != NEWS and not shown.header.course:
             line = Box(EDGE, ui.screen.h - 66.0 - TIMELINE, ui.screen.w - 2 * EDGE, TIMELINE)
             draw_timeline(ui, line, past, len(past) - 1, is_decided=beat.name in (DEPLOYMENT, OUTCOME, BRIDGE))
+        box = None
+        if shown.header.course and self._answer:
+            box = self._draw_aftermath(ui, (Block(translate("Your answer"), self._answer, "gold"), *stage.aftermath))
         if stage.call_order and moment.called < steps:
             hurry = partial(setattr, self, "_since", -1e9)
-            self._draw_onward(ui, Control("on", translate("Show all ballots"), "fast-forward", hurry, "space"))
+            self._draw_onward(ui, Control("on", translate("Show all ballots"), "fast-forward", hurry, "space"), box)
         else:
-            self._draw_onward(ui, Control("on", translate("Continue"), "arrow-right", self._go_on, "space"))
+            self._draw_onward(ui, Control("on", translate("Continue"), "arrow-right", self._go_on, "space"), box)
+
+    def _draw_aftermath(self, ui: Ui, blocks: Sequence[Block]) -> Box:
+        """Draw some blocks where the answers were, and return the box of the button beside them."""
+        *cells, last = foot_of(ui)[1].columns(MOST_TILES, GAP)
+        for index, (block, cell) in enumerate(zip(blocks, cells, strict=False)):
+            ui.panel(cell, 10)
+            draw_block(ui, f"aftermath.{index}", block, cell.inset(16.0, 12.0))
+        return last
 
     def _go_on(self) -> None:
         self.beat, self._since = self.beat + 1, self.app.now
+        if self.round is not None and self.beat == len(self.round.beats):
+            self.app.ui.deaf_until = self.app.ui.instant + STARTLED
+
+    def _draw_past(self, ui: Ui) -> None:
+        game = self.table.game
+        self._draw_last(ui)
+        onward = Control("branch", translate("Play on from here"), "git-branch", game.branch_here, "space")
+        back = Control("present", translate("Back to the present"), "skip-forward", partial(game.switch, game.branch.number), "")
+        self._draw_onward(ui, onward)
+        draw_row(ui, "play", Box(EDGE, ui.screen.h - 58.0, ui.screen.w - 2 * EDGE, 44.0), (), [back])
 
     def _draw_end(self, ui: Ui) -> None:
-        if self._last is None:
-            ui.fill(ui.screen, NIGHT)
-        else:
-            self._draw_stage(ui, self._last[0], self._last[1])
+        self._draw_last(ui)
+        if not self._has_ended:
+            self._has_ended = True
+            self.exits.end(self.game)
+            return
         self._draw_onward(ui, Control("end", translate("The ending"), "trophy", lambda: self.exits.end(self.game), "space"))
 
     def _draw_question(self, ui: Ui, prompt: Prompt, page: Page) -> None:
-        question, (heading, row) = prompt.question, self._foot(ui)
+        question, (heading, row) = prompt.question, foot_of(ui)
         members = {tile.caption.whom for tile in page.tiles} | prompt.partners
-        pressed = self._draw_stage(ui, page.stage, question.day.toordinal(), lit=self.selected or page.speaker)
+        stage = page.previews.get(tile_in_view(ui), page.stage)
+        pressed = self._draw_stage(ui, stage, question.day.toordinal(), lit=self.selected or page.speaker)
         if pressed:
             self.selected, self.first = pressed if pressed != self.selected and pressed in members else "", 0
         seats = {seat.state: seat for seat in page.stage.seats}
@@ -259,7 +332,10 @@ class PlayScreen:
             ui.middle_text(row, translate("Your staff is estimating the outcomes …"), 16, ui.colours.second)
         draw_row(ui, "play", heading, (), self._side_controls(prompt, page, len(tiles)), is_quiet=True)
         flag_of = {state: seat.flag for state, seat in seats.items()}
-        if id := draw_tiles(ui, row, tiles[self.first : self.first + self._room], lambda state: flag_of.get(state, "")):
+        self._words = words_drawn(ui) if stage is page.stage or not self._words else self._words
+        if id := draw_tiles(
+            ui, row, tiles[self.first : self.first + self._room], lambda state: flag_of.get(state, ""), self._words
+        ):
             self.answer(id)
 
     @property
@@ -277,14 +353,25 @@ class PlayScreen:
             return [*controls, Control("back", translate("Back"), "arrow-left", self._escape, "backspace")]
         if len(prompt.pages) > 1:
             controls.append(Control("page", translate("Next card"), "skip-forward", partial(self._turn_page, prompt), "n"))
-        if kind == FIGHT:
-            controls.append(Control("command", translate("Give orders"), "swords", lambda: self.exits.open_map(self.view), "o"))
+        if kind in (FIGHT, *WAR_KINDS):
+            label = translate("Give orders") if kind == FIGHT else translate("Take command")
+            controls.append(
+                Control("command", label, "swords", partial(self._open_battle, int(prompt.question.turn.subject)), "o")
+            )
         if all(tile.id != PASS for tile in page.tiles):
             label = translate(
                 "End the turn" if kind == FIGHT else "Leave the rest to ministers" if kind == HAND else "Leave it to ministers"
             )
             controls.append(Control("pass", label, "users", partial(self.answer, PASS), "0"))
         return controls
+
+    def _open_battle(self, crisis: int) -> None:
+        """Show the battle map, where the player gives the orders from now on."""
+        view = self.view
+        if not view.schedule.is_with_staff(str(view.seat), crisis) or view.give(
+            Order(str(view.seat), "command", TAKEN_OVER, crisis)
+        ):
+            self.exits.open_map(view, BATTLE, crisis)
 
     def _turn_page(self, prompt: Prompt) -> None:
         self.page, self.first = (self.page + 1) % len(prompt.pages), 0

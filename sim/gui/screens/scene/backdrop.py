@@ -12,6 +12,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.painter import overlap
 from sim.gui.kit.scenes import NIGHT
+from sim.gui.kit.theme import Colour
 from sim.gui.kit.widgets import explain
 from sim.gui.map import arcs, render
 from sim.gui.map.camera import Camera
@@ -27,6 +28,8 @@ SHADE = (205, 205, 212)
 """Dims the map, so that the table and the panels stand out."""
 TAG_HIGH, DOT_GAP, LAST_STOP = 28.0, 11.0, 58.0
 """The height of a contingent's tag, the gap between the dots of the way ahead, and how near to the crisis a tag comes."""
+FROM_NOWHERE = np.array((200.0, 40.0))
+"""How far left of and above its goal a journey begins if it has no origin."""
 Wanted = tuple[MapView, Camera]
 
 
@@ -131,31 +134,41 @@ def _on_screen(ui: Ui, box: Box, camera: Camera, points: np.ndarray) -> np.ndarr
 
 def _draw_marks(ui: Ui, stage: Stage, on_screen: "partial[np.ndarray]", free: Box, progress: float) -> None:
     kind = stage.map.kind
-    ways = [on_screen(course_on(kind, journey)) for journey in stage.journeys]
-    shares = [min(1.0, progress / journey.arrives) for journey in stage.journeys]
-    for way, share in zip(ways, shares, strict=True):
-        _draw_way(ui, way, share)
+    ways = [
+        on_screen(course_on(kind, one)) if one.arrives else _bow(on_screen(np.array([place_on(kind, at) for at in one.course])))
+        for one in stage.journeys
+    ]
+    shares = [min(1.0, progress / one.arrives) if one.arrives else 0.0 for one in stage.journeys]
+    for journey, way, share in zip(stage.journeys, ways, shares, strict=True):
+        _draw_way(ui, way, share, getattr(ui.colours, journey.tone))
     taken: list[Box] = []
     for spot in stage.spots:
         x, y = on_screen(np.array([place_on(kind, spot.at)]))[0].tolist()
         _draw_spot(ui, spot, x, y, free, taken)
     for index, (journey, way, share) in enumerate(zip(stage.journeys, ways, shares, strict=True)):
         if journey.troops:
-            _draw_tag(ui, f"scene.journey.{index}", journey, way, share, free, taken)
+            _draw_tag(ui, f"scene.journey.{index}", journey, way, share if journey.arrives else 0.5, free, taken)
+
+
+def _bow(ends: np.ndarray) -> np.ndarray:
+    """Return a flat arc between two points of the screen. A great circle might leave the picture."""
+    start, end = ends[0] - (0.0 if len(ends) > 1 else FROM_NOWHERE), ends[-1]
+    along = np.linspace(0.0, 1.0, 24)[:, None]
+    return start + along * (end - start) - along * (1.0 - along) * (0.0, min(90.0, 0.35 * abs(end[0] - start[0])))
 
 
 def _length(way: np.ndarray) -> float:
     return float(np.hypot(*np.diff(way, axis=0).T).sum())
 
 
-def _draw_way(ui: Ui, way: np.ndarray, share: float) -> None:
+def _draw_way(ui: Ui, way: np.ndarray, share: float, colour: Colour) -> None:
     """Draw the part of a way that has been covered as a line, and the rest as dots."""
     c, dots = ui.colours, max(2, int(_length(way) / DOT_GAP))
     points = np.array([arcs.point_along(way, step / dots) for step in range(dots + 1)])
     covered = round(share * dots) + 1
-    arcs.stroke(ui, points[:covered], c.good, 2.2)
+    arcs.stroke(ui, points[:covered], colour, 2.2)
     for x, y in points[covered:].tolist():
-        ui.circle(x, y, 2.0, c.good)
+        ui.circle(x, y, 2.0, colour)
     x, y = way[0].tolist()
     ui.circle(x, y, 5.0, NIGHT)
     ui.circle(x, y, 3.6, c.text)
@@ -193,17 +206,19 @@ def _draw_spot(ui: Ui, spot: Spot, x: float, y: float, free: Box, taken: list[Bo
 def _draw_tag(ui: Ui, id: str, journey: Journey, way: np.ndarray, share: float, free: Box, taken: list[Box]) -> None:
     """Draw a contingent's flag, number and vehicle as near to its head as the other marks allow."""
     c, length = ui.colours, max(1.0, _length(way))
-    wide, head = ui.text_width(journey.troops, 15, "bold") + 66.0, min(share, max(0.0, 1.0 - LAST_STOP / length))
+    tone, indent = getattr(c, journey.tone), 34.0 if journey.flag else 10.0
+    wide, head = ui.text_width(journey.troops, 15, "bold") + indent + 32.0, min(share, max(0.0, 1.0 - LAST_STOP / length))
     points = [arcs.point_along(way, max(0.0, head - step * 6.0 / length)) for step in range(30)]
     x, y = points[0]
     points += [(x + 2 * radius * math.cos(turn), y + radius * math.sin(turn)) for radius in (34, 64, 94) for turn in range(1, 7)]
     boxes = [Box(x - wide / 2, y - TAG_HIGH / 2, wide, TAG_HIGH).within(free) for x, y in points]
     box = next((box for box in boxes if not any(overlap(box.inset(-2.0), other) for other in taken)), boxes[0])
     taken.append(box)
-    ui.box(box, c.panel, 6, c.good, 1.4)
+    ui.box(box, c.panel, 6, tone, 1.4)
     with ui.clip(Box(box.x + 7.0, box.y, 24.0, box.h)):
-        ui.flag(journey.flag, box.x + 7.0, box.y + 7.0, 14)
-    ui.text(box.x + 34.0, box.centre[1] - ui.line_height(15) / 2, journey.troops, 15, c.text, "bold")
-    ui.icon("check" if share >= 1.0 else journey.icon, box.right - 15.0, box.centre[1], 16, c.good, centre=True)
+        if journey.flag:
+            ui.flag(journey.flag, box.x + 7.0, box.y + 7.0, 14)
+    ui.text(box.x + indent, box.centre[1] - ui.line_height(15) / 2, journey.troops, 15, c.text, "bold")
+    ui.icon("check" if share >= 1.0 else journey.icon, box.right - 15.0, box.centre[1], 16, tone, centre=True)
     ui.hit(id, box, focusable=False)
     explain(ui, id, box, lambda: journey.tip)

@@ -105,6 +105,11 @@ class Chamber:
         seated = kinds.BELONGING if is_in_force else (*kinds.BELONGING, kinds.SIGNATORY)
         return tuple(state for state, seat in enumerate(status) if present[state] and seat in seated)
 
+    @property
+    def attending(self) -> tuple[int, ...]:
+        """The `members` that are not away."""
+        return tuple(state for state in self.members if not self.is_away(state))
+
     def seats(self, states: Iterable[int], moods: Mapping[int, Mood], worried: int = -1) -> tuple[Seat, ...]:
         """Return the seats of some states, with the `moods` that go with their stances. One state may be `worried` throughout."""
         return tuple(

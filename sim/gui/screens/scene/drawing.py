@@ -84,6 +84,8 @@ class CouncilScene:
         speaker = stage.call_order[moment.called - 1] if is_counting and moment.called else ""
         if is_counting and moment.called > self._called:
             ui.sounds.append("ballot")
+        elif stage.call_order and stage.tally and moment.called > len(stage.call_order) >= self._called:
+            ui.sounds.append("passed" if stage.tally[0].tone == "good" else "failed")
         self._called = moment.called
         pressed = self._table.draw(ui, table, stage.seats, hidden, speaker or selected)
         draw_card(ui, stage.card_before if is_counting and stage.card_before else stage.card, card)

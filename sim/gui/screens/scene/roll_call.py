@@ -31,7 +31,6 @@ BALLOTS = {
 }
 """The stance for each choice, and for the leanings on a motion that is withdrawn. The labels are untranslated."""
 MOST_REASON_WORDS = 56
-"""If the members' reasons have more words than this, their remarks in brackets are left to the tooltips."""
 
 
 def choice_of(vote: VoteReason) -> str:
@@ -117,7 +116,7 @@ def sequel_words(names: Names, ruling: RulingView) -> str:
             return translate("The charter now allows troops. Next, the council votes on sending them.")
         return translate("The charter still rules out these troops. Next, the council turns to lesser help.")
     if ruling.passed and kinds.INSTRUMENTS.index(ruling.instrument) in kinds.TROOPS:
-        return translate("Members are asked for troops, which move once mobilised.")
+        return translate("Each member now decides whether to send troops.")
     if ruling.passed:
         return translate("It takes effect today.")
     if not ruling.is_last:
@@ -136,6 +135,13 @@ def _with_ballot(seat: Seat, vote: VoteReason | None) -> Seat:
     return seat._replace(stance=stance._replace(label=translate(stance.label)), reason=reason, tip=tip)
 
 
+def without_long_remarks(seats: Sequence[Seat], words: int = MOST_REASON_WORDS) -> tuple[Seat, ...]:
+    """Return some seats. If their reasons have more `words` than this, the remarks in brackets are left to the tooltips."""
+    if len(seats) > MOST_SEATS or sum(len(seat.reason.split()) for seat in seats) <= words:
+        return tuple(seats)
+    return tuple(seat._replace(reason=seat.reason.partition(" (")[0]) for seat in seats)
+
+
 def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: Sequence[Spot], follows: Block | None) -> Stage:
     """Return the stage of a vote. Objectors are called last, so that it stays open to the end.
 
@@ -150,8 +156,8 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
     seats = [
         _with_ballot(seat, votes.get(state)) for seat, state in zip(chamber.seats(states, moods, target), states, strict=True)
     ]
-    if len(seats) <= MOST_SEATS and sum(len(seat.reason.split()) for seat in seats) > MOST_REASON_WORDS:
-        seats = [seat._replace(reason=seat.reason.partition(" (")[0]) for seat in seats]
+    is_played = chamber.space.world.states["played"]
+    seats = [seat._replace(reason="") if is_played[state] else seat for seat, state in zip(seats, states, strict=True)]
     order = sorted(ruling.votes, key=lambda vote: (choice_of(vote) in ("no", "against"), -vote.probability))
     is_on_article = ruling.sought == "collective_defence" and (ruling.claim is not None or ruling.instrument == ruling.sought)
     if is_on_article:
@@ -169,4 +175,6 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
     )
     tally = (verdict,) if follows is None else (verdict, follows)
     called = tuple(vote.state for vote in order)
-    return Stage(_card_after(chamber, ruling, card), view, tuple(seats), tally, tuple(spots), (), called, (counting,), card)
+    return Stage(
+        _card_after(chamber, ruling, card), view, without_long_remarks(seats), tally, tuple(spots), (), called, (counting,), card
+    )

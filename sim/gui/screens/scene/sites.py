@@ -16,12 +16,14 @@ from sim.scenario.models.schema import Scenario
 from sim.world.layout import World
 
 SETTLEMENTS = ("capital", "city", "town")
+REACHED = 1.9
+"""The factor on the worth of a place that the fight has reached, when the one to show is chosen."""
 NEAR = 1.5
 """Degrees within which a town lends its name to a crisis."""
 
 
 class Site(NamedTuple):
-    """The weightiest place that a fight has reached, the town there or "", and a line on how the fight stands."""
+    """The weightiest place of a fight, the town there or "", and a line on how the fight stands."""
 
     at: Place
     town: str
@@ -38,7 +40,7 @@ def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site
     places = seen_theatre(world, int(slots[0]), names, called, chosen["language"]).places
     if not places:
         return None
-    at = max(places, key=lambda place: (place.status != "held", place.worth)).at
+    at = max(places, key=lambda place: place.worth * (1.0 if place.status == "held" else REACHED)).at
     worst = max(places, key=lambda place: (place.status == "lost", place.status != "held", place.worth))
     towns = {place.name: place.at for place in places if place.kind in SETTLEMENTS and place.name}
     if rows["treaty_territory"][0]:

@@ -24,6 +24,8 @@ class Card(NamedTuple):
     tone: Tone = "danger"
     lines: tuple[tuple[str, str], ...] = ()
     """A list below the text, as (icon, sentence)."""
+    face: str = ""
+    """The portrait of whoever speaks, if that is nobody at the table."""
 
 
 class Stance(NamedTuple):
@@ -63,10 +65,17 @@ class Block(NamedTuple):
     detail: str = ""
     shares: tuple[tuple[str, float], ...] = ()
     """Bars with their labels."""
+    flags: tuple[tuple[str, Stance, Tip], ...] = ()
+    """A row of flags, each with a mark for its stance."""
+    level: float | None = None
+    """A bar below the result, from 0 to 1."""
 
 
 class Journey(NamedTuple):
-    """A contingent's way to the crisis. It sets out when the stage begins, and `arrives` at that fraction of its time."""
+    """A contingent's way to the crisis. It sets out when the stage begins, and `arrives` at that fraction of its time.
+
+    One that `arrives` at 0 is only planned. If its `course` is a single place, it comes from nowhere on the map.
+    """
 
     flag: str
     troops: str
@@ -74,6 +83,7 @@ class Journey(NamedTuple):
     course: tuple[Place, ...]
     arrives: float
     tip: Tip
+    tone: Tone = "good"
 
 
 class Spot(NamedTuple):
@@ -100,6 +110,7 @@ class Stage(NamedTuple):
     Attributes:
         call_order: The states whose stances are shown one after another, before the `tally`. All others show at once.
         tally_before, card_before: What stands in the place of tally and card until then.
+        aftermath: Where the beat leaves a player.
     """
 
     card: Card
@@ -111,6 +122,7 @@ class Stage(NamedTuple):
     call_order: tuple[str, ...] = ()
     tally_before: tuple[Block, ...] = ()
     card_before: Card | None = None
+    aftermath: tuple[Block, ...] = ()
 
     def with_stances(self, stances: Mapping[str, tuple[Stance | None, str]]) -> "Stage":
         """Return the stage with these stances and reasons, by state."""

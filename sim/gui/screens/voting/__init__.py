@@ -1,1 +1,1 @@
-"""The council screens: motions, members' positions, stakes and the vote count."""
+"""The panels on diplomacy and on past votes."""

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 import numpy as np
 
+from sim.game.turns.schedule import turn_of
 from sim.game.view.bargains import Deal
 from sim.game.view.council import Action
 from sim.gui.date_format import short_day, translate_refusal
@@ -59,7 +60,7 @@ def motions_tab(ui: Ui, view: View, seat: str, flow: Flow) -> None:
     for serial, motion in council.pending().items():
         words = sentence_case(motion.title)
         if button(ui, f"diplomacy.pending.{serial}", flow.take(32, 6), words, "gavel", on=True, size=14, align="left"):
-            view.open("council", serial)
+            view.show_motion(serial)
     if refusal := council.calendar_refusal():
         flow.words(sentence_case(translate_refusal(refusal.text)), 13)
         return
@@ -208,4 +209,4 @@ def deal_row(ui: Ui, view: View, deal: Deal, flow: Flow) -> None:
     ui.text(row.x + 10, row.bottom - 23, f"{short_day(deal.opened)} · {status}", 13, colour, "medium")
     ui.focus_ring(id, row, 5)
     if asked and button(ui, f"{id}.answer", Box(row.right - 112, row.y + 8, 104, 30), translate("Answer"), size=14):
-        view.dialog = ("decision", asked.serial)
+        view.present(turn_of(asked))

@@ -1,10 +1,9 @@
 """The words for a vote that has been held: its title, verdict and consequences, and each ballot's motives."""
 
-from sim.gui.i18n import translate, translate_plural, translate_term
+from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common.icons import motive_label, signed
 from sim.gui.view_state import View
-from sim.report.law import RuleInForce
 from sim.report.names import sentence_case
 from sim.report.positions.motives import icon_of
 from sim.report.ruling_view import RulingView
@@ -27,15 +26,6 @@ DECIDER_WORDS = {"judgement": "by its motives", "person": "by its player", "poli
 def title_of(ruling: RulingView) -> str:
     """Return the title of the motion."""
     return sentence_case(ruling.motion)
-
-
-def describe_blocking(view: View, rule: RuleInForce) -> str:
-    """Return a sentence on the nays that defeat a motion under consensus or unanimity; "" under another rule."""
-    if not rule.tolerated:
-        return translate("One nay blocks it.") if rule.is_blocked_by_any_no else ""
-    needed = translate_plural("It takes {n} nay to block it.", "It takes {n} nays to block it.", rule.tolerated + 1)
-    holders = ", ".join(view.state_name(state) for state in rule.vetoes)
-    return f"{needed} {translate('Veto: {states}.', states=holders)}" if holders else needed
 
 
 def undisclosed_motive(vote: VoteReason) -> float:

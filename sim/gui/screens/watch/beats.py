@@ -45,17 +45,24 @@ BETWEEN_STATES = (kinds.AGGRESSION, kinds.BORDER_CLASH, kinds.PRESSURE)
 TROOP_MEASURES = sum(1 << measure for measure in kinds.TROOPS)
 MOST_MEMORIES, LEAST_MEMORY = 3, 0.25
 """How many members' memories of the target an appeal shows, and the least entry in a ledger that counts as one."""
+OPEN_DAYS = 14
+"""The days after an outbreak in which a council may still decide on lesser help."""
 MOST_TAGS = 4
 """The contingents whose numbers and days are printed. Those of smaller ones are in tooltips."""
 
 
 class Beat(NamedTuple):
-    """A stage with its name and its days. The date runs from `day` to `last_day` while the stage plays."""
+    """A stage with its name and its days. The date runs from `day` to `last_day` while the stage plays.
+
+    Attributes:
+        opened: The first day of its crisis, if a game tells it; else 0.
+    """
 
     name: str
     stage: Stage
     day: int
     last_day: int
+    opened: int = 0
 
 
 def chamber_on(history: Story, day: int, council: int) -> Chamber:
@@ -120,7 +127,7 @@ class EpisodeBeats:
         text = " ".join(sentence_case(sentence) for sentence in sentences if sentence)
         kicker = translate("Outside the alliance") if episode.appeal is None and episode.target not in chamber.members else kicker
         card = Card(self.picture, kicker, title, sentence_case(text), sentence_case(self._law()))
-        seats = chamber.seats(chamber.members, {}, worried=episode.target)
+        seats = chamber.seats(chamber.attending, {}, worried=episode.target)
         stage = Stage(card, self.view, seats, (Block("", detail=self.origin),) if self.origin else (), self.spots)
         day = episode.day if episode.appeal is None else int(episode.appeal["day"])
         memories, stances = self._memories(), self._leanings()
@@ -222,8 +229,8 @@ class EpisodeBeats:
         episode = self.episode
         if episode.answer == "promised":
             return Block(translate("What follows"), results.absence_words(episode), "bad")
-        if is_adopted:
-            return None
+        if is_adopted or (episode.ending is None and not episode.granted and self.history.last_day <= episode.day + OPEN_DAYS):
+            return None  # in a game, the council may still be weighing lesser help
         help = results.measure_words(episode.granted) if episode.granted else translate("nothing")
         row, heading = (
             None if episode.roll_call is None else episode.roll_call.ruling,
@@ -255,7 +262,7 @@ class EpisodeBeats:
         tips = {chamber.names.states[one.state]: journey.tip for one, journey in zip(episode.contingents, journeys, strict=True)}
         seats = tuple(
             seat._replace(tip=tips.get(seat.state, seat.tip))
-            for seat in chamber.seats(chamber.members, {}, worried=episode.target)
+            for seat in chamber.seats(chamber.attending, {}, worried=episode.target)
         )
         help = instrument_words(int(force["detail"]), chosen["language"])
         heading = entry.rapid_force if entry.rapid_force and force["detail"] == kinds.RAPID_REACTION_FORCE else help
@@ -317,7 +324,7 @@ class EpisodeBeats:
         tally += [
             Block("", detail=self.origin) if self.occasion is None else results.recorded_result(self.occasion, episode.kind)
         ]
-        members = [state for state in self.chamber.members if chamber.space.world.states["present"][state]]
+        members = [state for state in self.chamber.attending if chamber.space.world.states["present"][state]]
         view = chamber.map_of([self.spots[0].at], self.palette, episode.target, self.enemy)
         tone = {HELD_OUT: "good", SETTLED: "blue", None: "blue"}.get(episode.outcome, "danger")
         dead = "" if episode.ending is None or episode.outcome is None else results.dead_words(float(episode.ending["value"]))

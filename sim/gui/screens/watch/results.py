@@ -80,9 +80,11 @@ def _help_words(measure: int, has_appealed: bool) -> str:
 
 
 def absence_words(episode: Episode) -> str:
-    """Return why no troops came although the council had agreed: the crisis ended first, or nobody sent any."""
+    """Return why no troops have come although the council agreed: they are yet to, it ended first, or nobody sent any."""
     vote, ending = episode.roll_call, episode.ending
-    is_overtaken = vote is not None and ending is not None and ending["day"] <= vote.ruling.day + MUSTER
+    if ending is None:
+        return translate("Troops on their way")
+    is_overtaken = vote is not None and ending["day"] <= vote.ruling.day + MUSTER
     return translate("Over before they came") if is_overtaken else answer_words("promised")
 
 

@@ -18,6 +18,7 @@ from sim.vocab import kinds
 from sim.world.law import CLAUSE, NUMBER
 
 OFFICES = ("the chair", "the office of secretary general")
+RULE_ON_BASES = ("council.foreign_base.rule", "council.foreign_base.majority")
 
 
 class Renewal(EffectBody):
@@ -52,7 +53,10 @@ def clauses_changed(organisation: str, change: Charter, encoder: Encoder, only_n
         return [(NUMBER[name], float(value)) for name, value in found.items() if before.get(name) != value]
     except ValueError as error:
         encoder.misstep("bad-value", str(error).partition("Value error, ")[2].partition(" [type=")[0] or str(error))
-        return []
+    except KeyError as error:  # the arbiter or the holder of a veto
+        section, name = error.args[0]
+        encoder.misstep(f"unknown-{section[:-1]}", f'there is no {section[:-1]} "{name}"')
+    return []
 
 
 def changes_before(events: Mapping[str, Any], organisation: str, name: str) -> list[Charter]:
@@ -112,8 +116,10 @@ class ProposeAmendment(EffectBody):
         organisation = encoder.organisation(self.organisation, "organisation")
         proposer = encoder.state(self.by, "by")
         changes = clauses_changed(self.organisation, self.set, encoder, only_new=True)
-        if not changes and encoder.path[0] == "cards":  # a card may propose going back to the original charter
+        if not changes:  # it restates the charter, which may have been amended by then
             changes = clauses_changed(self.organisation, self.set, encoder, only_new=False)[:1]
+        elif changes[0][0] == NUMBER["base_consent"] and self.set.votes["foreign_base"].rule in ("consensus", "unanimity"):
+            changes = [one for one in changes if CLAUSE[one[0]].name not in RULE_ON_BASES]  # the consent of all overrides it
         is_rule_and_share = sorted(CLAUSE[clause].field.name for clause, _ in changes) == ["majority", "rule"]
         if len(changes) != 1 and not is_rule_and_share and {*self.set.model_fields_set} != {"in_case_of"}:
             encoder.misstep(

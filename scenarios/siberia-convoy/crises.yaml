@@ -1,0 +1,66 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# The allies' crises, which are the force's three tasks in the source: rebels, drugs and disasters. All is invented.
+# The war on the Songhua, the depots and the release of the oil convoys are those of siberia-2012/front.yaml.
+
+templates:
+  release: {on: {measure: force}}
+  upriver: {on: {measure: force}}
+
+events:
+  songhua-2013:  # each place has more cover than the one before it, so that more defenders stop the attack sooner
+    crisis:
+      enough: 1.0
+      men: 18000
+      troops: militia  # the Emperor's levies
+      cause: 0.95
+      holders: 3000
+      loyalty: 0.95
+      places:
+        songhua: {worth: 0.25, cover: 1.0}
+        anda: {worth: 0.25, cover: 1.5, behind: songhua}
+        daqing: {worth: 0.25, cover: 2.2, behind: anda}
+        qiqihar: {worth: 0.25, cover: 3.0, behind: daqing}
+  border-rebels:
+    title: "Rebels cross into Nicaragua from Costa Rica"
+    narrative: "rebels crossed into Nicaragua from Costa Rica"
+    at: 2012-02-06
+    crisis:
+      kind: insurgency
+      target: NIC
+      aim: land
+      intensity: 0.55
+      external: 0.6
+      clarity: 0.6
+      enough: 1.0
+      fire: 0.6
+      men: 1600
+      troops: regulars
+      cause: 0.5
+      holders: 1400
+      loyalty: 0.9
+      places:
+        cardenas: {kind: villages, name: Cárdenas, at: [-85.5, 11.2], worth: 0.3, cover: 1.0, status: held}
+        san-juan:
+          {kind: town, name: San Juan del Sur, at: [-85.87, 11.25], worth: 0.3, cover: 1.5, status: held, behind: cardenas}
+        rivas: {kind: town, name: Rivas, at: [-85.83, 11.44], worth: 0.4, cover: 2.2, status: held, behind: san-juan}
+    source: "invented"
+  coast-cartels:
+    title: "Cartels take over the Dominican coast"
+    narrative: "cartels took over the Dominican coast"
+    at: 2012-07-09
+    crisis:
+      kind: trafficking
+      target: DOM
+      intensity: 0.7
+      external: 0.6
+      clarity: 0.7
+    source: "invented"
+  cuban-hurricane:
+    title: "A hurricane strikes Cuba"
+    narrative: "a hurricane struck Cuba"
+    at: 2012-11-05
+    crisis:
+      kind: disaster
+      target: CUB
+      intensity: 0.8
+    source: "invented"

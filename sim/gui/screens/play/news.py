@@ -1,0 +1,162 @@
+"""What a player is told between questions, apart from crises: results of cards, goals, and the course of a calendar."""
+
+from collections.abc import Iterator, Sequence
+
+from sim.game.briefs.chapters import news_of
+from sim.game.briefs.records import Brief, Reading, Stand
+from sim.game.briefs.wars import places_lines
+from sim.game.briefs.wording import states_words
+from sim.game.cards.cabinet import Cabinet
+from sim.game.cards.ledger import CardResult
+from sim.game.core.goals import Goal
+from sim.game.review.calendar_review import cost_in_office, helpers_of
+from sim.game.review.crisis_account import CrisisAccount
+from sim.game.session import Game
+from sim.game.view.battlefield import end_title
+from sim.game.view.calendar import Calendar, Consequence
+from sim.game.view.cards import past_card_text
+from sim.game.view.situation import describe_condition, describe_result, goal_text, localise
+from sim.gui.i18n import translate
+from sim.gui.screens.common.battle_result_text import story_words
+from sim.gui.screens.common.card_text import format_meter_changes
+from sim.gui.screens.scene.roll_call import BALLOTS
+from sim.gui.screens.watch.results import dead_words
+from sim.report.names import sentence_case
+from sim.utils.messages import translatable
+from sim.vocab.cards import ASKED, LEFT
+
+MOST_RESULTS, MOST_GOALS = 2, 4
+"""The results of cards, and the goals, that one beat tells."""
+SAD = -8.0
+"""A result is bad news, even after a success, if the net change of all three meters is this low."""
+STATUSES = {"lost": "lost", "given_up": "lost", "contested": "contested"}
+"""The fates of a place other than being held at the end."""
+TERMS = translatable({
+    "accepted": "They accepted your offer of terms.", "refused": "They did not accept your offer of terms.",
+    "withdrawn": "You offered terms, and withdrew them before they were accepted.",
+})  # fmt: skip
+
+
+def _news(kicker: str, title: str = "", text: str = "") -> Brief:
+    return Brief(kicker, title, text, "", {})
+
+
+def results_news(game: Game, cabinet: Cabinet, results: Sequence[CardResult]) -> Iterator[Brief]:
+    """Yield what has come of a government's answers to cards, a few at a time."""
+    lines = [_result_line(cabinet, result) for result in results if result.part != LEFT]
+    names = game.names
+    kicker = names.text("states", names.state(cabinet.state)) if len(game.cabinets) > 1 else translate("What came of it")
+    for first in range(0, len(lines), MOST_RESULTS):
+        yield _news(kicker)._replace(lines=tuple(lines[first : first + MOST_RESULTS]), picture="office", about=cabinet.state)
+
+
+def _result_line(cabinet: Cabinet, result: CardResult) -> tuple[str, str]:
+    answer = None if result.card.startswith(ASKED) else cabinet.cards[result.card].answers.get(result.answer)
+    texts = (result.title if answer is None else answer.title, result.text)
+    title, text = (past_card_text(cabinet.game.names, one, result.whom) for one in texts)
+    threat, home, trust = result.moves
+    is_good = result.part in ("works", "kept", "followed") and home + trust - threat > SAD
+    changes = "" if cabinet.has_calendar else format_meter_changes(result.moves, result.season)  # a calendar has other gauges
+    return "check" if is_good else "x", f"{title.rstrip('?')}: {text}\n{changes}".strip()
+
+
+def opening_news(game: Game, cabinet: Cabinet) -> Brief:
+    """Return what a government is playing for."""
+    names, mark = game.names, game.scenario.bookmarks[cabinet.bookmark]
+    lines = tuple(("target", goal_text(names, goal, goal.title)) for goal in game.goals(cabinet.state)[:MOST_GOALS])
+    news = _news(localise(names, mark.title), translate("Your goals"), localise(names, mark.seats[cabinet.state].line))
+    note = translate("They decide your score. Point at their marks in the header for the terms.")
+    return news._replace(lines=lines, note=note, picture=mark.scene, about=cabinet.state)
+
+
+def goal_news(game: Game, goal: Goal) -> Brief:
+    """Return that a goal has been reached or missed."""
+    names = game.names
+    news = _news(
+        translate("Your goals"), describe_result(names, goal), goal_text(names, goal, goal.won if goal.is_won else goal.lost)
+    )
+    return news._replace(note=translate("The goal: {fact}", fact=describe_condition(names, goal)))
+
+
+def calendar_news(calendar: Calendar, followed: Sequence[Consequence]) -> Brief | None:
+    """Return what has followed from an answer to a calendar's decision, with the votes of a summit; None if nothing has."""
+    votes = {one.state: BALLOTS[one.subject] for one in followed if one.kind == "summit vote" and one.subject in BALLOTS}
+    lines = tuple(line for one in followed if one.kind != "summit vote" and (line := _consequence_line(calendar, one))[1])
+    stands = {
+        state: Stand(
+            translate(ballot.label),
+            ballot.icon,
+            "danger" if ballot.tone == "danger" else "good" if ballot.tone == "good" else "second",
+        )
+        for state, ballot in votes.items()
+    }
+    return _news(translate("What came of it"))._replace(lines=lines, stands=stands) if lines else None
+
+
+def _consequence_line(calendar: Calendar, one: Consequence) -> tuple[str, str]:
+    entry, say, names = calendar.entry, calendar.say, calendar.game.names
+    values = {"state": states_words(names, names.state(one.state or None)), "rival": say(entry.rival.name)}
+    ask, motion, ally = entry.asks.get(one.subject), entry.motions.get(one.subject), entry.allies.get(one.state)
+    icon, words = "handshake", ""
+    if words := news_of(calendar, one):
+        icon = "triangle-alert" if one.kind == "rival courted" else "check"
+    elif one.kind == "rival outbid":
+        words = translate("You got there first. {rival} gets nothing from {state}.", **values)
+    elif one.kind == "rival phoned":
+        icon, words = "triangle-alert", translate("{rival} telephones {state}.", **values)
+    elif one.kind == "visit abroad" and entry.abroad is not None:
+        icon, words = "plane", say(entry.abroad.text)
+    elif one.kind in ("favour called", "price paid") and ally is not None and ally.phone is not None:
+        words = say(ally.phone.favour if one.kind == "favour called" else ally.phone.paid)
+    elif one.state and ask is not None:
+        icon, words = {
+            "pledge made": ("handshake", translate("{state} has your word", **values) + f": {say(ask.title)}"),
+            "pledge kept": ("check", say(ask.kept)),
+            "pledge broken": ("x", say(ask.broken)),
+            "pledge released": ("check", translate("They voted no, so you no longer owe") + f": {say(ask.title)}"),
+            "ask taken": ("triangle-alert", translate("{rival} wins {state}", **values) + f": {say(ask.taken)}"),
+        }[one.kind]
+    elif motion is not None and one.kind == "plot succeeded" and motion.plot is not None:
+        icon, words = "triangle-alert", say(motion.plot.succeeded)
+    elif motion is not None and one.kind == "summit motion passed":
+        icon, words = "gavel", f"{translate('The motion passes')}: {say(motion.passed) or say(motion.title)}"
+    elif motion is not None:
+        icon, words = "x", f"{translate('The motion fails')}: {say(motion.title)}"
+    return icon, sentence_case(words)
+
+
+def account_news(calendar: Calendar, account: CrisisAccount) -> Brief:
+    """Return how a calendar's last fight has ended, and what it has cost."""
+    after, sentences = account.after, [translate(TERMS[account.terms])] if account.terms else []
+    if after is None:
+        lost = sum(STATUSES.get(fate) == "lost" for fate in account.fates)
+        title = (
+            translate("You have lost {n} of {all} places", n=lost, all=len(account.fates)) if lost else translate("You hold on")
+        )
+        sentences.append(translate("The game ends here, so the fight is counted as it stands."))
+    else:
+        # A place that is held at the end may have been lost and retaken, so the headline names none as having held.
+        fates = tuple("returned" if fate == "held" else fate for fate in after.fates)
+        title = end_title(after.seen, after.end, False, fates, calendar.game.names.language)
+        sentences.append(story_words(after._replace(stopped="") if account.terms == "accepted" else after))
+    causes = zip(
+        (translate("for lost ground"), translate("for the dead"), translate("for earlier fights")), account.loss, strict=True
+    )
+    losses = "\n".join(f"\N{MINUS SIGN}{points:.0f} {cause}" for cause, points in causes if points >= 0.5)
+    security = Reading(translate("Security"), f"{calendar.outcomes().security:.0f}", "gold", losses)
+    defeat = cost_in_office(calendar.game, calendar.outcomes().security)
+    cost = f"\N{MINUS SIGN}{defeat:.0f} {translate('for the fight')}" if defeat >= 0.5 else ""
+    office = Reading(translate("Office"), f"{calendar.outcomes().office:.0f}", "gold", cost)
+    senders = helpers_of(calendar.game, str(calendar.seat))
+    came, stayed = (
+        Stand(translate("Sent troops"), "plane-landing", "good"),
+        Stand(translate("Sent no troops"), "minus", "second"),
+    )
+    stands = {state: came if state in senders else stayed for state in calendar.members()}
+    news = _news(account.seen.title, title, " ".join(sentences))
+    places = [place for place in account.seen.places if place.worth > 0.0]
+    statuses = [(place.name, STATUSES.get(fate, "held")) for place, fate in zip(places, account.fates, strict=True)]
+    return news._replace(
+        note=dead_words(account.seen.dead), readings=(security, office), stands=stands, picture="column",
+        about=str(calendar.seat), lines=places_lines(statuses, calendar.game.names.language),
+    )  # fmt: skip

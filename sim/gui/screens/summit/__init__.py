@@ -1,1 +1,0 @@
-"""The screen of a calendar: its visits, calls and summits."""

@@ -1,1 +1,0 @@
-"""The scenes of a war: its three questions, the last vote of a calendar, and the troops that follow it."""

@@ -1,0 +1,229 @@
+"""Every kind of question in the council scene: cards, calendars, wars, several players, and the way to the map and back."""
+
+import random
+import re
+from datetime import date
+from itertools import islice
+
+import pytest
+from game.cards.card_world import card, write_world
+from gui.games import THREE_CARDS, game_on, under_consensus
+from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_kind, to_the_question  # noqa: F401
+
+from sim.game.session import Game
+from sim.game.turns.copies import restarted
+from sim.game.turns.questions import DECISION, FIGHT, HAND, PASS, RESERVES, VOTE
+from sim.game.turns.table import Table
+from sim.gui.screens.flow.ending import Ending
+from sim.gui.screens.flow.featured_starts import featured_starts, tutorial_start
+from sim.gui.screens.flow.tutorial import begin
+from sim.gui.screens.flow.watching import FullMap
+from sim.gui.screens.play.motion import StillScreen
+from sim.orders.order import Order
+from sim.scenario.load import load
+from sim.vocab.calendar import NEVER
+
+CALENDARS_OF_SUMMITS = [
+    "armenia-2020", "union-presidency-1993",
+    *(
+        pytest.param(world, marks=pytest.mark.release)
+        for world in ("kyrgyzstan-2000", "kazakhstan-2021", "russia-2020",
+                      "siberia-2012", "nicaragua-2012", "union-kazakhstan-1995")
+    ),
+]  # fmt: skip
+CAMPAIGNS = [
+    ("real-timeline", "ARM", "bloody-january"), ("siberia", "SIB", "an-ocean-away"),
+    ("preserved-ussr", "UNI", "the-union-that-stayed"),
+]  # fmt: skip
+
+
+def start(world, seats, bookmark, seed=3):
+    return Game.start(world, seed, dict.fromkeys(seats.split(), "person"), bookmark=bookmark)
+
+
+def play_at_random(stage, screen, most=None):
+    """Check each question with each ally's answers, and give any of them."""
+    dice = random.Random(1)
+    for prompt in islice(prompts(stage, screen), most):
+        for index, page in enumerate(prompt.pages):
+            for member in {"", *(tile.caption.whom for tile in page.tiles)}:
+                screen.page, screen.selected = index, member
+                stage.step()
+                assert_readable(stage)
+        screen.answer(dice.choice([tile.id for tile in prompt.pages[0].tiles] or [PASS]))
+        assert screen.round is None, screen.view.messages
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+@pytest.mark.parametrize("world", [*(one.world.id for one in (tutorial_start(), *featured_starts())), *CALENDARS_OF_SUMMITS])
+def test_a_start_with_a_calendar_is_readable_to_its_ending(world, language):
+    scenario = load(world).scenario
+    bookmark = next(name for name, mark in scenario.bookmarks.items() if scenario.calendar.state in mark.seats)
+    stage, screen = seated(start(world, scenario.calendar.state, bookmark), language=language)
+    play_at_random(stage, screen)
+    assert screen.game.is_over and stage.app.top is not screen
+    stage.app.close()
+
+
+def test_pointing_at_a_visit_shows_its_journey_and_the_stands_that_the_next_screen_has():
+    stage, screen = seated(start("armenia-2021", "ARM", "one-brigade"))
+    (page,) = to_the_kind(stage, screen, DECISION).pages
+    id = next(tile.id for tile in page.tiles if tile.id.startswith("visit:pay"))
+    stage.hover(f"play.answer.{id}", "After this answer")
+    assert [journey.troops for journey in page.previews[id].journeys] == ["Baku", "You"]
+    promised = page.previews[id].tally[0]
+    screen.answer(id)
+    news = to_the_question(stage, screen)[0].stage
+    assert news.aftermath[0].result == promised.result
+    assert {seat.flag: seat.stance for seat in news.seats if seat.state != "ARM"} == {one[0]: one[1] for one in promised.flags}
+    stage.app.close()
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+@pytest.mark.parametrize("campaign", CAMPAIGNS, ids=lambda one: one[0])
+def test_the_cards_of_a_campaign_are_readable(campaign, language):
+    stage, screen = seated(start(*campaign), language=language)
+    play_at_random(stage, screen, 20)
+    stage.app.close()
+
+
+def test_the_scene_puts_the_questions_of_a_table(tmp_path):
+    cards = {
+        "after": card(after="early", delay=15, seats=["ALF", "BET"]), "when": card(when="flag(talked)"),
+        "weekly": card(hazard=365, once=False, until="2000-02-16"), "hook": card(on="crisis_opened"),
+    }  # fmt: skip
+    table = Table.start(write_world(tmp_path, cards), ["ALF", "BET"], "start")
+    stage, screen = seated(restarted(table.game, table.game.setup.seed), nightly_orders=True)
+    asked = []
+    for prompt in islice(prompts(stage, screen), 6):
+        assert (prompt.question.day, prompt.question.turn) == (table.question.day, table.question.turn)
+        assert screen.view.seat == table.question.seat
+        asked.append(table.question.turn.subject)
+        screen.answer(table.question.answers[1].id)
+        table.play(table.question.answers[1])
+    assert asked == ["after", "after", "when", "weekly", "weekly", "hook"]
+    stage.app.close()
+
+
+def test_a_card_shows_the_price_and_the_direction_of_its_move_and_its_tooltip_the_figures():
+    stage, screen = seated(start(THREE_CARDS, "VAL", "spring"))
+    (opening,) = to_the_question(stage, screen)
+    assert opening.stage.card.title == "Your goals" and len(opening.stage.card.lines) == len(screen.game.goals("VAL"))
+    prompt, compared = screen.round.prompt, 0
+    assert prompt.question.kind == HAND and len(prompt.pages) == 3
+    for tile in (tile for page in prompt.pages for tile in page.tiles):
+        move, shown = prompt.question.move(tile.id), " ".join(effect.text for effect in tile.caption.effects)
+        for meter, sign in re.findall(r"(Threat|Home|Trust) ([+−])\d", move.text.partition("fails")[0]):
+            assert f"{meter} {'↑' if sign == '+' else '↓'}" in shown
+            compared += 1
+        assert all(number in move.text for number in re.findall(r"[\d.]+", tile.caption.price)) and move.text[1:] in tile.details
+    assert compared
+    stage.hover("play.gauge.goals", "It is true today.", seconds=10)
+    stage.key("n")
+    name = prompt.question.briefs[1].card
+    stage.key("1")
+    assert screen.game.cabinet.ledger.settled[name].part == "taken"
+    stage.app.close()
+
+
+def test_results_and_goals_are_told_once():
+    stage, screen = seated(start("real-timeline", "KAZ", "bloody-january"))
+    told = []
+    while screen.game.today < date(2022, 6, 1):
+        told += [beat.stage.card for beat in to_the_question(stage, screen) if beat.name == "news"]
+        screen.answer(next((tile.id for tile in screen.round.prompt.pages[0].tiles), PASS))
+    told += [beat.stage.card for beat in to_the_question(stage, screen) if beat.name == "news"]
+    results = [one for one in screen.game.cabinet.ledger.told if one.part != "left"]
+    assert sum(len(one.lines) for one in told[1:]) == len(results) > 0  # the first has the goals
+    assert sum(one.kicker == "Your goals" for one in told) == sum(not goal.is_open for goal in screen.game.goals("KAZ")) > 0
+    stage.app.close()
+
+
+def test_a_crisis_that_began_before_the_game_is_told_to_its_end():
+    stage, screen = seated(start("real-timeline", "ARM", "bloody-january"))
+    to_the_kind(stage, screen, VOTE)
+    screen.answer("vote:no")
+    beats = to_the_question(stage, screen)
+    assert any(beat.name == "outcome" and "Kazakhstan" in beat.stage.card.title for beat in beats)
+    stage.app.close()
+
+
+def test_players_at_one_screen_see_neither_the_cards_nor_the_ballot_of_the_other():
+    stage, screen = seated(start("real-timeline", "ARM RUS", "bloody-january"))
+    first = screen.round.prompt
+    screen.answer(PASS)
+    stage.step()
+    assert stage.has("Hand over to") and not any(stage.has(page.stage.card.title) for page in screen.round.prompt.pages)
+    assert screen.round.prompt.question.seat != first.question.seat
+    voter = to_the_kind(stage, screen, VOTE).question.seat
+    screen.answer("vote:no")
+    second = to_the_kind(stage, screen, VOTE)
+    assert second.question.seat == screen.view.seat != voter and stage.note(f"scene.seat.{voter}").state == "Sealed ballot"
+    assert not stage.has("sure to fail") or len([text for text in stage.ui.texts() if "sure to fail" in text]) == 1
+    stage.app.close()
+
+
+def test_the_map_runs_until_a_question_and_a_motion_on_it_opens_in_the_scene():
+    game = under_consensus(game_on("2003-03-03", "RUS"))
+    stage, screen = seated(game)
+    day, turn = game.day, screen.round.prompt.question.turn
+    stage.key("m")
+    assert isinstance(stage.app.top, FullMap)
+    stage.key("space")
+    assert stage.app.top is screen and (game.day, screen.round.prompt.question.turn) == (day, turn)
+    assert game.give(Order("RUS", "propose", "exercise")) is None
+    stage.key("m")
+    stage.app.top.inner.view.show_motion(serial := max(game.motions()))
+    stage.step(count=3)
+    assert stage.app.top is screen and screen.round.prompt.question.turn == ("RUS", VOTE, serial) and game.day == day
+    stage.app.close()
+
+
+def test_a_spectator_sees_a_pending_motion_in_the_scene():
+    stage, screen = seated(under_consensus(game_on("2022-01-06", None)))
+    stage.key("c")
+    assert isinstance(stage.app.top, StillScreen) and stage.has("Asks for help") and stage.has("the council votes on")
+    assert_readable(stage)
+    stage.key("escape")
+    assert stage.app.top is screen
+    stage.app.close()
+
+
+def test_a_player_takes_command_from_a_question_of_its_war():
+    stage, screen = seated(start("armenia-2020", "ARM", "ceasefire"))
+    screen.view.schedule.routine_until = NEVER  # so that it is asked, whatever an answer would gain
+    crisis = to_the_kind(stage, screen, RESERVES).question.turn.subject
+    stage.key("o")
+    assert isinstance(stage.app.top, FullMap) and (stage.app.top.inner.view.panel, stage.app.top.inner.view.shown) == (
+        "operations",
+        crisis,
+    )
+    stage.key("m")
+    assert {prompt.question.kind for prompt in prompts(stage, screen)} == {FIGHT} and isinstance(stage.app.top, Ending)
+    stage.app.close()
+
+
+def test_in_the_past_nothing_happens_until_the_player_chooses():
+    stage, screen = seated(start(THREE_CARDS, "VAL", "spring"))
+    game, first = screen.game, screen.game.day
+    next(prompt for prompt in prompts(stage, screen) if game.day > first + 20)
+    present = game.day
+    for control, day, branches in (("play.present", present, 1), ("play.branch", first, 2)):
+        game.rewind(first)
+        stage.step(count=3)
+        assert game.day == first and stage.has("THE PAST")
+        stage.click(control)
+        assert (game.day, len(game.branches)) == (day, branches) and screen.round.prompt is not None
+    stage.app.close()
+
+
+def test_troops_that_are_on_their_way_are_not_said_to_have_stayed_away():
+    stage, screen = seated(begin())
+    told = []
+    while stage.app.top is screen:
+        screen.answer(screen.round.prompt.pages[0].tiles[0].id)
+        told += [beat.stage for beat in to_the_question(stage, screen)]
+    assert "Troops for Armenia" in [one.card.title for one in told]
+    assert "Nobody came" not in [block.result for one in told for block in one.tally]
+    assert next(seat for seat in told[-1].seats if seat.state == "KAZ").stance.label == "Sent troops"
+    stage.app.close()

@@ -1,0 +1,66 @@
+"""The council scene in tests: its limits on words, numbers and type, and the way through a game."""
+
+import re
+
+import pygame
+import pytest
+from gui.stage import Stage
+
+from sim.game.turns.questions import PASS
+from sim.gui.kit.painter import CUT
+from sim.gui.screens.flow.routes import game_screen
+from sim.gui.screens.scene import backdrop
+
+MOST_WORDS, MOST_NUMBERS, LEAST_LINE = 160, 16, 18.0
+"""A line of type of 14 pixels is 18 high."""
+
+
+def assert_readable(stage):
+    notes = [note for note in stage.ui.notes if note.kind == "text"]
+    text = " ".join(note.text for note in notes)
+    assert len(re.findall(r"[^\W\d_][\w'’-]*", text)) <= MOST_WORDS, text
+    assert len(re.findall(r"\d+(?:[.,\xa0]\d+)*", text)) <= MOST_NUMBERS, text
+    spoilt = [
+        note for note in notes if note.state == CUT or note.box.h < LEAST_LINE or note.box.within(stage.ui.screen) != note.box
+    ]
+    assert not spoilt, [note.text for note in spoilt]
+    cores = [note.box.inset(1.0, 4.0) for note in notes]
+    assert not [notes[i].text for i, a in enumerate(cores) for b in cores[:i] if a.common(b).w and a.common(b).h]
+
+
+@pytest.fixture(autouse=True)
+def blank_maps(monkeypatch, tmp_path):
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+    monkeypatch.setattr(backdrop, "render_view", lambda view, camera, density: pygame.Surface((camera.wide, camera.high)))
+
+
+def seated(game, is_loaded=False, **settings):
+    settings = {"reduced_motion": True, "nightly_orders": False, **settings}
+    stage = Stage(lambda app: game_screen(app, game, is_loaded), (1280, 720), **settings)
+    return stage, stage.app.stack[0]
+
+
+def to_the_question(stage, screen, check=assert_readable):
+    """Take the seat that is asked and continue through the beats by keyboard. Return them."""
+    stage.step()
+    if screen.view.handing is not None:
+        stage.click("handover.go")
+    beats = []
+    while stage.app.top is screen and screen.beat < len(screen.round.beats):
+        beats.append(screen.round.beats[screen.beat])
+        check(stage)
+        stage.key("space")
+    return beats
+
+
+def prompts(stage, screen, check=assert_readable):
+    """Yield each prompt of a game. One that the caller does not answer is left to ministers."""
+    while to_the_question(stage, screen, check) is not None and stage.app.top is screen:
+        shown = screen.round
+        yield shown.prompt
+        if screen.round is shown:
+            screen.answer(PASS)
+
+
+def to_the_kind(stage, screen, kind):
+    return next(prompt for prompt in prompts(stage, screen) if prompt.question.kind == kind)

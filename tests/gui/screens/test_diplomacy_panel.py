@@ -1,0 +1,94 @@
+"""Bargaining in the diplomacy panel, and the words of orders."""
+
+import pytest
+from gui.games import game_on
+from gui.stage import Stage
+
+from sim.game.diplomacy.vote_balance import vote_balance
+from sim.gui.screens.common.decision_text import order_words
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.orders.order import Order
+from sim.vocab import deals, kinds
+
+DAY = "2003-03-03"
+
+
+def staged(seats, **settings):
+    """Return a stage on which Russia has tabled a joint exercise, the view, and the motion's serial."""
+    game = game_on(DAY, seats)
+    game.space.world.procedures["rule"][:] = kinds.CONSENSUS
+    game.space.world.deals["stage"][:], game.space.world.deals["number"][:] = deals.FREE, 0
+    game.space.world.promises["status"][:] = deals.NOT_OWED
+    game.space.world.pairs["debt"][game.names.state("KAZ"), game.names.state("RUS")] = 1.0  # so that it takes the first offer
+    assert game.give(Order("RUS", "propose", "exercise")) is None
+    stage = Stage(lambda app: GameScreen(app, game), size=(1920, 1080), reduced_motion=True, **settings)
+    view = stage.app.top.view
+    return stage, view, max(view.motions())
+
+
+@pytest.fixture
+def alone():
+    made = staged("RUS")
+    yield made
+    made[0].app.close()
+
+
+@pytest.fixture
+def together():
+    made = staged(("KAZ", "RUS"))
+    yield made
+    made[0].app.close()
+
+
+def enabled(stage, prefix):
+    return [note.id for note in stage.ui.notes if note.id.startswith(prefix) and not note.state]
+
+
+def test_consensus_gives_every_member_a_veto_and_a_ballot_needs_a_majority(alone):
+    _, view, serial = alone
+    game = view.game
+    held = vote_balance(game.space, game.setting, game.names, serial)
+    assert all(one.has_veto and one.is_needed and one.wants for one in held)
+    fork = game.space.fork()
+    fork.world.procedures["rule"][:], fork.world.procedures["majority"][:] = kinds.SIMPLE_MAJORITY, 0.5
+    held = vote_balance(fork, game.setting, game.names, serial)
+    assert not any(one.has_veto for one in held) and sum(one.is_needed for one in held) == len(held) // 2 + 1
+
+
+def test_a_reform_is_tabled_from_the_diplomacy_panel_with_its_likely_support(together):
+    stage, view, _ = together
+    stage.key("p")
+    first = enabled(stage, "diplomacy.table.")[0]
+    assert stage.note(first).text.endswith("%")
+    stage.click(first)
+    stage.click("sure.do")
+    entry = view.game.course.entries[-1]
+    assert entry["option"] == "table_amendment" and first.startswith(f"diplomacy.table.{entry['subject']}.")
+    assert order_words(view, entry).startswith("Amendment: ")
+
+
+def test_a_member_is_paid_to_stay(alone):
+    stage, view, _ = alone
+    stage.key("p")
+    for id in ("diplomacy.tab.1", "diplomacy.state.ARM"):
+        stage.click(id)
+    stage.click(enabled(stage, "diplomacy.offer.ARM.")[0])
+    deal = view.game.deals("RUS")[-1]
+    assert (deal.taker, deal.get, deal.stage) == ("ARM", "stay", "agreed") and stage.has("Yerevan accepts")
+
+
+@pytest.mark.parametrize(
+    ("kind", "option", "value", "said"),
+    [
+        ("contribute", "yes", 500.0, "Send 500 troops"),
+        ("contribute", "no_combat", 0.0, "Keep our troops out of combat"),
+        ("contribute", "offer_lift", 0.0, "Offer to fly the troops of Armenia"),
+        ("demand", "gas_for_no", 12.0, "Price named to Armenia: cheap gas (12 million USD) for a no vote"),
+        ("propose", "statement", 0.0, "Motion: a statement against Armenia"),
+    ],
+)
+def test_orders_are_worded_plainly(kind, option, value, said):
+    stage = Stage(lambda app: GameScreen(app, game_on(DAY, "RUS")))
+    entry = Order("RUS", kind, option, 0, value, "ARM").entry(DAY)
+    assert order_words(stage.app.top.view, entry) == said
+    stage.app.close()

@@ -1,0 +1,83 @@
+"""From the page of free play into a game."""
+
+from datetime import date
+
+import pytest
+from gui.stage import Stage
+
+from sim.game.session import Game
+from sim.gui import screenshot
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.play.screen import PlayScreen
+
+
+@pytest.fixture(autouse=True)
+def own_home(tmp_path, monkeypatch):
+    """No save and no setting of anybody else's."""
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+
+
+def test_the_opening_begins_a_game_at_its_first_cards():
+    stage = Stage(OpeningScreen)
+    stage.click("opening.free")
+    stage.until(lambda: stage.app.top.scenario is not None)
+    stage.app.top.seed = "3"
+    for title in ("Six Signatures", "Bloody January", "An Ocean Away"):
+        assert stage.has(title)
+    stage.click("opening.mark.six-signatures")
+    assert stage.has("Begin as Armenia")
+    stage.key("return")
+    stage.until(lambda: isinstance(stage.app.top, PlayScreen))
+    assert stage.app.top.round.prompt.question.turn[:2] == ("ARM", "hand") and stage.has("What do you do?")
+    stage.app.close()
+
+
+def test_other_worlds_are_one_step_away_and_so_is_the_way_back():
+    stage = Stage(OpeningScreen)
+    stage.click("opening.free")
+    stage.until(lambda: stage.app.top.scenario is not None)
+    stage.until(lambda: "siberia" in stage.app.top.read)
+    stage.click("opening.world.siberia")
+    assert stage.has("Begin as Nicaragua")
+    stage.click("opening.worlds")
+    assert stage.has("Choose a scenario")
+    stage.click("opening.world.real-timeline")
+    assert stage.has("Begin as Kazakhstan")
+    stage.app.close()
+
+
+def test_the_screens_are_drawn_without_a_window():
+    shown = screenshot.render_screen(
+        screenshot.ScreenshotRequest("real-timeline", 3, panel="card:six-signatures", size=(1280, 720))
+    )
+    assert "What do you do?" in shown.ui.dump()
+    shown.close()
+    with pytest.raises(ValueError, match="no bookmark"):
+        screenshot.render_screen(screenshot.ScreenshotRequest("tutorial", panel="table:winter"))
+
+
+def test_the_cards_of_another_world_are_reached_from_the_list_of_worlds():
+    stage = Stage(OpeningScreen)
+    stage.click("opening.free")
+    stage.click("opening.worlds")
+    stage.until(lambda: "ecowas" in stage.app.top.listed.loaded)
+    stage.step(count=2)
+    stage.click("opening.all.ecowas")
+    stage.until(lambda: stage.ui.place_of("opening.begin") is not None)
+    assert stage.has("A Telephone in Conakry") and stage.has("Begin as Sierra Leone")
+    stage.key("return")
+    stage.until(lambda: isinstance(stage.app.top, PlayScreen))
+    assert stage.app.top.view.game.setup.scenario == "ecowas"
+
+
+def test_what_happens_without_a_question_is_notified():
+    game = Game.start("real-timeline", 3, {"KAZ": "person"}, bookmark="bloody-january")
+    game.pass_time(date(2022, 10, 1), answers=False)
+    stage = Stage(lambda app: GameScreen(app, game), size=(1280, 800))
+    view = stage.app.top.view
+    view.messages.clear()
+    view.note([event for event in game.events if event.date == date(2022, 2, 24)], False)
+    told = " ".join(message.text for message in view.messages)
+    assert "Russia invades Ukraine" in told and "ends" not in told, "a smaller fight that goes on in a larger one has not ended"
+    stage.app.close()

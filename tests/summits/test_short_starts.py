@@ -1,0 +1,106 @@
+"""The shipped calendars of appeals put every appeal to their seat, and to programs."""
+
+from datetime import date
+
+import pytest
+
+from sim.benchmark.suites import SUITES
+from sim.game import Table
+from sim.game.turns.baselines import judgement
+from sim.game.turns.idle_play import expected_when_idle
+from sim.game.turns.questions import WAR_KINDS
+from sim.game.view.appeals import Appeals
+from sim.vocab.calendar import NEVER
+
+CASES = SUITES["quick-v3"].cases[:4]
+
+
+@pytest.mark.parametrize("case", CASES, ids=[case.scenario for case in CASES])
+def test_three_appeals_and_three_visits_lead_to_the_seats_own_appeal(case):
+    table, asked = case.start(), []
+    while Appeals(table.game, case.seat).stage == "open":
+        (brief,) = table.question.briefs
+        captions = [(caption.price, caption.effects) for caption in brief.captions.values()]
+        assert 3 <= len(set(captions)) == len(captions) <= 4 and all(len(effects) >= 2 for _, effects in captions)
+        assert all(move.text in table.question.text for move in table.question.moves)
+        asked.append(table.question.kind)
+        table.play(table.question.answers[1])
+        table.advance()
+    assert asked == ["vote", "decision"] * 3
+    assert "appeal:rapid_reaction_force" in [move.id for move in table.question.answers]
+    own = {one.crisis: one.organisation for one in table.game.rulings if any(vote.chosen_by == "person" for vote in one.votes)}
+    assert [*own.values()] == ["CSTO"] * 3
+
+
+@pytest.mark.parametrize(
+    ("case", "change"), [(CASES[1], "Idle convoys\u00a0\N{MINUS SIGN}1"), (CASES[2], "Months unpaid\u00a0+2")]
+)
+def test_a_tour_takes_siberias_convoy_and_the_unions_wages(case, change):
+    table = Table.start(case.scenario, case.seat, case.bookmark, 1, overrides=["calendar.acts.0.appeal.tours=[long]"])
+    assert change in table.question.briefs[0].captions["vote:yes"].price
+    before = table.game.indicators(case.seat)[0].value
+    table.play("vote:yes")
+    table.advance()
+    assert table.game.indicators(case.seat)[0].value - before == pytest.approx(-1 if case.seat == "SIB" else 2)
+
+
+def test_the_tutorials_ally_remembers():
+    chances = {}
+    for move in ("vote:yes", "vote:abstain"):
+        table = Table.start("first-appeal", "ARM", "one-good-turn", 1)
+        table.play(move)
+        assert table.question.answers[1].category == "appeal"
+        chances[move] = Appeals(table.game, "ARM").chance_at_crisis()
+        assert table.play_out(judgement).score("ARM") > 0 and Appeals(table.game, "ARM").asks() == ()
+    assert chances["vote:yes"] > 0.8 and chances["vote:abstain"] < 0.2
+
+
+def test_idling_is_the_yardstick_of_a_deal():
+    table = Table.start("first-appeal", "ARM", "one-good-turn", 1)
+    expected = {}
+    for move in ("vote:yes", "vote:abstain"):
+        played = Table.start("first-appeal", "ARM", "one-good-turn", 1, ["vote"])
+        played.play(move)
+        played.schedule.pass_time(date(2022, 9, 12).toordinal())
+        expected[move] = Appeals(played.game, "ARM").expected().result()
+    assert expected_when_idle(table.game, "ARM") == expected["vote:abstain"]
+    assert expected["vote:yes"].score > expected["vote:abstain"].score + 3
+
+
+def test_the_environment_puts_the_same_six_questions():
+    from sim.seats import summits_v0
+
+    env = summits_v0.raw_env("armenia-2021", "ARM", "one-brigade")
+    observation, _ = env.reset(seed=1)
+    for step in range(6):
+        assert env.observation_space.contains(observation)
+        legal = {env.actions[action] for action in observation["action_mask"].nonzero()[0]}
+        offered = {move.id for move in env.table.question.answers[1:]}
+        assert legal - {"decline"} == offered - {"vote:abstain", "visit:stay"}
+        observation, reward, is_over, _, _ = env.step(env.actions.index("decline" if step % 2 else "vote:yes"))
+    assert is_over and reward == env.table.score("ARM") > 0
+
+
+def war_questions(seed):
+    """Yield the questions on reserves and terms of a game of Armenia."""
+    table = Table.start("armenia-2021", "ARM", "one-brigade", seed)
+    while (question := table.question) is not None:
+        if question.kind in WAR_KINDS:
+            yield question
+        table.play(judgement(table))
+
+
+def test_a_war_asks_only_where_an_answer_gains_and_words_the_answers_apart():
+    kinds = set()
+    for question in (one for seed in range(1, 6) for one in war_questions(seed)):
+        effects = {id: caption.effects for id, caption in question.briefs[0].captions.items()}
+        kinds.add(question.kind)
+        assert any(effect.tone == "good" for each in effects.values() for effect in each)
+        assert len({each[0].text for each in effects.values()}) == len(effects)
+        assert question.kind == "reserves" or any(effect.tone == "bad" for effect in effects["terms:offer"][:2])
+    assert kinds == set(WAR_KINDS)
+
+
+def test_only_a_calendar_of_appeals_leaves_out_routine_by_default():
+    assert Table.start("first-appeal", "ARM", "one-good-turn", 1).clone().schedule.routine_until == 0
+    assert Table.start("armenia-2020", "ARM", "ceasefire", 1).schedule.routine_until == NEVER
