@@ -38,14 +38,14 @@ TYPES = """\
 | Type | Example | Meaning |
 | --- | --- | --- |
 | id | `osh-2010` | Up to 64 letters, digits, `_` and `-`, beginning with a letter |
-| text | `The Pact`, `{en: The Pact, de: Der Pakt}` | English, or [by language](../how-to/translate-a-scenario.md) |
+| text | `The Pact`, `{en: The Pact, de: Der Pakt}` | English, or [by language](../mods.md#translate-a-scenario) |
 | string | `states.yaml` | Characters that are not translated |
 | boolean | `true` | `true` or `false` |
 | date | `2010-06-11` | A day of the Gregorian calendar |
 | location | `[74.6, 42.9]` | Longitude and latitude in degrees, east and north positive |
 | series | `0.4`, `{1992: 0.4, 2005-03-24: 0.3}` | A number or [coded number](#coded-number), or several by year or date, \
 interpolated linearly |
-| group | `allies` | An id under `groups`. It can also be [an item or a key](../how-to/scenario-recipes.md#templates-and-groups) \
+| group | `allies` | An id under `groups`. It can also be [an item or a key](../examples/recipes.yaml) \
 wherever states are listed |
 | pair of X | `[KGZ, RUS]` | A list of two |
 | X by id | `{KGZ: 20, RUS: 80}` | A mapping whose values are of the type X; likewise by name or by date |
@@ -257,7 +257,7 @@ def _lands() -> Iterator[str]:
     yield (
         f"`map.shown_as`, `map.pieces` and `map.background` accept these {len(held.pieces)} pieces: countries, the regions of "
         "Russia and some disputed territories. A country's code stands for all of its pieces. The pieces have present-day "
-        "borders; a scenario can [bring its own](../how-to/make-a-mod.md#borders).\n"
+        "borders; a scenario can [bring its own](../mods.md#borders).\n"
     )
     listed = sorted(zip(held.pieces, held.names, strict=True), key=lambda one: (len(one[0]) > len("KGZ"), one[0]))
     yield "; ".join(f"`{piece}` {name}" for piece, name in listed) + ".\n"

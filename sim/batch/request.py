@@ -22,7 +22,7 @@ from sim.world.rng import SCHEME
 from sim.world.uncertainty import words_of
 
 FORMAT = 4
-"""The format of result folders and archives; see docs/reference/result-compatibility.md."""
+"""The format of result folders and archives; see docs/formats.md#result-folders."""
 LIBRARIES = ("numpy", "numba", "polars", "mesa")
 """The libraries whose versions are recorded in the run metadata."""
 

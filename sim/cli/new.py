@@ -52,5 +52,5 @@ def command(
         show(f"written: {file}")
     show_command("next", ["article4", "check", str(begun.folder)])
     show_command("then", ["article4", "batch" if parent else "run", str(begun.folder)])
-    show(f"the guide: docs/{'tutorials/first-scenario' if parent else 'how-to/build-a-world'}.md")
+    show(f"the guide: docs/first-scenario.md{'' if parent else '#build-a-world'}")
     return DONE

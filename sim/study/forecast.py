@@ -25,7 +25,7 @@ QUESTIONS = (
     "leaves", "freezes", "returns", "joins", "asks", "helped", "troops", "war_ends", "war", "clash", "rising", "falls",
     "new_leader",
 )  # fmt: skip
-"""What is forecast, in the order of the results. `docs/how-to/forecast.md` defines each."""
+"""What is forecast, in the order of the results. `docs/reference/result-files.md` defines each."""
 OF_MEMBERS = ("leaves", "asks", "helped")
 """The questions that are answered for every member, even if no run has the event."""
 OF_MEMBERSHIP = {

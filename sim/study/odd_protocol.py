@@ -48,7 +48,7 @@ CONCEPTS = {
     "Adaptation": (
         "A government makes each decision (votes, contributions, appeals, renewals, scripted choices) by an "
         "ordered logit over the decision terms listed below. It does not optimise. One private reluctance per crisis "
-        "decides its ruling, its votes and its contingent; docs/explanation/equations.md has the equations."
+        "decides its ruling, its votes and its contingent; docs/model.md#equations-of-the-decision has the equations."
     ),
     "Objectives": ("The sum of the decision terms. Player objectives are scored but do not affect any agent's behaviour."),
     "Learning": ("None. A ledger of deeds, grievance, credibility and dependence carry memory, but the weights are fixed."),

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=scenario.schema.json
-# A small working scenario. Edit its names, numbers, charter and events. The guide is docs/how-to/build-a-world.md.
+# A small working scenario. Edit its names, numbers, charter and events. The guide is docs/first-scenario.md#build-a-world.
 #   article4 check NAME           report every error with its location
 #   article4 run NAME             simulate one run and print its events
 #   article4 check --expect NAME  check the expected outcomes (the `expect` block below)

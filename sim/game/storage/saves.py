@@ -1,7 +1,7 @@
 """Save, load, list and verify games.
 
 A save stores the past (chronicle, votes, charts, ledgers and a checkpoint of every month of every branch), its scenario and its
-goals. It opens under later rules with the same past and results, and depends on no other file. See `docs/reference/saves.md`.
+goals. It opens under later rules with the same past and results, and depends on no other file. See `docs/formats.md#saved-games`.
 """
 
 import math

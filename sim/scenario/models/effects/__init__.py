@@ -1,7 +1,7 @@
 """The fixed set of event effects, each with its keys, an example and its encoding as instruction rows.
 
 An effect is a mapping with one key, such as `join: {organisation: CSTO, state: ARM}`. Each is declared by one class in this
-package; see docs/development/add-an-effect.md.
+package; see docs/development.md#add-an-effect.
 """
 
 from collections.abc import Iterable, Iterator
