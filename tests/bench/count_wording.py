@@ -1,6 +1,6 @@
 """Count nonstandard terms in a source tree: `python tests/bench/count_wording.py [ROOT] [--list KIND...]`.
 
-The patterns match only the senses that `docs/development/glossary.md` replaces, as far as a regular expression can tell them
+The patterns match only the senses that the project's standard terms replace, as far as a regular expression can tell them
 apart. Code spans, placeholders and strings without a space (keys, flags, identifiers) are skipped.
 """
 
@@ -74,7 +74,7 @@ def markdown_lines(path: Path) -> Iterator[tuple[int, str]]:
 
 
 def texts(root: Path) -> Iterator[tuple[str, Path, int, str]]:
-    """Yield (kind, file, line, text) for the prose of a source tree. Glossaries name the old terms and are skipped."""
+    """Yield (kind, file, line, text) for the prose of a source tree."""
     for path in sorted((root / "sim").rglob("*.py")):
         nodes = list(ast.walk(ast.parse(path.read_bytes())))
         docstrings = {node.value for node in nodes if isinstance(node, ast.Expr)}
@@ -84,8 +84,7 @@ def texts(root: Path) -> Iterator[tuple[str, Path, int, str]]:
     for path in sorted(
         [*root.glob("*.md"), *(page for part in ("docs", "scenarios", "sim") for page in (root / part).rglob("*.md"))]
     ):
-        if path.name != "glossary.md":
-            yield from (("markdown", path, number, line) for number, line in markdown_lines(path))
+        yield from (("markdown", path, number, line) for number, line in markdown_lines(path))
     for path in sorted(file for part in ("scenarios", "sim") for file in (root / part).rglob("*.yaml")):
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
             if comment := re.search(r"(?:^|\s)# (.*)", line):

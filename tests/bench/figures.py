@@ -32,8 +32,7 @@ COMMAND = "python tests/bench/figures.py"
 BLOCK = re.compile(r"^<!-- figures: ([\w-]+) -->\n(.*?)^<!-- end of figures -->$", re.MULTILINE | re.DOTALL)
 VERSION = re.compile(r"^Version (\d[\w.]*), ", re.MULTILINE)
 
-VALIDATION, PERFORMANCE, BALANCE = (f"docs/explanation/{name}.md" for name in ("validation", "performance", "game-balance"))
-RULINGS = "docs/explanation/rulings.md"
+VALIDATION, STUDY = "docs/validation.md", "docs/majority-voting.md"
 STORIES = (
     "ballot-2010", "karabakh-2020-article-4", "karabakh-settled-1997", "nato-georgia-armenia", "no-maidan-2014",
     "no-renewal-1999", "preserved-ussr", "preserved-ussr-federation", "ecowas", "fourteen-votes", "nato",
@@ -63,7 +62,7 @@ def scenario_pages(suffix: str, scenarios: Sequence[str]) -> dict[str, str]:
 
 GROUPS = {
     "counts": Group("scenario_results:count_content", {"content": "scenarios/README.md"}),
-    "first-output": Group("first_output:measure_first_output", {"first-output": "README.md"}),
+    "first-output": Group("first_output:measure_first_output", {"first-output": "docs/experiments.md"}),
     "hindcasts": Group(
         "hindcasts:measure_hindcasts",
         {
@@ -77,14 +76,14 @@ GROUPS = {
     "fights": Group("fights:measure_fights", {"fights": VALIDATION}),
     "history": Group("history:measure_history", dict.fromkeys(("regional-counts", "recorded-events", "what-ifs"), VALIDATION)),
     "causes": Group("causes:measure_causes", dict.fromkeys(("placebos", "turning-points"), VALIDATION)),
-    "rulings": Group("rulings:measure_rulings", dict.fromkeys(("september-2022", "forced-rulings"), RULINGS)),
+    "rulings": Group("rulings:measure_rulings", {"september-2022": STUDY, "forced-rulings": VALIDATION}),
     "headline": Group("rulings:measure_headline", {"headline-claim": "README.md"}),
-    "guarantees": Group("guarantees:measure_guarantees", {"guarantees": RULINGS}),
+    "guarantees": Group("guarantees:measure_guarantees", {"guarantees": VALIDATION}),
     "majority-study": Group(
         "majority_study:measure_study",
-        {f"majority-{part}": "docs/studies/majority-voting.md" for part in ("recorded", "placebo", "free", "peace", "sweep")},
+        {f"majority-{part}": STUDY for part in ("recorded", "placebo", "free", "peace", "sweep")},
     ),
-    "bargaining": Group("history:measure_bargaining", {"deals": "docs/explanation/bargaining.md"}),
+    "bargaining": Group("history:measure_bargaining", {"deals": VALIDATION}),
     "scenarios": Group("scenario_results:measure_results", scenario_pages("results", STORIES)),
     "present": Group("scenario_results:measure_present", scenario_pages("forecast", ["present"])),
     "endings": Group("campaigns:measure_endings", scenario_pages("endings", CAMPAIGNS)),
@@ -92,21 +91,14 @@ GROUPS = {
     "random-play": Group("campaign_targets:measure_random_play", scenario_pages("random-play", CAMPAIGNS)),
     "turning-points": Group("campaigns:measure_turning_points", scenario_pages("turning-points", CAMPAIGNS)),
     "steering": Group("campaigns:measure_steering", scenario_pages("steering", CAMPAIGNS)),
-    "chapters": Group("chapters:measure_chapters", {"chapters": BALANCE}),
-    "strategies": Group("players:measure_strategies", {"strategies": BALANCE}),
-    "cards": Group("players:measure_cards", {"cards": BALANCE}),
-    "deployment": Group("deployment:measure_deployment", {"deployment": BALANCE}),
-    "battles": Group("battles:measure_battles", {"battles": BALANCE}),
-    "baselines": Group("players:measure_baselines", {"baselines": "docs/how-to/benchmark.md"}),
-    "ladder": Group("skill:measure_ladder", {"ladder": "docs/how-to/benchmark.md"}),
-    "ladder-v3": Group("skill:measure_third_ladder", {"ladder-v3": "docs/how-to/benchmark.md"}),
-    "learner": Group("skill:measure_learner", {"learner": "docs/how-to/play-from-a-program.md"}),
+    "chapters": Group("chapters:measure_chapters", {"chapters": VALIDATION}),
+    "ladder-v3": Group("skill:measure_third_ladder", {"ladder-v3": "docs/programs.md"}),
     "speed": Group(
-        "speed:measure_speed", {"headline-speed": "README.md", "runs": PERFORMANCE, "batches": PERFORMANCE}, is_timed=True
+        "speed:measure_speed", {"headline-speed": "README.md", "runs": VALIDATION, "batches": VALIDATION}, is_timed=True
     ),
-    "play-speed": Group("play_speed:measure_play_speed", {"play-speed": PERFORMANCE}, is_timed=True),
-    "compiling": Group("compiling:measure_compiling", {"compiling": PERFORMANCE}, is_timed=True),
-    "frames": Group("frames:measure_frames", {"frames": PERFORMANCE}, is_timed=True),  # last: it tunes the garbage collector
+    "play-speed": Group("play_speed:measure_play_speed", {"play-speed": VALIDATION}, is_timed=True),
+    "compiling": Group("compiling:measure_compiling", {"compiling": VALIDATION}, is_timed=True),
+    "frames": Group("frames:measure_frames", {"frames": VALIDATION}, is_timed=True),  # last: it tunes the garbage collector
 }
 
 

@@ -2,8 +2,13 @@
 
     python tests/bench/forecast_table.py TASK QUESTIONS.csv FORECASTS.csv
 
-QUESTIONS.csv (or .csv.gz) has a row for each directed pair-year or state-year; docs/explanation/living-history.md lists the
-columns. FORECASTS.csv gets `id,probability`. The three calibration parameters are off. No outcome column is read.
+QUESTIONS.csv (or .csv.gz) has a row for each directed pair-year or state-year.
+FORECASTS.csv gets `id,probability`. The three calibration parameters are off. No outcome column is read.
+
+For attacks the columns are `id`, `land_border`, `sea_border`, `rivals`, `territorial`, `peace_years`, `heat_ab`,
+`b_allies_cinc`, `b_recent_fall`, and `major`, `cinc`, `democracy` and `civil_conflict` prefixed with `a_` and `b_`. For states
+the columns are `id`, `year`, `regime`, `democracy`, `ln_income`, `growth`, `ln_population`, `civil_conflict`, `fall_heat`,
+`coup_heat`, `onset_heat`, `tenure` and `leader_age`.
 """
 
 import argparse

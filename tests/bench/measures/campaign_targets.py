@@ -11,7 +11,6 @@ from statistics import fmean
 from typing import Any
 
 from bench.bench_endings import MOST_SHARE, Campaign
-from bench.bench_game import FIRST_SEED
 from bench.measures.campaigns import campaigns, name_of, title_of
 from bench.measures.figure import Figure, percent, scaled, table
 
@@ -20,6 +19,7 @@ from sim.game.core.bookmarks import EVENING, HOUR
 from sim.game.turns.table import Table
 from sim.scenario.evaluate import Expression, read_out
 
+FIRST_SEED = 7001
 BEST_THIRD, MOST_LUCKY = 67, 0.2
 """The rounded score from which a game is in the best third of the scale, and the share of random games that is too many."""
 

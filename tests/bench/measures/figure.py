@@ -3,7 +3,6 @@
 import re
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
-from statistics import fmean, stdev
 from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -49,8 +48,3 @@ def number(value: float, decimals: int = 0, sign: str = "") -> str:
 def interval(value: float, low: float, high: float, sign: str = "") -> str:
     """Format a score with its interval."""
     return f"{number(value, 2, sign)} [{number(low, 2)}, {number(high, 2)}]"
-
-
-def mean_difference(differences: Sequence[float], decimals: int = 0) -> str:
-    """Format the mean of at least two paired differences with the half-width of its 95 % interval."""
-    return f"{number(fmean(differences), decimals, '+')} ± {1.96 * stdev(differences) / len(differences) ** 0.5:.{decimals}f}"

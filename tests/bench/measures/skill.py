@@ -1,9 +1,8 @@
-"""Whether the starts with a calendar rank skill: the baselines on suites v2 and v3, and the example of a learner."""
+"""Whether the short starts rank skill: the baselines on suite v3."""
 
-import runpy
 from itertools import pairwise
 
-from bench.measures.figure import ROOT, Figure, number, scaled, table
+from bench.measures.figure import Figure, number, scaled, table
 
 from sim.benchmark.agents import Agent
 from sim.benchmark.games import Task, play
@@ -11,18 +10,12 @@ from sim.benchmark.suites import SUITES, Suite
 from sim.benchmark.summary import Estimate
 
 LADDER = ("random", "autopilot", "judgement", "planner")
-TRAINING_GAMES, TEST_GAMES = 800, 200
 
 
 def estimate(values: list[float], sign: str = "") -> str:
     """Format the mean of at least two values with its 95 % Student interval."""
     result = Estimate.of(values)
     return f"{number(result.mean, 1, sign)} ± {result.margin:.1f}"
-
-
-def measure_ladder(scale: float) -> dict[str, Figure]:
-    """Rank the baselines on suite v2."""
-    return {"ladder": rank_baselines(SUITES["v2"], scale)}
 
 
 def measure_third_ladder(scale: float) -> dict[str, Figure]:
@@ -48,12 +41,3 @@ def rank_baselines(suite: Suite, scale: float) -> Figure:
     clear = sum(lead.mean > lead.margin for lead in map(Estimate.of, leads.values()))
     games = f"{len(cases)} of the {len(suite.cases)} games of `{suite.name}`."
     return Figure(table(head, rows), f"{games} Leads that exceed their interval: {clear} of {len(leads)}.")
-
-
-def measure_learner(scale: float) -> dict[str, Figure]:
-    """Train the example's learner, and compare it with passing on other seeds."""
-    training, test = scaled(TRAINING_GAMES, scale), scaled(TEST_GAMES, scale)
-    learner, passing = runpy.run_path(str(ROOT / "docs/examples/linear_learner.py"))["compare"](training, test)
-    row = (estimate(learner.tolist()), estimate(passing.tolist()), estimate((learner - passing).tolist(), "+"))
-    method = f"`armenia-2020`: {training} training games, then {test} other seeds. Intervals are 95 %, paired for the lead."
-    return {"learner": Figure(table(("Learner", "Passing", "Lead"), [row]), method)}
