@@ -22,7 +22,8 @@ CALL = re.compile(
     r"article4 (?!needs |saved game)((?:show )?[a-z][a-z-]*)([^`\n]*)"
 )  # except an error message and a file signature
 PAGES = [ROOT / "README.md", *sorted(DOCS.rglob("*.md"))]
-EXAMPLES = [page for page in PAGES if page.parent.name in ("tutorials", "how-to", "explanation") and page.name != "install.md"]
+WRITTEN = [page for page in PAGES[1:] if "\n<!-- generated: " not in page.read_text(encoding="utf-8")]
+EXAMPLES = [page for page in WRITTEN if page.name not in ("install.md", "development.md")]
 """The pages whose code blocks are run. `test_readme.py` covers installation."""
 FEW_RUNS = 4
 
@@ -40,6 +41,18 @@ def options_of(name):
     return {"--help"} | {
         option for parameter in Commands()[name].params for option in (*parameter.opts, *parameter.secondary_opts)
     }
+
+
+def count_words(page):
+    """Count as `wc -w` does, with code, tables and figures."""
+    return len(page.read_text(encoding="utf-8").split())
+
+
+def test_the_manual_can_be_read_in_an_evening():
+    words = {page_id(page): count_words(page) for page in WRITTEN}
+    assert len(words) <= 15
+    assert sum(words.values()) <= 41_000, words
+    assert count_words(ROOT / "README.md") <= 700
 
 
 @pytest.mark.parametrize("page", PAGES, ids=page_id)

@@ -20,7 +20,7 @@ CHECKER = ("check.py", "freeze.py", "reading.py", "surface.py")
 LAZY = [path for path, homes in PUBLIC.items() if path not in homes]
 SHORT = {f"{path}.{name}" for path in PUBLIC for name in names_of(path)} | PUBLIC.keys()
 LISTED = SHORT | RELEASED.keys() | {f"{path}.{name}" for path, names in RELEASED.items() for name in names.split()}
-NOT_THE_MANUAL = re.compile(r"development/|generate\.py|figures|reference/(python-api|deprecations)")
+NOT_THE_MANUAL = re.compile(r"development\.md|generate\.py|figures|reference/(python-api|deprecations)")
 
 
 def imports_in(source):

@@ -66,13 +66,18 @@ def newcomer(tmp_path_factory):
 
 def test_the_page_has_only_blocks_that_are_carried_out_or_shown():
     languages = {language for language, _ in BLOCK.findall((ROOT / "README.md").read_text(encoding="utf-8"))}
-    assert {"sh", "python"} <= languages <= {"sh", "python", "text"}
+    assert {"sh", "python"} <= languages <= {"sh", "python", "text", "yaml"}
+
+
+def test_the_what_if_is_the_one_that_the_tutorial_runs():
+    (what_if,) = blocks("yaml")
+    assert BLOCK.findall((ROOT / "docs" / "first-scenario.md").read_text(encoding="utf-8"))[0] == ("yaml", what_if)
 
 
 def test_the_table_of_dependencies_names_each_one_and_the_extras_are_told():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     extras = project["optional-dependencies"]
-    page = (ROOT / "docs" / "development" / "architecture.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs" / "development.md").read_text(encoding="utf-8")
     table = page[page.index("## Dependencies") : page.index("Extras:")]
     rows = {re.sub(r" \(.*", "", name) for row in re.findall(r"^\| (.*?) \|", table, re.M) for name in row.split(", ")}
     needed = {re.split(r"[<>=\[]", entry)[0] for entry in project["dependencies"]}

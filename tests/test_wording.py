@@ -1,4 +1,4 @@
-"""Command help and the manual use the terms of `docs/development/glossary.md`."""
+"""Command help and the manual use standard terms, as `CONTRIBUTING.md` asks."""
 
 from pathlib import Path
 
@@ -40,6 +40,6 @@ def test_command_help_uses_standard_terms():
 @pytest.mark.essential
 def test_manual_uses_standard_terms():
     pages = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *(ROOT / "docs").rglob("*.md")]
-    lines = [(page, number, line) for page in pages if page.name != "glossary.md" for number, line in markdown_lines(page)]
+    lines = [(page, number, line) for page in pages for number, line in markdown_lines(page)]
     assert len(lines) > 500
     assert [f"{page.name}:{number}: {forbidden_in(line)}" for page, number, line in lines if forbidden_in(line)] == []

@@ -248,4 +248,4 @@ def test_the_forms_of_agents():
 @pytest.mark.extended
 def test_the_manual_shows_each_example_as_it_is(name):
     source = (EXAMPLES / f"{name}.py").read_text()
-    assert len(source.splitlines()) < 40 and source in (DOCS / "how-to" / "write-agents.md").read_text(encoding="utf-8")
+    assert len(source.splitlines()) < 40 and source in (DOCS / "python.md").read_text(encoding="utf-8")

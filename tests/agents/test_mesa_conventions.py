@@ -155,7 +155,7 @@ def test_without_the_extra_the_page_says_how_to_install_it(monkeypatch):
 
 
 def test_every_documented_attribute_of_a_state_exists(start):
-    page = (Path(__file__).parents[2] / "docs/how-to/write-agents.md").read_text(encoding="utf-8")
+    page = (Path(__file__).parents[2] / "docs/python.md").read_text(encoding="utf-8")
     names = re.findall(r"`(\w+)`", page.partition("| About | Attributes |")[2].partition("\n\n")[0])
     state = AllianceModel(start, 1).state("KAZ")
     assert len(names) > 20 and [name for name in names if not hasattr(state, name)] == []

@@ -78,7 +78,7 @@ def pytest_runtest_setup(item):
     """Skip a test whose programs are missing, before its fixtures start them."""
     missing = [name for marker in item.iter_markers("needs") for name in marker.args if find_program(name) is None]
     if missing and "extended" not in excluded_tiers(item.config):
-        pytest.fail(f"{LACKS}{', '.join(missing)}; docs/development/testing.md lists the packages", pytrace=False)
+        pytest.fail(f"{LACKS}{', '.join(missing)}; docs/development.md#testing lists the packages", pytrace=False)
     if missing:
         pytest.skip(LACKS + ", ".join(missing))
 

@@ -14,7 +14,7 @@ from sim.scenario.load import load
 from sim.vocab import kinds, law, theatre
 from sim.world.queries import is_member
 
-PAGE = Path(__file__).parents[2] / "docs" / "explanation" / "equations.md"
+PAGE = Path(__file__).parents[2] / "docs" / "model.md"
 EQUATIONS = dict(re.findall(r"<!-- equations: (\w+) -->\s+```py\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL))
 
 

@@ -10,7 +10,7 @@ from sim.scenario.reader.strict_yaml import read_text
 from sim.utils.fast_yaml import DUMPER
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
-PAGES = sorted((DOCS / "how-to").glob("*.md"))
+PAGES = sorted(DOCS.glob("*.md"))
 TEXT = "\n".join(page.read_text(encoding="utf-8") for page in PAGES)
 _BLOCK = re.compile(r"^```yaml\n# (step|recipe|extending)\b[^\n]*\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _MISTAKE = re.compile(r"^\| `(.+?)` \| `([a-z-]+)` \| (.+) \|$", re.MULTILINE)
@@ -29,9 +29,18 @@ def blocks(sort: str) -> list[str]:
     return [text for found, text in _BLOCK.findall(TEXT) if found == sort]
 
 
+def recipes() -> list[str]:
+    """The recipes of the pages, and those of the example file without their introductions."""
+    text = (DOCS / "examples" / "recipes.yaml").read_text(encoding="utf-8")
+    _header, *examples = re.split(r"(?m)^--- .*\n(?:#.*\n)*", text)
+    assert examples
+    return [*blocks("recipe"), *examples]
+
+
 def mistakes() -> list[Mistake]:
     """The rows of the table of common mistakes."""
-    part = TEXT.partition("## Common mistakes")[2].partition("\n# ")[0]
+    page = (DOCS / "reference" / "diagnostics.md").read_text(encoding="utf-8")
+    part = page.partition("## Common mistakes")[2].partition("<!-- generated")[0]
     return [Mistake(*row) for row in _MISTAKE.findall(part)]
 
 

@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from guide_page import TEXT, as_text, blocks, data_of, merged, mistakes, world
+from guide_page import TEXT, as_text, blocks, data_of, merged, mistakes, recipes, world
 
 from sim.authoring.field_descriptions import meaning_of, models
 from sim.cli import main
@@ -65,7 +65,7 @@ def test_the_story_of_the_tutorial_holds(tmp_path):
     assert [outcome.verdict().split(",")[0] for outcome in outcomes] == ["holds", "holds"]
 
 
-@pytest.mark.parametrize("block", blocks("recipe"), ids=lambda text: " ".join(text.split())[:40])
+@pytest.mark.parametrize("block", recipes(), ids=lambda text: " ".join(text.split())[:40])
 def test_each_recipe_fits_the_world_of_the_tutorial(block, tmp_path):
     base = as_text(world())
     if "# article4: ignore" in block:

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Slow checks on other systems. Run them before each release; see docs/development/releasing.md.
+# Slow checks on other systems. Run them before each release; see docs/development.md#releasing.
 #
 #     tests/release/check_platforms.sh [windows] [windows-window] [wayland] [lowest] [newest]     (default: all)
 #
@@ -23,7 +23,7 @@ export SDL_AUDIODRIVER=dummy ARTICLE4_HOME=$work/home
 
 need() {
     for tool in "$@"; do
-        command -v "$tool" >/dev/null || { echo "$tool is missing: see docs/development/releasing.md" >&2; return 1; }
+        command -v "$tool" >/dev/null || { echo "$tool is missing: see docs/development.md" >&2; return 1; }
     done
 }
 

@@ -211,7 +211,7 @@ def complaint(name, released, now):
         )
     if changes and now["number"] == released["number"]:
         remedy = (
-            f"raise its number to {now['number'] + 1} and keep reading format {now['number']} (docs/development/releasing.md)"
+            f"raise its number to {now['number'] + 1} and keep reading format {now['number']} (docs/development.md#releasing)"
         )
         return "\n  ".join([f"{name}: the format has changed since the last release; {remedy}", *changes[:20]])
     return ""

@@ -113,7 +113,7 @@ def test_players_and_authors_are_told_when_history_differs_before_a_bookmark(mod
 
 
 def test_the_manuals_mod_starts_in_the_same_world_as_its_parent(tmp_path):
-    text = re.search(r"```yaml\n# mod\n(.*?)```", (DOCS / "how-to" / "make-a-mod.md").read_text("utf-8"), re.DOTALL)[1]
+    text = re.search(r"```yaml\n# mod\n(.*?)```", (DOCS / "mods.md").read_text("utf-8"), re.DOTALL)[1]
     (path := tmp_path / "mod.yaml").write_text(text, "utf-8")
     assert report(path).findings == ()
     mine, theirs = (

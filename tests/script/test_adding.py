@@ -96,14 +96,15 @@ print(json.dumps({
 
 def files_named(row: str) -> list[str]:
     """The files that a row of the table names, some as patterns."""
-    page = (ROOT / "docs" / "development" / "extension-points.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs" / "development.md").read_text(encoding="utf-8")
     (found,) = (line for line in page.splitlines() if line.startswith(f"| {row}"))
     return re.findall(r"`sim/([\w/*]+\.py)`", found)
 
 
 def test_the_page_on_effects_shows_the_code_that_is_tested():
-    page = (ROOT / "docs" / "development" / "add-an-effect.md").read_text(encoding="utf-8")
-    *snippets, _commands = re.findall(r"^```text\n(.*?)^```$", page, re.MULTILINE | re.DOTALL)
+    page = (ROOT / "docs" / "development.md").read_text(encoding="utf-8")
+    section = page.partition("### Add an effect")[2].partition("\n## ")[0]
+    *snippets, _commands = re.findall(r"^```text\n(.*?)^```$", section, re.MULTILINE | re.DOTALL)
     inserted = [new.strip() for insertions in (EFFECT | KIND_OF_EVENT).values() for _, new in insertions]
     assert len(snippets) == 4 and all(snippet.strip() in inserted for snippet in snippets)
 

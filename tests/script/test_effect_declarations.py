@@ -9,7 +9,7 @@ from sim.scenario.models import effects
 from sim.scenario.models.effects import EFFECTS, PLAIN_EFFECTS, EffectBody
 from sim.script import opcodes
 
-GUIDE = "see docs/development/add-an-effect.md"
+GUIDE = "see docs/development.md"
 OPCODES = {row.name: number for number, row in enumerate(opcodes.OPCODES) if row.group == "effect" and number != opcodes.CHOICE}
 
 

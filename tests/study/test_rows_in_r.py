@@ -9,7 +9,7 @@ import pytest
 
 from sim.cli.app import run_command_line
 
-LINES = re.search(r"^```r\n(.*?)^```$", (Path(__file__).parents[2] / "docs/how-to/publish.md").read_text("utf-8"), re.M | re.S)
+LINES = re.search(r"^```r\n(.*?)^```$", (Path(__file__).parents[2] / "docs/experiments.md").read_text("utf-8"), re.M | re.S)
 
 
 @pytest.mark.needs("Rscript")
