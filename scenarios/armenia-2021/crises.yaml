@@ -16,6 +16,7 @@ events:
       intensity: 0.55
       external: 1.0
       clarity: 0.85
+      delimited: true
       enough: 1.0
       fire: 0.6
       men: 2600

@@ -105,6 +105,7 @@ events:
       aim: power
       intensity: {value: 0.6, range: [0.5, 0.7]}
       clarity: 0.95
+      external: 0.0
       holders: 900
       loyalty: 0.2   # the chief of staff said that his soldiers would serve tea
       men: 300
@@ -145,6 +146,7 @@ events:
       aim: power
       intensity: {value: 0.6, range: [0.5, 0.7]}
       clarity: 0.8
+      external: 0.0
       holders: 8000
       loyalty: 0.7
       men: 300

@@ -6,7 +6,8 @@
 templates:
   coup:
     if: "stability(it) < hold"
-    crisis: {kind: coup, target: it, intensity: {value: 0.25, range: [0.15, 0.35]}, clarity: 0.9, until: over, ends: held}
+    crisis: {kind: coup, target: it, intensity: {value: 0.25, range: [0.15, 0.35]}, clarity: 0.9,
+             external: 0.0, until: over, ends: held}
     do: [leader: {state: it, how: ousted, stability: -0.06, regime: ruling, born: birth, name: english}]
     source: "alliances.yaml, the coup of that state and year"
   back:
@@ -151,6 +152,7 @@ events:
       target: GIN
       intensity: 0.5
       clarity: 0.8
+      external: 0.0
       until: 2010-01-15
       ends: settled
       places:
@@ -206,7 +208,7 @@ events:
     narrative: "the presidential guard arrested the government of Burkina Faso"
     at: 2015-09-16
     if: "stability(BFA) < 0.65"
-    crisis: {kind: coup, target: BFA, intensity: 0.35, clarity: 0.9, until: 2015-09-23, ends: government_fallen}
+    crisis: {kind: coup, target: BFA, intensity: 0.35, clarity: 0.9, external: 0.0, until: 2015-09-23, ends: government_fallen}
     source: "alliances.yaml burkina_2015: mediators came within two days, and the rest of the army within a week"
   burkina-2015-back:
     like: back

@@ -195,6 +195,7 @@ events:
       aim: power
       intensity: 0.4
       clarity: 0.7
+      external: 0.0
       men: 8000
       fire: 1.0
       until: 2016-07-17
@@ -241,5 +242,5 @@ events:
     title: "The ground moves in southern Turkey"
     narrative: "an earthquake devastated southern Turkey"
     at: 2023-02-06
-    crisis: {kind: disaster, target: TUR, intensity: 0.9, clarity: 1.0, decay: 0.1}
+    crisis: {kind: disaster, target: TUR, intensity: 0.9, clarity: 1.0, external: 0.0, decay: 0.1}
     source: "alliances.yaml turkey_2023"

@@ -226,6 +226,7 @@ events:
       aim: land
       intensity: 0.6
       external: 0.8
+      clarity: 0.7
       men: 14000
       holders: 18000
       troops: regulars
@@ -300,6 +301,7 @@ events:
       aim: land
       intensity: 0.5
       external: 0.6
+      clarity: 0.7
       places:
         petropavl: {kind: town, name: "Petropavl", at: [69.15, 54.87], worth: 0.5}
         oskemen: {kind: town, name: "Ust-Kamenogorsk", at: [82.6, 49.95], worth: 0.5}
@@ -634,6 +636,8 @@ events:
       target: RUS
       aim: land
       intensity: 0.6
+      external: 0.0
+      clarity: 0.7
       men: 25000
       troops: regulars
       cause: 0.8

@@ -97,12 +97,12 @@ events:
     title: "Earthquake in the Suusamyr valley"
     narrative: "an earthquake struck the Suusamyr valley in Kyrgyzstan"
     at: 1992-08-19
-    crisis: {kind: disaster, target: KGZ, intensity: 0.45, clarity: 0.9, decay: 0.15}
+    crisis: {kind: disaster, target: KGZ, intensity: 0.45, clarity: 0.9, external: 0.0, decay: 0.15}
   nura_2008:
     title: "Earthquake at Nura in the Alay"
     narrative: "an earthquake destroyed the Kyrgyz village of Nura"
     at: 2008-10-05
-    crisis: {kind: disaster, target: KGZ, intensity: 0.58, clarity: 0.9, decay: 0.12}
+    crisis: {kind: disaster, target: KGZ, intensity: 0.58, clarity: 0.9, external: 0.0, decay: 0.12}
 
   rights-groups:
     for: [BLR, KAZ, KGZ, TJK, UZB]

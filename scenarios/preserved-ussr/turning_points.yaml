@@ -234,6 +234,7 @@ events:
       aim: power
       intensity: 0.8
       clarity: 0.3
+      external: 0.0
       men: 60000
       holders: 90000
       troops: conscripts

@@ -891,6 +891,7 @@ events:
       intensity: {value: 0.3, range: [0.2, 0.4]}
       external: 0.9
       clarity: 0.4
+      delimited: true
       until: 2022-02-24
       ends: settled
       fire: 0.05

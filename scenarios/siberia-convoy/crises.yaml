@@ -63,4 +63,6 @@ events:
       kind: disaster
       target: CUB
       intensity: 0.8
+      external: 0.0
+      clarity: 0.7
     source: "invented"

@@ -14,6 +14,7 @@ events:
       intensity: 0.35
       external: 1.0
       clarity: 0.8
+      delimited: true
       until: 2000-10-27
       ends: settled
 
@@ -21,7 +22,7 @@ events:
     title: "Earthquake in Costerra"
     narrative: "an earthquake struck Costerra"
     at: 2000-10-30
-    crisis: {kind: disaster, target: COS, intensity: 0.54, clarity: 1.0, decay: 0.1}
+    crisis: {kind: disaster, target: COS, intensity: 0.54, clarity: 1.0, external: 0.0, decay: 0.1}
 
   valley-bands:
     title: "Armed bands in the valleys of Valden"

@@ -14,6 +14,7 @@ events:
       intensity: {value: 0.3, range: [0.2, 0.4]}
       external: 0.9
       clarity: 0.4
+      delimited: true
       treaty_territory: false
       until: 2022-02-24
       decay: 0.0
@@ -139,6 +140,7 @@ events:
       intensity: {value: 0.3, range: [0.2, 0.4]}
       external: 0.9
       clarity: 0.6
+      delimited: true
       treaty_territory: true
       self_inflicted: true
       until: 2023-06-20

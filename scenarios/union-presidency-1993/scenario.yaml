@@ -73,6 +73,7 @@ events:
       target: UNI
       intensity: 0.7
       clarity: 0.8
+      external: 0.0
       aim: power
       men: 3000
       troops: militia

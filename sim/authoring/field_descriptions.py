@@ -132,7 +132,7 @@ OWN: dict[str, str] = {
     "WarEffort.engaged": "the share of its forces committed to its own wars",
     "HookEntry.what": "what must happen",
     "RateEntry.per_year": "yearly rate",
-    "War.intensity": "intensity of the fighting",
+    "War.intensity": "intensity of the fighting; derived from the attackers' `troops` if they are given",
     "War.treaty_territory": "whether it happens on the target's recognised territory",
     "Ceasefire.between": "the two states",
     "AskMandate.measure": "the force that would act",

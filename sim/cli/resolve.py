@@ -1,6 +1,8 @@
 """`article4 show scenario`: print a scenario after `extends`, `include` and overrides, or trace one value."""
 
-from typing import Annotated
+from collections.abc import Iterator
+from itertools import groupby
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -8,6 +10,9 @@ from sim.cli.common import DONE
 from sim.cli.options import JsonOption, ScenarioArgument, SetOption
 from sim.cli.output import line_of, show, write_json, write_text
 from sim.utils.escaping import as_json as json_of
+
+if TYPE_CHECKING:
+    from sim.scenario.merging.resolve import Resolved
 
 LONG = 100
 """Characters of a value that are shown."""
@@ -21,7 +26,7 @@ def command(
     overrides: SetOption = None,
     as_json: JsonOption = False,
 ) -> int:
-    """Print a scenario merged with its parents as YAML or, with --why, each step that led to a value."""
+    """Print a scenario merged with its parents as YAML, with what was derived at its end, or, with --why, each step that led to a value."""
     from sim.scenario.archive_paths import replace_cache_paths
     from sim.scenario.merging.resolve import resolve
 
@@ -35,7 +40,7 @@ def command(
             # The flattened file no longer knows the unchanged scenario. One with errors is printed as it is, to find them.
             if (loaded := examine(scenario, resolved.overrides).loaded) is not None:
                 resolved.written.data["reference"] = with_reference(loaded).written.data["reference"]
-        write_text(line_of(resolved.data) if as_json else resolved.text())
+        write_text(line_of(resolved.data) if as_json else resolved.text() + "".join(derived_comments(resolved, scenario)))
         return DONE
     for path in why:
         steps = resolved.why(path)
@@ -49,6 +54,26 @@ def command(
         if not any(step.stands for step in steps):
             show("    no value is set there now")
     return DONE
+
+
+def derived_comments(resolved: "Resolved", name: str) -> Iterator[str]:
+    """Yield YAML comments on the values that were derived, and on the places of the crises that they belong to."""
+    from sim.scenario.load import examine
+    from sim.scenario.models.battlefields import sites_of
+    from sim.scenario.models.crises import CrisisEffect
+
+    written = resolved.written
+    loaded = examine(name, resolved.overrides).loaded if written.derived else None
+    for holder, paths in groupby(written.derived, key=lambda path: path[:-1]):
+        if loaded is None or written.value(holder) is None:
+            continue
+        yield f"# Derived for {'.'.join(map(str, holder))}:\n"
+        for path in paths:
+            yield f"#   {path[-1]}:{shown(written.value(path))}, from {written.derived[path]}\n"
+        crisis = CrisisEffect.model_validate(written.value(holder)) if (holder[0], holder[-1]) == ("events", "crisis") else None
+        if crisis is not None and not crisis.places and crisis.kind not in ("trafficking", "disaster", "pressure"):
+            places = ", ".join(site.id for site in sites_of(loaded.scenario, crisis))
+            yield f"#   places: {places}, from its kind and the towns of {crisis.country or crisis.target}\n"
 
 
 def shown(value: object) -> str:

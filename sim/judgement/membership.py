@@ -65,7 +65,7 @@ def tie(world, setting, organisation, state):
     total += grievance + noted(world, questions.PATRON, -p.tie_patron * world.states[state].outside_patron)
     total += noted(world, questions.PROMISES, pull_to_stay(world, setting, organisation, state))
     if organisation == world.now[0].focus:
-        total += noted(world, questions.INTEREST, interest_in(world, state, deals.MEMBER, state))
+        total += noted(world, questions.INTEREST, interest_in(world, state, deals.MEMBER, state) + seat.attachment)
     if leading >= 0 and leading != state:
         pair = world.pairs[state, leading]
         dependence = p.tie_dependence * clamp(pair.dependence + 0.5 * pair.pressure, 0.0, 1.0)

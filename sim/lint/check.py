@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
 
+from sim.lint.changes import own_changes
 from sim.lint.context import LintContext
 from sim.lint.finding import LAYERS, Finding, Report, folded
 from sim.lint.ignore import apply_ignores, ignores_in
@@ -62,12 +63,25 @@ def _reported(examined: ExaminedScenario, trial: DynamicCheckOptions | None) -> 
         findings = [one for one in findings if one.fault.key != "change-undone"]  # the runs know better
         findings += [one for one in played if one.fault.path[:2] not in dead]
         notes += tuple(sample)
+    elif examined.loaded is not None and view is not None:
+        known = {one.fault.path for one in findings}
+        findings += [one for one in _undone_seats(view, examined.loaded) if one.fault.path not in known]
     if examined.written is not None:
         told = apply_ignores(findings, ignores_in(examined.written), layers)
         # A child may remove what a parent's ignore comment refers to, so do not report that comment as unused.
         findings = [one for one in told if one.fault.key != "unused-ignore" or not is_inherited(one.fault, examined.layers)]
     left_out = examined.written.left_out if examined.written else ()
     return Report(_own_first(folded(findings), examined.layers), layers, _files(examined), notes, _brief(notes, left_out))
+
+
+def _undone_seats(view: LintContext, loaded: LoadedScenario) -> list[Finding]:
+    """Simulate a few runs if a scenario changes the members of its focus, since the states themselves can undo that."""
+    subjects = (change.subject for change in own_changes(view))
+    if view.own is None or not any(one.kind == "seat" and one.organisation == view.scenario.focus for one in subjects):
+        return []
+    from sim.lint.simulation_checks import undone_in_runs  # deferred: it imports the engine
+
+    return undone_in_runs(loaded, view.own)
 
 
 def _own_first(findings: list[Finding], layers: tuple[Layer, ...]) -> tuple[Finding, ...]:

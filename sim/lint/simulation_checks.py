@@ -35,6 +35,8 @@ LOOKS = 24
 """Number of evenly spaced snapshots per run."""
 MANY = 50
 """Minimum number of runs for a "never" finding to count as likely."""
+FEW = 12
+"""Number of runs that a check without `--runs` spends on a changed membership."""
 SURE = 4.0
 """Expected occurrences of a hazard above which "always fires" is not reported; at 4, only one run in fifty has none."""
 STUCK = 0.9
@@ -71,6 +73,15 @@ def dynamic_findings(loaded: LoadedScenario, trial: DynamicCheckOptions, own: Me
     _tell_endings(view, sample, trial)
     _tell_instruments(view, sample, trial)
     _tell_stuck(view, sample, trial)
+    return view.findings
+
+
+def undone_in_runs(loaded: LoadedScenario, own: MergedSource) -> list[Finding]:
+    """Return the findings on those of a scenario's `own` changes that a few runs usually undo."""
+    view = LintContext(loaded.scenario, loaded.written, overrides=loaded.overrides, own=own)
+    changes = ChangeTracker(view)
+    sample_runs(build_at_start(loaded), DynamicCheckOptions(FEW), changes)
+    changes.report()
     return view.findings
 
 

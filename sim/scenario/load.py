@@ -16,6 +16,7 @@ from pydantic import BaseModel, field_validator
 
 from sim.scenario.bytecode.compile_script import Script
 from sim.scenario.errors import Diagnostic, ScenarioError
+from sim.scenario.merging.crisis_defaults import derive_crisis_defaults
 from sim.scenario.merging.diagnosis import diagnose
 from sim.scenario.merging.extends import (
     Layer,
@@ -160,6 +161,18 @@ def load_text(text: str, name: str = "scenario", overrides: Iterable[str] = ()) 
 
 
 @gc_paused()
+def load_saved(text: str, name: str) -> LoadedScenario:
+    """Like `load_text`, for the scenario that a save holds. Its crises keep the values with which they were played."""
+
+    def read_saved(context: ReadContext) -> Resolved:
+        written, layers = read_text_with_parents(text, name, context)
+        written.is_saved = True
+        return written, layers
+
+    return _sound(_examine_mod(*read_saved(ReadContext()), None, (), read_saved))
+
+
+@gc_paused()
 def load_extension(name_or_path: str, file: Path, title: str, overrides: Iterable[str] = ()) -> LoadedScenario:
     """Load a scenario with the sections of another file merged over it, as if that file extended it.
 
@@ -265,6 +278,8 @@ def _examined(
     faults += overridden(written, overrides, applied) + drop_retired_parameters(written)
     faults += find_misread_values(written, [written] if overrides else [])
     faults += expand_what_if(written, layers[-1].written)
+    if not written.is_saved:
+        derive_crisis_defaults(written)
     mark_free_history(written)
     faults += [warning for layer in layers for warning in layer.written.warnings]
     found = diagnose(written, layers[-1].written if len(layers) > 1 else None)

@@ -117,7 +117,7 @@ def apply_effects(world, setting, first, event):
         elif step.op >= RENEWAL:
             change_organisation(world, setting, line, event, amount)
         elif step.op >= SIGN:
-            change_seat(world, step)
+            change_seat(world, setting, step)
         elif step.op >= CRISIS:
             change_crises(world, setting, line, event, amount)
         elif step.op != MORE:

@@ -1,6 +1,7 @@
 """Effects on a state's membership in an organisation."""
 
 from sim.compiler import rule
+from sim.judgement.membership import tie
 from sim.script.opcodes import (
     AD_HOC,
     ASK_SIGNATURE,
@@ -23,13 +24,14 @@ from sim.world.chronicle import log_event
 from sim.world.memberships import set_status
 from sim.world.pools import close_decision, open_decision
 from sim.world.queries import is_member
+from sim.world.row_types import SettingRows, WorldRows
 
 TO_BE_DRAWN = 0
 """Value of `ratify_on` for a ratification date that has not been sampled yet."""
 
 
 @rule
-def change_seat(world, step):
+def change_seat(world, setting, step):
     """Dispatch a membership effect. Do nothing if the state or the organisation does not exist yet."""
     state, organisation = step.a, step.b
     if world.states[state].present == 0 or world.organisations[organisation].present == 0:
@@ -55,8 +57,7 @@ def change_seat(world, step):
         if question >= 0:
             world.decisions[question].value = kinds.ASKED_IN
     elif step.op == JOIN:
-        set_status(world, organisation, state, kinds.MEMBER, kinds.E_JOINED)
-        world.seats[organisation, state].moved_on = world.now[0].day
+        join(world, setting, organisation, state)
     elif step.op == OBSERVE:
         set_status(world, organisation, state, kinds.OBSERVER, kinds.E_OBSERVER)
     elif step.op == PARTNER_WITH:
@@ -72,6 +73,22 @@ def change_seat(world, step):
             set_status(world, organisation, state, kinds.MEMBER, kinds.E_UNFROZE)
     elif step.op == LAPSE or step.op == LEAVE:
         lapse(world, organisation, state)
+
+
+@rule
+def join(world: WorldRows, setting: SettingRows, organisation: int, state: int) -> None:
+    """Apply `join`. In the organisation in focus, the state also gets what its accession implies.
+
+    It has reasons enough to apply, even if the scenario's data show none, and it can be asked for troops.
+    """
+    seat = world.seats[organisation, state]
+    set_status(world, organisation, state, kinds.MEMBER, kinds.E_JOINED)
+    seat.moved_on = world.now[0].day
+    if organisation == world.now[0].focus:
+        lacking = setting.parameters[0].apply_threshold - tie(world, setting, organisation, state)
+        seat.attachment += max(0.0, lacking)
+        if seat.signed_force == 0:
+            seat.case_by_case = 1
 
 
 @rule

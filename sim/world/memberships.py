@@ -39,6 +39,8 @@ def set_status(world, organisation, state, status, event):
         seat.arrears = 0.0
         seat.vote_lost = 0
         seat.breaches = 0
+    if status == kinds.LEFT or status == kinds.EXPELLED:
+        seat.attachment = 0.0
     if status != kinds.LEAVING:
         seat.leaves_on = NEVER
     log_event(world, event, who=state, organisation=organisation, subject=before, detail=status, value=seat.opinion)

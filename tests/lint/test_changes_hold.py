@@ -105,7 +105,8 @@ def test_a_renewal_that_undoes_an_accession_is_reported_and_explained(variant, c
     cool = "{set: {affinity: [GAM, ALF], to: -1}}, {set: {opinion: [GAM, PACT], to: 0.05}}, {renewal: {organisation: PACT}}"
     path = variant(HOSTILE + events(mine=f"join: {SEAT}"), f"events: {{undo: {{at: 2000-02-10, do: [{cool}]}}}}")
     (fault,) = undone(path, 3)
-    assert "3 of 3 runs" in fault.message and "events.undo" in fault.suggestion and undone(path) == []
+    assert "3 of 3 runs" in fault.message and "events.undo" in fault.suggestion
+    assert "12 of 12 runs" in undone(path)[0].message
     text = explained(capsys, path, "GAM")
     assert "2000-02-11 Gamma does not renew" in text and "the event undo made every member sign again" in text
     assert "relations -" in text and "opinion -" in text

@@ -13,7 +13,7 @@ from sim.game.core.goals import GoalBook
 from sim.game.core.players import Seats
 from sim.history.late_start import build_at_start
 from sim.scenario.build import Start
-from sim.scenario.load import load, load_text
+from sim.scenario.load import load, load_saved
 from sim.scenario.merging.resolve import accepting_later_effects
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
@@ -70,7 +70,7 @@ class GameStart:
             raise ValueError(f"the seed must be between 0 and 2**64 - 1, not {setup.seed}")
         self.setup = setup
         if start is None and setup.world:
-            loaded = load_text(decoded(setup.world, setup.scenario), setup.scenario)
+            loaded = load_saved(decoded(setup.world, setup.scenario), setup.scenario)
             start = build_at_start(loaded, crises=setup.crises, uncertain=setup.uncertain)
         self.start = start or start_of(setup.scenario, tuple(setup.overrides), setup.crises, setup.uncertain)
         self.seats = Seats(self.names.states, setup.governors)

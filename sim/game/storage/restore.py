@@ -43,7 +43,7 @@ from sim.history.late_start import build_at_start
 from sim.orders.meter_readings import Meters
 from sim.scenario.build import Start
 from sim.scenario.bytecode.compile_script import compile_script
-from sim.scenario.load import load_text, use_installed_fonts
+from sim.scenario.load import load_saved, use_installed_fonts
 from sim.scenario.migration.upgrade_keys import upgrade_entry
 from sim.scenario.models.goals import GenericGoal, SavedScenario, generic_goals, goal_slots
 from sim.scenario.reader.text_files import decoded
@@ -73,7 +73,7 @@ def restore(header: Header, content: bytes) -> Game:
 @lru_cache(maxsize=1)
 def _built(text: bytes, name: str, crises: str, uncertain: int, goals: str, slots: int) -> Start:
     """Build a stored scenario, with its generic `goals` (JSON) and `slots` for goals, once for the saves of one game."""
-    loaded, stored = load_text(decoded(text, name), name), upgrade_entry(json.loads(goals), "*GenericGoal")
+    loaded, stored = load_saved(decoded(text, name), name), upgrade_entry(json.loads(goals), "*GenericGoal")
     generic = load_released_goals() if stored is None else {id: GenericGoal.model_validate(one) for id, one in stored.items()}
     if [*generic.items()] != [*generic_goals().items()] or slots > goal_slots(loaded.scenario):
         scenario = SavedScenario.of(loaded.scenario, generic, slots)

@@ -77,6 +77,9 @@ class Resolved(NamedTuple):
         path = self._find_path(dotted)
         if path[0] == "parameters" and path[-1] in RETIRED_PARAMETERS:
             return [ProvenanceStep("nowhere", "this parameter is retired and has no effect")]
+        if path in self.written.derived:
+            origin = f"derived from {self.written.derived[path]}:"
+            return [ProvenanceStep(self.where(path), origin, self.written.value(path), True)]
         steps = self._translation_steps(path) or [step for layer in self.layers for step in _steps(layer, path)]
         overrides = (text for text, set_path in self.applied if set_path[: len(path)] == path[: len(set_path)])
         steps += [ProvenanceStep(f"--set {text}", "set", self.written.value(path)) for text in dict.fromkeys(overrides)]
@@ -211,6 +214,11 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
     Raises:
         ScenarioError: With every error from reading, merging and overriding.
     """
+    # Deferred: importing the schema takes longer than reading a scenario.
+    from sim.scenario.merging.crisis_defaults import derive_crisis_defaults
+    from sim.scenario.merging.diagnosis import diagnose
+    from sim.scenario.merging.override import overridden
+
     file = find(name_or_path)
     written, layers = read_with_parents(file)
     written, layers = read_without_vanished(partial(read_with_parents, file), layers) or (written, layers)
@@ -220,18 +228,12 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
     faults = expand_shorthand(written)
     faults += [fault for layer in layers for fault in layer.written.warnings if fault.severity == "error"]
     applied: list[tuple[str, KeyPath]] = []
-    if given:
-        from sim.scenario.merging.override import (
-            overridden,  # deferred: importing the schema takes longer than reading a scenario
-        )
-
-        faults += overridden(written, given, applied)
+    faults += overridden(written, given, applied)
     if faults:
         raise ScenarioError(faults)
+    derive_crisis_defaults(written)
     mark_free_history(written)
     if any(layer.cuts or layer.shipped_parents for layer in layers):
-        from sim.scenario.merging.diagnosis import diagnose  # deferred, as above
-
         diagnose(written, layers[-1].written)  # drops the inherited parts that no longer fit
     return Resolved(written, layers, given, tuple(applied))
 

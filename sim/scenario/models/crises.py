@@ -109,11 +109,18 @@ class CrisisEffect(Strict):
     aggressor: Identifier | None = Field(None, description="the aggressor or sponsoring state")
     by: Identifier | None = Field(None, description="the challenger: an armed group from `actors`, or the aggressor")
     country: Country = Field(None, alias="in")
-    intensity: Quantity = 0.5
-    external: Share = Field(0.0, description="evidence of foreign involvement")
-    clarity: Share = Field(0.7, description="how clear the facts are to the other members")
+    # Only saves use the defaults of these three (see `crisis_defaults`). A factory keeps them out of the JSON Schema.
+    intensity: Quantity = Field(
+        default_factory=lambda: 0.5, description="its gravity, 0 to 1; derived from kind, `men` and the target's army if omitted"
+    )
+    external: Share = Field(
+        default_factory=lambda: 0.0, description="evidence of foreign involvement; derived from kind and parties if omitted"
+    )
+    clarity: Share = Field(
+        default_factory=lambda: 0.7, description="how clear the facts are to the other members; derived from the kind if omitted"
+    )
     treaty_territory: bool = True
-    delimited: bool = Field(True, description="whether the border in question is agreed")
+    delimited: bool = Field(True, description="whether the border in question is agreed; a clash follows `disputes`")
     self_inflicted: bool = Field(False, description="whether the target started the war that this crisis is part of")
     until: Day | None = Field(None, description="day on which external circumstances end it")
     decay: Share = Field(0.1, description="weekly decay as a share; 0 for a crisis that specifies its places or its end")

@@ -83,6 +83,10 @@ class MergedSource:
     """If the scenario has catalogues, the texts that were looked up in them."""
     left_out: tuple[tuple[str, str], ...] = ()
     """The kind and id of each inherited part that no longer fits."""
+    derived: dict[KeyPath, str] = field(default_factory=dict)
+    """For each value that no file gives, what it was derived from."""
+    is_saved: bool = False
+    """Whether this is a save's scenario, in which nothing is derived."""
 
     def value(self, path: KeyPath) -> Any:
         """Return the value at a path, or None."""

@@ -140,6 +140,7 @@ events:
       aim: raid
       intensity: 0.5
       external: 1.0
+      clarity: 0.7
       men: 15000
       places:
         karameh: {kind: town, at: [35.6, 31.95], status: contested}
@@ -156,6 +157,7 @@ events:
       by: YAR
       intensity: 0.5
       external: 1.0
+      clarity: 0.7
       delimited: false
       places:
         qatabah-road: {kind: road, at: [44.7, 13.8], status: contested}
@@ -166,19 +168,20 @@ events:
   egypt_libya_1977:
     title: {en: "Libyan tanks raid Sallum, and Egypt strikes back"}
     at: 1977-07-21
-    crisis: {kind: border_clash, target: EGY, by: LBY, intensity: 0.5, external: 1.0, men: 5000, holders: 40000}
+    crisis: {kind: border_clash, target: EGY, by: LBY, intensity: 0.5, external: 1.0,
+             clarity: 0.7, delimited: true, men: 5000, holders: 40000}
     source: "Wikipedia, Egyptian-Libyan War: 5,000 and more than 40,000"
 
   mogadishu_1978:
     title: {en: "Officers back from the Ogaden march on Mogadishu"}
     at: 1978-04-09
-    crisis: {kind: coup, target: SOM, intensity: 0.3, holders: 2000}
+    crisis: {kind: coup, target: SOM, intensity: 0.3, external: 0.0, clarity: 0.7, holders: 2000}
     source: "Wikipedia (Finnish), 1978 Somali coup attempt, after the CIA: twenty officers, 2,000 soldiers, 65 tanks"
 
   tehran_1978:
     title: {en: "Martial law in Tehran, and shots on Jaleh Square"}
     at: 1978-09-08
-    crisis: {kind: unrest, united: true, target: IRN, intensity: 0.5, men: 60000, troops: crowd}
+    crisis: {kind: unrest, united: true, target: IRN, intensity: 0.5, external: 0.0, clarity: 0.7, men: 60000, troops: crowd}
     source: >-
       onenewsbox.com, 8 September 2025: 60,000 marched on 4 September by the count of the secret police, others said half a
       million
@@ -186,7 +189,7 @@ events:
   san_salvador_1979:
     title: {en: "Young officers take the barracks of El Salvador"}
     at: 1979-10-15
-    crisis: {kind: coup, target: SLV, intensity: 0.15}
+    crisis: {kind: coup, target: SLV, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "Foreign Relations of the United States 1977-80, XV, 389: all major garrisons, no resistance"
 
   kano_1980:
@@ -199,6 +202,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.1
+      clarity: 0.7
       places:
         yan-awaki: {kind: city, at: [8.5, 12.0], status: contested, people: 1.0}
         shahuci: {kind: town, at: [8.5, 12.0], status: contested}
@@ -215,6 +219,7 @@ events:
       aim: land
       intensity: 0.5
       external: 0.4
+      clarity: 0.7
       holders: 10000
       places:
         golden-temple: {kind: city, at: [74.9, 31.6], status: lost}
@@ -225,13 +230,13 @@ events:
   monrovia_1985:
     title: {en: "General Quiwonkpa is on the radio in Monrovia"}
     at: 1985-11-12
-    crisis: {kind: coup, target: LBR, intensity: 0.3, holders: 550}
+    crisis: {kind: coup, target: LBR, intensity: 0.3, external: 0.0, clarity: 0.7, holders: 550}
     source: "cryer.org.uk, 1985 Liberian coup attempt: 500 to 600; Los Angeles Times, 13 November 1985: at least 16 dead"
 
   port_of_spain_1990:
     title: {en: "Gunmen hold parliament and television in Port of Spain"}
     at: 1990-07-27
-    crisis: {kind: coup, target: TTO, intensity: 0.3, holders: 114}
+    crisis: {kind: coup, target: TTO, intensity: 0.3, external: 0.0, clarity: 0.7, holders: 114}
     source: "Wikipedia, Jamaat al Muslimeen coup attempt: 114"
 
   saada_2004:
@@ -244,6 +249,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.1
+      clarity: 0.7
       places:
         marran: {kind: valley, at: [43.4, 17.0], status: lost}
         haydan: {kind: villages, at: [43.5, 16.8], status: contested}
@@ -253,7 +259,7 @@ events:
   khartoum_2013:
     title: {en: "Khartoum burns over the price of petrol"}
     at: 2013-09-23
-    crisis: {kind: unrest, target: SDN, modest: true, intensity: 0.3}
+    crisis: {kind: unrest, target: SDN, modest: true, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "Reuters, 25 and 26 September 2013: thousands, 29 dead in three days"
 
   south_sudan_2013:
@@ -266,6 +272,7 @@ events:
       aim: power
       intensity: 0.75
       external: 0.1
+      clarity: 0.7
       places:
         juba: {kind: capital, status: contested}
         bor: {kind: city, at: [31.6, 6.2], status: contested}
@@ -276,17 +283,17 @@ events:
   managua_2018:
     title: {en: "Nicaragua marches against its pensions law"}
     at: 2018-04-18
-    crisis: {kind: unrest, target: NIC, modest: true, aged_ruler: true, intensity: 0.3}
+    crisis: {kind: unrest, target: NIC, modest: true, aged_ruler: true, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "owiki.org, 2018 Nicaraguan protests: nearly thirty dead in five days; thousands (eliktisad.com)"
 
   la_paz_2019:
     title: {en: "The count stops in Bolivia, and ballots burn"}
     at: 2019-10-21
-    crisis: {kind: unrest, united: true, target: BOL, intensity: 0.25}
+    crisis: {kind: unrest, united: true, target: BOL, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "crisis24.garda.com, 22 October 2019: thousands in La Paz, tear gas, nobody dead"
 
   galwan_2020:
     title: {en: "Indians and Chinese fight with clubs in the Galwan valley"}
     at: 2020-06-15
-    crisis: {kind: border_clash, target: IND, by: CHN, intensity: 0.3, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: IND, by: CHN, intensity: 0.3, external: 1.0, clarity: 0.7, delimited: false}
     source: "Deccan Herald, 17 June 2020: 20 Indian dead"

@@ -147,6 +147,7 @@ events:
       by: IDN
       intensity: 0.3
       external: 1.0
+      clarity: 0.7
       places:
         tebedu: {kind: villages, at: [110.4, 1.0], status: contested}
         kuching-road: {kind: road, at: [110.3, 1.3]}
@@ -158,19 +159,19 @@ events:
   damascus_1966:
     title: {en: "Tanks shell the president's house in Damascus"}
     at: 1966-02-23
-    crisis: {kind: coup, target: SYR, intensity: 0.5}
+    crisis: {kind: coup, target: SYR, intensity: 0.5, external: 0.0, clarity: 0.7}
     source: "Time, 4 March 1966: hours of battle, then risings in other garrisons; Wikipedia: 400 dead"
 
   panama_1968:
     title: {en: "The National Guard drives out the president of Panama"}
     at: 1968-10-11
-    crisis: {kind: coup, target: PAN, intensity: 0.15}
+    crisis: {kind: coup, target: PAN, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "Foreign Relations of the United States 1964-68, XXXI, 449: in control within several hours"
 
   tananarive_1972:
     title: {en: "Police shoot at students in Tananarive"}
     at: 1972-05-13
-    crisis: {kind: unrest, target: MDG, modest: true, aged_ruler: true, intensity: 0.3}
+    crisis: {kind: unrest, target: MDG, modest: true, aged_ruler: true, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "briefly.co: 40 dead; agenceanta.com: thousands"
 
   mozambique_1977:
@@ -183,6 +184,7 @@ events:
       aim: power
       intensity: 0.4
       external: 0.9
+      clarity: 0.7
       places:
         gorongosa: {kind: valley, at: [34.1, -18.7], status: contested}
         manica: {kind: crossing, at: [32.9, -18.9], status: contested}
@@ -200,6 +202,7 @@ events:
       aim: land
       intensity: 0.5
       external: 0.2
+      clarity: 0.7
       holders: 12000
       places:
         old-city: {kind: city, at: [36.75, 35.1], status: lost, people: 1.0}
@@ -209,13 +212,13 @@ events:
   guatemala_1982:
     title: {en: "Young officers surround the palace of Guatemala"}
     at: 1982-03-23
-    crisis: {kind: coup, target: GTM, intensity: 0.15}
+    crisis: {kind: coup, target: GTM, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: nobody was hurt"
 
   bujumbura_1987:
     title: {en: "The president of Burundi is abroad, and a major on the radio"}
     at: 1987-09-03
-    crisis: {kind: coup, target: BDI, intensity: 0.15}
+    crisis: {kind: coup, target: BDI, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: nobody was hurt"
 
   johnson_reef_1988:
@@ -227,6 +230,7 @@ events:
       by: CHN
       intensity: 0.3
       external: 1.0
+      clarity: 0.7
       delimited: false
       men: 300
       holders: 100
@@ -236,7 +240,7 @@ events:
   rangoon_1988:
     title: {en: "Burma's students call a general strike for the eighth of August"}
     at: 1988-08-08
-    crisis: {kind: unrest, target: MMR, intensity: 0.5, men: 200000, troops: crowd}
+    crisis: {kind: unrest, target: MMR, intensity: 0.5, external: 0.0, clarity: 0.7, men: 200000, troops: crowd}
     source: "wikizero.net, 8888 Uprising: hundreds of thousands"
 
   krajina_1991:
@@ -249,6 +253,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.6
+      clarity: 0.7
       holders: 20000
       places:
         knin: {kind: town, at: [16.2, 44.0], status: lost}
@@ -266,6 +271,7 @@ events:
       by: NGA
       intensity: 0.3
       external: 1.0
+      clarity: 0.7
       delimited: false
       men: 1000
       places:
@@ -278,7 +284,8 @@ events:
   manila_2001:
     title: {en: "An envelope stays closed, and Manila goes into the street"}
     at: 2001-01-17
-    crisis: {kind: unrest, united: true, target: PHL, minority: true, intensity: 0.15, men: 100000, troops: crowd}
+    crisis: {kind: unrest, united: true, target: PHL, minority: true, intensity: 0.15,
+             external: 0.0, clarity: 0.7, men: 100000, troops: crowd}
     source: "Wikipedia, Second EDSA Revolution: 100,000 to 250,000"
 
   perejil_2002:
@@ -290,6 +297,7 @@ events:
       by: MAR
       intensity: 0.15
       external: 1.0
+      clarity: 0.7
       delimited: false
       men: 12
       holders: 28
@@ -299,7 +307,7 @@ events:
   bangkok_2010:
     title: {en: "Red shirts fill the old town of Bangkok"}
     at: 2010-03-14
-    crisis: {kind: unrest, target: THA, intensity: 0.15, men: 55000, troops: crowd, holders: 50000}
+    crisis: {kind: unrest, target: THA, intensity: 0.15, external: 0.0, clarity: 0.7, men: 55000, troops: crowd, holders: 50000}
     source: "AFP, 14 March 2010: 50,000 to 60,000 by the count of the police, which with the army had 50,000"
 
   zamboanga_2013:
@@ -312,6 +320,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.1
+      clarity: 0.7
       holders: 5000
       places:
         santa-catalina: {kind: city, at: [122.1, 6.9], status: contested, people: 1.0}

@@ -271,6 +271,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.1
+      clarity: 0.7
       places:
         barzan: {kind: valley, at: [44.05, 36.9], status: lost}
         zakho: {kind: town, at: [42.7, 37.15], status: contested}
@@ -281,7 +282,7 @@ events:
   tehran_1963:
     title: {en: "Tehran and Qom rise for an arrested ayatollah"}
     at: 1963-06-05
-    crisis: {kind: unrest, target: IR6, modest: true, intensity: 0.5}
+    crisis: {kind: unrest, target: IR6, modest: true, intensity: 0.5, external: 0.0, clarity: 0.7}
     source: "background: thousands, the army shoots, dozens to hundreds dead in two days"
 
   ankoko_1966:
@@ -293,6 +294,7 @@ events:
       by: VE6
       intensity: 0.15
       external: 1.0
+      clarity: 0.7
       delimited: false
       men: 50
       holders: 5
@@ -309,6 +311,7 @@ events:
       aim: power
       intensity: 0.25
       external: 0.5
+      clarity: 0.7
       places:
         zambezi-valley: {kind: valley, at: [31.0, -16.2], status: contested}
         centenary: {kind: villages, at: [31.1, -16.7], status: contested}
@@ -319,13 +322,13 @@ events:
   kigali_1973:
     title: {en: "The chief of staff deposes the president of Rwanda"}
     at: 1973-07-05
-    crisis: {kind: coup, target: RWA, intensity: 0.15}
+    crisis: {kind: coup, target: RWA, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot"
 
   bangkok_1973:
     title: {en: "Students of Thammasat ask for thirteen who were arrested"}
     at: 1973-10-09
-    crisis: {kind: unrest, target: TH3, modest: true, intensity: 0.15, men: 20000, troops: crowd}
+    crisis: {kind: unrest, target: TH3, modest: true, intensity: 0.15, external: 0.0, clarity: 0.7, men: 20000, troops: crowd}
     source: "background: two thousand on the first day, tens of thousands on the third"
 
   tucuman_1975:
@@ -338,6 +341,7 @@ events:
       aim: power
       intensity: 0.25
       external: 0.1
+      clarity: 0.7
       places:
         aconquija: {kind: valley, at: [-65.7, -27.2], status: contested}
         famailla: {kind: town, at: [-65.4, -27.05], status: held}
@@ -348,7 +352,7 @@ events:
   non_mak_mun_1980:
     title: {en: "Vietnamese cross into Thailand at Non Mak Mun"}
     at: 1980-06-23
-    crisis: {kind: border_clash, target: THA, by: VNM, intensity: 0.4, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: THA, by: VNM, intensity: 0.4, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: some hundred dead in three days"
 
   rio_coco_1981:
@@ -361,6 +365,7 @@ events:
       aim: power
       intensity: 0.3
       external: 0.6
+      clarity: 0.7
       places:
         rio-coco: {kind: valley, at: [-84.5, 14.75], status: contested}
         jalapa: {kind: town, at: [-86.1, 13.9], status: held}
@@ -371,7 +376,7 @@ events:
   nairobi_1982:
     title: {en: "Kenya's airmen are on the radio"}
     at: 1982-08-01
-    crisis: {kind: coup, target: KE2, intensity: 0.5, holders: 2000}
+    crisis: {kind: coup, target: KE2, intensity: 0.5, external: 0.0, clarity: 0.7, holders: 2000}
     source: "background: most of the air force, hundreds dead"
 
   three_villages_1984:
@@ -383,6 +388,7 @@ events:
       by: THA
       intensity: 0.25
       external: 1.0
+      clarity: 0.7
       delimited: false
       men: 500
       holders: 50
@@ -395,7 +401,7 @@ events:
   suva_1987:
     title: {en: "Masked soldiers lead Fiji's parliament to a lorry"}
     at: 1987-05-14
-    crisis: {kind: coup, target: FJI, intensity: 0.15}
+    crisis: {kind: coup, target: FJI, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot"
 
   tine_1990:
@@ -408,6 +414,7 @@ events:
       aim: power
       intensity: 0.5
       external: 0.6
+      clarity: 0.7
       places:
         tine: {kind: crossing, at: [22.8, 15.05], status: contested}
         iriba: {kind: town, at: [22.25, 15.1], status: contested}
@@ -418,26 +425,27 @@ events:
   bangkok_1991:
     title: {en: "Thailand's prime minister is arrested in his aircraft"}
     at: 1991-02-23
-    crisis: {kind: coup, target: THA, intensity: 0.15}
+    crisis: {kind: coup, target: THA, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot"
 
   quito_1997:
     title: {en: "Ecuador strikes against its president"}
     at: 1997-02-05
-    crisis: {kind: unrest, target: EC7, minority: true, intensity: 0.25, men: 50000, troops: crowd, united: true}
+    crisis: {kind: unrest, target: EC7, minority: true, intensity: 0.25,
+             external: 0.0, clarity: 0.7, men: 50000, troops: crowd, united: true}
     source: "background: tens of thousands in Quito, called by parties, unions and indigenous peoples; gas"
 
   abidjan_2000:
     title: {en: "General Guei stops the count of the vote in Ivory Coast"}
     at: 2000-10-24
-    crisis: {kind: unrest, target: CIV, intensity: 0.3, men: 30000, troops: crowd}
+    crisis: {kind: unrest, target: CIV, intensity: 0.3, external: 0.0, clarity: 0.7, men: 30000, troops: crowd}
     source: >-
       background: tens of thousands, called by one party; dozens dead. The capital by law is Yamoussoukro, where nobody governed
 
   mae_sai_2001:
     title: {en: "Burmese and Thais shell each other at Mae Sai"}
     at: 2001-02-09
-    crisis: {kind: border_clash, target: THA, by: MY1, intensity: 0.3, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: THA, by: MY1, intensity: 0.3, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: dozens dead by some counts"
 
   tetovo_2001:
@@ -450,6 +458,7 @@ events:
       aim: land
       intensity: 0.3
       external: 0.3
+      clarity: 0.7
       places:
         shar: {kind: valley, at: [20.9, 42.05], status: lost}
         tanusevci: {kind: villages, at: [21.4, 42.23], status: lost}
@@ -460,7 +469,7 @@ events:
   buenos_aires_2001:
     title: {en: "Buenos Aires bangs its pots against a state of siege"}
     at: 2001-12-19
-    crisis: {kind: unrest, target: AR1, minority: true, intensity: 0.3}
+    crisis: {kind: unrest, target: AR1, minority: true, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "background: thousands, shops looted, dozens dead in two days; nobody had called for it"
 
   abole_2007:
@@ -473,6 +482,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.3
+      clarity: 0.7
       places:
         abole: {kind: depot, at: [43.4, 8.95], status: contested}
         fik: {kind: villages, at: [42.3, 8.15], status: contested}
@@ -490,6 +500,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.1
+      clarity: 0.7
       places:
         imam-dheri: {kind: valley, at: [72.35, 34.85], status: lost}
         matta: {kind: town, at: [72.4, 34.95], status: lost}
@@ -499,17 +510,17 @@ events:
   guatemala_2015:
     title: {en: "Guatemala's square fills on a Saturday over stolen customs"}
     at: 2015-04-25
-    crisis: {kind: unrest, target: GT5, minority: true, intensity: 0.15, men: 15000, troops: crowd}
+    crisis: {kind: unrest, target: GT5, minority: true, intensity: 0.15, external: 0.0, clarity: 0.7, men: 15000, troops: crowd}
     source: "background: ten to thirty thousand, called by nobody but neighbours; no stone thrown"
 
   lagos_2020:
     title: {en: "Nigeria marches against a police squad"}
     at: 2020-10-08
-    crisis: {kind: unrest, target: NG0, modest: true, aged_ruler: true, intensity: 0.25}
+    crisis: {kind: unrest, target: NG0, modest: true, aged_ruler: true, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands; gas, some dead within days"
 
   lima_2020:
     title: {en: "Peru's parliament removes a president and swears in its own speaker"}
     at: 2020-11-10
-    crisis: {kind: unrest, target: PE0, intensity: 0.25}
+    crisis: {kind: unrest, target: PE0, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands; gas"

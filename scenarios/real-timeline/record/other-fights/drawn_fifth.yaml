@@ -93,7 +93,7 @@ events:
   seoul_1960:
     title: {en: "Students march on the palace of Syngman Rhee"}
     at: 1960-04-19
-    crisis: {kind: unrest, target: KOR, aged_ruler: true, intensity: 0.5, men: 100000, troops: crowd}
+    crisis: {kind: unrest, target: KOR, aged_ruler: true, intensity: 0.5, external: 0.0, clarity: 0.7, men: 100000, troops: crowd}
     source: "background: a hundred thousand, more than a hundred dead on the day"
 
   sand_war_1963:
@@ -105,6 +105,7 @@ events:
       by: MAR
       intensity: 0.4
       external: 1.0
+      clarity: 0.7
       delimited: false
       places:
         hassi-beida: {kind: villages, at: [-5.0, 30.2], status: contested}
@@ -115,7 +116,7 @@ events:
   ogaden_1964:
     title: {en: "Ethiopia and Somalia fight along their border"}
     at: 1964-02-07
-    crisis: {kind: border_clash, target: ETH, by: SOM, intensity: 0.5, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: ETH, by: SOM, intensity: 0.5, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: hundreds dead in weeks"
 
   jvp_1971:
@@ -128,6 +129,7 @@ events:
       aim: power
       intensity: 0.5
       external: 0.0
+      clarity: 0.7
       places:
         elpitiya: {kind: town, at: [80.15, 6.3], status: lost}
         kegalle: {kind: town, at: [80.35, 7.25], status: contested}
@@ -145,6 +147,7 @@ events:
       aim: land
       intensity: 0.5
       external: 0.4
+      clarity: 0.7
       holders: 50000
       places:
         marri-hills: {kind: valley, at: [69.0, 29.7], status: lost}
@@ -162,6 +165,7 @@ events:
       by: CHN
       intensity: 0.3
       external: 1.0
+      clarity: 0.7
       delimited: false
       men: 600
       holders: 100
@@ -173,25 +177,25 @@ events:
   buenos_aires_1976:
     title: {en: "The three commanders depose the president of Argentina"}
     at: 1976-03-24
-    crisis: {kind: coup, target: ARG, intensity: 0.15}
+    crisis: {kind: coup, target: ARG, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: the whole army, no shot"
 
   malabo_1979:
     title: {en: "A nephew rises against the president of Equatorial Guinea"}
     at: 1979-08-03
-    crisis: {kind: coup, target: GNQ, intensity: 0.5}
+    crisis: {kind: coup, target: GNQ, intensity: 0.5, external: 0.0, clarity: 0.7}
     source: "background: two weeks of fighting, hundreds dead"
 
   seoul_1979:
     title: {en: "A general arrests the army's chief of staff in Seoul"}
     at: 1979-12-12
-    crisis: {kind: coup, target: KOR, intensity: 0.25}
+    crisis: {kind: coup, target: KOR, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: three dead in one night"
 
   algiers_1988:
     title: {en: "Algiers riots over prices"}
     at: 1988-10-05
-    crisis: {kind: unrest, target: DZA, modest: true, intensity: 0.5}
+    crisis: {kind: unrest, target: DZA, modest: true, intensity: 0.5, external: 0.0, clarity: 0.7}
     source: "background: thousands, hundreds dead in a week"
 
   basra_1991:
@@ -204,6 +208,7 @@ events:
       aim: power
       intensity: 0.7
       external: 0.3
+      clarity: 0.7
       places:
         basra: {kind: city, at: [47.8, 30.5], status: lost}
         najaf: {kind: city, at: [44.3, 32.0], status: contested}
@@ -214,7 +219,7 @@ events:
   bamako_1991:
     title: {en: "Soldiers shoot at students in Bamako"}
     at: 1991-03-22
-    crisis: {kind: unrest, united: true, target: MLI, intensity: 0.4, men: 30000, troops: crowd}
+    crisis: {kind: unrest, united: true, target: MLI, intensity: 0.4, external: 0.0, clarity: 0.7, men: 30000, troops: crowd}
     source: "background: tens of thousands, more than a hundred dead in three days"
 
   huambo_1992:
@@ -227,6 +232,7 @@ events:
       aim: power
       intensity: 0.75
       external: 0.4
+      clarity: 0.7
       places:
         huambo: {kind: city, at: [15.7, -12.8], status: contested}
         cafunfo: {kind: depot, at: [18.0, -8.8], status: lost}
@@ -237,17 +243,17 @@ events:
   quito_2005:
     title: {en: "Quito bangs its pots"}
     at: 2005-04-13
-    crisis: {kind: unrest, target: ECU, minority: true, intensity: 0.2}
+    crisis: {kind: unrest, target: ECU, minority: true, intensity: 0.2, external: 0.0, clarity: 0.7}
     source: "background: thousands, later tens of thousands"
 
   nouakchott_2005:
     title: {en: "The president of Mauritania is at a funeral abroad"}
     at: 2005-08-03
-    crisis: {kind: coup, target: MRT, intensity: 0.15}
+    crisis: {kind: coup, target: MRT, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot"
 
   yeonpyeong_2010:
     title: {en: "North Korea shells Yeonpyeong"}
     at: 2010-11-23
-    crisis: {kind: border_clash, target: KOR, by: PRK, intensity: 0.25, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: KOR, by: PRK, intensity: 0.25, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: four dead in an hour"

@@ -74,7 +74,7 @@ events:
   baghdad_1968:
     title: {en: "The Baath party and some generals take Baghdad"}
     at: 1968-07-17
-    crisis: {kind: coup, target: IRQ, intensity: 0.15}
+    crisis: {kind: coup, target: IRQ, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: nobody was hurt"
 
   wadiah_1969:
@@ -86,6 +86,7 @@ events:
       by: PDY
       intensity: 0.3
       external: 1.0
+      clarity: 0.7
       delimited: false
       places: {wadiah: {kind: villages, at: [47.1, 17.3], status: lost}, sharurah: {kind: town, at: [47.1, 17.5], status: held}}
     source: "background"
@@ -99,6 +100,7 @@ events:
       by: IRN
       intensity: 0.2
       external: 1.0
+      clarity: 0.7
       delimited: false
       men: 500
       holders: 6
@@ -108,19 +110,19 @@ events:
   ndjamena_1975:
     title: {en: "Soldiers kill the president of Chad"}
     at: 1975-04-13
-    crisis: {kind: coup, target: TCD, intensity: 0.25}
+    crisis: {kind: coup, target: TCD, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: a few dead at the palace"
 
   lisbon_1975:
     title: {en: "Paratroopers of the left occupy air bases around Lisbon"}
     at: 1975-11-25
-    crisis: {kind: coup, target: PRT, intensity: 0.25, holders: 1500}
+    crisis: {kind: coup, target: PRT, intensity: 0.25, external: 0.0, clarity: 0.7, holders: 1500}
     source: "background: some 1,500, three dead"
 
   paquisha_1981:
     title: {en: "Peru finds Ecuadorian posts in the Cordillera del Condor"}
     at: 1981-01-22
-    crisis: {kind: border_clash, target: ECU, by: PER, intensity: 0.3, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: ECU, by: PER, intensity: 0.3, external: 1.0, clarity: 0.7, delimited: false}
     source: "background"
 
   luwero_1981:
@@ -133,6 +135,7 @@ events:
       aim: power
       intensity: 0.4
       external: 0.1
+      clarity: 0.7
       places:
         luwero: {kind: valley, at: [32.5, 0.85], status: contested}
         mubende: {kind: town, at: [31.4, 0.55], status: held}
@@ -150,6 +153,7 @@ events:
       aim: power
       intensity: 0.6
       external: 0.3
+      clarity: 0.7
       places:
         quiche: {kind: valley, at: [-91.0, 15.5], status: lost}
         huehuetenango: {kind: valley, at: [-91.5, 15.5], status: contested}
@@ -160,19 +164,20 @@ events:
   lake_chad_1983:
     title: {en: "Chadians and Nigerians fight over islands that have fallen dry"}
     at: 1983-04-18
-    crisis: {kind: border_clash, target: NGA, by: TCD, intensity: 0.3, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: NGA, by: TCD, intensity: 0.3, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: some dozens dead"
 
   bangkok_1985:
     title: {en: "Tanks on a Monday morning in Bangkok"}
     at: 1985-09-09
-    crisis: {kind: coup, target: THA, intensity: 0.25, holders: 500}
+    crisis: {kind: coup, target: THA, intensity: 0.25, external: 0.0, clarity: 0.7, holders: 500}
     source: "background: 500 men, 22 tanks, five dead"
 
   manila_1986:
     title: {en: "Two ministers in a barracks, and Manila around it"}
     at: 1986-02-22
-    crisis: {kind: unrest, united: true, target: PHL, aged_ruler: true, intensity: 0.15, men: 50000, troops: crowd}
+    crisis: {kind: unrest, united: true, target: PHL, aged_ruler: true, intensity: 0.15,
+             external: 0.0, clarity: 0.7, men: 50000, troops: crowd}
     source: "background: tens of thousands on the first night"
 
   hargeisa_1988:
@@ -185,6 +190,7 @@ events:
       aim: power
       intensity: 0.6
       external: 0.5
+      clarity: 0.7
       places:
         burao: {kind: town, at: [45.5, 9.5], status: lost}
         hargeisa: {kind: city, at: [44.1, 9.6], status: contested}
@@ -195,13 +201,13 @@ events:
   tananarive_1991:
     title: {en: "White hats before the palace of Tananarive"}
     at: 1991-06-10
-    crisis: {kind: unrest, united: true, target: MDG, intensity: 0.2, men: 100000, troops: crowd}
+    crisis: {kind: unrest, united: true, target: MDG, intensity: 0.2, external: 0.0, clarity: 0.7, men: 100000, troops: crowd}
     source: "background: a hundred thousand, nobody dead before August"
 
   bangkok_1992:
     title: {en: "Bangkok marches against a general who had promised not to govern"}
     at: 1992-05-17
-    crisis: {kind: unrest, united: true, target: THA, intensity: 0.3, men: 200000, troops: crowd}
+    crisis: {kind: unrest, united: true, target: THA, intensity: 0.3, external: 0.0, clarity: 0.7, men: 200000, troops: crowd}
     source: "background: 200,000, dozens dead in three nights"
 
   rolpa_1996:
@@ -214,6 +220,7 @@ events:
       aim: power
       intensity: 0.3
       external: 0.1
+      clarity: 0.7
       places:
         rolpa: {kind: valley, at: [82.6, 28.3], status: contested}
         rukum: {kind: valley, at: [82.5, 28.6], status: contested}
@@ -224,5 +231,5 @@ events:
   ouagadougou_2014:
     title: {en: "Parliament burns in Ouagadougou"}
     at: 2014-10-30
-    crisis: {kind: unrest, united: true, target: BFA, intensity: 0.3, men: 100000, troops: crowd}
+    crisis: {kind: unrest, united: true, target: BFA, intensity: 0.3, external: 0.0, clarity: 0.7, men: 100000, troops: crowd}
     source: "background: more than a hundred thousand, some dead on the first day"

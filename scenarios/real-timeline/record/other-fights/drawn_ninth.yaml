@@ -247,6 +247,7 @@ events:
       aim: power
       intensity: 0.4
       external: 0.1
+      clarity: 0.7
       places:
         bamileke: {kind: valley, at: [10.1, 5.4], status: contested}
         bafoussam: {kind: town, at: [10.4, 5.5], status: contested}
@@ -257,13 +258,13 @@ events:
   khartoum_1971:
     title: {en: "Officers near the communists arrest Nimeiry"}
     at: 1971-07-19
-    crisis: {kind: coup, target: SD1, intensity: 0.15}
+    crisis: {kind: coup, target: SD1, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot on the first day"
 
   rabat_1972:
     title: {en: "Fighters of Morocco's air force shoot at the king's aircraft"}
     at: 1972-08-16
-    crisis: {kind: coup, target: MAR, intensity: 0.3, holders: 300}
+    crisis: {kind: coup, target: MAR, intensity: 0.3, external: 0.0, clarity: 0.7, holders: 300}
     source: "background: an air base, some dead"
 
   mutukula_1972:
@@ -276,6 +277,7 @@ events:
       aim: power
       intensity: 0.4
       external: 0.9
+      clarity: 0.7
       men: 1300
       places:
         mutukula: {kind: crossing, at: [31.4, -1.0], status: lost}
@@ -294,6 +296,7 @@ events:
       aim: land
       intensity: 0.5
       external: 0.4
+      clarity: 0.7
       places:
         lanao: {kind: valley, at: [124.2, 7.9], status: lost}
         marawi: {kind: city, at: [124.3, 8.0], status: contested}
@@ -311,6 +314,7 @@ events:
       aim: land
       intensity: 0.5
       external: 0.1
+      clarity: 0.7
       places:
         mahabad: {kind: town, at: [45.7, 36.75], status: lost}
         sardasht: {kind: valley, at: [45.5, 36.15], status: lost}
@@ -320,25 +324,25 @@ events:
   bangui_1981:
     title: {en: "General Kolingba takes Bangui"}
     at: 1981-09-01
-    crisis: {kind: coup, target: CAF, intensity: 0.15}
+    crisis: {kind: coup, target: CAF, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot"
 
   santiago_1983:
     title: {en: "Chile's copper workers call a day of protest"}
     at: 1983-05-11
-    crisis: {kind: unrest, target: CL3, intensity: 0.25}
+    crisis: {kind: unrest, target: CL3, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands, pots and gas, two dead; parties were banned"
 
   panama_1987:
     title: {en: "A colonel accuses General Noriega, and Panama waves white handkerchiefs"}
     at: 1987-06-09
-    crisis: {kind: unrest, target: PA7, intensity: 0.25, united: true}
+    crisis: {kind: unrest, target: PA7, intensity: 0.25, external: 0.0, clarity: 0.7, united: true}
     source: "background: thousands, called by a crusade of parties, business and churches; gas"
 
   seoul_1987:
     title: {en: "South Korea marches for the right to elect its president"}
     at: 1987-06-10
-    crisis: {kind: unrest, target: KR7, intensity: 0.25, men: 50000, troops: crowd, united: true}
+    crisis: {kind: unrest, target: KR7, intensity: 0.25, external: 0.0, clarity: 0.7, men: 50000, troops: crowd, united: true}
     source: "background: hundreds of thousands in the country, called by a coalition of opposition and churches; gas"
 
   bocay_1988:
@@ -351,6 +355,7 @@ events:
       aim: raid
       intensity: 0.4
       external: 1.0
+      clarity: 0.7
       men: 2000
       places:
         bocay: {kind: valley, at: [-85.3, 14.35], status: contested}
@@ -367,6 +372,7 @@ events:
       aim: power
       intensity: 0.65
       external: 0.2
+      clarity: 0.7
       places:
         tigray: {kind: valley, at: [38.3, 14.1], status: lost}
         mekelle: {kind: city, at: [39.5, 13.5], status: contested}
@@ -384,6 +390,7 @@ events:
       aim: power
       intensity: 0.7
       external: 0.7
+      clarity: 0.7
       places:
         kunar: {kind: valley, at: [71.1, 34.9], status: lost}
         jalalabad: {kind: city, at: [70.45, 34.45], status: contested}
@@ -394,13 +401,14 @@ events:
   lusaka_1990:
     title: {en: "Lusaka riots over the price of maize"}
     at: 1990-06-25
-    crisis: {kind: unrest, target: ZM0, modest: true, intensity: 0.3}
+    crisis: {kind: unrest, target: ZM0, modest: true, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "background: thousands, some thirty dead in three days"
 
   belgrade_1991:
     title: {en: "Belgrade marches against its television"}
     at: 1991-03-09
-    crisis: {kind: unrest, target: YU1, modest: true, intensity: 0.25, men: 70000, troops: crowd, united: true}
+    crisis: {kind: unrest, target: YU1, modest: true, intensity: 0.25,
+             external: 0.0, clarity: 0.7, men: 70000, troops: crowd, united: true}
     source: >-
       background: forty to a hundred thousand, called by the opposition for the heads of television and police; two dead, tanks by
       night
@@ -408,7 +416,7 @@ events:
   yeonpyeong_1999:
     title: {en: "Ships of both Koreas fight off Yeonpyeong"}
     at: 1999-06-15
-    crisis: {kind: border_clash, target: KOR, by: PRK, intensity: 0.3, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: KOR, by: PRK, intensity: 0.3, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: a torpedo boat sunk, dozens dead"
 
   katima_mulilo_1999:
@@ -421,6 +429,7 @@ events:
       aim: land
       intensity: 0.3
       external: 0.1
+      clarity: 0.7
       places:
         katima-mulilo: {kind: town, at: [24.27, -17.5], status: contested}
         mpacha: {kind: airport, at: [24.2, -17.63], status: held}
@@ -429,19 +438,19 @@ events:
   pyrdiwah_2001:
     title: {en: "Bangladesh takes a village on the border of Meghalaya"}
     at: 2001-04-16
-    crisis: {kind: border_clash, target: IND, by: BD1, intensity: 0.3, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: IND, by: BD1, intensity: 0.3, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: some twenty dead in three days"
 
   caracas_2002:
     title: {en: "Shots at a march in Caracas, and generals who ask Chavez to go"}
     at: 2002-04-11
-    crisis: {kind: coup, target: VE2, intensity: 0.3}
+    crisis: {kind: coup, target: VE2, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "background: some nineteen dead"
 
   addis_ababa_2005:
     title: {en: "Police shoot in Addis Ababa while votes are counted"}
     at: 2005-06-08
-    crisis: {kind: unrest, target: ET5, intensity: 0.3}
+    crisis: {kind: unrest, target: ET5, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "background: thousands, dozens dead"
 
   niger_delta_2006:
@@ -454,6 +463,7 @@ events:
       aim: land
       intensity: 0.3
       external: 0.1
+      clarity: 0.7
       places:
         creeks: {kind: valley, at: [5.5, 5.1], status: contested, people: 0.3}
         warri: {kind: city, at: [5.75, 5.5], status: held}
@@ -470,6 +480,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.2
+      clarity: 0.7
       places:
         camp: {kind: city, at: [35.96, 34.5], status: lost, people: 1.0}
         tripoli: {kind: city, at: [35.85, 34.45], status: contested}
@@ -478,11 +489,11 @@ events:
   algiers_2019:
     title: {en: "Algiers marches against a fifth term"}
     at: 2019-02-22
-    crisis: {kind: unrest, target: DZ9, aged_ruler: true, intensity: 0.15, men: 50000, troops: crowd}
+    crisis: {kind: unrest, target: DZ9, aged_ruler: true, intensity: 0.15, external: 0.0, clarity: 0.7, men: 50000, troops: crowd}
     source: "background: tens of thousands in Algiers, called by nobody; no stone thrown"
 
   tehran_2019:
     title: {en: "Iran's petrol costs half as much again overnight"}
     at: 2019-11-15
-    crisis: {kind: unrest, target: IR0, modest: true, aged_ruler: true, intensity: 0.5}
+    crisis: {kind: unrest, target: IR0, modest: true, aged_ruler: true, intensity: 0.5, external: 0.0, clarity: 0.7}
     source: "background: thousands in a hundred towns, more than a hundred dead in days"

@@ -232,6 +232,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.6
+      clarity: 0.7
       places:
         mandera: {kind: town, at: [41.85, 3.9], status: contested}
         wajir: {kind: villages, at: [40.05, 1.75], status: contested}
@@ -241,7 +242,7 @@ events:
   lome_1967:
     title: {en: "The army takes Lome four years after the first president was shot"}
     at: 1967-01-13
-    crisis: {kind: coup, target: TGO, intensity: 0.15}
+    crisis: {kind: coup, target: TGO, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot"
 
   nancahuazu_1967:
@@ -254,6 +255,7 @@ events:
       aim: power
       intensity: 0.25
       external: 0.5
+      clarity: 0.7
       places:
         nancahuazu: {kind: valley, at: [-63.7, -19.6], status: contested}
         vallegrande: {kind: valley, at: [-64.1, -18.5], status: held}
@@ -271,6 +273,7 @@ events:
       aim: land
       intensity: 0.25
       external: 0.1
+      clarity: 0.7
       places:
         naxalbari: {kind: villages, at: [88.2, 26.7], status: contested}
         kharibari: {kind: villages, at: [88.2, 26.55], status: contested}
@@ -279,25 +282,25 @@ events:
   brazzaville_1968:
     title: {en: "Captain Ngouabi's soldiers fight the youth guard in Brazzaville"}
     at: 1968-08-31
-    crisis: {kind: coup, target: COG, intensity: 0.3}
+    crisis: {kind: coup, target: COG, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "background: dozens dead"
 
   rawalpindi_1968:
     title: {en: "Police shoot a student in Rawalpindi"}
     at: 1968-11-07
-    crisis: {kind: unrest, target: PAK, aged_ruler: true, intensity: 0.25}
+    crisis: {kind: unrest, target: PAK, aged_ruler: true, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands"
 
   mogadishu_1969:
     title: {en: "The army takes Mogadishu on the day after the president's burial"}
     at: 1969-10-21
-    crisis: {kind: coup, target: SO6, intensity: 0.15}
+    crisis: {kind: coup, target: SO6, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot"
 
   athens_1973:
     title: {en: "Students lock themselves into the Polytechnic of Athens"}
     at: 1973-11-14
-    crisis: {kind: unrest, target: GRC, intensity: 0.25}
+    crisis: {kind: unrest, target: GRC, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands, gas"
 
   dili_1975:
@@ -309,6 +312,7 @@ events:
       by: IDN
       intensity: 0.85
       external: 1.0
+      clarity: 0.7
       men: 10000
       holders: 9500
       places:
@@ -326,6 +330,8 @@ events:
       target: ZAF
       modest: true
       intensity: 0.5
+      external: 0.0
+      clarity: 0.7
       men: 15000
       troops: crowd
       places:
@@ -342,6 +348,7 @@ events:
       by: IND
       intensity: 0.15
       external: 1.0
+      clarity: 0.7
       delimited: false
       treaty_territory: false
       men: 300
@@ -355,7 +362,7 @@ events:
   maseru_1986:
     title: {en: "Lesotho's soldiers surround the prime minister while South Africa holds the border closed"}
     at: 1986-01-20
-    crisis: {kind: coup, target: LSO, intensity: 0.15}
+    crisis: {kind: coup, target: LSO, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: hardly a shot"
 
   fada_1987:
@@ -367,6 +374,7 @@ events:
       by: TC7
       intensity: 0.6
       external: 1.0
+      clarity: 0.7
       delimited: false
       treaty_territory: false
       men: 10000
@@ -381,7 +389,7 @@ events:
   nairobi_1990:
     title: {en: "Nairobi on the seventh of July"}
     at: 1990-07-07
-    crisis: {kind: unrest, target: KE9, intensity: 0.3}
+    crisis: {kind: unrest, target: KE9, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: >-
       background: thousands, some twenty dead in three days; two former ministers had called for it, and no party but one was
       allowed
@@ -396,6 +404,7 @@ events:
       aim: power
       intensity: 0.3
       external: 0.1
+      clarity: 0.7
       places:
         dairut: {kind: town, at: [30.8, 27.55], status: contested}
         asyut: {kind: city, at: [31.2, 27.2], status: contested}
@@ -406,13 +415,13 @@ events:
   khafus_1992:
     title: {en: "Saudis and Qataris shoot at each other at Khafus"}
     at: 1992-09-30
-    crisis: {kind: border_clash, target: QAT, by: SA9, intensity: 0.2, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: QAT, by: SA9, intensity: 0.2, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: two or three dead"
 
   sofia_1997:
     title: {en: "Parliament is stormed in Sofia"}
     at: 1997-01-10
-    crisis: {kind: unrest, target: BGR, intensity: 0.25, men: 30000, troops: crowd, united: true}
+    crisis: {kind: unrest, target: BGR, intensity: 0.25, external: 0.0, clarity: 0.7, men: 30000, troops: crowd, united: true}
     source: "background: tens of thousands, called by an alliance of parties and a union"
 
   abubakar_2000:
@@ -425,6 +434,7 @@ events:
       aim: land
       intensity: 0.5
       external: 0.1
+      clarity: 0.7
       places:
         camp-abubakar: {kind: valley, at: [124.35, 7.6], status: lost}
         narciso-ramos-road: {kind: road, at: [124.2, 7.6], status: contested}
@@ -442,6 +452,7 @@ events:
       aim: land
       intensity: 0.5
       external: 0.3
+      clarity: 0.7
       places:
         jebel-marra: {kind: valley, at: [24.3, 13.0], status: lost}
         golo: {kind: town, at: [24.2, 12.8], status: lost}
@@ -452,7 +463,7 @@ events:
   tehran_2009:
     title: {en: "Tehran asks where its vote is"}
     at: 2009-06-13
-    crisis: {kind: unrest, target: IR9, aged_ruler: true, intensity: 0.25}
+    crisis: {kind: unrest, target: IR9, aged_ruler: true, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands on the first day, hundreds of thousands on the third"
 
   maiduguri_2009:
@@ -465,6 +476,7 @@ events:
       aim: land
       intensity: 0.5
       external: 0.1
+      clarity: 0.7
       places:
         railway-quarter: {kind: city, at: [13.15, 11.85], status: contested, people: 1.0}
         potiskum: {kind: town, at: [11.1, 11.7], status: contested}
@@ -473,7 +485,7 @@ events:
   kampala_2011:
     title: {en: "Uganda's opposition walks to work"}
     at: 2011-04-11
-    crisis: {kind: unrest, target: UG1, modest: true, intensity: 0.25, united: true}
+    crisis: {kind: unrest, target: UG1, modest: true, intensity: 0.25, external: 0.0, clarity: 0.7, united: true}
     source: "background: hundreds at first, called by the leaders of several parties; gas, some dead within weeks"
 
   satunjira_2013:
@@ -486,6 +498,7 @@ events:
       aim: power
       intensity: 0.3
       external: 0.0
+      clarity: 0.7
       places:
         gorongosa: {kind: valley, at: [34.1, -18.5], status: contested}
         muxungue-road: {kind: road, at: [33.9, -20.4], status: contested}
@@ -496,5 +509,5 @@ events:
   quito_2019:
     title: {en: "Ecuador's lorries stop over the price of petrol"}
     at: 2019-10-03
-    crisis: {kind: unrest, target: EC9, modest: true, minority: true, intensity: 0.25, united: true}
+    crisis: {kind: unrest, target: EC9, modest: true, minority: true, intensity: 0.25, external: 0.0, clarity: 0.7, united: true}
     source: "background: thousands, called by unions and the confederation of indigenous peoples, which has a party"

@@ -195,13 +195,13 @@ events:
   santo_domingo_1963:
     title: {en: "The generals put the president of the Dominican Republic on a ship"}
     at: 1963-09-25
-    crisis: {kind: coup, target: DOM, intensity: 0.15}
+    crisis: {kind: coup, target: DOM, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot"
 
   seoul_1961:
     title: {en: "Paratroopers and marines cross the Han into Seoul"}
     at: 1961-05-16
-    crisis: {kind: coup, target: KOR, intensity: 0.25, holders: 3600}
+    crisis: {kind: coup, target: KOR, intensity: 0.25, external: 0.0, clarity: 0.7, holders: 3600}
     source: "background: 3,600 men, some shots on the bridge"
 
   anyanya_1963:
@@ -214,6 +214,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.2
+      clarity: 0.7
       places:
         imatong: {kind: valley, at: [32.7, 4.0], status: contested}
         torit: {kind: town, at: [32.6, 4.4], status: contested}
@@ -231,6 +232,7 @@ events:
       aim: power
       intensity: 0.25
       external: 0.2
+      clarity: 0.7
       places:
         mesa-pelada: {kind: valley, at: [-72.8, -12.5], status: lost}
         pucuta: {kind: valley, at: [-74.7, -11.6], status: contested}
@@ -248,6 +250,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.5
+      clarity: 0.7
       places:
         aizawl: {kind: town, at: [92.7, 23.7], status: contested}
         lunglei: {kind: town, at: [92.7, 22.9], status: lost}
@@ -264,6 +267,7 @@ events:
       aim: power
       intensity: 0.25
       external: 0.0
+      clarity: 0.7
       places:
         sierra-de-atoyac: {kind: valley, at: [-100.3, 17.4], status: contested}
         atoyac: {kind: town, at: [-100.4, 17.2], status: held}
@@ -274,19 +278,19 @@ events:
   nathu_la_1967:
     title: {en: "Indians and Chinese fight over a fence at Nathu La"}
     at: 1967-09-11
-    crisis: {kind: border_clash, target: IND, by: CHN, intensity: 0.5, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: IND, by: CHN, intensity: 0.5, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: more than a hundred dead in four days"
 
   mexico_1968:
     title: {en: "Riot police beat students in Mexico City"}
     at: 1968-07-26
-    crisis: {kind: unrest, target: MEX, modest: true, intensity: 0.25}
+    crisis: {kind: unrest, target: MEX, modest: true, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands, clubs and gas"
 
   bamako_1968:
     title: {en: "Lieutenants arrest the president of Mali on his way home"}
     at: 1968-11-19
-    crisis: {kind: coup, target: MLI, intensity: 0.15}
+    crisis: {kind: coup, target: MLI, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot"
 
   samita_1973:
@@ -298,6 +302,7 @@ events:
       by: IR3
       intensity: 0.25
       external: 1.0
+      clarity: 0.7
       delimited: false
       men: 3000
       holders: 100
@@ -315,6 +320,7 @@ events:
       by: EG3
       intensity: 0.85
       external: 1.0
+      clarity: 0.7
       delimited: false
       treaty_territory: false
       men: 100000
@@ -329,13 +335,13 @@ events:
   khartoum_1985:
     title: {en: "Khartoum riots over the price of bread"}
     at: 1985-03-26
-    crisis: {kind: unrest, target: SD8, modest: true, intensity: 0.25}
+    crisis: {kind: unrest, target: SD8, modest: true, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands, some dead; unions joined later"
 
   kampala_1985:
     title: {en: "A brigade from the north drives into Kampala"}
     at: 1985-07-27
-    crisis: {kind: coup, target: UGA, intensity: 0.25}
+    crisis: {kind: coup, target: UGA, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: little resistance, and looting"
 
   djibouti_1991:
@@ -348,6 +354,7 @@ events:
       aim: power
       intensity: 0.5
       external: 0.1
+      clarity: 0.7
       places:
         goda: {kind: valley, at: [42.6, 11.8], status: lost}
         obock: {kind: port, at: [43.3, 11.95], status: contested}
@@ -358,13 +365,14 @@ events:
   belgrade_1996:
     title: {en: "Belgrade marches every evening for an election that was stolen"}
     at: 1996-11-21
-    crisis: {kind: unrest, target: FRY, modest: true, intensity: 0.15, men: 30000, troops: crowd, united: true}
+    crisis: {kind: unrest, target: FRY, modest: true, intensity: 0.15,
+             external: 0.0, clarity: 0.7, men: 30000, troops: crowd, united: true}
     source: "background: tens of thousands, called by a coalition of parties"
 
   el_alto_2003:
     title: {en: "El Alto closes the road to La Paz over the export of gas"}
     at: 2003-10-08
-    crisis: {kind: unrest, target: BO3, modest: true, aged_ruler: true, intensity: 0.3, united: true}
+    crisis: {kind: unrest, target: BO3, modest: true, aged_ruler: true, intensity: 0.3, external: 0.0, clarity: 0.7, united: true}
     source: "background: thousands, called by unions, neighbourhoods and the party of the coca growers; dozens dead within days"
 
   mount_elgon_2006:
@@ -377,6 +385,7 @@ events:
       aim: land
       intensity: 0.3
       external: 0.0
+      clarity: 0.7
       places:
         elgon-forest: {kind: valley, at: [34.6, 0.95], status: lost}
         kopsiro: {kind: villages, at: [34.7, 0.9], status: contested}
@@ -393,6 +402,7 @@ events:
       aim: land
       intensity: 0.3
       external: 0.1
+      clarity: 0.7
       places:
         air: {kind: valley, at: [8.5, 18.8], status: lost}
         iferouane: {kind: town, at: [8.4, 19.1], status: contested}
@@ -410,6 +420,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.1
+      clarity: 0.7
       places:
         laukkai: {kind: town, at: [98.75, 23.7], status: lost}
         kokang-hills: {kind: valley, at: [98.6, 23.8], status: lost}
@@ -424,6 +435,7 @@ events:
       by: SSD
       intensity: 0.5
       external: 1.0
+      clarity: 0.7
       delimited: false
       places:
         heglig: {kind: depot, at: [29.4, 10.0], status: lost}
@@ -434,23 +446,24 @@ events:
   caracas_2014:
     title: {en: "Students and three opposition leaders march in Caracas"}
     at: 2014-02-12
-    crisis: {kind: unrest, target: VEN, intensity: 0.25, united: true}
+    crisis: {kind: unrest, target: VEN, intensity: 0.25, external: 0.0, clarity: 0.7, united: true}
     source: "background: thousands, called by several parties of the opposition, though not by all; three dead"
 
   caracas_2017:
     title: {en: "Venezuela's court takes over the powers of parliament"}
     at: 2017-04-01
-    crisis: {kind: unrest, target: VEN, minority: true, intensity: 0.25, united: true}
+    crisis: {kind: unrest, target: VEN, minority: true, intensity: 0.25, external: 0.0, clarity: 0.7, united: true}
     source: "background: thousands at first, called by the alliance of the opposition; gas"
 
   hong_kong_2019:
     title: {en: "Hong Kong marches against a law on extradition"}
     at: 2019-06-09
-    crisis: {kind: unrest, target: HKG, modest: true, intensity: 0.15, men: 240000, troops: crowd, united: true}
+    crisis: {kind: unrest, target: HKG, modest: true, intensity: 0.15,
+             external: 0.0, clarity: 0.7, men: 240000, troops: crowd, united: true}
     source: "background: 240,000 by the count of the police, called by a front of parties and groups"
 
   santiago_2019:
     title: {en: "Metro stations burn in Santiago over thirty pesos"}
     at: 2019-10-18
-    crisis: {kind: unrest, target: CHL, modest: true, minority: true, intensity: 0.3}
+    crisis: {kind: unrest, target: CHL, modest: true, minority: true, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "background: thousands; some twenty dead within days"

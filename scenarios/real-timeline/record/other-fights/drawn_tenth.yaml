@@ -250,6 +250,7 @@ events:
       aim: land
       intensity: 0.25
       external: 0.0
+      clarity: 0.7
       places:
         rwenzori: {kind: valley, at: [30.0, 0.4], status: lost}
         bundibugyo: {kind: villages, at: [30.05, 0.7], status: contested}
@@ -259,7 +260,7 @@ events:
   seoul_1964:
     title: {en: "Seoul's students march against a treaty with Japan"}
     at: 1964-06-03
-    crisis: {kind: unrest, target: KR4, modest: true, intensity: 0.25, men: 15000, troops: crowd}
+    crisis: {kind: unrest, target: KR4, modest: true, intensity: 0.25, external: 0.0, clarity: 0.7, men: 15000, troops: crowd}
     source: "background: some ten to twenty thousand; gas"
 
   nakae_1965:
@@ -272,6 +273,7 @@ events:
       aim: power
       intensity: 0.25
       external: 0.5
+      clarity: 0.7
       places:
         phu-phan: {kind: valley, at: [103.9, 16.9], status: contested}
         nakhon-phanom: {kind: town, at: [104.8, 17.4], status: held}
@@ -289,6 +291,7 @@ events:
       aim: power
       intensity: 0.3
       external: 0.0
+      clarity: 0.7
       places:
         suburbs: {kind: city, at: [-56.15, -34.85], status: contested}
         paysandu: {kind: town, at: [-58.1, -32.3], status: held}
@@ -298,7 +301,7 @@ events:
   bangkok_1977:
     title: {en: "The generals of Thailand take back what they had given a judge"}
     at: 1977-10-20
-    crisis: {kind: coup, target: THA, intensity: 0.15}
+    crisis: {kind: coup, target: THA, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: no shot"
 
   phnom_penh_1978:
@@ -311,6 +314,7 @@ events:
       aim: power
       intensity: 0.9
       external: 1.0
+      clarity: 0.7
       men: 150000
       places:
         kratie: {kind: town, at: [106.0, 12.5], status: contested}
@@ -329,6 +333,7 @@ events:
       aim: raid
       intensity: 0.85
       external: 1.0
+      clarity: 0.7
       men: 200000
       holders: 70000
       places:
@@ -347,6 +352,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.4
+      clarity: 0.7
       places:
         khorramshahr: {kind: city, at: [48.2, 30.4], status: contested}
         abadan: {kind: city, at: [48.3, 30.35], status: held}
@@ -362,31 +368,32 @@ events:
       aim: land
       intensity: 0.4
       external: 0.0
+      clarity: 0.7
       places: {great-mosque: {kind: city, at: [39.8, 21.4], status: lost, people: 1.0}}
     source: "background"
 
   ouagadougou_1983:
     title: {en: "Paratroopers of Po drive to Ouagadougou"}
     at: 1983-08-04
-    crisis: {kind: coup, target: BF3, intensity: 0.25, holders: 250}
+    crisis: {kind: coup, target: BF3, intensity: 0.25, external: 0.0, clarity: 0.7, holders: 250}
     source: "background: two hundred and fifty men, about a dozen dead"
 
   busia_1987:
     title: {en: "Kenyans and Ugandans shoot at each other at Busia"}
     at: 1987-12-14
-    crisis: {kind: border_clash, target: KE7, by: UG7, intensity: 0.25, external: 1.0}
+    crisis: {kind: border_clash, target: KE7, by: UG7, intensity: 0.25, external: 1.0, clarity: 0.7, delimited: true}
     source: "background: some dead in three days"
 
   manila_1989:
     title: {en: "Rebel soldiers take bases in Manila, and an aircraft bombs the palace"}
     at: 1989-12-01
-    crisis: {kind: coup, target: PH9, intensity: 0.5, holders: 3000}
+    crisis: {kind: coup, target: PH9, intensity: 0.5, external: 0.0, clarity: 0.7, holders: 3000}
     source: "background: three thousand, dozens dead in the first days"
 
   port_au_prince_1991:
     title: {en: "Haiti's soldiers take their first elected president to the airport"}
     at: 1991-09-30
-    crisis: {kind: coup, target: HT1, intensity: 0.3}
+    crisis: {kind: coup, target: HT1, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "background: dozens dead in the first night"
 
   karachi_1992:
@@ -399,6 +406,7 @@ events:
       aim: land
       intensity: 0.3
       external: 0.1
+      clarity: 0.7
       places:
         korangi: {kind: city, at: [67.1, 24.85], status: contested}
         nazimabad: {kind: city, at: [67.03, 24.92], status: contested}
@@ -408,7 +416,8 @@ events:
   sao_paulo_1992:
     title: {en: "Brazil's pupils paint their faces against their president"}
     at: 1992-08-16
-    crisis: {kind: unrest, target: BR2, intensity: 0.15, men: 50000, troops: crowd, united: true, minority: true}
+    crisis: {kind: unrest, target: BR2, intensity: 0.15,
+             external: 0.0, clarity: 0.7, men: 50000, troops: crowd, united: true, minority: true}
     source: "background: tens of thousands, called by students, unions, lawyers and parties; no stone thrown"
 
   kassala_1995:
@@ -421,6 +430,7 @@ events:
       aim: land
       intensity: 0.3
       external: 0.7
+      clarity: 0.7
       places:
         red-sea-hills: {kind: valley, at: [36.8, 17.5], status: contested}
         hamesh-koreb: {kind: villages, at: [36.6, 16.95], status: contested}
@@ -437,6 +447,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.3
+      clarity: 0.7
       places:
         masisi: {kind: valley, at: [28.8, -1.4], status: lost}
         sake: {kind: town, at: [29.05, -1.57], status: contested}
@@ -446,41 +457,41 @@ events:
   ulan_bator_2008:
     title: {en: "The house of the ruling party burns in Ulan Bator"}
     at: 2008-07-01
-    crisis: {kind: unrest, target: MNG, intensity: 0.25}
+    crisis: {kind: unrest, target: MNG, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands, called by some of the losers of an election; five dead"
 
   blantyre_2011:
     title: {en: "Malawi marches over fuel, prices and its president"}
     at: 2011-07-20
-    crisis: {kind: unrest, target: MWI, modest: true, intensity: 0.3, united: true}
+    crisis: {kind: unrest, target: MWI, modest: true, intensity: 0.3, external: 0.0, clarity: 0.7, united: true}
     source: "background: thousands, called by churches, unions and groups with a list of demands; some twenty dead in two days"
 
   amman_2012:
     title: {en: "Jordan's gas costs half as much again"}
     at: 2012-11-13
-    crisis: {kind: unrest, target: JO2, modest: true, intensity: 0.25}
+    crisis: {kind: unrest, target: JO2, modest: true, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands in many towns; gas, two dead"
 
   islamabad_2014:
     title: {en: "Two marches camp before Pakistan's parliament"}
     at: 2014-08-14
-    crisis: {kind: unrest, target: PK4, intensity: 0.15, men: 40000, troops: crowd, united: true}
+    crisis: {kind: unrest, target: PK4, intensity: 0.15, external: 0.0, clarity: 0.7, men: 40000, troops: crowd, united: true}
     source: "background: some tens of thousands, called by two parties; three dead two weeks later"
 
   chaman_2017:
     title: {en: "Pakistanis and Afghans shell each other at Chaman"}
     at: 2017-05-05
-    crisis: {kind: border_clash, target: PK1, by: AF7, intensity: 0.3, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: PK1, by: AF7, intensity: 0.3, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: a dozen dead, or dozens"
 
   harare_2019:
     title: {en: "Zimbabwe's petrol becomes the dearest in the world"}
     at: 2019-01-14
-    crisis: {kind: unrest, target: ZW9, modest: true, aged_ruler: true, intensity: 0.3}
+    crisis: {kind: unrest, target: ZW9, modest: true, aged_ruler: true, intensity: 0.3, external: 0.0, clarity: 0.7}
     source: "background: thousands, called by the unions; a dozen dead"
 
   port_au_prince_2019:
     title: {en: "Haiti asks where the money for petrol went"}
     at: 2019-02-07
-    crisis: {kind: unrest, target: HT9, intensity: 0.25, united: true}
+    crisis: {kind: unrest, target: HT9, intensity: 0.25, external: 0.0, clarity: 0.7, united: true}
     source: "background: thousands, called by several parties of the opposition; some dead"

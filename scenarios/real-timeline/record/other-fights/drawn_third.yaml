@@ -111,25 +111,25 @@ events:
   addis_ababa_1960:
     title: {en: "The emperor is in Brazil, and his bodyguard holds his ministers"}
     at: 1960-12-13
-    crisis: {kind: coup, target: ETH, intensity: 0.5, holders: 4000}
+    crisis: {kind: coup, target: ETH, intensity: 0.5, external: 0.0, clarity: 0.7, holders: 4000}
     source: "background: the Imperial Bodyguard against army and air force, hundreds dead in three days"
 
   khartoum_1964:
     title: {en: "Police shoot a student in Khartoum"}
     at: 1964-10-21
-    crisis: {kind: unrest, target: SDN, intensity: 0.25, men: 30000, troops: crowd}
+    crisis: {kind: unrest, target: SDN, intensity: 0.25, external: 0.0, clarity: 0.7, men: 30000, troops: crowd}
     source: "background: 30,000 at the burial"
 
   ussuri_1969:
     title: {en: "Chinese and Soviet soldiers fight over an island in the Ussuri"}
     at: 1969-03-02
-    crisis: {kind: border_clash, target: SUN, by: CHN, intensity: 0.3, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: SUN, by: CHN, intensity: 0.3, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: some thirty dead on the first day"
 
   khartoum_1969:
     title: {en: "Free officers take Khartoum"}
     at: 1969-05-25
-    crisis: {kind: coup, target: SDN, intensity: 0.15}
+    crisis: {kind: coup, target: SDN, intensity: 0.15, external: 0.0, clarity: 0.7}
     source: "background: nobody was hurt"
 
   amman_1970:
@@ -142,6 +142,7 @@ events:
       aim: power
       intensity: 0.75
       external: 0.6
+      clarity: 0.7
       places:
         irbid: {kind: city, at: [35.85, 32.55], status: lost}
         zarqa: {kind: city, at: [36.1, 32.1], status: contested}
@@ -152,13 +153,13 @@ events:
   skhirat_1971:
     title: {en: "Cadets storm the king's birthday party"}
     at: 1971-07-10
-    crisis: {kind: coup, target: MAR, intensity: 0.5, holders: 1400}
+    crisis: {kind: coup, target: MAR, intensity: 0.5, external: 0.0, clarity: 0.7, holders: 1400}
     source: "background: 1,400 cadets, more than a hundred dead on the day"
 
   agacher_1974:
     title: {en: "Mali and Upper Volta shoot over a strip of desert"}
     at: 1974-11-25
-    crisis: {kind: border_clash, target: HVO, by: MLI, intensity: 0.2, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: HVO, by: MLI, intensity: 0.2, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: patrols, a few dead"
 
   chittagong_hills_1977:
@@ -171,6 +172,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.5
+      clarity: 0.7
       places:
         khagrachari: {kind: valley, at: [92.0, 23.1], status: contested}
         rangamati: {kind: town, at: [92.2, 22.6], status: held}
@@ -187,6 +189,7 @@ events:
       aim: power
       intensity: 0.9
       external: 1.0
+      clarity: 0.7
       men: 7000
       holders: 2200
       places:
@@ -202,6 +205,8 @@ events:
       kind: unrest
       target: HTI
       intensity: 0.25
+      external: 0.0
+      clarity: 0.7
       men: 40000
       troops: crowd
       places:
@@ -220,6 +225,7 @@ events:
       aim: power
       intensity: 0.4
       external: 0.0
+      clarity: 0.7
       places:
         matara: {kind: town, at: [80.5, 5.95], status: contested}
         hambantota: {kind: villages, at: [81.1, 6.1], status: contested}
@@ -237,6 +243,7 @@ events:
       aim: land
       intensity: 0.4
       external: 0.1
+      clarity: 0.7
       places:
         panguna: {kind: depot, at: [155.5, -6.3], status: contested}
         guava: {kind: valley, at: [155.45, -6.35], status: lost}
@@ -246,23 +253,23 @@ events:
   dhaka_1990:
     title: {en: "Bangladesh's students and both oppositions march together"}
     at: 1990-10-10
-    crisis: {kind: unrest, united: true, target: BGD, intensity: 0.25}
+    crisis: {kind: unrest, united: true, target: BGD, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands, five dead"
 
   buenos_aires_1990:
     title: {en: "Painted faces hold the army's headquarters in Buenos Aires"}
     at: 1990-12-03
-    crisis: {kind: coup, target: ARG, intensity: 0.3, holders: 600}
+    crisis: {kind: coup, target: ARG, intensity: 0.3, external: 0.0, clarity: 0.7, holders: 600}
     source: "background: some hundreds, more than a dozen dead"
 
   kathmandu_2006:
     title: {en: "Seven parties call Nepal out against its king"}
     at: 2006-04-06
-    crisis: {kind: unrest, united: true, target: NPL, intensity: 0.25}
+    crisis: {kind: unrest, united: true, target: NPL, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: thousands in the first days, three dead"
 
   preah_vihear_2011:
     title: {en: "Thailand and Cambodia shell each other over a temple"}
     at: 2011-02-04
-    crisis: {kind: border_clash, target: KHM, by: THA, intensity: 0.3, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: KHM, by: THA, intensity: 0.3, external: 1.0, clarity: 0.7, delimited: false}
     source: "background: about ten dead in four days"

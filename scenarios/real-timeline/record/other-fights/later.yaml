@@ -82,6 +82,7 @@ events:
       by: IND
       intensity: 0.8
       external: 1.0
+      clarity: 0.7
       men: 36000
       holders: 42000
       places:
@@ -101,6 +102,7 @@ events:
       aim: land
       intensity: 0.7
       external: 0.2
+      clarity: 0.7
       holders: 100000
       places:
         enugu: {kind: city, at: [7.5, 6.5], status: lost}
@@ -120,6 +122,7 @@ events:
       aim: power
       intensity: 0.8
       external: 0.3
+      clarity: 0.7
       holders: 20000
       places:
         neak-luong: {kind: crossing, at: [105.3, 11.3], status: contested}
@@ -131,25 +134,26 @@ events:
   ankara_1980:
     title: {en: "The army takes Ankara"}
     at: 1980-09-12
-    crisis: {kind: coup, target: TUR, intensity: 0.25}
+    crisis: {kind: coup, target: TUR, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "background: the whole army, and nobody resisted"
 
   bangkok_1981:
     title: {en: "Young colonels take Bangkok"}
     at: 1981-04-01
-    crisis: {kind: coup, target: THA, intensity: 0.35}
+    crisis: {kind: coup, target: THA, intensity: 0.35, external: 0.0, clarity: 0.7}
     source: "Wikipedia, 1981 Thai military rebellion: 42 battalions, against the garrisons of the provinces"
 
   ban_romklao_1987:
     title: {en: "Thailand and Laos fight over a hill"}
     at: 1987-12-15
-    crisis: {kind: border_clash, target: LAO, by: THA, intensity: 0.5, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: LAO, by: THA, intensity: 0.5, external: 1.0, clarity: 0.7, delimited: false}
     source: "military-history.fandom.com, Thai-Laotian Border War: Thai troops occupied the village first"
 
   beijing_1989:
     title: {en: "Martial law in Beijing"}
     at: 1989-05-20
-    crisis: {kind: unrest, target: CHN, aged_ruler: true, intensity: 0.7, men: 200000, troops: crowd, holders: 150000}
+    crisis: {kind: unrest, target: CHN, aged_ruler: true, intensity: 0.7,
+             external: 0.0, clarity: 0.7, men: 200000, troops: crowd, holders: 150000}
     source: "englishballers103.blogspot.com: 200,000 marched, 150,000 troops were called in"
 
   jaffna_1995:
@@ -162,6 +166,7 @@ events:
       aim: land
       intensity: 0.65
       external: 0.1
+      clarity: 0.7
       men: 13500
       holders: 50000
       places:
@@ -175,7 +180,7 @@ events:
   jakarta_1998:
     title: {en: "Jakarta burns after students are shot"}
     at: 1998-05-13
-    crisis: {kind: unrest, target: IDN, aged_ruler: true, intensity: 0.7, men: 30000, troops: crowd}
+    crisis: {kind: unrest, target: IDN, aged_ruler: true, intensity: 0.7, external: 0.0, clarity: 0.7, men: 30000, troops: crowd}
     source: "The Independent, 21 May 1998: tens of thousands"
 
   aceh_2003:
@@ -188,6 +193,7 @@ events:
       aim: land
       intensity: 0.5
       external: 0.1
+      clarity: 0.7
       holders: 35000
       places:
         lhokseumawe: {kind: port, at: [97.1, 5.2], status: held}

@@ -244,6 +244,7 @@ events:
       by: CHN
       intensity: 0.65
       external: 1.0
+      clarity: 0.7
       delimited: false
       men: 80000
       holders: 22000
@@ -258,7 +259,7 @@ events:
   kutch_1965:
     title: {en: "Pakistan and India fight over the Rann of Kutch"}
     at: 1965-04-09
-    crisis: {kind: border_clash, target: IND, by: PAK, intensity: 0.45, external: 1.0, delimited: false}
+    crisis: {kind: border_clash, target: IND, by: PAK, intensity: 0.45, external: 1.0, clarity: 0.7, delimited: false}
     source: "L. Abid Ali, The Rann of Kutch and its Aftermath, South Asian Studies 24 (2009): small contingents of both armies"
 
   sahara_1976:
@@ -271,6 +272,7 @@ events:
       aim: land
       intensity: 0.6
       external: 0.6
+      clarity: 0.7
       delimited: false
       holders: 30000
       places:
@@ -292,6 +294,7 @@ events:
       aim: power
       intensity: 0.75
       external: 0.4
+      clarity: 0.7
       holders: 10000
       places:
         esteli: {kind: town, at: [-86.4, 13.1], status: contested}
@@ -309,6 +312,8 @@ events:
       kind: unrest
       target: KOR
       intensity: 0.6
+      external: 0.0
+      clarity: 0.7
       holders: 5000
       places: {gwangju: {kind: city, at: [126.9, 35.2]}, province-hall: {kind: government_quarter, at: [126.9, 35.1]}}
     source: "Time, 9 June 1980: several thousand troops at first"
@@ -323,6 +328,7 @@ events:
       aim: power
       intensity: 0.65
       external: 0.5
+      clarity: 0.7
       holders: 16500
       places:
         morazan: {kind: valley, at: [-88.1, 13.8], status: contested}
@@ -335,7 +341,7 @@ events:
   madrid_1981:
     title: {en: "Civil guards seize the Congress in Madrid"}
     at: 1981-02-23
-    crisis: {kind: coup, target: ESP, intensity: 0.35, holders: 2000}
+    crisis: {kind: coup, target: ESP, intensity: 0.35, external: 0.0, clarity: 0.7, holders: 2000}
     source: "Wikipedia, 1981 Spanish coup attempt: 200 civil guards in Madrid, 1,800 men and tanks in Valencia"
 
   kuwait_1990:
@@ -347,6 +353,7 @@ events:
       by: IRQ
       intensity: 0.9
       external: 1.0
+      clarity: 0.7
       men: 88000
       holders: 16000
       places:
@@ -367,6 +374,8 @@ events:
       target: USA
       aim: raid
       intensity: 0.5
+      external: 0.0
+      clarity: 0.7
       holders: 10000
       places: {south-central: {kind: city, at: [-118.3, 34.0]}, koreatown: {kind: city, at: [-118.3, 34.1]}}
     source: "wikisum.wiki, 1992 Los Angeles riots: more than 10,000 police, guardsmen and soldiers"
@@ -374,7 +383,8 @@ events:
   cenepa_1995:
     title: {en: "Peru and Ecuador fight over the upper Cenepa"}
     at: 1995-01-26
-    crisis: {kind: border_clash, target: ECU, by: PER, intensity: 0.5, external: 1.0, delimited: false, men: 2000, holders: 3000}
+    crisis: {kind: border_clash, target: ECU, by: PER, intensity: 0.5, external: 1.0,
+             clarity: 0.7, delimited: false, men: 2000, holders: 3000}
     source: "en-academic.com, Cenepa War: 2,000 and 3,000"
 
   hanish_1995:
@@ -386,6 +396,7 @@ events:
       by: ERI
       intensity: 0.3
       external: 1.0
+      clarity: 0.7
       delimited: false
       men: 500
       holders: 200
@@ -401,6 +412,7 @@ events:
       by: PAK
       intensity: 0.6
       external: 0.7
+      clarity: 0.7
       delimited: false
       men: 5000
       holders: 30000
@@ -415,7 +427,7 @@ events:
   islamabad_1999:
     title: {en: "The army takes Islamabad"}
     at: 1999-10-12
-    crisis: {kind: coup, target: PAK, intensity: 0.25}
+    crisis: {kind: coup, target: PAK, intensity: 0.25, external: 0.0, clarity: 0.7}
     source: "BBC News, 23 August 2007, How the 1999 Pakistan coup unfolded: a brigade, and nobody resisted"
 
   sri_lanka_2006:
@@ -428,6 +440,7 @@ events:
       aim: land
       intensity: 0.65
       external: 0.1
+      clarity: 0.7
       holders: 50000
       places:
         jaffna: {kind: city, at: [80.0, 9.7], status: held}
@@ -441,7 +454,7 @@ events:
   cairo_2011:
     title: {en: "Egypt's day of anger"}
     at: 2011-01-25
-    crisis: {kind: unrest, target: EGY, aged_ruler: true, intensity: 0.7, men: 50000, troops: crowd}
+    crisis: {kind: unrest, target: EGY, aged_ruler: true, intensity: 0.7, external: 0.0, clarity: 0.7, men: 50000, troops: crowd}
     source: "jurist.org, Protests and Revolution: tens of thousands in the capital on the first day"
 
   marawi_2017:
@@ -454,6 +467,7 @@ events:
       aim: land
       intensity: 0.45
       external: 0.3
+      clarity: 0.7
       holders: 3000
       places:
         marawi: {kind: city, at: [124.3, 8.0], status: contested, people: 1.0}

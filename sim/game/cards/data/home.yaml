@@ -107,7 +107,7 @@ the-square-fills:
         do: [shift: {stability: me, by: 0.08}, shift: {legitimacy: me, by: -0.04}]
       fails:
         says: "Somebody fired. There is unrest in the capital."
-        do: [crisis: {kind: unrest, target: me, intensity: 0.35, external: 0.0}, shift: {legitimacy: me, by: -0.06}]
+        do: [crisis: {kind: unrest, target: me, intensity: 0.35, external: 0.0, clarity: 0.7}, shift: {legitimacy: me, by: -0.06}]
   leave: {says: "You hope for rain."}
 
 the-colonels-dine:

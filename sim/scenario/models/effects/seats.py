@@ -40,7 +40,7 @@ class _Seat(EffectBody):
 
 
 class Join(_Seat):
-    """A documented founding membership; not for outcomes that the simulation should explain."""
+    """A state joins without a vote. In the focus it is as attached as an applicant, and sends troops case by case."""
 
     key = "join"
     example = "join: {organisation: CSTO, state: ARM}"

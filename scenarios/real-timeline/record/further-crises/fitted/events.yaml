@@ -335,6 +335,7 @@ events:
       intensity: 0.2
       external: 1.0
       clarity: 0.6
+      delimited: true
       treaty_territory: false
       fire: 0.02
       places:
