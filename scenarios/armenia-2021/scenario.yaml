@@ -99,7 +99,7 @@ endings:
   alone:
     title: "Nobody Came"
     if: "flag(appealed)"
-    text: "You asked, and no ally sent troops. The south fought alone."
+    text: "No ally sent troops. The south fought alone."
     narrative: "When Armenia was attacked, no ally sent troops."
   private-war:
     title: "A Private War"

@@ -581,7 +581,7 @@ bookmarks:
             won: "The council said yes, the guests are gone, and the office is yours."
             lost: "Call them, survive, and see them off: one of the three went wrong."
             headline: "The guests went home"
-            missed: "January did not end"
+            missed: "January went another way"
           friends:
             title: "No war for Yerevan or Moscow"
             text: "No collective force enters Armenia, and no Kazakh troops serve in one in Russia."

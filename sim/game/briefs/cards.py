@@ -39,16 +39,17 @@ def speaker_words(cards: Cards, card: DealtCard) -> str:
 def card_briefs(cards: Cards, only: str = "") -> tuple[Brief, ...]:
     """Return the briefs of the unanswered cards in hand, or of the card `only`."""
     hand = [cards.card(only)] if only else cards.hand()
-    return tuple(_brief(cards, card, is_alone=bool(only)) for card in hand if card.settled is None)
+    waiting = [card for card in hand if card.settled is None]
+    return tuple(_brief(cards, card, is_alone=bool(only), is_last=len(waiting) == 1) for card in waiting)
 
 
-def _brief(cards: Cards, card: DealtCard, is_alone: bool) -> Brief:
+def _brief(cards: Cards, card: DealtCard, is_alone: bool, is_last: bool) -> Brief:
     language = cards.game.names.language
     offers = [offer for offer in card.offers if not offer.refusal]
     if not card.name.startswith(ASKED):  # authors put the free answer first and the bold one last, which players would learn
         offers.sort(key=lambda offer: unit(cards.game.setup.seed, "order", card.name, offer.name))
     captions = {f"{card.name}:{offer.name}": _caption(cards, card, offer) for offer in offers}
-    if is_alone and not card.name.startswith(ASKED):
+    if (is_alone or (is_last and len(offers) < 2)) and not card.name.startswith(ASKED):
         captions["pass"] = Caption(translate("Leave it to your ministers", language), "minus", _if_left(cards, card))
     return Brief(
         speaker_words(cards, card), card.say(card.entry.title), card.say(card.entry.text), translate("What do you do?", language),

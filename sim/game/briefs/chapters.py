@@ -1,8 +1,6 @@
 """The briefs of a calendar of appeals: an ally's appeal, and the visit after it."""
 
-from bisect import bisect
-from collections.abc import Iterator
-from math import log
+from collections.abc import Iterator, Sequence
 
 from babel.dates import get_month_names
 
@@ -10,24 +8,18 @@ from sim.game.briefs import wording
 from sim.game.briefs.calendars import LEANING
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand, Way
 from sim.game.briefs.votes import vote_brief
+from sim.game.core.story_readings import Indicator
 from sim.game.view.appeals import AllyAppeal, Appeals, Position, Preview
 from sim.game.view.calendar import Calendar
 from sim.game.view.calendar_indicators import describe_changes
 from sim.game.view.calendar_records import Consequence, Odds
 from sim.game.view.council import Council
+from sim.game.view.situation import format_indicator
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
 from sim.utils.translation import format_number, translate
 from sim.vocab.number_format import percent
 
-CHANGES = translatable((
-    "Help for you: far less likely", "Help for you: less likely", "Help for you: slightly down", "Help for you: no change",
-    "Help for you: slightly up", "Help for you: likelier", "Help for you: far likelier",
-))  # fmt: skip
-CHANGE_BANDS = (-0.8, -0.3, -0.06, 0.06, 0.3, 0.8)
-"""The changes in the log odds of help that divide those words. Odds show a gain even where the chance is still small."""
-FLOOR = 0.03
-"""Added to the chances for and against, so that a hopeless or a certain case shows no large change."""
 WITHOUT_YOU = translatable((
     "Almost surely nobody goes", "Probably nobody goes", "The others may go without you", "The others probably go anyway",
     "The others go anyway",
@@ -43,8 +35,10 @@ NEWS = translatable({
     "brigade recalled": "Your brigade comes home, and {state} owes you nothing for it.",
     "brigade rested": "Your brigade is back at full strength.",
 })  # fmt: skip
-LIKELY = 0.9
-"""The chance of the council's yes from which a price is given without its condition."""
+WELCOME = ("sent", "yes", "obliged")
+"""The `DEEDS` that a member is glad of."""
+FELT = 3.0
+"""The office, gained or lost by sending, from which people at home are said to take a side."""
 DOUBTED = 0.15
 """The chance of a no from which a member is in doubt."""
 
@@ -70,39 +64,64 @@ def help_reading(seen: Appeals, after: Position | None = None) -> Reading:
 def brigade_reading(seen: Appeals) -> Reading:
     """Return where the brigade is, and how many of its men are fit."""
     language, brigade = seen.game.names.language, seen.position().brigade
-    heading = translate("Your brigade", language)
+    heading, names = translate("Your brigade", language), seen.game.names
+    beside_header = seen.game.indicators(str(seen.seat))[1:2]
+    stores = "".join(f"{seen.say(one.entry.label)}: {format_indicator(names, one)}" for one in beside_header)
     if brigade.host:
         tour = next(one for one in reversed(seen.appeals()) if one.sent)
-        return Reading(heading, translate("Away: {place}", language, place=seen.say(tour.entry.label)), "bad")
+        return Reading(heading, translate("Away: {place}", language, place=seen.say(tour.entry.label)), "bad", stores)
     if brigade.fit < brigade.full:
         fit = translate("{fit} of {full} fit", language, fit=_men(seen, brigade.fit), full=_men(seen, brigade.full))
-        return Reading(heading, fit, "gold")
-    return Reading(heading, translate("{men} ready", language, men=_men(seen, brigade.full)), "good")
+        return Reading(heading, fit, "gold", stores)
+    return Reading(heading, translate("{men} ready", language, men=_men(seen, brigade.full)), "good", stores)
 
 
-def memory_of(seen: Appeals, state: str) -> str:
-    """Return the deed of the seat that a member remembers best: its answer to the member's own appeal, or else the latest."""
-    language, answered = seen.game.names.language, [one for one in reversed(seen.appeals()) if one.choice != "none"]
+def absence_lines(seen: Appeals) -> tuple[tuple[str, str], ...]:
+    """Return a line with an icon for each earlier choice that keeps defenders from the seat's own crisis."""
+    language, lines = seen.game.names.language, []
+    with_brigade, unpaid = seen.missing_defenders()
+    if round(with_brigade, -1) and seen.position().brigade.host:
+        lines.append(("plane", translate("{men} men short: your brigade is abroad", language, men=_men(seen, with_brigade))))
+    elif round(with_brigade, -1):
+        lines.append(("tent", translate("{men} men short: your brigade is worn", language, men=_men(seen, with_brigade))))
+    if round(unpaid, -1):
+        lines.append(("hand-coins", translate("{men} unpaid men stay in barracks", language, men=_men(seen, unpaid))))
+    return tuple(lines)
+
+
+def _deeds_towards(seen: Appeals, state: str) -> Iterator[tuple[str, AllyAppeal]]:
+    """Yield the seat's `DEEDS` that concern a member: first as the appellant and then as the objector, the latest first."""
+    answered = [one for one in reversed(seen.appeals()) if one.choice != "none"]
     for appeal in answered:
-        if appeal.host == state:
-            deed = "left" if appeal.is_forfeited else "sent" if appeal.sent else appeal.choice
-            deed = "broke" if appeal.is_pledged and appeal.choice != "yes" else deed
-            return translate(DEEDS.get(deed, DEEDS["abstain"]), language, place=seen.say(appeal.entry.label))
+        if appeal.host == state and appeal.is_pledged and appeal.choice != "yes":
+            yield "broke", appeal
+        elif appeal.host == state:
+            yield "left" if appeal.is_forfeited else "sent" if appeal.sent else appeal.choice, appeal
     for appeal in answered:
         if appeal.objector == state and appeal.choice in ("yes", "no"):
-            return translate(
-                DEEDS["obliged" if appeal.choice == "no" else "crossed"], language, place=seen.say(appeal.entry.label)
-            )
-    is_paid = any(ask.entry.holder == state and ask.status == "kept" for ask in seen.asks())
-    return translate("You did it a favour", language) if is_paid else ""
+            yield "obliged" if appeal.choice == "no" else "crossed", appeal
+
+
+def memory_of(seen: Appeals, state: str, helps: bool | None = None) -> str:
+    """Return the deed of the seat that a member remembers best, or "".
+
+    Given whether the member `helps`, this is a deed that explains why. If none does, it acts despite one.
+    """
+    language, deeds = seen.game.names.language, [*_deeds_towards(seen, state)]
+    for deed, appeal in deeds:
+        if helps in (None, deed in WELCOME):
+            return translate(DEEDS.get(deed, DEEDS["abstain"]), language, place=seen.say(appeal.entry.label))
+    if any(ask.entry.holder == state and ask.status == "kept" for ask in seen.asks()):
+        return translate("Despite your favour" if helps is False else "You did it a favour", language)
+    if not deeds:
+        return ""
+    return translate("It forgives you" if helps else "Despite your support", language)
 
 
 def _own_stand(seen: Appeals, state: str, odds: Odds) -> Stand:
     """Return how an ally would answer the seat's own crisis today, and what it remembers."""
     language, troops = seen.game.names.language, _men(seen, seen.troops_of(state))
-    reason = memory_of(seen, state) or _mood(seen, odds)
-    if state == seen.courted():
-        reason = translate("{rival} is courting it", language, rival=seen.say(seen.entry.rival.name))
+    reason = memory_of(seen, state, odds.yes >= LEANING)
     figures = translate("Yes {yes}, no {no}.", language, yes=percent(round(odds.yes, 2)), no=percent(round(odds.no, 2)))
     figures += " " + translate("It has {men} men to send.", language, men=troops)
     if lost := next((one for one in seen.appeals() if one.host == state and one.ground_lost > 0.0), None):
@@ -119,25 +138,33 @@ def _own_stand(seen: Appeals, state: str, odds: Odds) -> Stand:
     return Stand(translate("Might stand aside", language), "minus", "second", reason, figures)
 
 
-def _price(seen: Appeals, position: Position) -> str:
-    language, before, after = seen.game.names.language, seen.outcomes(), position.outcomes
-    changes = (
-        (translate("Office", language), round(after.office) - round(before.office)),  # as the gauges will show it
-        (translate("Independence", language), round(after.independence) - round(before.independence)),
-    )
-    signed = (f"{name} {change:+.0f}".replace("-", "\N{MINUS SIGN}") for name, change in changes if change)
-    return ", ".join((*signed, *describe_changes(position.changes, seen.game.names)))
+def _price(seen: Appeals, cases: Sequence[Position], changes: Sequence[Indicator]) -> str:
+    """Word what an answer costs. Where its `cases` differ, give the range."""
+    language, before, prices = seen.game.names.language, seen.outcomes(), []
+    for field, name in (("office", translate("Office", language)), ("independence", translate("Independence", language))):
+        points = {round(getattr(case.outcomes, field)) - round(getattr(before, field)) for case in cases}  # as on the gauges
+        least, *most = (f"{one:+}".replace("-", "\N{MINUS SIGN}") if one else "0" for one in sorted(points, key=abs))
+        if most:
+            prices.append(translate("{name} {least} to {most}", language, name=name, least=least, most=most[-1]))
+        elif any(points):
+            prices.append(f"{name} {least}")
+    return ", ".join((*prices, *describe_changes(changes, seen.game.names)))
 
 
 def _help_after(seen: Appeals, after: Position) -> Effect:
-    return help_change(seen.position().help, after.help, seen.game.names.language)
+    return wording.help_change(seen.position().help, after.help, seen.game.names.language)
 
 
-def help_change(before: float, after: float, language: str) -> Effect:
-    """Word a change in the seat's own chance of help. One scale serves all answers, so that they compare."""
-    old, new = (log((chance + FLOOR) / (1.0 - chance + FLOOR)) for chance in (before, after))
-    band, middle = bisect(CHANGE_BANDS, new - old), len(CHANGES) // 2
-    return Effect(translate(CHANGES[band], language), "second" if band == middle else "good" if band > middle else "bad")
+def _figures(seen: Appeals, after: Position) -> tuple[tuple[str, str], ...]:
+    """Return the numbers that an answer changes, each as it is and as it will be."""
+    language, positions = seen.game.names.language, (seen.position(), after)
+    rows = {
+        translate("Chance of help for you", language): [percent(round(one.help, 2)) for one in positions],
+        translate("Men who would come", language): [_men(seen, round(one.allied_troops, -2)) for one in positions],
+        translate("Fit men in your brigade", language): [_men(seen, one.brigade.fit) for one in positions],
+        translate("Your defenders at home", language): [percent(round(1.0 - one.brigade.missing, 2)) for one in positions],
+    }
+    return tuple((label, " → ".join(dict.fromkeys(values))) for label, values in rows.items())
 
 
 def news_of(seen: Calendar, followed: Consequence) -> str:
@@ -161,13 +188,17 @@ def appeal_brief(seen: Appeals, council: Council, serial: int) -> Brief:
         figures = translate("It wants the troops stopped, but will not cast the vote itself.", language)
         reason = seen.say(appeal.entry.objectors[appeal.objector])
         stands[appeal.objector] = Stand(translate("Wants your no", language), "ban", "bad", reason, figures)
-    captions = {
-        id: _ballot(seen, appeal, preview, plain.captions[id].title)._replace(reading=help_reading(seen, preview.cases[0]))
-        for id, preview in seen.previews().items()
-    }
+    captions = {}
+    for id, preview in seen.previews().items():
+        agreement = translate("Chance that troops go", language), percent(round(preview.passes, 2))
+        caption, after = _ballot(seen, appeal, preview, plain.captions[id].title), preview.cases[0]
+        captions[id] = caption._replace(reading=help_reading(seen, after), figures=(agreement, *_figures(seen, after)))
+    ask = plain.ask
+    if abs(appeal.bill) >= FELT:
+        ask += " " + translate("Your people are against." if appeal.bill > 0.0 else "Your people approve.", language)
     origin = seen.position().brigade.host or seen.barracks()
     return plain._replace(
-        title=seen.say(appeal.entry.title), text=seen.say(appeal.entry.text), captions=captions, stands=stands,
+        title=seen.say(appeal.entry.title), text=seen.say(appeal.entry.text), ask=ask, captions=captions, stands=stands,
         readings=(help_reading(seen), brigade_reading(seen)), speaker=appeal.host,
         ways=(Way(translate("Your brigade", language), "send", "gold", str(seen.seat), origin),),
     )  # fmt: skip
@@ -188,9 +219,9 @@ def _ballot(seen: Appeals, appeal: AllyAppeal, preview: Preview, title: str) -> 
         if appeal.objector:
             grudge = sentence_case(translate("{state} will resent it", language, state=_name(seen, appeal.objector)))
             effects.append(Effect(grudge, "bad", appeal.objector))
-        price = _price(seen, after)
-        price = translate("{price} if it goes", language, price=price) if price and preview.passes < LIKELY else price
-        return Caption(translate("Send your brigade", language), "send", tuple(effects), price)
+        price = _price(seen, preview.cases, seen.changes_on_leaving())
+        note = translate("If the council refuses, nobody goes: office moves half as far, and you earn less thanks.", language)
+        return Caption(translate("Send your brigade", language), "send", tuple(effects), price, note=note)
     if appeal.is_pledged:
         effects.append(
             Effect(translate("It breaks your word to {state}", language, state=_name(seen, appeal.host)), "danger", appeal.host)
@@ -207,17 +238,19 @@ def _ballot(seen: Appeals, appeal: AllyAppeal, preview: Preview, title: str) -> 
     if option == "no" and appeal.objector:
         thanks = sentence_case(translate("{state} will owe you", language, state=_name(seen, appeal.objector)))
         effects.append(Effect(thanks, "good", appeal.objector))
-    return Caption(title, "ban" if option == "no" else "minus", tuple(effects), _price(seen, after))
+    return Caption(title, "ban" if option == "no" else "minus", tuple(effects), _price(seen, preview.cases, ()))
 
 
 def _sending(seen: Appeals, appeal: AllyAppeal, after: Position) -> Iterator[Effect]:
     language, brigade = seen.game.names.language, seen.position().brigade
     men = _men(seen, brigade.fit)
+    if appeal.until is None:
+        yield Effect(translate("{men} men miss your own war", language, men=men), "danger")
     if brigade.host:
         yield Effect(translate("It deserts {state}", language, state=_name(seen, brigade.host)), "danger", brigade.host)
     if appeal.until is None:
-        yield Effect(translate("{men} men miss your own war", language, men=men), "danger")
-    elif appeal.is_long:
+        return
+    if appeal.is_long:
         month = get_month_names(locale=language)[appeal.until.month]
         yield Effect(translate("{men} men away until {month}", language, men=men, month=month), "bad")
     else:
@@ -261,9 +294,12 @@ def _visit(seen: Appeals, preview: Preview) -> Caption:
     else:
         title, icon, effect = translate("Stay at home", language), "house", Effect(translate("You sign nothing", language))
     effects = [_help_after(seen, after), effect]
+    if option == "pledge" and brigade.host:
+        effects.append(Effect(translate("Keeping it deserts {state}", language, state=_name(seen, brigade.host)), "danger"))
     if (courted := seen.courted()) and courted != whom:
         values = {"rival": seen.say(seen.entry.rival.name), "state": _name(seen, courted)}
-        cooling = Effect(sentence_case(translate("{rival} cools {state}", language, **values)), "bad", courted)
-        effects.insert(1 if option == "pay" and effects[0].tone == "bad" else 2, cooling)  # it explains a loss
+        effects.append(Effect(sentence_case(translate("{rival} cools {state}", language, **values)), "bad", courted))
     way = Way(translate("You", language), "plane", "gold", str(seen.seat), str(seen.seat), whom) if whom else None
-    return Caption(title, icon, tuple(effects), _price(seen, after), reading=help_reading(seen, after), way=way)
+    caption = Caption(title, icon, tuple(effects), _price(seen, preview.cases, after.changes), way=way)
+    note = seen.say(seen.entry.asks[preview.ask].text) if preview.ask else ""
+    return caption._replace(reading=help_reading(seen, after), figures=_figures(seen, after), note=note)

@@ -54,6 +54,8 @@ class Caption(NamedTuple):
         whom: The member under which it is offered, if it does not stand among the others.
         reading: What the brief's first reading would become.
         way: The journey that it takes.
+        figures: The numbers behind its effects, as (label, value), and a `note` that explains them. Without figures, the
+            move's own text serves.
     """
 
     title: str
@@ -63,6 +65,8 @@ class Caption(NamedTuple):
     whom: str = ""
     reading: Reading | None = None
     way: Way | None = None
+    figures: tuple[tuple[str, str], ...] = ()
+    note: str = ""
 
 
 class Brief(NamedTuple):
@@ -82,6 +86,7 @@ class Brief(NamedTuple):
         ways: The journeys that are in view whatever the answer.
         picture: The name of its illustration, if not that of its crisis, card or council.
         about: The id of the state that the map shows, if it has no crisis or card; "" for the whole alliance.
+        place: The name and the longitude and latitude of the place in that state, if not its capital.
     """
 
     kicker: str
@@ -100,3 +105,4 @@ class Brief(NamedTuple):
     ways: tuple[Way, ...] = ()
     picture: str = ""
     about: str = ""
+    place: tuple[str, tuple[float, float]] | None = None

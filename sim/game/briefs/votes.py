@@ -6,6 +6,7 @@ from sim.compiler import call
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand, Tone
 from sim.game.diplomacy.motion_view import MotionFork, MotionReading, Voter
+from sim.game.forecasting.chapter_previews import help_before_and_after
 from sim.game.view.council import Council
 from sim.judgement.terms import can_block
 from sim.orders.prices import open_crisis_index
@@ -137,8 +138,12 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
         "no": Effect(translate("{state} will not forgive it soon", language, state=state), "bad", target),
     }
     slight = Effect(translate("{state} will be disappointed", language, state=state), "bad", target)
+    bearing = council.goal_bearing(motion.serial)
     for choice, (title, icon) in ballots.items():
-        odds = wording.odds_words(wording.PASSING, _chance_with(council, motion.serial, choice), language)
+        is_veto = choice == "no" and has_veto
+        odds = Effect(translate("It fails", language), "danger")
+        if not is_veto:
+            odds = wording.odds_words(wording.PASSING, _chance_with(council, motion.serial, choice), language)
         effects = [odds if target == seat else odds._replace(tone="second")]
         for promise in council.promises(motion.serial, seat):
             if promise.choice != choice:
@@ -146,9 +151,15 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
                     "It breaks your word to {state}", language, state=wording.states_words(names, names.state(promise.to))
                 )
                 effects.append(Effect(broken, "danger", promise.to))
-        if choice == "yes" and (bearing := council.goal_bearing(motion.serial)):
-            words = translate("It serves a goal of yours" if bearing > 0.0 else "It harms a goal of yours", language)
-            effects.append(Effect(words, "good" if bearing > 0.0 else "bad"))
+        if bearing and choice in ("yes", "no"):
+            serves = (bearing > 0.0) == (choice == "yes")
+            words = translate("It serves a goal of yours" if serves else "It harms a goal of yours", language)
+            effects.append(Effect(words, "good" if serves else "bad"))
+        elif bearing < 0.0:
+            effects.append(Effect(translate("Passing harms a goal of yours", language), "bad"))
+        if is_remembered and is_asked_to_go:
+            chances = help_before_and_after(council.sealed_world(), game.setting, names.state(seat), names.state(target), choice)
+            effects.append(wording.help_change(*chances, language))
         effects += [memories.get(choice, slight)] if is_remembered else []
         price = translate("{n:,.0f} troops", language, n=share) if choice == "yes" and share >= 1.0 else ""
         is_aside = choice == "absent" or (choice != "yes" and seat == (target if motion.crisis > 0 else motion.proposer))

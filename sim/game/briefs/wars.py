@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from sim.game.battles.battle import suing_enemy
 from sim.game.briefs import wording
-from sim.game.briefs.records import Brief, Caption, Effect, Reading
+from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand
 from sim.game.view.fights import Fights
 from sim.game.view.wars import HEADINGS, WarForecast, Wars
 from sim.orders.troop_orders import theatre_of
@@ -53,7 +53,23 @@ def _situation(wars: Wars, crisis: int, kicker: str, ask: str, captions: Mapping
     sentences = [field.morale]
     sentences += [Message("Dead so far: {:,.0f}.", field.dead)] if field.dead >= 1.0 else []
     sentences += [Message("Alliance troops are on their way.")] if field.is_help_coming else []
-    return brief._replace(text=translate_message(join_messages(" ", sentences), language), readings=readings, lines=lines)
+    text = translate_message(join_messages(" ", sentences), language)
+    stands = {} if field.is_challenger else dict(_allies_in(wars, crisis))
+    return brief._replace(text=text, readings=readings, lines=lines, stands=stands)
+
+
+def _allies_in(wars: Wars, crisis: int) -> Iterator[tuple[str, Stand]]:
+    """Yield the other states that have troops in an alliance's force for a crisis, and whether those have arrived."""
+    world, names = wars.game.space.world, wars.game.names
+    forces = world.deployments
+    for contingents in world.contingents[(forces["serial"] > 0) & (forces["crisis"] == crisis) & (forces["organisation"] >= 0)]:
+        for state, contingent in zip(names.states, contingents, strict=False):
+            if contingent["troops"] >= 1.0 and state != wars.seat:
+                men = translate("{n:,.0f} troops", names.language, n=contingent["troops"])
+                if contingent["arrives"] <= wars.game.day:
+                    yield state, Stand(translate("Came", names.language), "plane-landing", "good", figures=men)
+                else:
+                    yield state, Stand(translate("On its way", names.language), "hourglass", "gold", figures=men)
 
 
 def has_choice(wars: Wars, topic: str, crisis: int) -> bool:
@@ -104,7 +120,7 @@ def _ground_kept(usual: WarForecast, other: WarForecast, quarter: WarForecast | 
 
 def _differences(usual: WarForecast, other: WarForecast, quarter: WarForecast | None = None) -> list[Effect]:
     def each() -> Iterator[Effect]:
-        if other.ground - usual.ground >= NOTICED:
+        if max(other.ground, (quarter or other).ground) - usual.ground >= NOTICED:
             yield _ground_kept(usual, other, quarter)
         if usual.ground - other.ground >= NOTICED:
             yield Effect(Message("You lose more ground"), "bad")

@@ -3,6 +3,7 @@
 import re
 from bisect import bisect
 from collections.abc import Sequence
+from math import log
 
 import numpy as np
 
@@ -32,6 +33,10 @@ WORKING = translatable((
 HELP = translatable((
     "Help is very unlikely", "Help is unlikely", "Help is a toss-up", "Help is likely", "Help is almost certain",
 ))  # fmt: skip
+CHANGE_BANDS = (0.06, 0.3, 0.8)
+"""The changes in the log odds of help that earn one, two and three arrows. Odds show a gain even where the chance is small."""
+FLOOR = 0.03
+"""Added to the chances for and against, so that a hopeless or a certain case shows no large change."""
 QUESTIONS = translatable({
     "attack": "Is {state} under armed attack?", "meddling": "Is the violence in {state} directed from abroad?",
     "collective_defence": "Will the allies defend {state}?", "rapid_reaction_force": "Send the rapid reaction force to {state}?",
@@ -46,6 +51,15 @@ def odds_words(words: Sequence[str], chance: float, language: str) -> Effect:
     """Return the one of five `words`, from the least likely on, that stands for a chance."""
     band = bisect(BANDS, chance)
     return Effect(translate(words[band], language), TONES[band])
+
+
+def help_change(before: float, after: float, language: str) -> Effect:
+    """Word a change in the seat's own chance of help. One scale serves all answers, so that they compare."""
+    old, new = (log((chance + FLOOR) / (1.0 - chance + FLOOR)) for chance in (before, after))
+    arrows = ("↑" if new > old else "↓") * bisect(CHANGE_BANDS, abs(new - old))
+    if not arrows:
+        return Effect(translate("Help for you: unchanged", language))
+    return Effect(translate("Help for you {arrows}", language, arrows=arrows), "good" if new > old else "bad")
 
 
 def states_words(names: Names, *states: int) -> str:

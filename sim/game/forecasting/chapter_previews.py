@@ -1,12 +1,15 @@
-"""What each answer in a calendar of appeals leads to. It is played in a fork, by the rules that the game itself follows."""
+"""What each answer to an appeal or a visit leads to. It is played in a fork, by the rules that the game itself follows."""
 
 from typing import NamedTuple
 
 import numpy as np
 
+from sim.compiler import call
 from sim.engine import calendar_forecasts
+from sim.living.meters import FULL, trust_meter
 from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
+from sim.world.deals import add_favour
 from sim.world.layout import Setting
 
 
@@ -36,6 +39,15 @@ def help_in_sight(space: StateBuffer, setting: Setting) -> HelpInSight:
     odds = np.zeros((len(space.world.states), 2))
     _, chance = calendar_forecasts.read_outlook(space.world, setting, odds)
     return HelpInSight(float(chance), float(calendar_forecasts.read_allied_troops(space.world, setting)), odds)
+
+
+def help_before_and_after(space: StateBuffer, setting: Setting, state: int, appellant: int, ballot: str) -> tuple[float, float]:
+    """Return a state's Trust as a chance, today and once an appellant remembers its ballot. A yes counts as a full contingent."""
+    world, parameters = space.fork().world, setting.parameters[0]
+    favours = {"yes": parameters["favour_of_troops"], "no": -parameters["slight_of_vote"]}
+    before = trust_meter(world, setting, state)
+    call(add_favour, world, appellant, state, float(favours.get(ballot, -parameters["slight_of_standing_aside"])))
+    return before / FULL, trust_meter(world, setting, state) / FULL
 
 
 def chance_of_passing(space: StateBuffer, setting: Setting, choice: int) -> float:

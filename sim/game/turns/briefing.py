@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from sim.game.briefs import wording
 from sim.game.briefs.calendars import MUCH, NOTICED, calendar_brief
 from sim.game.briefs.cards import card_briefs
-from sim.game.briefs.chapters import appeal_brief, help_reading, visit_brief
+from sim.game.briefs.chapters import absence_lines, appeal_brief, help_reading, visit_brief
 from sim.game.briefs.decisions import decision_brief
 from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.votes import vote_brief
@@ -42,8 +42,11 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
     if decision is None:
         return (war_brief(seen.wars, turn.kind, int(turn.subject)),)
     if decision == seen.wars.appeal():
-        stands = help_reading(seen.calendar).stands if isinstance(seen.calendar, Appeals) else {}
-        return (war_brief(seen.wars, decision.kind, decision.subject)._replace(stands=stands),)
+        brief = war_brief(seen.wars, decision.kind, decision.subject)
+        if isinstance(seen.calendar, Appeals):
+            lines = (*absence_lines(seen.calendar), *brief.lines)
+            brief = brief._replace(text="", stands=help_reading(seen.calendar).stands, lines=lines)
+        return (brief,)
     if isinstance(calendar := seen.calendar, Appeals) and calendar.exists and decision == calendar.decision():
         return (appeal_brief(calendar, seen.council, decision.subject) if turn.kind == VOTE else visit_brief(calendar),)
     if turn.kind == VOTE:

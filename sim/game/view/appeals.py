@@ -18,8 +18,10 @@ from sim.orders.calendar_orders import appellant_to_come
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.scenario.models.calendars import AppealEntry
+from sim.summits.brigade import begin_tour
 from sim.vocab import calendars, kinds
 from sim.world.buffer import StateBuffer
+from sim.world.garrisons import loyal_share
 
 BALLOTS = ("yes", "abstain", "no")
 
@@ -149,6 +151,19 @@ class Appeals(Calendar):
         """Return the troops that a member has ready for the seat's own crisis."""
         world, measure = self.game.space.world, self.game.setting.calendar_plan["measure"].item(0)
         return float(call(assigned, world, world.now["focus"].item(0), self.game.names.state(state), measure))
+
+    def changes_on_leaving(self) -> tuple[Indicator, ...]:
+        """Return how the scenario's indicators change when the brigade leaves for the open appeal."""
+        world = self.game.space.fork().world
+        call(begin_tour, world, self.game.setting)
+        return indicator_changes(self.game, str(self.seat), world)
+
+    def missing_defenders(self) -> tuple[float, float]:
+        """Return the men that the brigade's tours and that back pay take from the `holders` of the seat's crisis, if given."""
+        game, crisis = self.game, self.game.scenario.events[self.entry.crisis.event].crisis
+        holders = (crisis.holders or 0.0) if crisis else 0.0
+        paid = float(call(loyal_share, game.space.world, game.setting, game.names.state(self.seat)))
+        return holders * paid * self.position().brigade.missing, holders * (1.0 - paid)
 
     @cached_until_change
     def position(self) -> Position:

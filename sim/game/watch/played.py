@@ -4,9 +4,10 @@ import numpy as np
 
 from sim.game.session import Game
 from sim.game.turns.copies import copy_of
-from sim.game.watch.episodes import Episode
+from sim.game.watch.episodes import Contingent, Episode
 from sim.game.watch.story import Morning, Story
 from sim.vocab import kinds
+from sim.vocab.calendar import NEVER
 from sim.world.layout import World
 
 
@@ -59,6 +60,20 @@ class PlayedStory(Story):
             self._copy.rewind(day)
             self._mornings[day] = self._read(self._copy)
         return self._mornings[day]
+
+    def under_way(self, episode: Episode) -> tuple[Contingent, ...]:
+        """Return the contingents for an open crisis with their planned days, largest first; none until all have set out."""
+        world = self._today.space.world
+        if episode.ending is not None or not episode.forces:
+            return ()
+        found = [
+            Contingent(state, float(row["troops"]), int(row["arrives"]), int(row["complete"]))
+            for rows in world.contingents[world.deployments["serial"] == episode.forces[0]["subject"]]
+            for state, row in enumerate(rows)
+            if row["troops"] >= 1.0
+        ]
+        is_planned = bool(found) and self.last_day <= max(one.last_day for one in found) < NEVER
+        return tuple(sorted(found, key=lambda one: -one.troops)) if is_planned else ()
 
     def _covers(self, opening: np.record) -> bool:
         return bool(opening["day"] >= self._since) or int(opening["subject"]) in self._open_at_first

@@ -27,6 +27,8 @@ ROW = 20.0
 FRESH = 0.2
 """Seconds for which a tooltip's content is cached."""
 MOST_HEARD = 16
+MOST_COVERED = 130.0
+"""How far above the pointer a tooltip moves to clear its owner."""
 
 
 class TipRow(NamedTuple):
@@ -63,6 +65,8 @@ class OpenTooltip(NamedTuple):
     x: float
     y: float
     pinned: bool
+    top: float = float("inf")
+    """The top of its owner, which it leaves in view if it has to open upwards."""
 
 
 class TooltipStack:
@@ -122,7 +126,7 @@ class TooltipStack:
         if loose is not None:
             self.stack.pop()
         x, y = (ui.place[0] + 16, ui.place[1] + 14) if ui.hot == id else (box.x + 12, box.bottom + 6)
-        self.stack.append(OpenTooltip(id, tell, x, y, False))
+        self.stack.append(OpenTooltip(id, tell, x, y, False, max(box.y, y - MOST_COVERED)))
 
     def pin(self) -> None:
         """Pin the open tooltip, or close the topmost one if it is already pinned."""
@@ -178,7 +182,7 @@ def draw_tip(ui: Ui, tips: TooltipStack, tip: OpenTooltip, depth: int) -> None:
     screen = ui.screen.inset(4)
     box = Box(tip.x, tip.y, width, tip_height(ui, said, width))
     if box.bottom > screen.bottom:
-        box = box._replace(y=tip.y - box.h - 24)
+        box = box._replace(y=min(tip.y - 24, tip.top - 6) - box.h)
     box = box.within(screen)
     c = ui.colours
     ui.panel(box, 6, 255, c.gold if tip.pinned else c.line)

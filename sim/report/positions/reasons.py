@@ -108,6 +108,8 @@ def _of_circumstances(motive: str, vote: np.record, is_for: bool, voter: int, na
         return translate("it is its own case", language)
     if motive == "solidarity" and beneficiary >= 0:
         return translate("it is close to {state}" if is_for else "it is no friend of {state}", language, state=state)
+    if motive == "promises" and beneficiary not in (-1, voter):  # a deal, or a mood that nobody has bought
+        return translate("it sides with {state}" if is_for else "it is cool towards {state}", language, state=state)
     if motive == "reciprocity" and deed in DEEDS:
         return translate(DEEDS[deed], language, state=state, year=date.fromordinal(int(vote["deed_day"])).year)
     if motive == "anticipation" and vote["on_claim"] == (kinds.YES if is_for else kinds.NO):

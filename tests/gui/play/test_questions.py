@@ -159,7 +159,7 @@ def test_players_at_one_screen_see_neither_the_cards_nor_the_ballot_of_the_other
     screen.answer("vote:no")
     second = to_the_kind(stage, screen, VOTE)
     assert second.question.seat == screen.view.seat != voter and stage.note(f"scene.seat.{voter}").state == "Sealed ballot"
-    assert not stage.has("sure to fail") or len([text for text in stage.ui.texts() if "sure to fail" in text]) == 1
+    assert not stage.has("sure to fail") and stage.ui.texts().count("It fails") == 1
     stage.app.close()
 
 
@@ -227,3 +227,38 @@ def test_troops_that_are_on_their_way_are_not_said_to_have_stayed_away():
     assert "Nobody came" not in [block.result for one in told for block in one.tally]
     assert next(seat for seat in told[-1].seats if seat.state == "KAZ").stance.label == "Sent troops"
     stage.app.close()
+
+
+@pytest.mark.parametrize("featured", featured_starts(), ids=lambda one: one.world.id)
+def test_every_answer_of_a_short_start_shows_what_it_is_for(featured):
+    stage, screen = seated(start(featured.world.id, featured.state, featured.bookmark, seed=5))
+    for prompt in islice(prompts(stage, screen), 6):
+        shown, tiles = " ".join(stage.ui.texts()), prompt.pages[0].tiles
+        assert [effect.text for tile in tiles for effect in tile.caption.effects[:2] if effect.text not in shown] == [], shown
+        screen.answer(tiles[0].id)
+    to_the_question(stage, screen)
+    assert stage.has("men short: your brigade is")
+    stage.app.close()
+
+
+def test_a_force_is_shown_before_any_question_that_finds_it_on_its_way():
+    stage, screen = seated(begin())
+    screen.view.schedule.routine_until = NEVER  # so that it asks about terms
+    told, found = [], 0
+    while stage.app.top is screen:
+        (brief,) = screen.round.prompt.question.briefs
+        if any(stand.label in ("On its way", "Came") for stand in brief.stands.values()):
+            assert told.count("deployment") == 2
+            found += 1
+        screen.answer(screen.round.prompt.pages[0].tiles[0].id)
+        told += [beat.name for beat in to_the_question(stage, screen)]
+    assert found and told.count("deployment") == 2
+    stage.app.close()
+
+
+def test_an_appeal_in_a_campaign_says_what_each_answer_does_to_the_players_own_help():
+    table = Table.start("real-timeline", "ARM", "bloody-january", 3, [VOTE])
+    captions = table.question.briefs[0].captions
+    send, veto = ([effect.text for effect in captions[id].effects] for id in ("vote:yes", "vote:no"))
+    assert any(text.startswith("Help for you ↑") for text in send)
+    assert any(text.startswith("Help for you ↓") for text in veto) and "It fails" in veto

@@ -5,15 +5,17 @@ from functools import partial
 from typing import NamedTuple
 
 from sim.game.briefs.records import Caption
+from sim.game.turns.questions import PASS
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours
-from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
 from sim.gui.screens.scene.text import LEAST_TEXT, draw_text, line_step, size_within, text_height
 
 PREFIX = "play.answer."
 MARGIN, INDENT, GAP, WIDEST = 14.0, 32.0, 12.0, 520.0
+MOST_EFFECTS = 3
 MOST_WORDS, MOST_EFFECT_WORDS = 156, 48
 """The words that a screen has room for beside those of a preview, and those for effects. The tooltips have the rest."""
 
@@ -26,9 +28,14 @@ class Tile(NamedTuple):
     details: str
 
 
+def count_words(text: str) -> int:
+    """Return the number of words in a text, without figures and arrows."""
+    return sum(any(map(str.isalpha, word)) for word in text.split())
+
+
 def words_drawn(ui: Ui) -> int:
     """Return the number of words that this frame has drawn so far, without figures."""
-    return sum(word[0].isalpha() for note in ui.notes if note.kind == "text" for word in note.text.split())
+    return sum(count_words(note.text) for note in ui.notes if note.kind == "text")
 
 
 def tile_in_view(ui: Ui) -> str:
@@ -43,23 +50,45 @@ def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str],
     Returns:
         The id of the one that was pressed or whose number was typed, or "".
     """
-    used += sum(len(f"{tile.caption.title} {tile.caption.price}".split()) for tile in tiles)
+    used += sum(count_words(f"{tile.caption.title} {tile.caption.price}") for tile in tiles)
     wide, pressed = min(row.w, WIDEST * len(tiles)), ""
     boxes = row._replace(x=row.centre[0] - wide / 2, w=wide).columns(len(tiles), GAP) if tiles else ()
+    captions = _within([tile.caption for tile in tiles], min(MOST_EFFECT_WORDS, MOST_WORDS - used))
     for index, (tile, box) in enumerate(zip(tiles, boxes, strict=True)):
         id, c = PREFIX + tile.id, ui.colours
         hit = ui.hit(id, box, text=tile.caption.title, group="play.answers")
         ui.box(box, mix_colours(c.panel, c.gold, 0.12) if hit.hovered else c.panel, 10, c.gold if hit.hovered else c.edge, 1.4)
-        _draw_caption(ui, tile.caption, box.inset(MARGIN, 9.0), flag_of, min(MOST_EFFECT_WORDS, MOST_WORDS - used) // len(tiles))
+        _draw_caption(ui, captions[index], box.inset(MARGIN, 9.0), flag_of)
         ui.focus_ring(id, box, 10)
-        explain(ui, id, box, partial(Tip, tile.caption.title, str(index + 1), note=tile.details))
-        if hit.clicked or ui.take(str(index + 1)):
+        explain(ui, id, box, partial(_tip_of, tile, index + 1))
+        if hit.clicked or ui.take(str(index + 1)) or (tile.id == PASS and ui.take("0")):
             pressed = tile.id
             ui.sounds.append("press")
     return pressed
 
 
-def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], str], words: int) -> None:
+def _within(captions: Sequence[Caption], words: int) -> list[Caption]:
+    """Return some captions with their first effects, and then as many second and third ones as `words` allows."""
+    kept = [1] * len(captions)
+    words -= sum(count_words(effect.text) for caption in captions for effect in caption.effects[:1])
+    for rank in range(1, MOST_EFFECTS):
+        for index, caption in enumerate(captions):
+            if kept[index] == rank < len(caption.effects) and (length := count_words(caption.effects[rank].text)) <= words:
+                kept[index] += 1
+                words -= length
+    return [caption._replace(effects=caption.effects[:count]) for caption, count in zip(captions, kept, strict=True)]
+
+
+def _tip_of(tile: Tile, key: int) -> Tip:
+    """Return an answer's figures, with the effects for which its tile may have had no room."""
+    caption = tile.caption
+    if not caption.figures:
+        return Tip(caption.title, str(key), note=tile.details)
+    note = " ".join((*(f"{effect.text}." for effect in caption.effects[1:]), caption.note))
+    return Tip(caption.title, str(key), rows=[TipRow(*row) for row in caption.figures], note=note.strip())
+
+
+def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], str]) -> None:
     """Draw the title with the price beside or below it, and as many whole effects as fit."""
     c, line = ui.colours, box._replace(x=box.x + INDENT, w=box.w - INDENT)
     size = size_within(ui, caption.title, line.w, 1, 21.0, "bold", least=17.0)
@@ -72,10 +101,9 @@ def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], s
         ) if caption.price else None
     else:
         y += draw_text(ui, line._replace(y=y - 3.0, h=box.bottom - y + 3.0), caption.price, 15, c.gold, "bold")
-    for index, effect in enumerate(caption.effects):
+    for effect in caption.effects:
         size = size_within(ui, effect.text, line.w, 1, 16.0, least=15.0)
-        words -= len(effect.text.split())
-        if y + text_height(ui, effect.text, line.w, size) > box.bottom + 4.0 or (index and words < 0):
+        if y + text_height(ui, effect.text, line.w, size) > box.bottom + 4.0:
             break
         if effect.state:
             with ui.clip(Box(box.x, y, INDENT - 6.0, line_step(ui, LEAST_TEXT))):

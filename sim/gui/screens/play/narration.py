@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 
 from sim.engine.run import Ruling
-from sim.game.briefs.chapters import brigade_reading, help_change, help_reading
+from sim.game.briefs.chapters import brigade_reading, help_reading
 from sim.game.briefs.records import Brief
+from sim.game.briefs.wording import help_change
 from sim.game.core.goals import Goal
 from sim.game.review.calendar_review import graded_seat
 from sim.game.review.crisis_account import account_of
@@ -100,7 +101,7 @@ class Narration:
             return beat
         help, brigade = help_reading(calendar), brigade_reading(calendar)
         change = help_change(self._earlier, calendar.position().help, self.game.names.language).text
-        blocks = Block(*help[:3], change, level=help.level), Block(*brigade[:3])
+        blocks = Block(*help[:3], change, level=help.level), Block(*brigade[:4])
         return beat._replace(stage=beat.stage._replace(aftermath=blocks))
 
     def _with_objector(self, beat: Beat) -> Beat:
@@ -162,6 +163,7 @@ class Narration:
                 self._told |= {(episode.serial, name) for name in due}
                 if episode.roll_call is not None and episode.roll_call.ruling.serial in self._motions:
                     due = [name for name in due if name != ROLL_CALL]
+                episode = episode._replace(contingents=story.under_way(episode) or episode.contingents)
                 told = filter(None, map(EpisodeBeats(story, episode, palette).beat, due))
                 beats += (beat._replace(opened=episode.day) for beat in told)
         beats = sorted((self._with_aftermath(one) if one.name == OUTCOME else one for one in beats), key=lambda beat: beat.day)
@@ -180,7 +182,7 @@ class Narration:
         is_decided = vote is not None and is_about_troops(vote) and not (vote.ruling.claim and vote.ruling.verdict in ADOPTED)
         if vote is not None and (is_heard or is_decided):
             yield ROLL_CALL
-        if episode.contingents and (is_over or today > episode.forces[0]["day"] + PATIENCE):
+        if self.story.under_way(episode) or (episode.contingents and (is_over or today > episode.forces[0]["day"] + PATIENCE)):
             yield DEPLOYMENT
         if episode.ending is not None and is_heard:
             yield OUTCOME

@@ -139,12 +139,12 @@ def account_news(calendar: Calendar, account: CrisisAccount) -> Brief:
         fates = tuple("returned" if fate == "held" else fate for fate in after.fates)
         title = end_title(after.seen, after.end, False, fates, calendar.game.names.language)
         sentences.append(story_words(after._replace(stopped="") if account.terms == "accepted" else after))
-    causes = zip(
-        (translate("for lost ground"), translate("for the dead"), translate("for earlier fights")), account.loss, strict=True
-    )
+    ground = translate("for ground lost or contested" if "contested" in account.fates else "for lost ground")
+    causes = zip((ground, translate("for the dead"), translate("for earlier fights")), account.loss, strict=True)
     losses = "\n".join(f"\N{MINUS SIGN}{points:.0f} {cause}" for cause, points in causes if points >= 0.5)
     security = Reading(translate("Security"), f"{calendar.outcomes().security:.0f}", "gold", losses)
     defeat = cost_in_office(calendar.game, calendar.outcomes().security)
+    defeat = round(calendar.outcomes().office + defeat) - round(calendar.outcomes().office)  # as the gauge has moved
     cost = f"\N{MINUS SIGN}{defeat:.0f} {translate('for the fight')}" if defeat >= 0.5 else ""
     office = Reading(translate("Office"), f"{calendar.outcomes().office:.0f}", "gold", cost)
     senders = helpers_of(calendar.game, str(calendar.seat))
@@ -156,7 +156,9 @@ def account_news(calendar: Calendar, account: CrisisAccount) -> Brief:
     news = _news(account.seen.title, title, " ".join(sentences))
     places = [place for place in account.seen.places if place.worth > 0.0]
     statuses = [(place.name, STATUSES.get(fate, "held")) for place, fate in zip(places, account.fates, strict=True)]
+    front = next((place for place, (_, status) in zip(places, statuses, strict=True) if status != "held"), places[0])
     return news._replace(
+        place=(sentence_case(front.name), front.at),
         note=dead_words(account.seen.dead), readings=(security, office), stands=stands, picture="column",
         about=str(calendar.seat), lines=places_lines(statuses, calendar.game.names.language),
     )  # fmt: skip

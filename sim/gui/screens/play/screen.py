@@ -20,7 +20,7 @@ from sim.gui.map.worker import Worker
 from sim.gui.place_names import translated
 from sim.gui.screens.battle.screen import PANEL as BATTLE
 from sim.gui.screens.hud.handover import handover
-from sim.gui.screens.play.answers import GAP, Tile, draw_tiles, tile_in_view, words_drawn
+from sim.gui.screens.play.answers import GAP, Tile, count_words, draw_tiles, tile_in_view, words_drawn
 from sim.gui.screens.play.header import Header, draw_player, header_of
 from sim.gui.screens.play.narration import NEWS, Narration
 from sim.gui.screens.play.prompts import Page, Prompt, bargains_with, prompt_of, stage_of, tiles_of
@@ -98,6 +98,7 @@ class PlayScreen:
         """The last stage with its day, and the last header, which stay while the next round is prepared."""
         self._words = 0
         """The words beside a question's answers. They are not counted during a preview, which must not change the answers."""
+        self._has_map = False
         self._answer = ""
         """The title of the last answer."""
         self._prepared_for: object = None
@@ -229,7 +230,7 @@ class PlayScreen:
         stages = [] if shown is None else [beat.stage for beat in shown.beats[self.beat + 1 :]]
         stages += [page.stage for page in shown.prompt.pages] if shown is not None and shown.prompt is not None else []
         moment = moment or Moment(len(stage.call_order) + 1)
-        pressed = self.scene.draw(ui, stage, moment, FOOT, lit, stages).pressed
+        self._has_map, pressed = self.scene.draw(ui, stage, moment, FOOT, lit, stages)
         is_in_crisis = shown is not None and self.beat < len(shown.beats) and shown.beats[self.beat].name != NEWS
         is_in_crisis &= not stage.aftermath
         draw_player(ui, self._header._replace(gauges=()) if is_in_crisis else self._header, day)  # they would give its end away
@@ -330,9 +331,14 @@ class PlayScreen:
             ui.text(x, heading.y + 8.0, translate("Press an ally to bargain first."), 15, ui.colours.second)
         if bargains is None:
             ui.middle_text(row, translate("Your staff is estimating the outcomes …"), 16, ui.colours.second)
-        draw_row(ui, "play", heading, (), self._side_controls(prompt, page, len(tiles)), is_quiet=True)
+        controls = self._side_controls(prompt, page, len(tiles))
+        if not tiles and not self.selected:  # as in a fight, whose orders need the battle map
+            self._draw_onward(ui, controls.pop(0))
+        draw_row(ui, "play", heading, (), controls, is_quiet=True)
         flag_of = {state: seat.flag for state, seat in seats.items()}
-        self._words = words_drawn(ui) if stage is page.stage or not self._words else self._words
+        if stage is page.stage or not self._words:
+            labels = [*(f"{spot.label} {spot.detail}" for spot in stage.spots), *(journey.troops for journey in stage.journeys)]
+            self._words = words_drawn(ui) + (0 if self._has_map else count_words(" ".join(labels)))  # they come with the map
         if id := draw_tiles(
             ui, row, tiles[self.first : self.first + self._room], lambda state: flag_of.get(state, ""), self._words
         ):

@@ -155,9 +155,9 @@ class Chamber:
         markers = adapter.crisis_markers(self.snapshot, self._territory, self.capitals, placed, countries)
         return next((marker.at for marker in markers if marker.id == str(crisis)), self.capital_of(target))
 
-    def alliance_map(self, palette: str) -> MapView:
-        """Return the map that shows all members, or all states if there are none."""
-        return self.map_of([self.capital_of(state) for state in self.members or range(len(self.names.states))], palette)
+    def alliance_map(self, palette: str, own: int = -1) -> MapView:
+        """Return the map that shows all members, or all states if there are none. The player's `own` stands out."""
+        return self.map_of([self.capital_of(state) for state in self.members or range(len(self.names.states))], palette, own)
 
     def map_of(self, subject: Iterable[Place], palette: str, target: int = -1, enemy: int = -1) -> MapView:
         """Return the map around some places, with the members, the `target` and its `enemy` in their own colours."""

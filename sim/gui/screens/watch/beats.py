@@ -88,6 +88,8 @@ class EpisodeBeats:
         self.event = int(crises["event"][self.slot]) if self.slot >= 0 else -1
         self.occasion = history.record.get(history.names.events[self.event]) if self.event >= 0 else None
         is_fiction = any(not occasion.is_historical for occasion in history.record.values())
+        if is_fiction and history.scenario.calendar is not None:  # its crises are its own, whatever ids they share
+            self.occasion = None
         self.origin = results.origin_words(episode, self.event >= 0, self.occasion, is_fiction)
         self.enemy = int(episode.opening["whom"]) if episode.kind in BETWEEN_STATES else -1
         self.spots = chamber.spots_of(episode.serial, episode.target, self.enemy, episode.kind)

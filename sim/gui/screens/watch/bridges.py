@@ -93,7 +93,9 @@ def bridge_between(history: Story, since: int, until: int, palette: str) -> Beat
         return None
     card = Card("hall", translate("Meanwhile"), "", tone="gold", lines=lines)
     day = min(chamber.day, history.last_day)
-    return Beat(BRIDGE, Stage(card, chamber.alliance_map(palette), chamber.seats(chamber.members, {})), day, day)
+    changed = chamber.space.world.seats["since"][chamber.council]
+    seated = [state for state in chamber.members if not chamber.is_away(state) or changed[state] >= since]
+    return Beat(BRIDGE, Stage(card, chamber.alliance_map(palette), chamber.seats(seated, {})), day, day)
 
 
 def opening_of(history: History, palette: str) -> tuple[Beat, ...]:
