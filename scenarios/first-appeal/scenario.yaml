@@ -15,6 +15,7 @@ replace: [bookmarks, calendar, expect]
 parameters:
   calendar_moods: 0  # every game begins alike
   calendar_objection: 0.8
+  slight_of_standing_aside: 1.0
 
 bookmarks:
   one-good-turn:
@@ -81,7 +82,7 @@ calendar:
   allies:
     RUS: {lean: 3.0}
     BLR: {lean: 3.0}
-    KAZ: {lean: -2.4}
+    KAZ: {lean: -1.9}
     KGZ: {lean: 3.0}
     TJK: {lean: 3.0}
 

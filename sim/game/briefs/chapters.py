@@ -214,9 +214,15 @@ def _mood(seen: Appeals, odds: Odds) -> str:
 def _ballot(seen: Appeals, appeal: AllyAppeal, preview: Preview, title: str) -> Caption:
     language, after, option = seen.game.names.language, preview.cases[0], preview.order.option
     effects = [_help_after(seen, after)]
+    # Where the objector outweighs the appellant, the change is the opposite of what a player expects, and needs its cause.
+    is_reversed = (option, effects[0].tone) in (("yes", "bad"), ("no", "good")) and not seen.position().brigade.host
+    if is_reversed and appeal.objector:
+        values = {"change": effects[0].text, "state": _name(seen, appeal.objector)}
+        text = translate("{change}: {state} objects" if option == "yes" else "{change}: {state} approves", language, **values)
+        effects = [Effect(text, effects[0].tone, appeal.objector)]
     if option == "yes":
         effects += _sending(seen, appeal, after)
-        if appeal.objector:
+        if appeal.objector and not is_reversed:
             grudge = sentence_case(translate("{state} will resent it", language, state=_name(seen, appeal.objector)))
             effects.append(Effect(grudge, "bad", appeal.objector))
         price = _price(seen, preview.cases, seen.changes_on_leaving())
@@ -235,7 +241,7 @@ def _ballot(seen: Appeals, appeal: AllyAppeal, preview: Preview, title: str) -> 
     if option == "abstain" and not appeal.is_pledged:
         slight = sentence_case(translate("{state} will be disappointed", language, state=_name(seen, appeal.host)))
         effects.append(Effect(slight, "bad", appeal.host))
-    if option == "no" and appeal.objector:
+    if option == "no" and appeal.objector and not is_reversed:
         thanks = sentence_case(translate("{state} will owe you", language, state=_name(seen, appeal.objector)))
         effects.append(Effect(thanks, "good", appeal.objector))
     return Caption(title, "ban" if option == "no" else "minus", tuple(effects), _price(seen, preview.cases, ()))

@@ -11,6 +11,7 @@ from sim.orders.troop_orders import theatre_of
 from sim.report.names import sentence_case
 from sim.utils.messages import Message, join_messages, translatable
 from sim.utils.translation import translate, translate_message
+from sim.vocab import kinds
 
 ICONS = {
     "reserves:none": "minus", "reserves:some": "users", "reserves:all": "siren", "terms:fight": "swords",
@@ -86,6 +87,8 @@ def war_brief(wars: Wars, topic: str, crisis: int) -> Brief:
         forecast = forecasts[answer.id]
         if forecast.granted is not None:
             effects = [wording.odds_words(wording.PASSING, forecast.granted, language)]
+            is_for_troops = kinds.INSTRUMENTS.index(answer.order.option) in kinds.TROOPS
+            effects.append(Effect(translate("A refusal costs morale" if is_for_troops else "Nobody fights for you", language)))
         elif answer is answers[0] or topic == "appeal":
             effects = [Effect(translate_message(answer.text, language))]
         else:

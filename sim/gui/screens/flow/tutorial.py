@@ -5,8 +5,8 @@ from sim.game.session import Game
 from sim.gui.screens.flow.featured_starts import TUTORIAL, tutorial_start
 
 STATE = "ARM"
-SEED = 1
-"""Fixed, so that the manual describes the game that a newcomer sees."""
+SEED = 2
+"""Fixed, so that the manual describes the game that a newcomer sees. Each answer ends about as it does on average."""
 
 
 def begin() -> Game:

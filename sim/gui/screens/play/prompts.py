@@ -102,7 +102,7 @@ def stage_of(game: Game, seat: str | None, brief: Brief, palette: str) -> Stage:
 
 def _stage_in(chamber: Chamber, game: Game, seat: str | None, brief: Brief, palette: str) -> Stage:
     names = game.names
-    picture, spots, view, worried = _setting(chamber, game, seat or "", brief, palette)
+    picture, spots, view, worried = _setting(chamber, game, str(seat), brief, palette)
     moods: dict[int, Mood] = {names.state(state): "angry" for state, stand in brief.stands.items() if stand.tone == "danger"}
     seats, present = [], {*chamber.attending} | {names.state(seat)} - {-1}
     for one in chamber.seats(sorted(present), moods, worried):
@@ -156,7 +156,7 @@ def _setting(chamber: Chamber, game: Game, seat: str, brief: Brief, palette: str
         spot = Spot(at, name)
         return in_climate(brief.picture or "hall", spot.at[1]), (spot,), chamber.map_of([spot.at], palette, state), -1
     if not brief.card:
-        return brief.picture or "hall", (), chamber.alliance_map(palette, game.names.state(seat or None)), -1
+        return brief.picture or "hall", (), chamber.alliance_map(palette), -1
     card = game.cabinets[seat].dealt(brief.card, game.cabinets[seat].card_log.whom[brief.card], False)
     label = towns_in(game.scenario).get(card.spot.name) or translate_place(card.spot.name)
     entry, spot = card.entry, Spot((card.spot.longitude, card.spot.latitude), label, "map-pin", "blue")

@@ -34,6 +34,7 @@ from sim.world.layout import Setting
 
 ENEMY = Look("enemy", "", (176, 58, 48))
 TARGET = Look("target", "", (104, 168, 240))
+PLAYED = Look("played", "", (196, 160, 72))
 CRISIS_ICONS = {
     kinds.UNREST: "flame", kinds.TERROR: "bomb", kinds.TRAFFICKING: "package", kinds.DISASTER: "waves", kinds.PRESSURE: "zap",
 }  # fmt: skip
@@ -155,16 +156,17 @@ class Chamber:
         markers = adapter.crisis_markers(self.snapshot, self._territory, self.capitals, placed, countries)
         return next((marker.at for marker in markers if marker.id == str(crisis)), self.capital_of(target))
 
-    def alliance_map(self, palette: str, own: int = -1) -> MapView:
-        """Return the map that shows all members, or all states if there are none. The player's `own` stands out."""
-        return self.map_of([self.capital_of(state) for state in self.members or range(len(self.names.states))], palette, own)
+    def alliance_map(self, palette: str) -> MapView:
+        """Return the map that shows all members, or all states if there are none."""
+        return self.map_of([self.capital_of(state) for state in self.members or range(len(self.names.states))], palette)
 
     def map_of(self, subject: Iterable[Place], palette: str, target: int = -1, enemy: int = -1) -> MapView:
-        """Return the map around some places, with the members, the `target` and its `enemy` in their own colours."""
+        """Return the map around some places, with the members, the players, the `target` and its `enemy` in their own colours."""
         looks, states, entry = membership(palette), self.names.states, self.scenario.map
         allied = frozenset(states[state] for state in self.members)
         styles = dict.fromkeys(entry.wastelands, WASTELAND) | dict.fromkeys(allied, looks["member"])
         styles |= {states[state]: look for state, look in ((target, TARGET), (enemy, ENEMY)) if state >= 0}
+        styles |= {state: PLAYED for state, is_played in zip(states, self.space.world.states["played"], strict=True) if is_played}
         ground = BaseLayer(
             *self._territory.in_run(self.snapshot), tuple(sorted(styles.items())), looks["neutral"], allied,
             regions=entry.regions, united=united_in(self.snapshot, self._territory.union),
