@@ -26,7 +26,7 @@ from sim.batch.errors import BatchError
 from sim.engine.run import Run
 from sim.experiments import batches, partitions, replication
 from sim.experiments.agents import Agents, with_agents
-from sim.experiments.comparisons import ComparisonRequest, ComparisonResult, run_comparison
+from sim.experiments.comparisons import ComparisonRequest, ComparisonResult, run_comparison, under_both_voting_rules
 from sim.experiments.display import Display
 from sim.experiments.display import Unwatched as Unwatched
 from sim.experiments.hindcasts import run_hindcast
@@ -183,6 +183,7 @@ def compare(
     shard: str | None = None,
     agents: Agents = None,
     outcomes: Texts = (),
+    ballot: bool = False,
 ) -> Comparison | Any:
     """Run several scenarios with the same seeds and compare each with the first.
 
@@ -197,6 +198,7 @@ def compare(
         factorial: Separate two effects, given four scenarios: neither change, the first, the second, both.
         agents: As for `batch`. The keys `"B"` and `"B:KAZ"` apply a class to one scenario only.
         outcomes: The question, by the names that `article4 compare --list-outcomes` prints. They lead `differences`.
+        ballot: Compare `first` under consensus with itself under a simple majority. It takes no `others`.
         crises, uncertain, series, as_recorded_until, jobs, fresh, cluster, shard: As for `batch`.
 
     Returns:
@@ -208,8 +210,10 @@ def compare(
         ValueError: Another argument is invalid.
     """
     options = RunOptions(runs, seed, crises, uncertainty(uncertain), series, _iso(as_recorded_until, "--from"))
-    worlds = _names((first, *others))
-    request = ComparisonRequest(worlds, as_texts(change), options, seeds_parted, factorial, agents, as_texts(outcomes))
+    worlds, changes = _names((first, *others)), as_texts(change)
+    if ballot:
+        worlds, changes = under_both_voting_rules(worlds, changes)
+    request = ComparisonRequest(worlds, changes, options, seeds_parted, factorial, agents, as_texts(outcomes))
     folder, owner = _folder(out, shard)
     result = run_comparison(request, folder, Display(), _execution(jobs, fresh, cluster, shard))
     return None if result is None else comparison_of(result, owner)

@@ -169,6 +169,6 @@ def test_an_installed_package_has_all_that_the_game_shows(newcomer, tmp_path):
     """Fonts, icons, scenes, texts and the entry for a desktop's menu: the game begins without the checkout."""
     copy, _ = newcomer
     shown = carry_out([str(copy / ".venv/bin/article4"), "shot", "tutorial", "--panel", "tutorial", "--text"], tmp_path)
-    assert "What is coming" in shown and "The airfield at Kant" in shown
+    assert "Do you go?" in shown and "Almaty is burning" in shown
     for file in ("applications/article4.desktop", "icons/hicolor/256x256/apps/article4.png"):
         assert (copy / ".venv" / "share" / file).is_file(), file

@@ -158,7 +158,7 @@ def test_known_placeholders_are_filled_once_and_other_braces_stay():
 
 def test_a_parents_title_is_not_searched_for_the_words_of_the_template():
     parent = load("tutorial").scenario.model_copy(update={"title": {"en": "THE LAST DAY\n\\1"}})
-    assert "# THE LAST DAY \\1, with one thing changed" in _extending("mine", parent, "tutorial")
+    assert "# THE LAST DAY \\1, with one more crisis" in _extending("mine", parent, "tutorial")
 
 
 def test_no_module_formats_a_scenarios_text_or_a_finished_sentence():

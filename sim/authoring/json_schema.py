@@ -37,7 +37,7 @@ def scenario_schema() -> dict[str, Any]:
         "then": {"$ref": "#/$defs/Scenario"},
         "else": {
             "$ref": f"#/$defs/Scenario{PART}",
-            "if": {"required": ["format"]},
+            "if": {"required": ["format"], "not": {"required": ["extends"]}},
             "then": {"required": ["id", "title"]},
         },
         "$defs": dict(sorted(with_shared(definitions).items())),

@@ -96,12 +96,10 @@ def command(
     from sim.study.serialisation import as_data
 
     options = RunOptions(runs, seed, crises.value, uncertainty(uncertain), series, recorded_until(since, as_recorded))
-    if ballot and len(worlds) != 1:
-        raise typer.BadParameter("it compares one scenario with itself: name only one", param_hint="'--ballot'")
+    names, changes = tuple(worlds), tuple(overrides or ())
     if ballot:
-        worlds, overrides = 2 * worlds, [*(overrides or ()), "A:voting=consensus", "B:voting=ballot"]
-    question = tuple(outcome or ())
-    request = comparisons.ComparisonRequest(tuple(worlds), tuple(overrides or ()), options, partings, factorial, agents, question)
+        names, changes = comparisons.under_both_voting_rules(names, changes)
+    request = comparisons.ComparisonRequest(names, changes, options, partings, factorial, agents, tuple(outcome or ()))
     if list_outcomes:
         print_outcomes(comparisons.list_outcomes(request, Screen(quiet)), as_json)
         return DONE

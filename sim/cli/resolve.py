@@ -26,7 +26,7 @@ def command(
     overrides: SetOption = None,
     as_json: JsonOption = False,
 ) -> int:
-    """Print a scenario merged with its parents as YAML, with what was derived at its end, or, with --why, each step that led to a value."""
+    """Print a scenario merged with its parents as YAML, and what was derived; with --why, each step that led to a value."""
     from sim.scenario.archive_paths import replace_cache_paths
     from sim.scenario.merging.resolve import resolve
 

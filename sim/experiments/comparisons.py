@@ -78,6 +78,13 @@ class ComparisonRequest:
         return [match[2] if match else text for text, match in matches if not match or match[1] == LETTERS[index]]
 
 
+def under_both_voting_rules(worlds: tuple[str, ...], overrides: tuple[str, ...]) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    """Return the scenarios and overrides that compare one scenario under consensus with itself under a ballot."""
+    if len(worlds) != 1:
+        raise OptionError("the voting rules are compared in one scenario: name only one", "--ballot")
+    return 2 * worlds, (*overrides, "A:voting=consensus", "B:voting=ballot")
+
+
 class ComparisonResult(NamedTuple):
     """A finished comparison. The mappings are by scenario name."""
 

@@ -252,3 +252,8 @@ def test_a_repeated_subschema_is_written_once_and_keeps_its_descriptions():
     (shared,) = found.keys() - {"A"}
     assert found[shared] == word
     assert found["A"]["properties"] == {name: {"$ref": f"#/$defs/{shared}", "description": name} for name in ("default", "items")}
+
+
+def test_only_a_scenario_that_extends_another_may_omit_its_id_and_title():
+    assert is_valid("format: 5\nextends: tutorial")
+    assert not is_valid("format: 5\ninclude: [states.yaml]")

@@ -1,10 +1,10 @@
 """How long frames take: `python tests/bench/bench_frames.py [WIDTHxHEIGHT SCALE]` prints a table for 1920x1080 and 3840x2160.
 
-Each row is one way of playing, with everything open: the council with the reasons and levers of one member, outliner, event log,
+Each row is one way of playing, with everything open: the list of votes, outliner, event log,
 timeline, legend, map modes, minimap and a pinned tooltip. The world is the real timeline on 6 January 2022.
 
 at rest     time stands still and the hand lies still; a crisis on the map breathes
-lists       the pointer goes from row to row of the council, one row a frame
+lists       the pointer goes from row to row of the outliner and the log, one row a frame
 drag        the map is dragged, 4 pixels a frame
 wheel       the map is zoomed, one notch a frame
 flight      the map flies from one country to another and back
@@ -87,7 +87,7 @@ def at_rest(stage: Stage) -> Iterator[list[pygame.event.Event]]:
 
 def over_lists(stage: Stage) -> Iterator[list[pygame.event.Event]]:
     """From row to row."""
-    rows = [note.id for note in stage.ui.notes if note.id.startswith(("council.member.", "outliner.members.", "log.list."))]
+    rows = [note.id for note in stage.ui.notes if note.id.startswith(("outliner.members.", "log.list."))]
     for row in itertools.cycle(rows):
         box = stage.ui.place_of(row)
         yield [motion(stage, *box.centre)] if box is not None else []

@@ -1,6 +1,6 @@
 """Starts the game from the folder that PyInstaller makes (`packaging/article4.spec`): `python tests/bench/start_folder.py DIR`.
 
-It is started in a real window, by itself: no Python is on its path. It has to show the first card of the tutorial.
+It is started in a real window, by itself: no Python is on its path. It has to show the first scene of the tutorial.
 """
 
 import os
@@ -28,11 +28,11 @@ def main(folder: str) -> None:
             opened = time.monotonic() - began
             player.click("opening.tutorial", seconds=60)
             player.click("briefing.begin", seconds=60)
-            player.wait("#tutorial.next [", 120)
+            player.wait("#play.menu [", 120)
         finally:
             player.close()
         size = sum(path.stat().st_size for path in program.parent.rglob("*") if path.is_file()) / 1e6
-        print(f"{program}: {size:.0f} MB, first screen after {opened:.1f} s, first lesson after {time.monotonic() - began:.1f} s")
+        print(f"{program}: {size:.0f} MB, first screen after {opened:.1f} s, first scene after {time.monotonic() - began:.1f} s")
 
 
 if __name__ == "__main__":

@@ -6,7 +6,7 @@ import pytest
 
 from sim.benchmark.agents import Agent
 from sim.benchmark.games import Task, play
-from sim.benchmark.suites import SUITES
+from sim.benchmark.suites import SUITES, Case
 from sim.benchmark.summary import Estimate
 from sim.gui.screens.flow.featured_starts import featured_starts
 
@@ -14,19 +14,19 @@ CASES = SUITES["v2"].cases
 
 
 @cache
-def score(player: str, game: int) -> float:
-    return play(Task(Agent(player), CASES[game])).score
+def score(player: str, case: Case) -> float:
+    return play(Task(Agent(player), case)).score
 
 
 def lead(better: str, worse: str, games: int) -> Estimate:
-    return Estimate.of([score(better, game) - score(worse, game) for game in range(games)])
+    return Estimate.of([score(better, case) - score(worse, case) for case in CASES[:games]])
 
 
 @pytest.mark.extended
 def test_the_menus_first_start_is_not_won_by_idling():
     """The bound allows for the sample: the mean must not lie clearly above half of the points."""
-    games = [game for game, case in enumerate(CASES) if case.scenario == featured_starts()[0].world.id][:12]
-    idle = Estimate.of([score("autopilot", game) for game in games])
+    cases = [case for case in SUITES["v3"].cases if case.scenario == featured_starts()[0].world.id][:12]
+    idle = Estimate.of([score("autopilot", case) for case in cases])
     assert idle.mean - idle.margin <= 50 and idle.mean < 55
 
 

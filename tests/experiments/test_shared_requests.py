@@ -183,3 +183,12 @@ def test_csv_exports_keep_their_released_headings(whole):
 def test_an_override_of_a_swept_parameter_is_reported():
     with pytest.warns(UserWarning, match="has no effect, because the sweep varies"):
         lab.sweep("tutorial", "vote_habit", points=2, runs=1, change=f"{HABIT}=1")
+
+
+def test_python_and_the_command_compare_the_voting_rules_of_one_scenario():
+    assert run("compare tutorial --ballot --runs 4 --quiet --out command") == 0
+    lab.compare("tutorial", ballot=True, runs=4, out="python")
+    assert contents("python") == contents("command")
+    assert run("compare tutorial tutorial --ballot") == 2
+    with pytest.raises(ValueError, match="name only one"):
+        lab.compare("tutorial", "tutorial", ballot=True)

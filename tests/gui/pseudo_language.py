@@ -98,11 +98,11 @@ def show_main_screens(world, state):
 
     from sim.game.session import Game
     from sim.gui.screens.flow.game_screen import GameScreen
-    from sim.gui.screenshot import open_place, settle_questions
+    from sim.gui.screenshot import open_place
 
     game = Game.start(world, 1, {state: "person"})
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), language=CODE, reduced_motion=True)
-    settle_questions(stage.app, stage.app.top)
+    stage.step(count=3)
     for panel in MAIN_PANELS:
         open_place(stage.app.top, panel, "")
         stage.step(count=2)

@@ -13,7 +13,8 @@ from sim.scenario.merging.resolve import resolve
 MINIMAL = (Path(__file__).resolve().parents[1] / "worlds" / "minimal.yaml").read_text(encoding="utf-8")
 SEAT = "{organisation: PACT, state: GAM}"
 HOSTILE = "pairs: {ALF-GAM: {affinity: -1, grievance: 1, grievance_back: 1}}\n"
-"""Makes GAM refuse every renewal, whatever a new member's relations are by default."""
+FRIENDLY = "pairs: {ALF-GAM: {affinity: 1}}\n"
+"""A `join` offsets the hostility of its day, so only relations that sour later make GAM refuse a renewal."""
 KEEN = "pairs: {ALF-GAM: {affinity: 1, dependence_back: 1}}\nstates: {GAM: {stability: 0.1}}\n"
 CLOSED = KEEN + "organisations: {PACT: {charter: {open_to: nobody}}}\n"
 EXPULSION = """organisations: {PACT: {charter: {votes: {default: leader}}}}
@@ -102,8 +103,9 @@ def test_the_date_of_a_base_that_an_inherited_event_closes_is_reported(variant):
 
 
 def test_a_renewal_that_undoes_an_accession_is_reported_and_explained(variant, capsys):
-    cool = "{set: {affinity: [GAM, ALF], to: -1}}, {set: {opinion: [GAM, PACT], to: 0.05}}, {renewal: {organisation: PACT}}"
-    path = variant(HOSTILE + events(mine=f"join: {SEAT}"), f"events: {{undo: {{at: 2000-02-10, do: [{cool}]}}}}")
+    cool = "{set: {affinity: [GAM, ALF], to: -1}}, {set: {grievance: [GAM, ALF], to: 1}}, "
+    cool += "{set: {opinion: [GAM, PACT], to: 0.05}}, {renewal: {organisation: PACT}}"
+    path = variant(FRIENDLY + events(mine=f"join: {SEAT}"), f"events: {{undo: {{at: 2000-02-10, do: [{cool}]}}}}")
     (fault,) = undone(path, 3)
     assert "3 of 3 runs" in fault.message and "events.undo" in fault.suggestion
     assert "12 of 12 runs" in undone(path)[0].message

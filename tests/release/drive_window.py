@@ -27,8 +27,7 @@ def drive(player: Player, folder: Path, density: float) -> None:
     """Start the tutorial, take a screenshot and quick-save."""
     player.wait("#opening.tutorial [")
     player.click("opening.tutorial", until="#briefing.begin [")
-    player.click("briefing.begin", until="#tutorial.next [")
-    player.key("Escape", until="#table.calendar [")
+    player.click("briefing.begin", until="#play.menu [")
     scale = float(re.match(r"scale ([\d.]+)", player.screen()).group(1))
     assert abs(scale - LAYOUT_SCALE * density) < 0.01, f"the interface has scale {scale} on a screen of scale {density}"
     time.sleep(2)  # the map is painted in the background

@@ -71,6 +71,7 @@ CAMPAIGN_ERRORS = (
     ("too-large", changed("pairs:", f"indicators:\n{MANY_INDICATORS}pairs:")),
     ("unknown-variable", changed("pairs:", f"clauses:\n  dues: {DUES}\npairs:")),
     ("unknown-event", changed("pairs:", "office_risks:\n  coup: {state: ALF, title: a coup, event: putsch}\npairs:")),
+    ("outside-record", changed("pairs:", "start: 1900-01-01\npairs:")),
     ("unknown-name", changed("pairs:", "choices: {raid: go}\npairs:")),
 )
 

@@ -4,7 +4,6 @@ import json
 from pathlib import Path
 
 import pytest
-import yaml
 from gate.cases import variants_for_release
 
 from sim.cli import main
@@ -13,6 +12,7 @@ from sim.history.late_start import build_at_start
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load, load_saved, load_text
 from sim.scenario.reader.discovery import shipped
+from sim.scenario.reader.strict_yaml import read_text
 from sim.vocab import kinds
 
 MINIMAL = (Path(__file__).resolve().parents[1] / "worlds" / "minimal.yaml").read_text(encoding="utf-8")
@@ -20,14 +20,13 @@ PARTIES = """
 actors:
   paid: {name: Paid, sponsor: GAM, men: 30000}
   exiles: {name: Exiles, base: GAM, men: 300}
-disputes: {line: {between: [GAM, BET], delimited: false}}
 """
 
 
 def text_with(effect):
-    more = yaml.safe_load(f"{PARTIES}events: {{it: {{at: 2000-03-01, do: [{{{effect}}}]}}}}")
-    data = yaml.safe_load(MINIMAL)
-    return json.dumps(data | {key: data.get(key, {}) | value for key, value in more.items()}, default=str)
+    more = read_text(f"{PARTIES}events: {{it: {{at: 2000-03-01, do: [{{{effect}}}]}}}}", "more.yaml").data
+    data = read_text(MINIMAL, "minimal.yaml").data
+    return json.dumps(data | {key: data.get(key, {}) | value for key, value in more.items()})
 
 
 def crisis(keys, read=load_text):

@@ -80,7 +80,7 @@ def test_what_is_removed_is_gone_and_what_is_replaced_does_not_merge(world):
         "events:\n  invasion: {when: 'stability(BET) < 0.3', do: [{leader: {state: BET}}]}\n",
     )
     assert list(found.events) == ["raid", "elections", "invasion"]
-    assert found.events["raid"].crisis.external == 0.0
+    assert found.events["raid"].crisis.external == 1.0  # derived from its kind, in place of the parent's value
     assert found.events["invasion"].at is None and found.events["invasion"].crisis is None
 
 

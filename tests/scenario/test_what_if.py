@@ -124,3 +124,24 @@ def test_a_game_begins_at_the_start_and_its_save_opens_without_the_file(bookmark
     saved = saves.save(table.game, tmp_path / "game.article4")
     file.unlink()
     assert saves.load(saved).digest() == table.game.digest()
+
+
+@pytest.mark.parametrize("value", ["5", "majority", "[aid]", "[]", "null"])
+@pytest.mark.parametrize("line", ["start: 2023-03-01\nevents: %s", "organisations: {CSTO: {charter: {votes: %s}}}"])
+def test_a_voting_rule_does_not_change_the_message_about_a_section_of_the_wrong_type(line, value):
+    messages = []
+    for voting in ("", "voting: ballot"):
+        with pytest.raises(ScenarioError) as refused:
+            load_text(f"format: 5\nextends: real-timeline\n{line % value}\n{voting}\n", "a.yaml")
+        messages.append(str(refused.value))
+    assert messages[0] == messages[1]
+
+
+@pytest.mark.parametrize(
+    ("day", "written", "key"),
+    [("2023-03-01", "3/1/2023", "start"), ("2023-03-01", "2023-02-30", "start"), ("2023-05-01", "01.05.2023", "at")],
+)
+def test_a_miswritten_day_is_reported_once_where_it_stands(day, written, key):
+    with pytest.raises(ScenarioError) as refused:
+        load_text(INVASION.replace(day, written), "a.yaml")
+    assert [(fault.key, fault.path[-1]) for fault in refused.value.faults if fault.severity == "error"] == [("bad-value", key)]

@@ -3,12 +3,11 @@
 A save's scenario is not treated so: it keeps the fixed defaults of `CrisisEffect`, with which it was played.
 """
 
-from collections.abc import Iterator
 from contextlib import suppress
 from datetime import date
 from math import log10
-from typing import Any
 
+from sim.scenario.merging.incomplete_crises import incomplete_crises
 from sim.scenario.merging.removals import mapping_entries
 from sim.scenario.models.crises import ActorEntry, CrisisEffect
 from sim.scenario.models.effects.crises import War
@@ -20,7 +19,6 @@ from sim.scenario.reader.merged_source import MergedSource
 Derived = tuple[float | bool, str]
 """A value, and what it follows from."""
 
-SECTIONS = ("events", "cards", "calendar")
 BETWEEN_STATES = ("aggression", "border_clash")
 DIVISION = 10_000
 GRAVITY = {
@@ -47,31 +45,12 @@ SPONSORED, FROM_ABROAD = 0.7, 0.5
 
 def derive_crisis_defaults(written: MergedSource) -> None:
     """Complete every crisis and war in place, and record the reasons in `written.derived`."""
-    for section in SECTIONS:
-        for path in [*_crises_in(written.data.get(section), (section,))]:
-            given = written.value(path)
-            if _needed_keys(given) <= given.keys():
-                continue
-            with suppress(ValueError):  # validation reports an invalid crisis or party, with its place
-                omitted = {key: one for key, one in _values_for(written, path).items() if key not in given}
-                written.value(path[:-1])[path[-1]] = given | {key: value for key, (value, _) in omitted.items()}
-                written.derived |= {(*path, key): reason for key, (_, reason) in omitted.items()}
-
-
-def _crises_in(node: Any, path: KeyPath) -> Iterator[KeyPath]:
-    """Yield the path of each `crisis` and `war` effect, however deeply it is nested."""
-    children = node.items() if isinstance(node, dict) else enumerate(node) if isinstance(node, list) else ()
-    for key, child in children:
-        if isinstance(child, dict) and ((key == "crisis" and "target" in child) or (key == "war" and "from" in child)):
-            yield (*path, key)
-        elif isinstance(child, dict | list):
-            yield from _crises_in(child, (*path, key))
-
-
-def _needed_keys(given: dict[str, Any]) -> set[str]:
-    if "from" in given:
-        return {"intensity"}
-    return {"intensity", "external", "clarity"} | ({"delimited"} if given.get("kind") == "border_clash" else set())
+    for path in incomplete_crises(written):
+        given = written.value(path)
+        with suppress(ValueError):  # validation reports an invalid crisis or party, with its place
+            omitted = {key: one for key, one in _values_for(written, path).items() if key not in given}
+            written.value(path[:-1])[path[-1]] = given | {key: value for key, (value, _) in omitted.items()}
+            written.derived |= {(*path, key): reason for key, (_, reason) in omitted.items()}
 
 
 def _values_for(written: MergedSource, path: KeyPath) -> dict[str, Derived]:

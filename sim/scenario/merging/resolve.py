@@ -14,6 +14,7 @@ from yaml import events
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.merging.cuts import path_of
 from sim.scenario.merging.extends import Layer, read_with_parents, translate_texts
+from sim.scenario.merging.incomplete_crises import incomplete_crises
 from sim.scenario.merging.reference_owner import mark_free_history, settle_reference
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import read_without_vanished
@@ -214,11 +215,6 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
     Raises:
         ScenarioError: With every error from reading, merging and overriding.
     """
-    # Deferred: importing the schema takes longer than reading a scenario.
-    from sim.scenario.merging.crisis_defaults import derive_crisis_defaults
-    from sim.scenario.merging.diagnosis import diagnose
-    from sim.scenario.merging.override import overridden
-
     file = find(name_or_path)
     written, layers = read_with_parents(file)
     written, layers = read_without_vanished(partial(read_with_parents, file), layers) or (written, layers)
@@ -228,12 +224,20 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
     faults = expand_shorthand(written)
     faults += [fault for layer in layers for fault in layer.written.warnings if fault.severity == "error"]
     applied: list[tuple[str, KeyPath]] = []
-    faults += overridden(written, given, applied)
+    if given:
+        from sim.scenario.merging.override import overridden  # deferred: the schema takes longer to import than a file to read
+
+        faults += overridden(written, given, applied)
     if faults:
         raise ScenarioError(faults)
-    derive_crisis_defaults(written)
+    if incomplete_crises(written):
+        from sim.scenario.merging.crisis_defaults import derive_crisis_defaults  # deferred, as above
+
+        derive_crisis_defaults(written)
     mark_free_history(written)
     if any(layer.cuts or layer.shipped_parents for layer in layers):
+        from sim.scenario.merging.diagnosis import diagnose  # deferred, as above
+
         diagnose(written, layers[-1].written)  # drops the inherited parts that no longer fit
     return Resolved(written, layers, given, tuple(applied))
 

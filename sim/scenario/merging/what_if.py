@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from datetime import date
 from pathlib import Path
 from typing import Any
 
@@ -42,7 +43,7 @@ def expand_what_if(written: MergedSource, own: MergedSource) -> list[Diagnostic]
     Returns:
         An error for each of its own events and bookmarks that is dated before its own `start`.
     """
-    start = written.data.get("start") if isinstance(written.data.get("start"), str) else None
+    start = _valid_day(written.data.get("start"))
     faults = []
     if start is not None:
         written.data.setdefault("diverges", start)
@@ -57,28 +58,39 @@ def expand_what_if(written: MergedSource, own: MergedSource) -> list[Diagnostic]
     return faults
 
 
+def _valid_day(value: object) -> str | None:
+    """Return a value if it is a day written as YYYY-MM-DD, since only those can be compared as texts."""
+    try:
+        return value if isinstance(value, str) and date.fromisoformat(value).isoformat() == value else None
+    except ValueError:
+        return None
+
+
 def _dated_too_early(own: MergedSource, start: str) -> Iterator[Diagnostic]:
     for section, key in (("events", "at"), ("bookmarks", "day")):
         for name, entry in mapping_entries(own.data.get(section)):
-            if isinstance(day := entry.get(key), str) and day < start:
+            if (day := _valid_day(entry.get(key))) and day < start:
                 message = f"{section}.{name}.{key}: {day} is before `start`, and history is as recorded until {start}"
                 yield own.fault("before-start", (section, name, key), message, f"write a later day, or `start: {day}`")
 
 
 def _set_rule(written: MergedSource, own: MergedSource, rule: str, start: str | None) -> None:
     """Put a rule in force for the crises of the organisation in focus, and make inherited amendments restate it."""
-    focus, own_events = written.data.get("focus"), own.data.get("events") if "extends" in own.data else None
+    focus = written.data.get("focus")
+    own_events = dict(mapping_entries(own.data.get("events"))) if "extends" in own.data else {}
     for name, event in mapping_entries(written.data.get("events")):
-        if name not in (own_events or ()) and str(event.get("at") or "9") >= (start or ""):
+        if name not in own_events and str(event.get("at") or "9") >= (start or ""):
             for votes in _amended_votes(event.get("do"), focus):
                 _restate(votes, rule)
     if start is not None:
         amendment = {"amend": {"organisation": focus, "set": {"votes": {matter: {"rule": rule} for matter in CRISIS_MATTERS}}}}
-        written.data.setdefault("events", {})[AMENDMENT] = {"at": start, "do": [amendment]}
-        written.origins[("events", AMENDMENT)] = written.origin(("voting",))
+        if isinstance(events := written.data.setdefault("events", {}), dict):
+            events[AMENDMENT] = {"at": start, "do": [amendment]}
+            written.origins[("events", AMENDMENT)] = written.origin(("voting",))
     elif isinstance(charter := written.value(("organisations", str(focus), "charter")), dict):
-        charter["votes"] = {matter: {} for matter in CRISIS_MATTERS} | (charter.get("votes") or {})
-        _restate(charter["votes"], rule, is_forced=True)
+        if isinstance(given := charter.get("votes", {}), dict):
+            charter["votes"] = {matter: {} for matter in CRISIS_MATTERS} | given
+            _restate(charter["votes"], rule, is_forced=True)
 
 
 def _amended_votes(node: Any, focus: Any) -> Iterator[dict[str, Any]]:

@@ -13,9 +13,7 @@ At = Annotated[
 ]
 Country = Annotated[
     Identifier | None,
-    Field(
-        description="another state in which the target's army is attacked; if it occupies that one, its defeat frees it"
-    ),
+    Field(description="another state in which the target's army is attacked; if it occupies that one, its defeat frees it"),
 ]
 if TYPE_CHECKING:
     PlaceKind = str

@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from gui.scene import to_the_question
 from gui.stage import Stage
 
 from sim.game.session import Game
@@ -29,6 +30,7 @@ def test_the_opening_begins_a_game_at_its_first_cards():
     assert stage.has("Begin as Armenia")
     stage.key("return")
     stage.until(lambda: isinstance(stage.app.top, PlayScreen))
+    to_the_question(stage, stage.app.top)
     assert stage.app.top.round.prompt.question.turn[:2] == ("ARM", "hand") and stage.has("What do you do?")
     stage.app.close()
 
