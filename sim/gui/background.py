@@ -112,10 +112,6 @@ class BackgroundQueries:
         """Like `latest`, but start nothing."""
         return self._values.get(query.key)
 
-    def has_value(self, query: "SlowQuery") -> bool:
-        """Return whether a query has a value, possibly of an earlier position."""
-        return query.key in self._values
-
     def collect(self) -> None:
         """Take over the finished values. Raises the error of a job that has failed."""
         for key in [key for key, future in self._pending.items() if future.done()]:

@@ -41,11 +41,6 @@ def format_day(day: date | int, year: bool = True) -> str:
     return format_with_pattern(day, "d MMMM y" if year else "d MMMM")
 
 
-def month_name(day: date | int) -> str:
-    """Return the standalone month name as it is written inside a sentence: July."""
-    return format_with_pattern(day, "LLLL")
-
-
 def format_month(day: date | int, within: bool = False) -> str:
     """Format a month and year: June 1993. With `within`, inflect the month as in a date, for use inside a sentence."""
     return format_with_pattern(day, "MMMM y") if within else sentence_case(format_with_pattern(day, "LLLL y"))

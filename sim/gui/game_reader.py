@@ -12,7 +12,6 @@ from sim.game.session import Game
 from sim.game.view.motions import MotionReading
 from sim.game.view.seat import SeatView
 from sim.game.view.slow_query import SlowQuery
-from sim.game.view.stakes import VoteStakes
 from sim.gui.background import BackgroundQueries
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
@@ -22,7 +21,6 @@ from sim.orders.order import Order
 from sim.orders.prices import free_influence, free_money
 from sim.report.events import ChronicleEvent
 from sim.report.names import sentence_case
-from sim.report.phrases import with_article
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.start_dates import day_of_beginning
 from sim.vocab import kinds
@@ -53,10 +51,6 @@ class GameQueries:
         game.speak(translated(game.beginning.names))
         self.seat: str | None = game.seats.people[0] if game.seats.people else None
         self.background = BackgroundQueries()
-        self.lever_places: dict[tuple[int, str], dict[str, int]] = {}
-        """The list position of each lever, by motion, seat, member and side. It stays fixed when the lever's gain drops."""
-        self.first_chances: dict[tuple[str | None, int, int, int], float] = {}
-        """Each motion's chance at the start of the day, by seat, branch, day and serial: the baseline for today's orders."""
         self.forecast_values: dict[str, tuple[Callable[[], Any], Any, Any]] = {}
 
     @property
@@ -70,11 +64,6 @@ class GameQueries:
         The value of the present position is computed in the background, and `tick` changes when it arrives.
         """
         return self.background.latest(query, at_once=self.app.waits_for_queries and not self.running)
-
-    def is_pending(self, query: SlowQuery) -> bool:
-        """Return whether a slow query has no value yet. Use it where the value itself may be None."""
-        self.latest(query)
-        return not self.background.has_value(query)
 
     # -- names --------------------------------------------------------------------------------------------------------
     @property
@@ -95,10 +84,6 @@ class GameQueries:
     def state_name(self, code: str | None) -> str:
         """Return a state's display name, or an empty string for None."""
         return self.game.names.text("states", self.game.names.state(code)) if code else ""
-
-    def the_state(self, code: str) -> str:
-        """Return a state's name for the middle of a sentence, with the article if it takes one."""
-        return with_article(self.state_name(code), self.game.names.language)
 
     def organisation_name(self, code: str) -> str:
         """Return an organisation's display name."""
@@ -170,10 +155,6 @@ class GameQueries:
         query = self.seen.council.aims(serial)
         return self.latest(query) if self.game.undecided else query.result()
 
-    def awaited(self, serial: int) -> frozenset[str]:
-        """Return the states whose vote is still being computed. Until then, neither their odds nor the motion's are shown."""
-        return frozenset() if self._aims(serial) is not None else frozenset(self.game.undecided)
-
     def motion(self, serial: int) -> MotionReading:
         """Return a pending motion as it stands, so that the player's own vote or deal shows without delay."""
         return self.seen.council.motion_given(serial, self._aims(serial))
@@ -201,11 +182,6 @@ class GameQueries:
     def forecasting(self) -> bool:
         """Whether rollouts or AI votes are being computed."""
         return self.background.is_busy or any(not ticket.is_done for ticket in self.game.foresight.forecaster.tickets)
-
-    def stakes(self, serial: int) -> VoteStakes | None:
-        """Return the latest stakes of a vote, or None before the first. They are not renewed while the clock runs."""
-        query = self.seen.council.stakes(serial)
-        return (self.background.previous(query) if self.running else None) or self.latest(query)
 
     def capital(self, state: str) -> str:
         """Return the name of a state's capital, used to refer to its government."""

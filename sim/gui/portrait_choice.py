@@ -6,7 +6,6 @@ bakery`. English rarely marks sex and other languages often do, so translations 
 
 import re
 import weakref
-from collections.abc import Callable
 from functools import lru_cache
 
 from sim.game.session import Game
@@ -50,7 +49,7 @@ HEADED = re.compile(r"\b(secretary general|attorney general|chief of|head of|gov
 
 HUES = ("blue", "good", "gold", "violet", "bad", "danger")
 """Government colours, assigned by state index."""
-_SCRIPTED: dict[tuple[int, str, str, Mood], tuple[str, str]] = {}
+_SCRIPTED: dict[tuple[int, str, str], tuple[str, str]] = {}
 """The results of `government_of`, which reads every event, for as long as their scenario lives. A scenario is not hashable."""
 
 
@@ -66,12 +65,12 @@ def government_in(game: Game, state: str, mood: Mood = "neutral") -> tuple[str, 
     )
 
 
-def government_of(scenario: Scenario, state: str, bookmark: str = "", mood: Mood = "neutral") -> tuple[str, str]:
+def government_of(scenario: Scenario, state: str, bookmark: str = "") -> tuple[str, str]:
     """Return the same as `government_in` for the scripted leader on the day of a `bookmark`, or on the first day."""
-    key = id(scenario), state, bookmark, mood
+    key = id(scenario), state, bookmark
     if key not in _SCRIPTED:
         day = scenario.bookmarks[bookmark].day if bookmark in scenario.bookmarks else scenario.first_day
-        _SCRIPTED[key] = government_under(scenario, state, scripted_incumbent(scenario, state, day), mood)
+        _SCRIPTED[key] = government_under(scenario, state, scripted_incumbent(scenario, state, day), "neutral")
         weakref.finalize(scenario, _SCRIPTED.pop, key)
     return _SCRIPTED[key]
 
@@ -106,13 +105,3 @@ def face_of(speaker: SpeakerEntry) -> str:
     if is_old or is_young:
         return "old man" if is_old else "young man"
     return "man" if MEN.search(english) else speaker.office
-
-
-def flag_beside(speaker: SpeakerEntry, state: str, flag: Callable[[str], str]) -> str:
-    """Return the flag for a speaker's portrait: the speaker's own if set, otherwise that of the state represented.
-
-    The secretary general speaks for all members and has no flag.
-    """
-    if speaker.flag is not None or (speaker.office == "secretary general" and speaker.called is None):
-        return speaker.flag or ""
-    return flag(speaker.of or state)

@@ -34,7 +34,7 @@ def background():
 def test_the_previous_value_stands_until_the_new_one_arrives(background):
     game = Game.start("tutorial", 1, {"VAL": "person"})
     query, first = Probe(game, "VAL").day_and_thread(), game.day
-    assert background.latest(query) is None and not background.has_value(query)
+    assert background.latest(query) is None
     background.wait()
     day, thread = background.latest(query)
     assert day == first and thread is not threading.current_thread() and query.result() == (day, thread)

@@ -42,8 +42,8 @@ def test_a_member_that_stays_away_moves_no_forecast_and_has_no_chance_of_an_aye(
     stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
     view = stage.app.top.view
     serial = view.motions()[0]
-    assert "Brenna" in {one.what for one in view.seen.council.movers(serial).result()}
-    assert "Dunmark" not in {one.what for one in view.seen.council.movers(serial).result()}, "it has frozen its part"
+    assert "Brenna" in {one.what for one in view.game.movers(serial)}
+    assert "Dunmark" not in {one.what for one in view.game.movers(serial)}, "it has frozen its part"
     while not any(one.serial == serial for one in game.rulings):
         game.advance(game.day + 1, answers=False)
     ruling = next(one for one in game.rulings if one.serial == serial)
@@ -156,7 +156,7 @@ def test_what_a_government_can_do_is_told_in_words_with_one_measure_of_ties():
     view = stage.app.top.view
     said = [text for one in view.seen.council.actions() for text in (one.label, one.price.text)]
     said += [view.refusal(one.order) for one in view.seen.council.actions() if one.refusal]
-    said += [lever.price for lever in view.seen.council.levers(view.motions()[0]).result()]
+    said += [lever.price for lever in view.game.levers(view.motions()[0], view.seat)]
     assert "freeze participation in CSTO" in said and [text for text in said if text.startswith("ties \u22122")]
     assert not [text for text in said if "_" in text or "affinity" in text]
     stage.app.close()

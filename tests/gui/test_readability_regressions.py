@@ -122,14 +122,12 @@ def test_a_saved_game_is_shown_beside_its_alternatives(tmp_path):
         screenshot.render_screen(screenshot.ScreenshotRequest("siberia", panel="verdict", save=file))
 
 
-def test_an_appeal_tells_the_interval_of_its_chance():
+def test_only_a_hopeless_motion_gets_a_warning():
     made = stage_on("2022-01-05")
     view = made.app.top.view
     under_consensus(view.game)
     one = next(one for one in view.waiting() if one.kind == "appeal")
-    found = view.seen.council.appeal_prospect(one, "peacekeepers", advice=True).result()
-    low, high = found.likely
-    assert low < found.chance < high
+    found = view.seen.council.appeal_prospect(one, "peacekeepers").result()
     assert lost_words(view, found) == "", "nobody is warned of what may well pass"
     lost = found._replace(chance=0.0, against="BLR")
     assert lost_words(view, lost) == "Belarus is likeliest to say no. Calls and aid would not change that, but a deal might."

@@ -67,5 +67,3 @@ def test_a_bill_that_the_rival_has_raised_shows_the_generals_that_it_would_lose(
     game.space.world.outcomes["office"][game.names.state("KAZ")] = 65 + ask.entry.bill.office
     (change,) = seen._changes_if_kept([*seen.entry.asks].index(ask.id))
     assert (change.name, change.value) == ("generals", -1)
-    game.space.world.outcomes["office"][game.names.state("KAZ")] = 65
-    assert seen.phone_changes("KGZ")[0].value < 0 and not seen.phone_changes("RUS")

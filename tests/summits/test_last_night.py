@@ -15,7 +15,7 @@ CALM = "parameters.calendar_nerves=0"
 
 def test_a_member_names_a_price_that_is_paid_at_once_and_takes_one_call():
     play = Play(*WITH_NIGHT, CALM).reach("phone")
-    assert play.game.today == date(2000, 12, 3) and play.view.is_night
+    assert play.game.today == date(2000, 12, 3)
     assert play.moves() == ["phone:wait", "phone:dial:ARD", "phone:dial:BOR"]
     play.answer("phone:dial:ARD")
     assert play.stances() == {"ARD": PHONE} and play.view.outcomes() == (100, 70, 50)
@@ -49,7 +49,8 @@ def test_a_later_pledge_that_is_kept_mends_a_breach():
 def test_members_make_up_their_minds_only_when_the_night_has_come():
     play = Play(*WITH_NIGHT).answer("visit:stay", "visit:stay").reach("summit")
     assert play.stances() == {}
-    changes = {state: round(ally.change_of_mind, 9) for state, ally in play.reach("phone").view.allies().items()}
+    minds = play.reach("phone").game.space.world.outcomes["change_of_mind"]
+    changes = {state: round(minds.item(play.game.names.state(state)), 9) for state in play.view.allies()}
     assert play.stances() == changes and len(set(changes.values())) == 4
 
 

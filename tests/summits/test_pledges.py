@@ -72,14 +72,7 @@ def test_going_to_the_courted_member_stops_the_rival_and_raises_the_bill():
 def test_a_preview_includes_the_move_that_the_rival_has_shown(move):
     play = Play(WITH_RIVAL, leans(ARD=3, BOR=-1, DUN=3, EST=1)).reach("visit")
     foreseen = next(one for one in play.view.answers() if one.id == move)
-    is_blocked = foreseen.order.whom == play.view.courted()
-    assert play.answer(move).view.outlook() == foreseen.after and (foreseen.after == foreseen.before_reply) == is_blocked
-
-
-def test_a_preview_shows_what_a_red_line_will_cost():
-    answers = {one.id: one for one in Play(leans(ARD=3, BOR=3, DUN=0, EST=3)).reach("visit").view.answers()}
-    assert answers["visit:pledge:BOR"].if_kept.ruling < answers["visit:pledge:BOR"].after.ruling
-    assert answers["visit:pledge:ARD"].if_kept is None
+    assert play.answer(move).view.outlook() == foreseen.after
 
 
 def test_a_kept_pledge_is_paid_and_has_its_effects():

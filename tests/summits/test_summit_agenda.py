@@ -84,17 +84,9 @@ def test_a_member_that_boycotts_sells_nothing_and_is_not_courted():
     play.game.space.world.seats["boycott_until"][0, play.game.names.state("BOR")] = play.game.last_day
     play.table.play("pass")
     while play.table.question is not None and play.view.stage == "open":
-        assert play.view.allies()["BOR"].is_boycotting and play.view.courted() != "BOR" and play.view.plot() is None
+        assert play.view.courted() != "BOR" and play.view.plot() is None
         assert not [move for move in play.moves() if move.endswith("BOR")]
         play.table.play("pass")
-
-
-def test_an_occasion_that_passes_without_a_call_is_reported():
-    play = Play("parameters.calendar_call=0").answer("visit:pledge:BOR").reach("visit")
-    day = play.game.today
-    assert not play.view.uncalled_since(day)
-    assert [ask.id for ask in play.finish().view.uncalled_since(day)] == ["side"]
-    assert not play.view.uncalled_since(play.game.today)
 
 
 def test_a_weaker_linkage_draws_the_chances_of_strong_and_weak_states_together():

@@ -8,7 +8,7 @@ import numpy as np
 from sim.engine.day import simulate_until
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.diplomacy import motion_view
-from sim.game.diplomacy.levers import Lever, interval, levers, motives
+from sim.game.diplomacy.levers import Lever, levers
 from sim.game.diplomacy.motion_view import MotionFork, MotionReading, troop_chance
 from sim.game.forecasting.rollouts import Rollouts
 from sim.orders.dispatch import OpenDecision
@@ -26,7 +26,7 @@ FIRST_RULING = {
 
 
 class Prospect(NamedTuple):
-    """The instrument that the council would vote on, its chance of passing (0 to 1), and any legal ground for refusal.
+    """The instrument that the council would vote on, and its chance of passing (0 to 1).
 
     If the charter rules out the requested instrument, `instrument` is a weaker one. If a ruling must come first, `chance` is
     that of both votes.
@@ -34,9 +34,6 @@ class Prospect(NamedTuple):
 
     instrument: str
     chance: float
-    refusal: str
-    likely: tuple[float, float] | None
-    """The 90 % interval of the chance (`sim.game.diplomacy.levers.interval`); None if not requested, or with a ruling."""
     against: str = ""
     """The member that would block the motion, if it counts as lost."""
     lever: Lever | None = None
@@ -49,17 +46,15 @@ class Prospect(NamedTuple):
         return self.chance if self.instrument == instrument else 0.0
 
 
-def prospect(
-    morning: Rehearsal, levels: Mapping[str, str], decision: OpenDecision, option: str, advice: bool = True
-) -> Prospect | None:
+def prospect(morning: Rehearsal, levels: Mapping[str, str], decision: OpenDecision, option: str) -> Prospect | None:
     """Preview an appeal for an instrument.
 
     Return None if no motion opens within a few days. `levels` holds the AI difficulty of the computer-governed states that pursue
-    objectives. Without `advice`, the result has no interval and no lever.
+    objectives. The result has no lever.
     """
     asked = None if decision.organisation is None else str(decision.organisation)
     order = Order(str(decision.state), "appeal", option, decision.subject, organisation=asked)
-    return tabled(morning, levels, order, lambda rows: rows["crisis"] == decision.subject, advice, advice)
+    return tabled(morning, levels, order, lambda rows: rows["crisis"] == decision.subject, with_lever=False)
 
 
 def prospect_of_amendment(morning: Rehearsal, levels: Mapping[str, str], order: Order) -> Prospect | None:
@@ -72,7 +67,6 @@ def tabled(
     levels: Mapping[str, str],
     order: Order,
     is_it: Callable[[np.ndarray], np.ndarray],
-    with_interval: bool = False,
     with_lever: bool = True,
 ) -> Prospect | None:
     """Simulate an order and evaluate the resulting motion on the day it opens; `is_it` selects that motion.
@@ -96,12 +90,10 @@ def tabled(
     if serial is None:
         return None
     aims = aims_on(stage, levels, serial)
-    motion = motion_view.read(stage.space, stage.setting, names, serial, aims, with_bids=False)  # as its interval and lever
-    likely, then = None, 1.0
+    motion = motion_view.read(stage.space, stage.setting, names, serial, aims, with_bids=False)  # as its lever
+    then = 1.0
     if motion.claim is not None:
         then = troop_chance(MotionFork(stage.space, stage.setting, serial, aims))
-    elif with_interval:  # this takes as long as everything else together
-        likely = interval(motion.chance, motives(MotionFork(stage.space, stage.setting, serial, aims)))
     against, lever = "", None
     if motion.chance < LOST and motion.refusal is None:
         against = blocker(motion, order.state)
@@ -110,8 +102,7 @@ def tabled(
         lever = next((one for one in gains if (one.gain or 0.0) >= TURNS), None)
     chances = percent(motion.chance), percent(motion.troops_chance or 0.0)
     ruling = None if motion.claim is None else FIRST_RULING[motion.claim.case].fill(*chances)
-    refusal = motion.refusal.text if motion.refusal else ""
-    return Prospect(motion.instrument, motion.chance * then, refusal, likely, against, lever, ruling)
+    return Prospect(motion.instrument, motion.chance * then, against, lever, ruling)
 
 
 def blocker(motion: MotionReading, asking: str) -> str:

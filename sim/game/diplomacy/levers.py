@@ -55,22 +55,17 @@ class Lever(NamedTuple):
         return self.toll.text
 
 
-def levers(
-    space: StateBuffer, setting: Setting, names: Names, serial: int, state: str, aims: Aims | None = None,
-    about: str | None = None
-) -> list[Lever]:  # fmt: skip
+def levers(space: StateBuffer, setting: Setting, names: Names, serial: int, state: str, aims: Aims | None = None) -> list[Lever]:
     """Return a state's levers on an open motion, largest effect first and refused ones last.
 
-    `about` omits levers on other members than that one, which saves a fork each. A state whose `aims` determine its vote does not
-    respond to levers on the decision model.
+    A state whose `aims` determine its vote does not respond to levers on the decision model.
 
     Raises:
         ValueError: The motion is not open.
     """
     reading = MotionFork(space, setting, serial, aims)
     base = reading.chance(draws=DRAWS)
-    wanted = [offer for offer in offers(reading, setting, names, state) if about is None or offer[0].whom in (None, about)]
-    found = [tried(space, setting, names, reading, base, *offer) for offer in wanted]
+    found = [tried(space, setting, names, reading, base, *offer) for offer in offers(reading, setting, names, state)]
     return sorted(found, key=lambda lever: (lever.gain is None, -abs(lever.gain or 0.0)))
 
 
@@ -165,14 +160,3 @@ def motives(reading: MotionFork) -> list[Mover]:
 
 MOTIVES = frozenset((MERITS, *map(display_name, kinds.VOTE_TERMS)))
 """The labels of the movers that are motives."""
-
-
-def interval(chance: float, found: list[Mover]) -> tuple[float, float]:
-    """Return a first-order 90 % interval of a probability, if each motive may independently be off by half."""
-    below = above = 0.0
-    for mover in found:
-        if mover.what in MOTIVES:
-            ends = sorted((mover.low - chance, mover.high - chance))
-            below += min(0.0, ends[0]) ** 2
-            above += max(0.0, ends[1]) ** 2
-    return max(0.0, chance - below**0.5), min(1.0, chance + above**0.5)

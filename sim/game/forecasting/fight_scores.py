@@ -11,12 +11,11 @@ from sim.world.layout import Setting
 
 
 class Scores(NamedTuple):
-    """The expected scores in each rollout, and the chance that it leaves the government no office at all."""
+    """The expected scores in each rollout."""
 
     security: np.ndarray
     office: np.ndarray
     independence: np.ndarray
-    falls: np.ndarray
 
 
 def scores_of(found: Rollouts, setting: Setting) -> Scores:
@@ -25,4 +24,4 @@ def scores_of(found: Rollouts, setting: Setting) -> Scores:
     outcome, security = found.seen[:, SEEN.index("outcome")], security * found.seen[:, SEEN.index("security")]
     office = np.maximum(0.0, office - p["calendar_defeat"] * np.maximum(0.0, p["calendar_safe"] - security))
     deposed = (outcome == words.GOVERNMENT_FALLEN) + p["mark_ousted"] * (outcome == words.TERRITORY_LOST)
-    return Scores(security, (1.0 - deposed) * office, independence, np.maximum(deposed, office <= 0.0))
+    return Scores(security, (1.0 - deposed) * office, independence)

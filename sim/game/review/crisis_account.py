@@ -9,10 +9,8 @@ from sim.game.session import Game
 from sim.game.view.calendar import Calendar
 from sim.orders.troop_orders import theatre_of
 from sim.report.theatres import TheatreView, seen_theatre
-from sim.theatre.outcome import SPENT
 from sim.theatre.setbacks import lose_security, shares_power
 from sim.vocab import calendars
-from sim.vocab.theatre import HOLDER
 
 
 class SecurityLoss(NamedTuple):
@@ -30,10 +28,6 @@ class CrisisAccount(NamedTuple):
         after: Its end, or None if it was still going on when the calendar closed.
         fates: Each location's fate (`battle_summary.FATES`).
         terms: What came of the player's offer: "accepted", "refused" or "withdrawn"; "" if none was made.
-        is_spent: Whether the player's side had run out of will or men.
-        has_called_up: Whether the player has drawn on the reserves.
-        is_rejected: Whether the council has rejected the ruling.
-        shares_power: Whether a settlement has given the challenger a share in the government.
     """
 
     seen: TheatreView
@@ -41,10 +35,6 @@ class CrisisAccount(NamedTuple):
     fates: tuple[str, ...]
     terms: str
     loss: SecurityLoss
-    is_spent: bool
-    has_called_up: bool
-    is_rejected: bool
-    shares_power: bool
 
 
 def account_of(game: Game, seat: str) -> CrisisAccount | None:
@@ -58,7 +48,7 @@ def account_of(game: Game, seat: str) -> CrisisAccount | None:
     if slot < 0:
         return None
     after, world = aftermath(game, end, seat) if end is not None else None, game.space.world
-    own, state = world.theatre_sides[slot, HOLDER], game.names.state(seat)
+    state = game.names.state(seat)
     has_fought_before = any(row["subject"] != crisis and state in (row["who"], row["whom"]) for row in ended_fights(game, 0))
     fates, is_shared = fates_of(world, slot), bool(call(shares_power, world, slot))
     if is_shared:
@@ -67,9 +57,6 @@ def account_of(game: Game, seat: str) -> CrisisAccount | None:
     return CrisisAccount(
         seen_theatre(world, slot, game.names, game.place_names, game.names.language), after, fates,
         _terms(given(game, crisis, seat), after), _loss(game, seat, slot, calendar.outcomes().security, has_fought_before),
-        bool(own["will"] < SPENT or own["men"] < SPENT * own["start"]),
-        not {"reinforce", "assign"}.isdisjoint(given(game, crisis, seat)),
-        any(one.crisis == crisis and one.claim is not None and not one.passed for one in game.rulings), is_shared,
     )  # fmt: skip
 
 

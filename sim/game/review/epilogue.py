@@ -58,11 +58,6 @@ def goal_results(cabinet: "Cabinet") -> list[GoalResult]:
     return found
 
 
-def greatest_war(cabinet: "Cabinet") -> TerritorialWar | None:
-    """Return `deadliest_war` for a government's state."""
-    return deadliest_war(cabinet.game, cabinet.state_index)
-
-
 def deadliest_war(game: "GamePosition", place: int) -> TerritorialWar | None:
     """Return a state's deadliest interstate war, counting deaths during the game only; None if below `GREAT`."""
     samples = game.branch.samples

@@ -66,11 +66,6 @@ class Bargains(Motions):
         return self.game.deals(self.seat) if self.seat else []
 
     @cached_until_change
-    def binding_deals(self, serial: int, state: str) -> list[Deal]:
-        """Return the deals that bind a state's vote on a motion. Concluded deals are public."""
-        return [self.game.deal(number) for number in sorted({promise.deal for promise in self.promises(serial, state)})]
-
-    @cached_until_change
     def promises(self, serial: int, state: str) -> list[Promise]:
         """Return the promises that bind a state's vote on a motion."""
         return self.game.promises_on(serial, state)

@@ -16,8 +16,6 @@ from sim.orders.order import Order
 from sim.orders.troop_orders import BY_MANDATE, free_orders, instrument_of, is_bound
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
-from sim.scenario.models.effects import unconditional
-from sim.scenario.models.effects.crises import Enlist
 from sim.theatre.losses import lethality
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
@@ -89,15 +87,6 @@ class Mandate(NamedTuple):
     loss_limit: int | None
     senders: tuple[str, ...]
     """All states that have sent troops to its force."""
-
-
-class Reinforcement(NamedTuple):
-    """The troops that an event of the scenario has brought to the seat's side, or to the enemy's."""
-
-    day: int
-    title: str
-    men: float
-    is_own: bool
 
 
 class Battlefield:
@@ -190,21 +179,6 @@ class Battlefield:
         sentences += [Message("{:,.0f} more are joining you.", ours)] if ours else []
         sentences += [Message("{:,.0f} are joining the enemy.", theirs)] if theirs else []
         return join_messages(" ", sentences + ([Message("Alliance troops are on their way.")] if self.is_help_coming else []))
-
-    @cached_property
-    def reinforcements(self) -> tuple[Reinforcement, ...]:
-        """The titled events that have enlisted troops for this fight, oldest first."""
-        game, names, opened, found = self._game, self.battle.names, int(self._theatre["opened"]), []
-        happened, today = kinds.EVENT_KINDS[kinds.E_HAPPENED], int(self._world.now["day"][0])
-        for event in game.events:
-            if event.kind != happened or not opened <= event.day <= today:
-                continue
-            title = names.title(event.subject)  # an internal event has neither a title nor an id
-            entry = game.scenario.events.get(names.events[event.subject]) if title else None
-            for body in (effect.body() for effect in unconditional(entry.do)) if entry is not None else ():
-                if isinstance(body, Enlist) and not isinstance(body.men, str) and names.event(body.of) == self._theatre["event"]:
-                    found.append(Reinforcement(event.day, title, body.men, (body.side == "challenger") == self.is_challenger))
-        return tuple(found)
 
     @property
     def faces_crowd(self) -> bool:

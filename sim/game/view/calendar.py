@@ -15,7 +15,7 @@ from sim.game.forecasting.crisis_rehearsals import CrisisStakes, Rehearsed, fore
 from sim.game.forecasting.fight_scores import scores_of
 from sim.game.forecasting.hidden_information import fork_without_script
 from sim.game.view.calendar_indicators import indicator_changes
-from sim.game.view.calendar_records import Ally, Answer, AskView, Chapter, Consequence, Odds, Outcomes, Outlook, Prospects, Step
+from sim.game.view.calendar_records import Ally, Answer, AskView, Chapter, Consequence, Odds, Outcomes, Outlook, Step
 from sim.game.view.situation import localise
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
@@ -121,17 +121,15 @@ class Calendar(Subject):
     def allies(self) -> dict[str, Ally]:
         """Return what each of `members` remembers and charges."""
         world, setting, members, allies = self.game.space.world, self.game.setting, self.members(), {}
-        leading = world.organisations["leading"].item(world.now["focus"].item(0))
         present = {id for id in members if members[id] and calendar_forecasts.read_attendance(world, self.game.names.state(id))}
         for state in members:
             entry, index = self.entry.allies.get(state) or AllyEntry(), self.game.names.state(state)
-            is_courted, noted = world.calendar["courted"].item(0) == index, world.outcomes[index]
+            is_courted = world.calendar["courted"].item(0) == index
             factor = setting.parameters["calendar_outbid"].item(0) if is_courted else 1.0
             allies[state] = Ally(
                 calendars.RELATIONS[calendar_forecasts.read_relation(world, setting, index)],
-                entry.sways if entry.sways and entry.sways in present else "", is_courted, float(noted["change_of_mind"]),
-                bool(noted["has_spoken"]), index == leading, multiply(entry.phone.bill, factor) if entry.phone else None,
-                members[state] and state not in present,
+                entry.sways if entry.sways and entry.sways in present else "", is_courted,
+                multiply(entry.phone.bill, factor) if entry.phone else None,
             )  # fmt: skip
         return allies
 
@@ -156,34 +154,14 @@ class Calendar(Subject):
             return Message("You have been there. The next invitation comes after the summit.")
         return Message("You have been there. No other invitation comes before the crisis.")
 
-    def uncalled_since(self, day: date) -> list[AskView]:
-        """Return the owed pledges that had an occasion between a day and today, on which they were not called."""
-        owed = (ask for ask in self.asks() if ask.status == "owed")
-        return [ask for ask in owed if any(max(day, ask.since) <= call.day < self.game.today for call in ask.entry.calls)]
-
     def phone_bill(self, state: str) -> BillEntry:
         """Return what telephoning a member costs now, which is nothing for a friend."""
         ally = self.allies()[state]
         return ally.price if ally.price is not None and ally.relation != "friend" else BillEntry()
 
-    @cached_until_change
-    def phone_changes(self, state: str) -> tuple[Indicator, ...]:
-        """Return what paying a member's `phone_bill` would do to the scenario's indicators."""
-        if not self.game.scenario.indicators:
-            return ()
-        fork = self.game.space.fork()
-        calendar_forecasts.suppose(fork.world, self.game.setting, kinds.PHONE, calendars.DIAL, -1, self.game.names.state(state))
-        return indicator_changes(self.game, str(self.seat), fork.world)
-
     def courted(self) -> str:
         """Return the member to which the rival goes after the open visit or telephone call, or ""."""
         return next((state for state, ally in self.allies().items() if ally.is_courted), "")
-
-    @property
-    def is_night(self) -> bool:
-        """Whether the night before the crisis has begun, and the crisis has not."""
-        begun = self.game.setting.calendar_steps["kind"][: self.game.space.world.calendar["next_step"].item(0)]
-        return self.stage == "open" and calendars.NIGHT in begun
 
     def decision(self) -> OpenDecision | None:
         """Return the calendar's open decision, or None."""
@@ -236,11 +214,10 @@ class Calendar(Subject):
         return self._answers_in(self.game.space, self.orders())
 
     @slow_query
-    def prospects(self) -> Callable[[], Prospects]:
-        """Return `outlook` and `answers` together, for a screen that must not compute them while it draws."""
-        space, orders, decision = self.game.space.fork(), self.orders(), self.decision()
-        serial = decision.serial if decision is not None else 0
-        return lambda: Prospects(serial, self._outlook_in(space.fork()), self._answers_in(space, orders))
+    def prospects(self) -> Callable[[], Outlook]:
+        """Return `outlook`, for a screen that must not compute it while it draws."""
+        space = self.game.space.fork()
+        return lambda: self._outlook_in(space.fork())
 
     def consequences(self) -> list[Consequence]:
         """Return what has followed from today's answers, in order. Once time has passed, it is in the chronicle instead."""
@@ -318,17 +295,6 @@ class Calendar(Subject):
         return compute
 
     @slow_query
-    def stakes_if_kept(self, ask: str) -> Callable[[], CrisisStakes]:
-        """Return `stakes` as they would be if an owed pledge were kept, whose bill or effects may change the forces."""
-        space, setting, index = self.game.space.fork(), self.game.setting, [*self.entry.asks].index(ask)
-
-        def compute() -> CrisisStakes:
-            calendar_forecasts.suppose(space.world, setting, kinds.CALL, calendars.KEEP, index, -1)
-            return forecast_crisis(fork_without_script(space, setting))
-
-        return compute
-
-    @slow_query
     def crisis_forecast(self) -> Callable[[], Rehearsed | None]:
         """Return what the crisis will cost if ministers and commanders take over today; None unless it is under way."""
         is_under_way = self.stage == "crisis" and open_crisis_index(self.game.space, self.crisis()) >= 0
@@ -352,16 +318,12 @@ class Calendar(Subject):
                 passes = float(calendar_forecasts.read_summit(space.fork().world, setting, option - 1, odds))
                 votes = self._odds_by_ally(odds)
             ask = [*self.entry.asks].index(subject) if subject and kind != kinds.SUMMIT else -1
-            whom, before_reply, if_kept = self.game.names.state(order.whom), None, None
+            whom = self.game.names.state(order.whom)
             calendar_forecasts.suppose(fork.world, setting, kind, option, ask, whom)
             if kind != kinds.CALL:
-                before_reply = self._outlook_in(fork)
                 calendar_forecasts.suppose_reply(fork.world, setting, kind, option, whom)
             after, outcomes = self._outlook_in(fork), self._outcomes_in(fork)
-            if order.option == "pledge":
-                calendar_forecasts.suppose(fork.world, setting, kinds.CALL, calendars.KEEP, ask, -1)
-                if_kept = self._outlook_in(fork) if self._has_enemies(space, ask) else None
-            answers.append(Answer(id, order, subject, after, outcomes, passes, votes, before_reply, if_kept))
+            answers.append(Answer(id, order, subject, after, outcomes, passes, votes))
         return tuple(answers)
 
     def _changes_if_kept(self, ask: int) -> tuple[Indicator, ...]:
@@ -373,12 +335,6 @@ class Calendar(Subject):
             calendar_forecasts.suppose(fork.world, self.game.setting, kinds.VISIT, calendars.PLEDGE, ask, holder)
         calendar_forecasts.suppose(fork.world, self.game.setting, kinds.CALL, calendars.KEEP, ask, -1)
         return indicator_changes(self.game, str(self.seat), fork.world)
-
-    def _has_enemies(self, space: StateBuffer, ask: int) -> bool:
-        """Return whether keeping an ask crosses a red line or breaks another pledge."""
-        definitions = self.game.setting.ask_definitions
-        owed = definitions["thing"][space.world.asks["status"] == calendars.OWED]
-        return bool(definitions["offends"][ask] >= 0 or definitions["thing"][ask] in owed)
 
     def _receives(self, state: str) -> bool:
         return ask_of_member(self.game.space.world, self.game.setting, self.game.names.state(state)) >= 0
@@ -409,7 +365,4 @@ class Calendar(Subject):
     def _outlook_in(self, fork: StateBuffer) -> Outlook:
         odds = np.zeros((len(self.game.names.states), 2))
         ruling, troops = calendar_forecasts.read_outlook(fork.world, self.game.setting, odds)
-        voters, row = self._odds_by_ally(odds), fork.world.now["proposals_used"].item(0)
-        votes = {state: fork.world.votes[row, self.game.names.state(state)] for state in voters}
-        motives = {state: {name: float(vote[f"term_{name}"]) for name in kinds.VOTE_TERMS} for state, vote in votes.items()}
-        return Outlook(float(ruling), float(troops), voters, motives)
+        return Outlook(float(ruling), float(troops), self._odds_by_ally(odds))

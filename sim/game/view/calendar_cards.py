@@ -41,7 +41,6 @@ class Option(NamedTuple):
         id: Its move id.
         answer: Its id on the card; None leaves the card to ministers.
         fails: What follows if it fails; None if it cannot.
-        money: Its price in months of funds.
     """
 
     id: str
@@ -49,7 +48,6 @@ class Option(NamedTuple):
     works: Shifts
     fails: Shifts | None = None
     chance: float = 1.0
-    money: float = 0.0
 
 
 class CalendarCards(Calendar):
@@ -79,8 +77,8 @@ class CalendarCards(Calendar):
                 failure = previews.outcome_act(cabinet, card, answer, "fails", whom)
                 works = self._shifts_in(cabinet.world_after(card, answer))
                 fails = self._shifts_in(previews.world_after(cabinet, failure)) if failure is not None else None
-                chance, money = cabinet.chance(cabinet.cards[card], entry, whom), cabinet.cost(card, answer, whom)[1]
-                options.append(Option(f"{card}:{answer}", answer, works, fails, chance, money))
+                chance = cabinet.chance(cabinet.cards[card], entry, whom)
+                options.append(Option(f"{card}:{answer}", answer, works, fails, chance))
         return (*options, Option(LEAVE, None, self._shifts_in(cabinet.world_after(card, None))))
 
     @slow_query

@@ -35,16 +35,11 @@ class Odds(NamedTuple):
 
 
 class Outlook(NamedTuple):
-    """What the council would do if the crisis came today: the chances of the ruling and of troops, and each ally's odds.
-
-    Attributes:
-        motives: Each ally's `kinds.VOTE_TERMS` on the ruling, in logits.
-    """
+    """What the council would do if the crisis came today: the chances of the ruling and of troops, and each ally's odds."""
 
     ruling: float
     troops: float
     odds: Mapping[str, Odds]
-    motives: Mapping[str, Mapping[str, float]]
 
 
 class AskView(NamedTuple):
@@ -84,21 +79,13 @@ class Ally(NamedTuple):
         relation: One of `calendars.RELATIONS`.
         sways: The ally that listens to it, or "" if none does or that ally is away from the council.
         is_courted: Whether the rival goes to it after today's visit or telephone call.
-        change_of_mind: How its stance moved when the last night began, in logits.
-        has_spoken: Whether it has been telephoned in that night.
-        is_leading: Whether it is the leading power.
         price: What it charges for a telephone call unless it is a friend; None if it cannot be telephoned.
-        is_boycotting: Whether it stays away from the council, and so takes no visit or call.
     """
 
     relation: str
     sways: str
     is_courted: bool
-    change_of_mind: float
-    has_spoken: bool
-    is_leading: bool
     price: BillEntry | None
-    is_boycotting: bool
 
 
 class Step(NamedTuple):
@@ -128,8 +115,6 @@ class Answer(NamedTuple):
         outcomes: The outcomes then. A pledge's bill is not in them until it is kept.
         passes: The chance that a summit's motion is adopted; otherwise 1.
         votes: Each ally's odds on a summit's motion.
-        before_reply: The outlook before the rival's move; None for a called pledge, after which it makes none.
-        if_kept: For a pledge that crosses a red line or is made twice, the outlook once it is kept; otherwise None.
     """
 
     id: str
@@ -139,16 +124,6 @@ class Answer(NamedTuple):
     outcomes: Outcomes
     passes: float
     votes: Mapping[str, Odds]
-    before_reply: Outlook | None = None
-    if_kept: Outlook | None = None
-
-
-class Prospects(NamedTuple):
-    """The outlook and the answers of one position. `decision` is the serial of the decision that they answer, or 0."""
-
-    decision: int
-    outlook: Outlook
-    answers: tuple[Answer, ...]
 
 
 class Consequence(NamedTuple):

@@ -7,7 +7,6 @@ from sim.game.ai.appeal_preview import Prospect
 from sim.game.cards import previews
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.hand import DealtCard, Offer, filled
-from sim.game.cards.membership_feedback import prepare_help_text
 from sim.game.view.council import Council
 from sim.game.view.meters import describe_changes
 from sim.game.view.situation import format_money, localise
@@ -62,19 +61,10 @@ class Cards(Subject):
     def _cabinet(self) -> Cabinet:
         return self.game.cabinets[str(self.seat)]
 
-    def hand(self, forecast: bool = True) -> tuple[DealtCard, ...]:
-        """Return the cards in hand, with their texts and the effects of their answers in words.
-
-        Args:
-            forecast: Wait for any forecast that a text quotes. Otherwise the text has a gap, which `help_text` fills.
-        """
+    def hand(self) -> tuple[DealtCard, ...]:
+        """Return the cards in hand, with their texts and the effects of their answers in words."""
         cabinet = self._cabinet
-        return tuple(cabinet.dealt(card, cabinet.ledger.whom[card], forecast) for card in cabinet.ledger.hand)
-
-    @slow_query
-    def help_text(self, card: str) -> Callable[[], str]:
-        """The value of a card's placeholder `WHO_COMES`: how likely help is as a member, and as an outsider."""
-        return prepare_help_text(self._cabinet, previews.find_alliance(self._cabinet, card))
+        return tuple(cabinet.dealt(card, cabinet.ledger.whom[card]) for card in cabinet.ledger.hand)
 
     def card(self, card: str) -> DealtCard:
         """Return one card of `hand`."""
@@ -99,16 +89,16 @@ class Cards(Subject):
         query = self.appeal_outlook(card, answer)
         return Outlook(self._own_chance(card, answer)) if query is None else query.result()
 
-    def appeal_outlook(self, card: str, answer: str, advice: bool = False) -> SlowQuery[Outlook] | None:
-        """Return the query behind the `outlook` of an appeal, or None for another answer. `advice` is that of its prospect."""
+    def appeal_outlook(self, card: str, answer: str) -> SlowQuery[Outlook] | None:
+        """Return the query behind the `outlook` of an appeal, or None for another answer."""
         entry = self._cabinet.cards[card].answers[answer]
         if entry.order is None or not entry.order.asks_council or (decision := self._cabinet.asked(entry)) is None:
             return None
-        return self._forecast_appeal(decision, entry.order.option, self._own_chance(card, answer), advice)
+        return self._forecast_appeal(decision, entry.order.option, self._own_chance(card, answer))
 
     @slow_query
-    def _forecast_appeal(self, decision: OpenDecision, option: str, own_chance: float, advice: bool) -> Callable[[], Outlook]:
-        find_prospect = Council(self.game, self.seat).appeal_prospect(decision, option, advice=advice).job()
+    def _forecast_appeal(self, decision: OpenDecision, option: str, own_chance: float) -> Callable[[], Outlook]:
+        find_prospect = Council(self.game, self.seat).appeal_prospect(decision, option).job()
 
         def compute() -> Outlook:
             if (prospect := find_prospect()) is None:  # the request needs no vote

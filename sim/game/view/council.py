@@ -10,7 +10,6 @@ from sim.game.diplomacy.actions import AmendableClause, actions
 from sim.game.diplomacy.available_orders import POSTPONED_BY as POSTPONED_BY
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, diplomatic_orders, on_motion
 from sim.game.diplomacy.levers import MOTIVES as MOTIVES
-from sim.game.diplomacy.levers import interval as interval
 from sim.game.diplomacy.motion_view import Voter as Voter
 from sim.game.diplomacy.tabling import Support, key_reforms, likely_support
 from sim.game.forecasting.forecast import Forecast, Ticket
@@ -36,15 +35,11 @@ class Council(Bargains, Stakes):
     """Motions and what a seat can do about them. Nothing here depends on the ballots of other players."""
 
     @slow_query
-    def appeal_prospect(self, decision: OpenDecision, option: str, advice: bool = False) -> Callable[[], Prospect | None]:
-        """What the council would make of an answer to a decision; None unless it is an appeal that opens a motion.
-
-        Args:
-            advice: Also compute `Prospect.likely` and `Prospect.lever`, which take as long as the rest.
-        """
+    def appeal_prospect(self, decision: OpenDecision, option: str) -> Callable[[], Prospect | None]:
+        """What the council would make of an answer to a decision; None unless it is an appeal that opens a motion."""
         if decision.kind != "appeal" or option == "none":
             return lambda: None
-        return partial(prospect, self.position(), self.game.levels, decision, option, advice)
+        return partial(prospect, self.position(), self.game.levels, decision, option)
 
     @slow_query
     def amendment_prospect(self, order: Order) -> Callable[[], Prospect | None]:

@@ -1,32 +1,27 @@
-"""The motions before a council as one seat knows them: the votes to expect, and what would change them."""
+"""The motions before a council as one seat knows them: the votes to expect and what each asks of the members."""
 
 from collections.abc import Callable
 from datetime import date
 from functools import partial
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.diplomacy import motion_view
-from sim.game.diplomacy.levers import Lever, Mover, levers, movers
 from sim.game.diplomacy.motion_commitments import Task, task_of
 from sim.game.diplomacy.motion_view import Aims, MotionFork, MotionReading
-from sim.game.diplomacy.vote_balance import VoterPower, vote_balance
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
 from sim.vocab import kinds
 
-T = TypeVar("T")
 ROUGH_DRAWS = 200
 """Vote samples for a chance that no person reads."""
 
 
 class PendingMotion(NamedTuple):
-    """An open motion without any forecast. Of two motions, the one with the greater `gravity` matters more to the seat."""
+    """An open motion without any forecast."""
 
-    serial: int
     title: str
     deadline: date
-    gravity: tuple[int, ...]
 
 
 class RoughOdds(NamedTuple):
@@ -57,21 +52,14 @@ class Motions(Subject):
         game, motions = self.game, {}
         for index in game.snapshot.open_rows("proposals"):
             row = game.snapshot.world.proposals[index]
-            is_ours = self.seat is not None and game.names.state(self.seat) in (row.target, row.proposer)
-            gravity = (int(row.crisis > 0), int(is_ours), int(row.business == 0), int(row.instrument))
             deadline = date.fromordinal(int(row.deadline))
-            motions[int(row.serial)] = PendingMotion(int(row.serial), game.motion_title(row), deadline, gravity)
+            motions[int(row.serial)] = PendingMotion(game.motion_title(row), deadline)
         return motions
 
     @slow_query
     def aims(self, serial: int) -> Callable[[], Aims]:
         """How the goals of the AI states determine their votes. It is quick unless `Game.undecided` has any."""
         return partial(aims_on, self.position(), self.game.undecided, serial)
-
-    def _with_aims(self, serial: int, compute: Callable[..., T], **arguments: object) -> Callable[[], T]:
-        """Prepare a call of `compute(space, setting, names, serial, aims=..., **arguments)` on the seat's `position`."""
-        position, aims = self.position(), self.aims(serial).job()
-        return lambda: compute(position.space, position.setting, position.names, serial, aims=aims(), **arguments)
 
     def motion_given(self, serial: int, aims: Aims | None) -> MotionReading:
         """Return `motion` without `troops_chance`, for the latest known `aims`. This is quick enough for a frame."""
@@ -101,21 +89,6 @@ class Motions(Subject):
         row, odds = fork.proposal, fork.odds()
         yes = {game.names.states[voter]: float(odds[voter, 0]) for voter in fork.votes()}
         return RoughOdds(kinds.MATTERS[row.matter], states[row.proposer], states[row.target], fork.chance(draws=ROUGH_DRAWS), yes)
-
-    @slow_query
-    def levers(self, serial: int, about: str = "") -> Callable[[], list[Lever]]:
-        """The seat's ways to influence the motion itself and the vote of the member `about`, largest effect first."""
-        return self._with_aims(serial, levers, state=self.seat, about=about)
-
-    @slow_query
-    def movers(self, serial: int) -> Callable[[], list[Mover]]:
-        """The votes and motives on which a motion's chance depends, largest first."""
-        return self._with_aims(serial, movers)
-
-    @slow_query
-    def balance(self, serial: int) -> Callable[[], list[VoterPower]]:
-        """Each voter's power over a motion and its wants, those with a veto first."""
-        return self._with_aims(serial, vote_balance)
 
     @cached_until_change
     def task(self, serial: int) -> Task:

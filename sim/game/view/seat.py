@@ -10,7 +10,6 @@ from sim.game.view.council import Council
 from sim.game.view.fights import Fights
 from sim.game.view.finances import Finances
 from sim.game.view.law import Law
-from sim.game.view.relief import Relief
 from sim.game.view.situation import Situation
 from sim.game.view.wars import Wars
 
@@ -50,11 +49,6 @@ class SeatView:
     def wars(self) -> Wars:
         """Reserves, terms and the appeal in an announced crisis, with what each answer leads to."""
         return Wars(self.game, self.seat)
-
-    @property
-    def relief(self) -> Relief:
-        """What came of the troops that were voted in an announced crisis."""
-        return Relief(self.game, self.seat)
 
     @property
     def situation(self) -> Situation:

@@ -10,7 +10,6 @@ from sim.game.core.objectives import localised_text
 from sim.game.core.story_readings import Indicator
 from sim.game.core.trust_ledger import TrustLedger
 from sim.game.diplomacy.deal_view import Deal
-from sim.game.forecasting.goal_chances import GoalOdds
 from sim.game.forecasting.service import BRANCHES, YEARS
 from sim.game.view.meters import METER_NAMES, MeterChange, round_causes
 from sim.game.view.subject import Subject, cached_until_change
@@ -109,17 +108,6 @@ class Situation(Subject):
     def goals(self) -> tuple[Goal, ...]:
         """Return the seat's goals so far, oldest first."""
         return self.game.goals(self.state)
-
-    def forecast_goals(self, answer: tuple[str, str | None] | None = None) -> GoalOdds:
-        """Start a forecast of the goals in the background.
-
-        Unlike the rest of the view it allows for the scenario's coming events, so programs are not shown it.
-
-        Args:
-            answer: A card with an answer that has worked, or with None if ministers have settled it.
-        """
-        world = None if answer is None else self.game.cabinets[self.state].world_after(*answer)
-        return self.game.foresight.goal_odds(self.state, world)
 
     def score(self) -> float:
         """Return the score so far, from 0 to 100."""

@@ -14,7 +14,6 @@ from sim.game.diplomacy.available_orders import answer_order
 from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.forecasting.fight_scores import scores_of
 from sim.game.view.calendar import Calendar, Outcomes
-from sim.game.view.calendar_records import ENOUGH
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
 from sim.orders.dispatch import OpenDecision
@@ -69,21 +68,17 @@ class WarForecast(NamedTuple):
         dead: The deaths still to come.
         settled: The chance that it ends in a settlement.
         outcomes: What a calendar scores, if this is its announced crisis.
-        falls: In that crisis, the chance that it leaves the government no office at all.
         granted: The chance that an appeal gets the help that it asks for; None for other answers.
         stakes: The security after a refusal and after a vote for troops, while that vote is open. The rest is then their mean,
             weighted by the calendar's chance of troops.
-        defeat: In the announced crisis, the chance that security ends below `ENOUGH`.
     """
 
     ground: float
     dead: float
     settled: float
     outcomes: Outcomes | None
-    falls: float
     granted: float | None
     stakes: tuple[float, float] | None = None
-    defeat: float = 0.0
 
 
 class NightCall(NamedTuple):
@@ -108,10 +103,7 @@ def _forecast(fight: Fight, order: Order, chance: float | None, is_scored: bool)
         granted = chance if len(cases) > 1 else mean(case.granted >= min(kinds.PEACEKEEPERS, asked) for case in cases)
     outcomes = Outcomes(*(mean(getattr(one, name) for one in scores) for name in Outcomes._fields)) if is_scored else None
     stakes = (float(scores[0].security.mean()), float(scores[1].security.mean())) if len(cases) > 1 else None
-    falls, defeat = is_scored * mean(one.falls for one in scores), is_scored * mean(one.security < ENOUGH for one in scores)
-    return WarForecast(
-        kept if fight.side == words.HOLDER else 1.0 - kept, dead, settled, outcomes, falls, granted, stakes, defeat
-    )
+    return WarForecast(kept if fight.side == words.HOLDER else 1.0 - kept, dead, settled, outcomes, granted, stakes)
 
 
 class Wars(Subject):

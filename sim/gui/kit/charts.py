@@ -100,41 +100,6 @@ def axis(ui: Ui, box: Box, up: Span, unit: str = "", about: int = 4) -> None:
         ui.text(box.x - 6, y - ui.line_height(13) / 2, f"{value:g}{unit}", 13, c.third, align="right")
 
 
-class Swing(NamedTuple):
-    """One bar of a tornado chart: the outcome when a factor is low and when it is high."""
-
-    label: str
-    low: float
-    high: float
-
-
-def tornado(ui: Ui, box: Box, middle: float, swings: Sequence[Swing], unit: str = "", label_width: float = 150.0) -> float:
-    """Draw a tornado chart of each factor's effect around `middle`. Return the height used."""
-    c = ui.colours
-    if not swings:
-        return 0.0
-    values = [value for swing in swings for value in (swing.low, swing.high)] + [middle]
-    across = span_of(values, 0.14)
-    room = Box(box.x + label_width, box.y, box.w - label_width, 0)
-    y = box.y
-    at = room.x + across.share(middle) * room.w
-    for swing in swings:
-        ui.text(box.x, y - 2, swing.label, 13, c.second, most=label_width - 8)
-        low, high = room.x + across.share(swing.low) * room.w, room.x + across.share(swing.high) * room.w
-        for end, colour in (
-            (low, c.bad if swing.low <= swing.high else c.good),
-            (high, c.good if swing.low <= swing.high else c.bad),
-        ):
-            if abs(end - at) >= 1:
-                ui.box((min(end, at), y + 2, abs(end - at), 11), colour, 2)
-        left, right = sorted(((low, swing.low), (high, swing.high)))
-        ui.text(left[0] - 4, y - 2, f"{left[1]:.0f}{unit}", 13, c.third, align="right")
-        ui.text(right[0] + 4, y - 2, f"{right[1]:.0f}{unit}", 13, c.third)
-        y += 21
-    ui.line(at, box.y - 2, at, y - 4, c.text, 1.4)
-    return y - box.y
-
-
 class Segment(NamedTuple):
     """A part of a diverging bar: its weight (positive to the right), an icon, its name."""
 

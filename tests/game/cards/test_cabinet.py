@@ -3,7 +3,7 @@
 from datetime import date
 
 import pytest
-from bench.habits import judgement, played
+from bench.habits import played
 
 from sim.game.cards.dealing import HAND
 from sim.game.cards.generic_cards import generic_cards
@@ -61,7 +61,7 @@ def test_a_played_game_is_lived_again_from_its_save(tmp_path):
     game = begun(seed=8)
     for _ in range(4):
         game.cabinet.deal()
-        played(game.cabinet, judgement)
+        played(game.cabinet)
         game.pass_time(next_month(game.day), answers=False)
     loaded = saves.load(saves.save(game, tmp_path / "one.article4"))
     assert loaded.digest() == game.digest()
@@ -90,12 +90,12 @@ def test_two_governments_share_a_game_each_with_its_own_cards_and_purse(tmp_path
     other.deal()
     assert {card.name for card in mine.hand} != {card.name for card in other.hand}
     before = other.ledger.influence, other.ledger.money
-    played(mine, judgement)
+    played(mine)
     assert (other.ledger.influence, other.ledger.money) == before and other.ledger.taken == 0
     assert other.ledger.levels == game.meters("RUS") != mine.ledger.levels
     mine.close()
     assert other.is_open and not mine.is_open
-    played(other, judgement)
+    played(other)
     other.close()
     game.pass_time(next_month(game.day), answers=False)
     assert mine.is_open and other.is_open

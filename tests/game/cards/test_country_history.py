@@ -1,7 +1,6 @@
 """Cards remember what was done in this game: who came, who died, what was answered; and nobody hears the same words twice."""
 
 import pytest
-from bench.habits import lived
 from game.cards.written_cards import candidates
 
 from sim.game.cards.country_history import Past, past_of
@@ -9,6 +8,9 @@ from sim.game.cards.dealing import wording
 from sim.game.cards.generic_cards import ASKED
 from sim.game.core.position import next_month
 from sim.game.session import Game
+from sim.game.turns.baselines import autopilot
+from sim.game.turns.questions import FIGHT, KINDS
+from sim.game.turns.table import Table
 from sim.orders.card_actions import KIND
 from sim.scenario.models.card_logic.card_guards import PastEntry
 from sim.vocab.cards import LEFT
@@ -78,7 +80,9 @@ def test_the_dead_are_those_of_this_game(called):
 
 
 def test_nobody_answers_the_same_words_twice_in_an_hour():
-    game = lived("bloody-january", "KAZ", "autopilot", 4)
+    table = Table.start("real-timeline", "KAZ", "bloody-january", 4, tuple(kind for kind in KINDS if kind != FIGHT))
+    table.play_out(autopilot)
+    game = table.game
     heard, became = set(), {}
     for one in (entry for entry in game.course.entries if entry["kind"] == KIND and entry["card"]):
         words = one["card"], one["answer"]

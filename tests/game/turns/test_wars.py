@@ -14,7 +14,6 @@ from sim.game.turns.table import Table
 from sim.game.view.seat import SeatView
 from sim.orders.order import Order
 from sim.orders.troop_orders import theatre_of
-from sim.vocab import kinds
 
 
 @pytest.fixture(autouse=True)
@@ -66,20 +65,6 @@ def test_the_appeal_shows_the_chance_of_the_calendar_and_the_planner_asks_friend
     assert helped > alone + 20 and f"{alone:.0f} after a refusal and {helped:.0f} with allied troops" in troops.text
     assert planner(table) is troops
     assert "Expected: security" in troops.text and "Expected" not in troops.description.plain
-
-
-def test_a_ruling_that_is_upheld_and_followed_by_no_troops_says_so():
-    table = at_the_appeal(FRIENDS, "organisations.PACT.charter.in_case_of={attack: defence, border: statement}")
-    game, seen = table.game, SeatView(table.game, "CEL")
-    while not seen.wars.last_votes():
-        game.pass_time(game.day + 1, answers=False)
-    assert seen.wars.last_votes()[0].passed and seen.relief.turning_point() is None
-    decisions = game.space.world.decisions
-    for _ in range(10):
-        decisions["option"][decisions["kind"] == kinds.VOTE] = kinds.NO
-        game.pass_time(game.day + 1, answers=False)
-    point = seen.relief.turning_point()
-    assert (point.kind, point.contingents, point.vote.passed) == ("refused", {}, False)
 
 
 def test_a_call_up_costs_what_it_says_and_is_not_asked_again_after_loading(tmp_path):

@@ -25,7 +25,6 @@ from sim.vocab import kinds
 
 SUBJECTS = [name for name, member in vars(SeatView).items() if isinstance(member, property)]
 NOT_COMPARED = {
-    "forecast_goals": "the one declared exception",
     "sealed_world": "the input of the queries",
     "ruling_in": "`outlook` for a world state that the caller supplies",
     "position": "the input of the queries",
@@ -37,7 +36,7 @@ NOT_COMPARED = {
         "rewords the result of another query",
     ),
 }
-SLOWEST = ("stakes", "amendment_prospect", "support", "membership_offers", "help_text", "help_as", "troop_offers", "rehearse")
+SLOWEST = ("stakes", "amendment_prospect", "support", "membership_offers", "help_as", "troop_offers", "rehearse")
 
 
 def choices(game, seat):
@@ -68,8 +67,6 @@ def arguments_of(name, method, game, seat, values, fights):
         return choices if name == "follow_ups" else [(one.order,) for one in seen.orders() if one.refusal is None][:1]
     if needed == ["answer"]:
         return [(answer_order(one, "yes"),) for one in game.waiting(seat) if one.kind == "contribute"]
-    if name == "help_text":
-        return [(card,) for card in values["card"][:1]]
     return list(itertools.product(*(fights if one == "crisis" else values[one] for one in needed)))
 
 

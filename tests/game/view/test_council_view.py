@@ -17,8 +17,8 @@ def read_everything(game, seat, serial):
     """Return all that a seat can learn about a motion."""
     council = SeatView(game, seat).council
     others = [voter.state for voter in council.motion(serial).voters]
-    queries = [council.movers(serial), council.balance(serial), council.stakes(serial)]
-    queries += [query(serial, state) for query in (council.offers, council.levers) for state in others[:2]]
+    queries = [council.stakes(serial)]
+    queries += [council.offers(serial, state) for state in others[:2]]
     queries += [council.support(council.proposals()[0].order)]
     return [
         council.aims(serial).result().tolist(), council.motion(serial), council.rough_odds(serial), council.task(serial),

@@ -41,7 +41,7 @@ def test_a_goal_more_than_five_years_away_gets_its_true_chance(tmp_path):
     path.write_text(SCENARIO, encoding="utf-8")
     game = Game.start(str(path), 1, {"MID": "person"}, bookmark="start")
     situation = SeatView(game, "MID").situation
-    odds = situation.forecast_goals()
+    odds = game.foresight.goal_odds("MID")
     odds.ticket.result(120)
     game.close()
     assert {goal.name: goal.holds for goal in situation.goals()} == {"open": True, "shut": False}

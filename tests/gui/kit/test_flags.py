@@ -11,7 +11,6 @@ from gate.cases import variants_for_release
 from sim.gui.kit.flags import flag_code
 from sim.gui.kit.shapes import flag
 from sim.gui.map.atlas import atlas
-from sim.gui.portrait_choice import flag_beside
 from sim.lint.map_regions import lands
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import shipped
@@ -65,10 +64,3 @@ def test_who_comes_from_elsewhere_has_not_the_flag_of_the_player():
     abroad = re.compile(r"\b(from|of) (Brussels|Vienna|Paris|Strasbourg|New York|Tokyo|Zurich|Dublin|Hamburg)\b")
     called = {name: card.speaker for name, card in cards.items() if abroad.search((card.speaker.called or {}).get("en", ""))}
     assert "an-aeroplane-one-may-not-keep" in called and all(speaker.flag or speaker.of for speaker in called.values())
-
-
-def test_the_secretary_general_speaks_under_no_state_s_flag():
-    speaker = load("real-timeline").scenario.cards["the-guests-have-gone"].speaker
-    assert speaker.office == "secretary general" and flag_beside(speaker, "KAZ", str.lower) == ""
-    minister = load("real-timeline").scenario.cards["a-street-in-a-suburb"].speaker
-    assert flag_beside(minister, "RUS", str.lower) == "kaz"

@@ -4,7 +4,6 @@ import pytest
 from gui.games import game_on
 from gui.stage import Stage
 
-from sim.game.diplomacy.vote_balance import vote_balance
 from sim.gui.screens.common.decision_text import order_words
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.orders.order import Order
@@ -42,17 +41,6 @@ def together():
 
 def enabled(stage, prefix):
     return [note.id for note in stage.ui.notes if note.id.startswith(prefix) and not note.state]
-
-
-def test_consensus_gives_every_member_a_veto_and_a_ballot_needs_a_majority(alone):
-    _, view, serial = alone
-    game = view.game
-    held = vote_balance(game.space, game.setting, game.names, serial)
-    assert all(one.has_veto and one.is_needed and one.wants for one in held)
-    fork = game.space.fork()
-    fork.world.procedures["rule"][:], fork.world.procedures["majority"][:] = kinds.SIMPLE_MAJORITY, 0.5
-    held = vote_balance(fork, game.setting, game.names, serial)
-    assert not any(one.has_veto for one in held) and sum(one.is_needed for one in held) == len(held) // 2 + 1
 
 
 def test_a_reform_is_tabled_from_the_diplomacy_panel_with_its_likely_support(together):

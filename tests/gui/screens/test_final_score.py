@@ -89,7 +89,7 @@ def test_the_ending_shows_outcomes_votes_and_pledges_beside_the_ministers_games(
     assert ending.review.expectation() == (pytest.approx(chance, abs=0.02), expected)
     assert stage.note("ending.score.expected").text.endswith(f": {expected.score:.0f}")
     tips = "\n".join(seat.tip.note.removeprefix(seat.reason) for seat in ending.stage.seats)
-    called = {state for state, ally in calendar.allies().items() if ally.has_spoken}
+    called = {state for state in calendar.allies() if game.space.world.outcomes["has_spoken"][game.names.state(state)]}
     assert called and called == {ally.state for ally in ending.review.allies if ally.call is not None}
     assert tips.lower().count("on the last night") == len(called)
     assert stage.has(game.named_ending.title["en"]) and not stage.has("missed")

@@ -120,7 +120,7 @@ def test_refused_orders_change_nothing(stage):
         next_day(stage)
     motion = view.motion(view.motions()[0])
     digest = view.game.digest()
-    assert not view.give(view.seen.council.levers(motion.serial).result()[0].order._replace(value=9999.0))
+    assert not view.give(view.game.levers(motion.serial, view.seat)[0].order._replace(value=9999.0))
     assert view.game.digest() == digest
     stage.step(count=2)
     assert any(message.kind == "refusal" for message in view.messages)

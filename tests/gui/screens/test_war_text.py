@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from gui.stage import Stage
 
-from sim.game.review.epilogue import greatest_war
+from sim.game.review.epilogue import deadliest_war
 from sim.game.session import Game
 from sim.gui.screens.common.war_text import headline_words
 from sim.gui.screens.flow.epilogue import Epilogue
@@ -24,7 +24,7 @@ def russia():
 
 def test_the_end_of_a_game_is_called_after_its_war(russia):
     cabinet = russia.cabinet
-    war = greatest_war(cabinet)
+    war = deadliest_war(russia, cabinet.state_index)
     assert russia.names.states[war.on] == "UKR" and war.dead > 20_000
     headline, words = headline_words(russia, "RUS")
     assert headline == "Your war in Ukraine" and f"{round(war.dead):,} people have died" in words
@@ -37,5 +37,5 @@ def test_the_end_of_a_game_is_called_after_its_war(russia):
 def test_where_there_was_no_war_an_aim_gives_the_end_its_name():
     game = lived_until("KAZ", date(2024, 1, 1))
     named = next(goal for goal in game.goals("KAZ") if goal.headline is not None)
-    assert greatest_war(game.cabinet) is None
+    assert deadliest_war(game, game.cabinet.state_index) is None
     assert headline_words(game, "KAZ")[0] == (named.headline if named.is_won else named.missed)["en"]

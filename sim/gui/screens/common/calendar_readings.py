@@ -1,8 +1,8 @@
-"""The latest forecasts of a calendar, for its screen and the top bar. All are computed in the background."""
+"""The latest forecasts of a calendar, for the top bar. All are computed in the background."""
 
 from typing import NamedTuple
 
-from sim.game.view.calendar import Answer, CrisisStakes, Outcomes, Outlook
+from sim.game.view.calendar import CrisisStakes, Outcomes, Outlook
 from sim.gui.game_reader import GameQueries
 
 
@@ -13,7 +13,6 @@ class Readings(NamedTuple):
         expected: The outcomes to expect after the crisis. Until it begins, office and independence are as they stand.
         ruling: The chance of the ruling.
         is_upheld: Whether the council has made or refused the ruling; None until it has voted.
-        answers: The answers to the open decision; none until they have been forecast.
     """
 
     outlook: Outlook | None
@@ -21,7 +20,6 @@ class Readings(NamedTuple):
     expected: Outcomes | None
     ruling: float | None
     is_upheld: bool | None = None
-    answers: tuple[Answer, ...] = ()
 
 
 def expect(outcomes: Outcomes, outlook: Outlook, stakes: CrisisStakes) -> Outcomes:
@@ -34,13 +32,12 @@ def read_calendar(view: GameQueries) -> Readings:
     calendar = view.seen.calendar
     if calendar.stage != "open":
         return read_crisis(view)
-    prospects, decision, query = view.latest(calendar.prospects()), calendar.decision(), calendar.stakes()
+    outlook, query = view.latest(calendar.prospects()), calendar.stakes()
     stakes = (view.background.previous(query) if view.running else None) or view.latest(query)
-    if prospects is None:
+    if outlook is None:
         return Readings(None, stakes, None, None)
-    answers = prospects.answers if decision is not None and decision.serial == prospects.decision else ()
-    expected = expect(calendar.outcomes(), prospects.outlook, stakes) if stakes is not None else None
-    return Readings(prospects.outlook, stakes, expected, prospects.outlook.ruling, None, answers)
+    expected = expect(calendar.outcomes(), outlook, stakes) if stakes is not None else None
+    return Readings(outlook, stakes, expected, outlook.ruling)
 
 
 def read_crisis(view: GameQueries) -> Readings:
@@ -54,6 +51,6 @@ def read_crisis(view: GameQueries) -> Readings:
     if is_upheld is None:
         motions = (view.motion(serial) for serial in view.motions())
         ruling = next((one.chance for one in motions if one.crisis == calendar.crisis() and one.claim is not None), None)
-        if ruling is None and (prospects := view.latest(calendar.prospects())) is not None:
-            ruling = prospects.outlook.ruling
+        if ruling is None and (outlook := view.latest(calendar.prospects())) is not None:
+            ruling = outlook.ruling
     return Readings(None, None, expected, ruling, is_upheld)

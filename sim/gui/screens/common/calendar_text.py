@@ -7,7 +7,6 @@ from sim.gui.i18n import translate
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common.calendar_readings import Readings
 from sim.gui.screens.common.icons import signed
-from sim.scenario.models.calendars import BillEntry
 from sim.vocab.number_format import percent
 
 UNKNOWN = "…"
@@ -32,20 +31,6 @@ def format_ruling(readings: Readings) -> str:
     if readings.is_upheld is not None:
         return translate("yes") if readings.is_upheld else translate("no")
     return percent(readings.ruling) if readings.ruling is not None else UNKNOWN
-
-
-def format_points(before: float, after: float) -> str:
-    """Format a change of an outcome, as in `64 → 52`. A change that rounds to nothing gives one number."""
-    return " → ".join(dict.fromkeys((f"{before:.0f}", f"{after:.0f}")))
-
-
-def describe_bill(bill: BillEntry) -> str:
-    """Describe what keeping a pledge costs."""
-    points = (("office", bill.office), ("independence", bill.independence))
-    parts = [f"{translate(OUTCOME_WORDS[name])}\u00a0{signed(-cost, int(cost % 1 > 0))}" for name, cost in points if cost]
-    if bill.troops:
-        parts.append(translate("{share} of your defenders", share=percent(bill.troops).replace(" ", "\u00a0")))
-    return ", ".join(parts) or translate("No bill")
 
 
 def next_step(calendar: Calendar) -> Step | None:

@@ -3,7 +3,7 @@
 A scripted choice uses its author's text and a list of its effects. The text of all other decisions is defined here.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 from sim.game.view.cards import past_card_text
 from sim.game.view.finances import describe_finance_order
@@ -38,11 +38,6 @@ TITLE_WORDS = {
     "summit": "What do we table at the summit?",
     "phone": "Whom do we telephone?",
 }
-ICONS = {
-    "appeal": "megaphone", "vote": "gavel", "contribute": "users", "consent": "door-open", "escalate": "swords",
-    "renew": "pen", "membership": "handshake", "sign": "signature", "choose": "split", "deal": "handshake", "keep": "signature",
-    "visit": "handshake", "call": "signature", "summit": "gavel", "phone": "handshake",
-}  # fmt: skip
 
 OPTION_WORDS = {
     "appeal none": "Do not appeal",
@@ -71,14 +66,6 @@ CONTINGENT_WORDS = {
     "withdraw_lift": "Withdraw the offer to fly the troops of {state}",
 }
 """What each order that arranges a contingent does."""
-
-
-class Answer(NamedTuple):
-    """An answer's title, its meaning, and those of its effects that are certain."""
-
-    title: str
-    text: str
-    effects: str
 
 
 def title_of(view: View, one: "OpenDecision") -> str:

@@ -18,8 +18,6 @@ CRISIS_ICONS = {
     "coup": "crown", "atrocities": "siren",
 }  # fmt: skip
 
-STRONG = (0.4, 1.0)
-"""Weights from which a reason has two dots, and three."""
 CHOICE_WORDS = {"yes": "AYE", "no": "NAY", "abstain": "ABSTAIN", "absent": "ABSENT", "barred": "NO VOTE", "none": "OPEN"}
 
 
@@ -65,18 +63,6 @@ def pill(ui: Ui, x: float, y: float, choice: str, wide: float = 92, known: bool 
         colour if choice in ("yes", "no", "abstain") else c.second,
         "bold",
     )
-
-
-def weight(ui: Ui, right: float, y: float, value: float, colour: Tint) -> float:
-    """Draw a motive's weight as one to three right-aligned dots. Return their width."""
-    count = sum(abs(value) >= least for least in (0.0, *STRONG))
-    for place in range(3):
-        x = right - 4 - 9 * (2 - place)
-        if place < count:
-            ui.circle(x, y, 3.2, colour)
-        else:
-            ui.circle(x, y, 3.2, mix_colours(ui.colours.panel, colour, 0.35), 1.0)
-    return 28.0
 
 
 def triangle(ui: Ui, x: float, y: float, radius: float, colour: Tint, mark: str = "!") -> None:

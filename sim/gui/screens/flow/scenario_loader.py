@@ -18,7 +18,6 @@ from sim.scenario.errors import ScenarioError, quote
 from sim.scenario.load import load_for_runs
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
-from sim.scenario.models.start_dates import day_of_beginning
 from sim.scenario.reader.catalogues import Translations, catalogues_of
 from sim.scenario.reader.discovery import find, scenario_folder, shipped
 from sim.vocab.calendar import DAYS_IN_YEAR
@@ -43,15 +42,11 @@ class ScenarioSummary(NamedTuple):
     states: tuple[tuple[str, str], ...]
     """Ids and names of the states that can be governed, those meant to be played first."""
     meant: tuple[str, ...]
-    later: dict[str, date | None]
-    """The states that do not exist on the first day, with their founding date if it is certain."""
     land: PreviewData
     flags: dict[str, str]
     """What the flag of each state is drawn from."""
     scene: str
     """Its picture (`assets/scenes/`)."""
-    credit: str = ""
-    """Its attribution and licence notice, if it has one."""
 
     @property
     def years(self) -> float:
@@ -146,15 +141,11 @@ def world_of(id: str, scenario: Scenario) -> ScenarioSummary:
     members = tuple(code for code in present if code in focus.members)
     order = list(dict.fromkeys((*meant, *members, *present)))
     names = tuple((code, localised_name(scenario.states[code].name) or code) for code in order)
-    later = {
-        code: day_of_beginning(scenario, code)
-        for code, entry in scenario.states.items()
-        if entry.appears is not None and entry.appears > scenario.span.first
-    }
+    later = {code for code, entry in scenario.states.items() if entry.appears is not None and entry.appears > scenario.span.first}
     return ScenarioSummary(
         id, localised_name(scenario.title) or id, localised_name(scenario.summary), scenario.span.first, scenario.span.last,
-        localised_name(focus.name), names, meant or members or tuple(present), later,
+        localised_name(focus.name), names, meant or members or tuple(present),
         land_of(scenario, tuple(code for code in present if code not in later)),
         {code: flag_code(code, svg_of(entry.flag), scenario.span.first) for code, entry in scenario.states.items()},
-        scene_of(id, scenario), localised_name(scenario.credit),
+        scene_of(id, scenario),
     )  # fmt: skip

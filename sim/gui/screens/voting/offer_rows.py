@@ -119,11 +119,11 @@ def draw_header(ui: Ui, view: View, box: Box, title: str, has_motion: bool = Tru
     ui.text(right - ACCEPTS, y, translate("price"), 13, c.third, "medium", "right")
 
 
-def draw_row(ui: Ui, view: View, row: OfferRow, box: Box, owner: str, has_motion: bool = True, sign: float = 1.0) -> None:
+def draw_row(ui: Ui, view: View, row: OfferRow, box: Box, owner: str, has_motion: bool = True) -> None:
     """Draw a row and give its order when it is clicked.
 
-    `sign` is the direction in which the player wants the chance to move. A deal removes its rows, so the focus then moves to the
-    widget `owner`; otherwise the next Enter would go to the default button.
+    A deal removes its rows, so the focus then moves to the widget `owner`; otherwise the next Enter would go to the default
+    button.
     """
     c = ui.colours
     accepts = "–" if row.acceptance is None else percent(row.acceptance)
@@ -134,7 +134,7 @@ def draw_row(ui: Ui, view: View, row: OfferRow, box: Box, owner: str, has_motion
     ui.box(box, ground, 5, c.line if row.reason else c.edge)
     ink, y, right = c.third if row.reason else c.text, box.y + (box.h - 18) / 2, box.right - 8
     if has_motion:
-        change = sign * (row.gain or 0.0)
+        change = row.gain or 0.0
         colour = c.third if row.reason or abs(change) < NOTICEABLE else c.good if change > 0 else c.bad
         ui.text(right, y, gain, 13, colour, "bold", "right", most=PASSING)
         right -= PASSING
@@ -155,10 +155,10 @@ def draw_row(ui: Ui, view: View, row: OfferRow, box: Box, owner: str, has_motion
         view.tell(answer_words(view, deal), "refusal" if deal.stage == "refused" else "info")
 
 
-def last_offer(view: View, whom: str | None, requests: Sequence[str], subject: int | None = None) -> Deal | None:
+def last_offer(view: View, whom: str | None, requests: Sequence[str]) -> Deal | None:
     """Return the player's latest offer to a state, or its latest demand if `whom` is the player, for one of the requests."""
     mine = [one for one in view.seen.council.deals() if one.proposer == view.seat and one.taker == whom and one.get in requests]
-    return next((one for one in reversed(mine) if subject in (None, one.subject)), None)
+    return mine[-1] if mine else None
 
 
 def answer_words(view: View, deal: Deal) -> str:

@@ -12,8 +12,6 @@ from sim.vocab.number_format import percent
 
 UNSAID = "circle-help"
 """The icon for an undisclosed motive."""
-EXPECTED = 0.6
-"""A no vote is a surprise if the chance of a yes was at least this."""
 VERDICT_WORDS = {
     "adopted": "Adopted", "adopted_limited": "Adopted by willing members", "objection": "Blocked by an objection",
     "no_quorum": "No quorum", "not_enough_yes": "Too few votes", "vetoed": "Vetoed",
