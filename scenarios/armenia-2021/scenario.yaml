@@ -33,7 +33,7 @@ parameters:
   calendar_outbid: 1
   calendar_resolve: 60
   calendar_troops_bill: 40
-  calendar_call_up: 5  # about what calling up everybody gains over a quarter, so that either can be right
+  calendar_call_up: 24  # about what reserves gain in this fight, so that they do not replace the allies
   calendar_defeat: 0.8
   calendar_objection: 1.2
   calendar_gift: 0.8

@@ -31,6 +31,7 @@ events:
       intensity: 0.7
       external: 0.7
       clarity: 0.5
+      delimited: true
       until: 1995-12-20
       ends: frozen_line
       men: 120000
@@ -61,6 +62,7 @@ events:
       intensity: 0.6
       external: 1.0
       clarity: 0.7
+      delimited: true
       until: 1999-06-10
       ends: held
       unless: "granted(kosovo) < 'peacekeepers' and days_since(kosovo) > 420"
@@ -92,6 +94,7 @@ events:
       intensity: 0.6
       external: 0.9
       clarity: 0.9
+      delimited: true
       men: 19
       holders: 20000
       until: 2001-10-08

@@ -65,7 +65,8 @@ events:
     when: "fired(kabul-falls) and days_since(kabul-falls) < 3000 and not commands(UNI, dushanbe-division)"
     occurs: decided
     decider: AFG
-    crisis: {kind: aggression, target: TJK, aggressor: AFG, intensity: 0.6, external: 0.95, clarity: 0.85, decay: 0.10}
+    crisis: {kind: aggression, target: TJK, aggressor: AFG, intensity: 0.6, external: 0.95, clarity: 0.85,
+             delimited: true, decay: 0.10}
 
   opium-route:
     title: "A record opium harvest moves north over the Pamirs"

@@ -527,6 +527,7 @@ events:
       intensity: {value: 0.6, range: [0.5, 0.7]}
       external: 0.9
       clarity: 0.8
+      delimited: true
       until: 2014-03-18
       ends: frozen_line   # Ukraine has ceded nothing
       fire: 0.001   # some six dead
@@ -579,6 +580,7 @@ events:
       intensity: {value: 0.55, range: [0.4, 0.7]}
       external: 0.8
       clarity: 0.5
+      delimited: true
       until: 2022-02-24
       ends: frozen_line
       fire: 0.03  # some 14,000 dead until 2021
@@ -929,6 +931,7 @@ events:
       intensity: {value: 0.9, range: [0.85, 0.95]}
       external: 1.0
       clarity: 0.9
+      delimited: true
       until: 2026-03-11  # it still went on when the record ended; after_2024.yaml opens its end
       ends: frozen_line
       men: 190000
@@ -1152,6 +1155,7 @@ events:
       intensity: {value: 0.5, range: [0.4, 0.6]}
       external: 1.0
       clarity: 0.8
+      delimited: true
       self_inflicted: true
       enough: 0.6
       men: 12000

@@ -81,7 +81,8 @@ events:
     occurs: decided
     decider: FOY
     do:
-      - crisis: {kind: aggression, target: VAL, aggressor: FOY, intensity: 0.75, external: 1.0, clarity: 0.95, decay: 0.03}
+      - crisis: {kind: aggression, target: VAL, aggressor: FOY, intensity: 0.75, external: 1.0, clarity: 0.95,
+                 delimited: true, decay: 0.03}
       - message:
           text: >-
             Before dawn Foyle's army crosses the sound. An attack on one is an attack on all: now you will see what your year was

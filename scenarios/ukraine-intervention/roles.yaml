@@ -571,6 +571,7 @@ events:
       intensity: {value: 0.4, range: [0.25, 0.55]}
       external: 1.0
       clarity: 0.9
+      delimited: true
       treaty_territory: false
       decay: 0.03
     source: "judgement"

@@ -31,6 +31,7 @@ events:
       intensity: {value: 0.9, range: [0.85, 0.95]}
       external: 1.0
       clarity: 0.9
+      delimited: true
       treaty_territory: false
       until: 2026-01-01
       ends: frozen_line
@@ -194,6 +195,7 @@ events:
       intensity: {value: 0.5, range: [0.4, 0.6]}
       external: 1.0
       clarity: 0.8
+      delimited: true
       treaty_territory: true
       self_inflicted: true
       decay: 0.02

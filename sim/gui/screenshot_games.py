@@ -111,6 +111,8 @@ def with_watching(app: App, wanted: ScreenshotRequest, beat: str, is_asked_for: 
         moments += [(int(force["day"]) + 1, 2, act, DEPLOYMENT) for force in episode.forces[:1]]
         moments += [(int(episode.roll_call.ruling.day), 3, act, ROLL_CALL)] if episode.roll_call is not None else []
     latest = max((moment for moment in moments if moment[0] < day), default=None)
+    if wanted.day is None:  # as `article4 watch` opens
+        latest = next((moment for moment in moments if history.episodes[moment[2]].serial in history.added), None)
     if latest is None and beat and moments:
         latest = moments[0]
     if not is_asked_for and (latest is None or day - latest[0] > RECENT):

@@ -32,7 +32,7 @@ def overview_lines(summary: dict[str, Any]) -> list[Line]:
     if not findings.has_findings(summary):
         return [title, Line(GAP + " ".join(sentences(summary)))]
     own, own_entry = own_findings.own_crisis(summary), own_findings.entry_of(summary)
-    above = [title, Line(""), *_paragraphs([findings.council_text(summary)]), *(_own_lines(own) if own else ())]
+    above = [title, Line(""), *(_own_lines(own) if own else ()), *_paragraphs([findings.council_text(summary)])]
     below = _paragraphs(
         [findings.missing_text(summary), " ".join(findings.measure_texts(summary)), findings.ending_text(summary)]
     )

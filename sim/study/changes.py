@@ -8,6 +8,7 @@ from pydantic_core import to_jsonable_python
 
 from sim.presentation.numbers import humanise
 from sim.report.event_labels import label_untitled_event
+from sim.scenario.merging.what_if import AMENDMENT
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.world import Cancel
 from sim.scenario.models.schema import EventEntry, Scenario
@@ -43,8 +44,11 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     )
     has_other_reference = before.pop("reference", None) != after.pop("reference", None)
     old_events, new_events = before.pop("events", {}), after.pop("events", {})
+    changes = []
+    if old_events.pop(AMENDMENT, None) != new_events.pop(AMENDMENT, None):
+        changes.append(Change(f"Voting rule in crises: from {_voting_rule(first)} to {_voting_rule(second)}", "voting"))
     added = [name for name in new_events if name not in old_events]
-    changes = [_whole_event("Added", second, name, new_events[name]) for name in added]
+    changes += [_whole_event("Added", second, name, new_events[name]) for name in added]
     cancelled = (body.event for name in added for body in bodies(second.events[name].do) if isinstance(body, Cancel))
     changes += [Change(f"Cancelled: {_event_title(second, name)}", f"events.{name}") for name in cancelled if name in old_events]
     changes += [_whole_event("Removed", first, name, old_events[name]) for name in old_events if name not in new_events]
@@ -60,6 +64,13 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     if has_other_reference:  # thousands of computed numbers, which nobody wrote
         changes.append(Change("Living history is conditioned on another reference", "reference"))
     return changes
+
+
+def _voting_rule(scenario: Scenario) -> str:
+    """Return the rule that a scenario's `voting` brings in at its `start`."""
+    event = scenario.events.get(AMENDMENT)
+    rule = _value_at(event.do[0].body(), ("set", "votes", "use_of_force", "rule")) if event and event.do else None
+    return str(rule or "the charter's")
 
 
 def changed_events(first: Scenario, second: Scenario) -> frozenset[str]:

@@ -8,7 +8,6 @@ from sim.benchmark.agents import Agent
 from sim.benchmark.games import Task, play
 from sim.benchmark.suites import SUITES, Case
 from sim.benchmark.summary import Estimate
-from sim.gui.screens.flow.featured_starts import featured_starts
 
 CASES = SUITES["v2"].cases
 
@@ -23,9 +22,9 @@ def lead(better: str, worse: str, games: int) -> Estimate:
 
 
 @pytest.mark.extended
-def test_the_menus_first_start_is_not_won_by_idling():
+def test_armenias_calendar_of_summits_is_not_won_by_idling():
     """The bound allows for the sample: the mean must not lie clearly above half of the points."""
-    cases = [case for case in SUITES["v3"].cases if case.scenario == featured_starts()[0].world.id][:12]
+    cases = [case for case in CASES if case.scenario == "armenia-2020"][:12]
     idle = Estimate.of([score("autopilot", case) for case in cases])
     assert idle.mean - idle.margin <= 50 and idle.mean < 55
 

@@ -47,6 +47,7 @@ def test_a_war_is_as_grave_as_the_same_aggression():
 def test_the_parties_give_the_foreign_hand_the_strength_and_the_border():
     paid, exiles, locals_ = (crisis(f"kind: insurgency{by}") for by in (", by: paid", ", by: exiles", ""))
     assert crisis("kind: aggression, by: GAM").external > paid.external > exiles.external > locals_.external == 0
+    assert crisis("kind: aggression, by: GAM").clarity < crisis("kind: aggression, by: GAM, delimited: true").clarity
     assert paid.intensity > exiles.intensity
     assert not crisis("kind: border_clash, by: GAM").delimited and crisis("kind: border_clash, by: ALF").delimited
 

@@ -147,6 +147,12 @@ def label_of(summary: Data, name: str) -> str:
     return (name == "rapid_reaction_force" and summary["charter"]["rapid_force"]) or WORDS.get(name) or humanise(name)
 
 
+def as_told(entry: Data, outcomes: dict[str, int]) -> dict[str, int]:
+    """Return the counts of a crisis's outcomes. Those of a coup are renamed, since its plotters are the side that holds."""
+    names = {"held": "coup_stands", "government_fallen": "coup_undone"} if entry["kind"] == "coup" else {}
+    return {names.get(name, name): count for name, count in outcomes.items()}
+
+
 def crisis_row(summary: Data, entry: Data, most: int, most_objectors: int) -> CrisisRow:
     """Word an item of `crisis_totals`, with up to `most` answers and outcomes. Obstacles are those of the usual request."""
 
@@ -163,7 +169,8 @@ def crisis_row(summary: Data, entry: Data, most: int, most_objectors: int) -> Cr
             noes = request["objectors"]
             others = sum(2 * count >= max(noes.values()) for count in noes.values()) - most_objectors
             blocked = shares(noes.items(), most_objectors) + (f" +{others}" if others > 0 else "")
-    answers, outcomes = shares(labelled(_answers(entry)), most), shares(labelled(entry["outcomes"]), most)
+    answers = shares(labelled(_answers(entry)), most)
+    outcomes = shares(labelled(as_told(entry, entry["outcomes"])), most)
     year = "~" * (entry["in_that_year"] < MOSTLY * entry["crises"]) + entry["date"][:4]
     cells = (f"{entry['target']} {asked}", blocked, answers, outcomes or "no fighting")
     title, frequency = _title(summary, entry, year), _in_runs(summary, entry["runs"])

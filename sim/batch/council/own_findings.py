@@ -2,12 +2,14 @@
 
 from typing import NamedTuple
 
-from sim.batch.council.findings import OFTEN, Data, completed_runs, crisis_row, label_of
+from sim.batch.council.findings import OFTEN, Data, as_told, completed_runs, crisis_row, label_of
 from sim.presentation.numbers import percentage
 from sim.presentation.tables import Block
 from sim.report.positions.motives import MOTIVES
 
 VOTE_HEAD = ("state", "yes", "abstains", "no", "its usual reason")
+DIVIDED = 0.25
+"""The share of other ballots from which their reason is given in place of that for a state's usual yes."""
 MOST_VOTERS = 7
 """The states that a terminal lists. Those that say no most often come first."""
 
@@ -45,7 +47,7 @@ def own_crisis(summary: Data) -> OwnCrisis | None:
         request += f" Stopped by: {_shares(summary, usual['obstacles'], times)}." if usual["obstacles"] else ""
     votes = sorted(own["votes"].items(), key=lambda item: [-item[1].get(key, {}).get("count", 0) for key in ("no", "abstain")])
     rows = [_vote_row(summary, state, ballots) for state, ballots in votes if state != entry["target"]]
-    ends = (_end(summary, "With troops", own["with_troops"]), _end(summary, "Without troops", own["without_troops"]))
+    ends = (_end(summary, entry, "With troops", own["with_troops"]), _end(summary, entry, "Without troops", own["without_troops"]))
     return OwnCrisis(title, request, rows, _force(summary, entry), ends if entry["outcomes"] else ())
 
 
@@ -57,8 +59,12 @@ def _shares(summary: Data, counts: dict[str, int], total: int) -> str:
 def _vote_row(summary: Data, state: str, ballots: Data) -> tuple[str, ...]:
     counts = [ballots.get(key, {}).get("count", 0) for key in ("yes", "abstain", "no")]
     usual = max(ballots, key=lambda key: ballots[key]["count"])
+    is_divided = usual == "yes" and counts[0] <= (1.0 - DIVIDED) * sum(counts)
+    if is_divided:
+        usual = "no" if counts[2] >= counts[1] else "abstain"
     motive = MOTIVES.get((ballots[usual]["motive"] or "").replace("_", " "))
     reason = "" if motive is None else motive.in_favour if usual == "yes" else motive.against
+    reason = f"if not: {reason}" if is_divided and reason else reason
     shares = (f"{percentage(count / sum(counts))} %" for count in counts)
     return summary["names"]["states"][state], *shares, reason.format(patron="the leading power")
 
@@ -75,10 +81,10 @@ def _force(summary: Data, entry: Data) -> str:
     return f"{text} The usual force: {force}, on day {own['days'] + 1:.0f}."
 
 
-def _end(summary: Data, heading: str, end: Data) -> str:
+def _end(summary: Data, entry: Data, heading: str, end: Data) -> str:
     if not (times := sum(end["outcomes"].values())):
         return f"{heading}: in no run."
-    return f"{heading} ({times:,} times): {_shares(summary, end['outcomes'], times)}; {end['dead']:,.0f} dead."
+    return f"{heading} ({times:,} times): {_shares(summary, as_told(entry, end['outcomes']), times)}; {end['dead']:,.0f} dead."
 
 
 def own_crisis_block(summary: Data) -> Block:

@@ -7,7 +7,7 @@ from contextlib import suppress
 from datetime import date
 from math import log10
 
-from sim.scenario.merging.incomplete_crises import incomplete_crises
+from sim.scenario.merging.incomplete_crises import BETWEEN_STATES, incomplete_crises
 from sim.scenario.merging.removals import mapping_entries
 from sim.scenario.models.crises import ActorEntry, CrisisEffect
 from sim.scenario.models.effects.crises import War
@@ -19,7 +19,6 @@ from sim.scenario.reader.merged_source import MergedSource
 Derived = tuple[float | bool, str]
 """A value, and what it follows from."""
 
-BETWEEN_STATES = ("aggression", "border_clash")
 DIVISION = 10_000
 GRAVITY = {
     "aggression": (0.61, 0.19),
@@ -37,7 +36,7 @@ OUTNUMBERED = 0.03
 """What ten times as many challengers per soldier of the target add, as fitted for aggression."""
 SLIGHTEST, GRAVEST = 0.15, 0.95
 USUAL_INTENSITY, INVASION_INTENSITY = 0.5, 0.7
-CLARITY = {"aggression": 0.9, "border_clash": 0.5, "unrest": 0.6, "coup": 0.9, "disaster": 1.0}
+CLARITY = {"aggression": 0.8, "border_clash": 0.5, "unrest": 0.6, "coup": 0.9, "disaster": 1.0}
 USUAL_CLARITY, DISPUTED_CLARITY = 0.7, 0.6
 SPONSORED, FROM_ABROAD = 0.7, 0.5
 """The evidence of a foreign hand if a state is behind a crisis at home, and if that merely comes over the border."""
@@ -68,11 +67,11 @@ def _values_for(written: MergedSource, path: KeyPath) -> dict[str, Derived]:
     values = {
         "intensity": _intensity(written, crisis, crisis.men or (group.men if group else None), day),
         "external": _external(crisis, group),
-        "clarity": _clarity(crisis),
     }
-    if crisis.kind == "border_clash":
+    if crisis.kind in BETWEEN_STATES and "delimited" not in crisis.model_fields_set:
         values["delimited"] = _delimited(written, crisis, day)
-    return values
+        crisis = crisis.model_copy(update={"delimited": values["delimited"][0]})
+    return values | {"clarity": _clarity(crisis)}
 
 
 def _intensity(written: MergedSource, crisis: CrisisEffect, men: float | None, day: date) -> Derived:

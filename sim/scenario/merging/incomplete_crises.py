@@ -6,6 +6,7 @@ from typing import Any
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 
+BETWEEN_STATES = ("aggression", "border_clash")
 SECTIONS = ("events", "cards", "calendar")
 
 
@@ -28,4 +29,4 @@ def _crises_in(node: Any, path: KeyPath) -> Iterator[KeyPath]:
 def _needed_keys(given: dict[str, Any]) -> set[str]:
     if "from" in given:
         return {"intensity"}
-    return {"intensity", "external", "clarity"} | ({"delimited"} if given.get("kind") == "border_clash" else set())
+    return {"intensity", "external", "clarity"} | ({"delimited"} if given.get("kind") in BETWEEN_STATES else set())

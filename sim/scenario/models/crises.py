@@ -118,7 +118,7 @@ class CrisisEffect(Strict):
         default_factory=lambda: 0.7, description="how clear the facts are to the other members; derived from the kind if omitted"
     )
     treaty_territory: bool = True
-    delimited: bool = Field(True, description="whether the border in question is agreed; a clash follows `disputes`")
+    delimited: bool = Field(True, description="whether the border in question is agreed; by default as in `disputes`")
     self_inflicted: bool = Field(False, description="whether the target started the war that this crisis is part of")
     until: Day | None = Field(None, description="day on which external circumstances end it")
     decay: Share = Field(0.1, description="weekly decay as a share; 0 for a crisis that specifies its places or its end")

@@ -25,7 +25,7 @@ def check_dates(review: ValidationContext) -> None:
         if others:
             more = f" and {len(others) - NAMES_SHOWN} more events" if len(others) > NAMES_SHOWN else ""
             message += f" (the same applies to {', '.join(others[:NAMES_SHOWN])}{more})"
-        review.error("outside-span", ("events", name, "at"), message)
+        review.error("outside-span", ("events", name, "at"), message, "move the event, or widen `span`")
     for section in ("states", "organisations"):
         for name, entry in getattr(review.scenario, section).items():
             if entry.appears is not None and entry.appears > span.last:

@@ -141,6 +141,7 @@ events:
       intensity: 0.5
       external: 1.0
       clarity: 0.7
+      delimited: true
       men: 15000
       places:
         karameh: {kind: town, at: [35.6, 31.95], status: contested}

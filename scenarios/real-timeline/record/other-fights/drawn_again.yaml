@@ -148,6 +148,7 @@ events:
       intensity: 0.3
       external: 1.0
       clarity: 0.7
+      delimited: true
       places:
         tebedu: {kind: villages, at: [110.4, 1.0], status: contested}
         kuching-road: {kind: road, at: [110.3, 1.3]}

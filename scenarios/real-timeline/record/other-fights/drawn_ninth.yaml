@@ -278,6 +278,7 @@ events:
       intensity: 0.4
       external: 0.9
       clarity: 0.7
+      delimited: true
       men: 1300
       places:
         mutukula: {kind: crossing, at: [31.4, -1.0], status: lost}
@@ -356,6 +357,7 @@ events:
       intensity: 0.4
       external: 1.0
       clarity: 0.7
+      delimited: true
       men: 2000
       places:
         bocay: {kind: valley, at: [-85.3, 14.35], status: contested}

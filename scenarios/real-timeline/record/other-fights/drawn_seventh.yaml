@@ -313,6 +313,7 @@ events:
       intensity: 0.85
       external: 1.0
       clarity: 0.7
+      delimited: true
       men: 10000
       holders: 9500
       places:

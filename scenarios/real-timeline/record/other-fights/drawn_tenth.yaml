@@ -315,6 +315,7 @@ events:
       intensity: 0.9
       external: 1.0
       clarity: 0.7
+      delimited: true
       men: 150000
       places:
         kratie: {kind: town, at: [106.0, 12.5], status: contested}
@@ -334,6 +335,7 @@ events:
       intensity: 0.85
       external: 1.0
       clarity: 0.7
+      delimited: true
       men: 200000
       holders: 70000
       places:

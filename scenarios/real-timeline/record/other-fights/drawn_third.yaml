@@ -190,6 +190,7 @@ events:
       intensity: 0.9
       external: 1.0
       clarity: 0.7
+      delimited: true
       men: 7000
       holders: 2200
       places:

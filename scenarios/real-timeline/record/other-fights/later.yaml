@@ -83,6 +83,7 @@ events:
       intensity: 0.8
       external: 1.0
       clarity: 0.7
+      delimited: true
       men: 36000
       holders: 42000
       places:

@@ -354,6 +354,7 @@ events:
       intensity: 0.9
       external: 1.0
       clarity: 0.7
+      delimited: true
       men: 88000
       holders: 16000
       places:

@@ -62,6 +62,7 @@ events:
       intensity: 0.6
       external: 0.8
       clarity: 0.6
+      delimited: true
       places:
         horadiz: {kind: town, at: [47.03, 39.45], status: contested}
         zangilan: {kind: town, at: [46.65, 39.08], status: held}
@@ -502,6 +503,7 @@ events:
       intensity: 0.25
       external: 1.0
       clarity: 0.6
+      delimited: true
       self_inflicted: true
       places:
         belgorod: {kind: city, at: [36.59, 50.6], status: held}

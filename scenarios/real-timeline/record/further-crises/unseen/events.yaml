@@ -74,6 +74,7 @@ events:
       intensity: 0.6
       external: 0.8
       clarity: 0.45
+      delimited: true
       places:
         agdam-villages: {kind: villages, at: [47.0, 40.15], status: contested}
         terter: {kind: town, at: [46.93, 40.34], status: held}
