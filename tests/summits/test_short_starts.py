@@ -10,6 +10,7 @@ from sim.game.turns.baselines import judgement
 from sim.game.turns.idle_play import expected_when_idle
 from sim.game.turns.questions import WAR_KINDS
 from sim.game.view.appeals import Appeals
+from sim.game.view.wars import Wars
 from sim.vocab.calendar import NEVER
 
 CASES = SUITES["quick-v3"].cases[:4]
@@ -79,6 +80,17 @@ def test_the_environment_puts_the_same_six_questions():
         assert legal - {"decline"} == offered - {"vote:abstain", "visit:stay"}
         observation, reward, is_over, _, _ = env.step(env.actions.index("decline" if step % 2 else "vote:yes"))
     assert is_over and reward == env.table.score("ARM") > 0
+
+
+def test_a_friendless_armenia_gains_nothing_by_keeping_silent():
+    table = Table.start("armenia-2021", "ARM", "one-brigade", 1)
+    for move in ["vote:no", "visit:stay"] * 3:
+        table.play(move)
+    table.advance()
+    wars = Wars(table.game, "ARM")
+    forecasts = wars.rehearse("appeal", wars.appeal().subject).result()
+    refused, helped = forecasts["appeal:rapid_reaction_force"].stakes
+    assert forecasts["appeal:none"].outcomes.security < refused + 2 < helped
 
 
 def war_questions(seed):

@@ -21,6 +21,7 @@ PLACES = {
     "held": ("shield", translatable("Held: {places}")), "contested": ("swords", translatable("Under attack: {places}")),
     "lost": ("x", translatable("Lost: {places}")),
 }  # fmt: skip
+NOTICED_POINTS = 1.0
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.03, 0.15, 10.0
 """The least differences that are told: in ground or in a chance, and in deaths, as a share and as a number."""
 
@@ -74,8 +75,15 @@ def _allies_in(wars: Wars, crisis: int) -> Iterator[tuple[str, Stand]]:
 
 
 def has_choice(wars: Wars, topic: str, crisis: int) -> bool:
-    """Return whether an answer on reserves or terms gains anything over the first, which changes nothing."""
+    """Return whether an answer on reserves or terms gains anything over the first, which changes nothing.
+
+    Where reserves have a price in the score, the answers do not differ if it just offsets their gain.
+    """
     usual, *others = wars.rehearse(topic, crisis).result().values()
+    if topic == "reserves" and usual.outcomes is not None:
+        best = max(other.outcomes.score for other in others if other.outcomes is not None)
+        if abs(best - usual.outcomes.score) < NOTICED_POINTS:
+            return False
     return any(effect.tone == "good" for other in others for effect in _differences(usual, other))
 
 
@@ -87,8 +95,8 @@ def war_brief(wars: Wars, topic: str, crisis: int) -> Brief:
         forecast = forecasts[answer.id]
         if forecast.granted is not None:
             effects = [wording.odds_words(wording.PASSING, forecast.granted, language)]
-            is_for_troops = kinds.INSTRUMENTS.index(answer.order.option) in kinds.TROOPS
-            effects.append(Effect(translate("A refusal costs morale" if is_for_troops else "Nobody fights for you", language)))
+            if kinds.INSTRUMENTS.index(answer.order.option) not in kinds.TROOPS:
+                effects.append(Effect(translate("Nobody fights for you", language)))
         elif answer is answers[0] or topic == "appeal":
             effects = [Effect(translate_message(answer.text, language))]
         else:

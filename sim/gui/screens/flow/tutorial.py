@@ -6,7 +6,7 @@ from sim.gui.screens.flow.featured_starts import TUTORIAL, tutorial_start
 
 STATE = "ARM"
 SEED = 2
-"""Fixed, so that the manual describes the game that a newcomer sees. Each answer ends about as it does on average."""
+"""Fixed, so that the manual describes the game that a newcomer sees. It has no stroke of luck that would hide the lesson."""
 
 
 def begin() -> Game:
