@@ -15,6 +15,7 @@ replace: [bookmarks, calendar, expect]
 parameters:
   calendar_moods: 0  # every game begins alike
   calendar_objection: 0.8
+  favour_of_troops: 3.0
   slight_of_standing_aside: 1.0
 
 bookmarks:

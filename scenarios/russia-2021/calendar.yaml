@@ -40,7 +40,7 @@ calendar:
         label: "Syunik"
         title: "Baku attacks Armenia"
         text: "Azerbaijani troops are inside Armenia itself. It asks for the soldiers that the treaty promises."
-        preview: "Azerbaijan is moving guns to the Armenian border."
+        preview: "You have invaded Ukraine. Now Azerbaijan moves guns to Armenia's border."
         objectors: {BLR: "Sells arms to Baku", KAZ: "Ships its oil through Baku"}
         bills: [-9, -1, 12]
         tours: [short, short, long]

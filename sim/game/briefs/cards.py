@@ -92,6 +92,7 @@ def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
     aside = entry.later or (entry.works.says if card.name.startswith(CHOICE) else None)
     effects = (*_effects(card.say(aside)), *effects) if aside else effects
     effects = tuple(effect for effect in effects if effect.text != card.say(entry.title))
+    effects = effects or _effects(card.say(entry.works.says) if entry.works.says else "")
     if outlook.instead:
         effects = (Effect(translate("The charter rules it out", language), "danger"), *effects)
     elif outlook.chance < 1.0 or outlook.prospect is not None:

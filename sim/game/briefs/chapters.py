@@ -76,8 +76,8 @@ def brigade_reading(seen: Appeals) -> Reading:
     return Reading(heading, translate("{men} ready", language, men=_men(seen, brigade.full)), "good", stores)
 
 
-def absence_lines(seen: Appeals) -> tuple[tuple[str, str], ...]:
-    """Return a line with an icon for each earlier choice that keeps defenders from the seat's own crisis."""
+def defence_lines(seen: Appeals) -> tuple[tuple[str, str], ...]:
+    """Return a line with an icon for each way in which earlier choices bear on the defenders in the seat's own crisis."""
     language, lines = seen.game.names.language, []
     with_brigade, unpaid = seen.missing_defenders()
     if round(with_brigade, -1) and seen.position().brigade.host:
@@ -86,6 +86,9 @@ def absence_lines(seen: Appeals) -> tuple[tuple[str, str], ...]:
         lines.append(("tent", translate("{men} men short: your brigade is worn", language, men=_men(seen, with_brigade))))
     if round(unpaid, -1):
         lines.append(("hand-coins", translate("{men} unpaid men stay in barracks", language, men=_men(seen, unpaid))))
+    for store in seen.game.indicators(str(seen.seat))[1:2]:
+        reading = f"{seen.say(store.entry.label)}: {format_indicator(seen.game.names, store)}"
+        lines.append(("package", f"{reading}. {seen.say(store.entry.text)}"))
     return tuple(lines)
 
 

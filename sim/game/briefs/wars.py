@@ -68,7 +68,7 @@ def _allies_in(wars: Wars, crisis: int) -> Iterator[tuple[str, Stand]]:
         for state, contingent in zip(names.states, contingents, strict=False):
             if contingent["troops"] >= 1.0 and state != wars.seat:
                 men = translate("{n:,.0f} troops", names.language, n=contingent["troops"])
-                if contingent["arrives"] <= wars.game.day:
+                if contingent["arrives"] < wars.game.day:
                     yield state, Stand(translate("Came", names.language), "plane-landing", "good", figures=men)
                 else:
                     yield state, Stand(translate("On its way", names.language), "hourglass", "gold", figures=men)
@@ -111,6 +111,8 @@ def war_brief(wars: Wars, topic: str, crisis: int) -> Brief:
             differences[1:] = sorted(differences[1:], key=lambda effect: effect.tone != "bad")  # a small screen drops the last
             effects = [effect._replace(text=translate_message(effect.text, language)) for effect in differences]
         price = translate("Office \N{MINUS SIGN}{n:.0f}", language, n=answer.office) if answer.office >= 0.5 else ""
+        if not price and answer.order.option == "reinforce":
+            price = translate("{n:,.0f} troops", language, n=answer.order.value)
         captions[answer.id] = Caption(
             translate_message(answer.title, language), ICONS.get(answer.id, "megaphone"), (*effects,), price
         )

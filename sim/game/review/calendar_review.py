@@ -176,7 +176,8 @@ class CalendarReview:
                 state, tuple(ask for ask in pledges if ask.entry.holder == state), ruling.get(state, ""), force.get(state, ""),
                 float(arrived[state]), state in senders, calls.get(state),
                 offence_against(pledges, state),
-                memory_of(Appeals(game, self.seat), state, state in senders) if calendar.entry.appeals else "",
+                memory_of(Appeals(game, self.seat), state, (ruling | force).get(state) == "yes" if ruling or force else None)
+                if calendar.entry.appeals else "",
             )
             for state in dict.fromkeys((*calendar.members(), *game.names.states))
             if state in known

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from sim.game.cards.ledger import Reached, Turn
 from sim.game.core.monthly_samples import TerritorialWar, waged
 from sim.scenario.models.bookmarks import AimEntry
+from sim.vocab import kinds
 
 if TYPE_CHECKING:
     from sim.game.cards.cabinet import Cabinet
@@ -64,6 +65,9 @@ def deadliest_war(game: "GamePosition", place: int) -> TerritorialWar | None:
     first, last = samples[0].waged, dict[int, TerritorialWar]()
     for known in (*(sample.waged for sample in samples if sample.day <= game.day), waged(game.space.world)):
         last |= {serial: war for serial, war in known.items() if place in (war.by, war.on)}
+    for row in game.branch.events[: game.seen_events]:  # a war's last sample can precede its end by a month
+        if row["kind"] == kinds.E_OUTCOME and (serial := int(row["subject"])) in last:
+            last[serial] = last[serial]._replace(dead=float(row["value"]))
     since = [war._replace(dead=war.dead - (first[serial].dead if serial in first else 0.0)) for serial, war in last.items()]
     worst = max(since, key=lambda war: war.dead, default=None)
     return worst if worst is not None and worst.dead >= GREAT else None

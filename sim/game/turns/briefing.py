@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from sim.game.briefs import wording
 from sim.game.briefs.calendars import MUCH, NOTICED, calendar_brief
 from sim.game.briefs.cards import card_briefs
-from sim.game.briefs.chapters import absence_lines, appeal_brief, help_reading, visit_brief
+from sim.game.briefs.chapters import appeal_brief, defence_lines, help_reading, visit_brief
 from sim.game.briefs.decisions import decision_brief
 from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.votes import vote_brief
@@ -44,7 +44,7 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
     if decision == seen.wars.appeal():
         brief = war_brief(seen.wars, decision.kind, decision.subject)
         if isinstance(seen.calendar, Appeals):
-            lines = (*absence_lines(seen.calendar), *brief.lines)
+            lines = (*defence_lines(seen.calendar), *brief.lines)
             brief = brief._replace(text="", stands=help_reading(seen.calendar).stands, lines=lines)
         return (brief,)
     if isinstance(calendar := seen.calendar, Appeals) and calendar.exists and decision == calendar.decision():

@@ -12,7 +12,7 @@ from sim.game.turns.fights import Fights
 from sim.game.turns.positions import answer_by_position
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn
 from sim.game.turns.votes import is_grave, is_worth_asking
-from sim.game.turns.wars import due_question, renew_offer
+from sim.game.turns.wars import awaits_contingents, due_question, renew_offer
 from sim.game.view.appeals import is_position
 from sim.game.view.calendar import DECISIONS, Calendar
 from sim.game.view.wars import Wars
@@ -169,6 +169,8 @@ class Schedule:
             about = [fight._replace(kind=kind) for kind in WAR_KINDS]
             passed = [day for number, day, one in self.fights.asked if number == branch and day <= today and one in about]
             turn = due_question(self.game, fight, passed)
+            if turn is not None and turn.kind == TERMS and self._is_lean and awaits_contingents(self.game, int(turn.subject)):
+                continue
             if turn is not None and turn.kind in self.ask and self._has_choice(turn):
                 yield turn
             elif turn is not None:

@@ -71,6 +71,13 @@ def awaits_vote(game: Game, crisis: int) -> bool:
     return bool(((rows["stage"] == kinds.PROPOSAL_OPEN) & (rows["crisis"] == crisis) & is_grave).any())
 
 
+def awaits_contingents(game: Game, crisis: int) -> bool:
+    """Return whether troops have been voted for a crisis, and members have yet to say what they send."""
+    forces, decisions = game.space.world.deployments, game.space.world.decisions
+    requests = decisions["subject"][(decisions["serial"] > 0) & (decisions["kind"] == kinds.CONTRIBUTE)]
+    return not {*forces["serial"][forces["crisis"] == crisis].tolist()}.isdisjoint(requests.tolist())
+
+
 def renew_offer(game: Game, fight: Turn) -> None:
     """Offer talks for today's turn if the seat's offer of terms stands. An offer lapses after one turn."""
     serial, seat = int(fight.subject), fight.seat

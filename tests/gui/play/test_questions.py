@@ -241,14 +241,14 @@ def test_every_answer_of_a_short_start_shows_what_it_is_for(featured):
     stage.app.close()
 
 
-def test_a_force_is_shown_before_any_question_that_finds_it_on_its_way():
+def test_a_force_is_shown_before_any_question_that_finds_it_on_its_way(monkeypatch):
+    monkeypatch.setattr("sim.game.turns.schedule.has_choice", lambda *_: True)
     stage, screen = seated(begin())
-    screen.view.schedule.routine_until = NEVER  # so that it asks about terms
     told, found = [], 0
     while stage.app.top is screen:
-        (brief,) = screen.round.prompt.question.briefs
-        if any(stand.label in ("On its way", "Came") for stand in brief.stands.values()):
-            assert told.count("deployment") == 2
+        question = screen.round.prompt.question
+        if question.kind == "terms":
+            assert told.count("deployment") == 2 and question.briefs[0].stands["KAZ"].label in ("On its way", "Came")
             found += 1
         screen.answer(screen.round.prompt.pages[0].tiles[0].id)
         told += [beat.name for beat in to_the_question(stage, screen)]

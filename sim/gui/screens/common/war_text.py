@@ -34,7 +34,7 @@ def own_headline(game: Game, state: str) -> tuple[str, str]:
     named = max(decided, key=lambda goal: (goal.headline is not None, goal.is_won, goal.weight), default=None)
     closing = None if named is None else named.won if named.is_won else named.lost
     words = goal_text(game.names, named, closing) if named is not None and closing is not None else ""
-    if place >= 0 and (war := deadliest_war(game, place)) is not None:
+    if place >= 0 and not game.is_calendar_over and (war := deadliest_war(game, place)) is not None:
         other = other_side(game.names, place, war)
         is_mine = war.by == place
         headline = translate("Your war in {state}", state=other) if is_mine else translate("War with {state}", state=other)

@@ -96,4 +96,6 @@ def _stand_of(ally: AllyRecord) -> Stand:
         return Stand(translate("Came" if ally.arrived else "On its way"), "plane-landing", "good", *told)
     if "no" in (ally.ruling, ally.force):
         return Stand(translate("Voted no"), "x", "danger", *told)
+    if (ally.force or ally.ruling) == "yes":
+        return Stand(translate("Voted yes"), "check", "good", *told)
     return Stand(translate("Sent no troops"), "minus", "second", *told)

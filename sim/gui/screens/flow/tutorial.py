@@ -5,7 +5,7 @@ from sim.game.session import Game
 from sim.gui.screens.flow.featured_starts import TUTORIAL, tutorial_start
 
 STATE = "ARM"
-SEED = 2
+SEED = 7
 """Fixed, so that the manual describes the game that a newcomer sees. It has no stroke of luck that would hide the lesson."""
 
 
