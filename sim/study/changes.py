@@ -46,7 +46,8 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     old_events, new_events = before.pop("events", {}), after.pop("events", {})
     changes = []
     if old_events.pop(AMENDMENT, None) != new_events.pop(AMENDMENT, None):
-        changes.append(Change(f"Voting rule in crises: from {_voting_rule(first)} to {_voting_rule(second)}", "voting"))
+        text = f"Voting rule in crises: from {_voting_rule(first)} to {_voting_rule(second)}"
+        changes.append(Change(text, f"events.{AMENDMENT}"))
     added = [name for name in new_events if name not in old_events]
     changes += [_whole_event("Added", second, name, new_events[name]) for name in added]
     cancelled = (body.event for name in added for body in bodies(second.events[name].do) if isinstance(body, Cancel))

@@ -108,6 +108,12 @@ def test_a_comparison_finds_the_question_and_starts_its_baseline_on_the_same_day
     assert json.loads((tmp_path / "real-timeline" / "summary.json").read_text())["first_day"] == "2023-03-01"
 
 
+def test_a_comparison_of_the_voting_rules_names_them(invasion, tmp_path, capsys):
+    assert main(["compare", invasion, "--ballot", "--runs", "4", "--partings", "0", "--out", str(tmp_path)]) == 0
+    told = capsys.readouterr().out
+    assert "Voting rule in crises: from consensus to majority" in told and "amend:" not in told
+
+
 def test_a_history_tells_the_added_crisis_however_slight(tmp_path):
     file = tmp_path / "slight.yaml"
     file.write_text(INVASION.replace("aggression, target: TJK, by: AFG, men: 20000", "disaster, target: TJK, intensity: 0.1"))

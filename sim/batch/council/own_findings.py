@@ -47,7 +47,10 @@ def own_crisis(summary: Data) -> OwnCrisis | None:
         request += f" Stopped by: {_shares(summary, usual['obstacles'], times)}." if usual["obstacles"] else ""
     votes = sorted(own["votes"].items(), key=lambda item: [-item[1].get(key, {}).get("count", 0) for key in ("no", "abstain")])
     rows = [_vote_row(summary, state, ballots) for state, ballots in votes if state != entry["target"]]
-    ends = (_end(summary, entry, "With troops", own["with_troops"]), _end(summary, entry, "Without troops", own["without_troops"]))
+    ends = (
+        _end(summary, entry, "With troops", own["with_troops"]),
+        _end(summary, entry, "Without troops", own["without_troops"]),
+    )
     return OwnCrisis(title, request, rows, _force(summary, entry), ends if entry["outcomes"] else ())
 
 
