@@ -1,4 +1,4 @@
-# expect: date_outside_the_span.yaml:36:9: error: events.raid.at: 2003-05-04 is outside the span, 2000-01-01 to 2001-12-31; move the event, or widen `span` [outside-span]
+# expect: date_outside_the_span.yaml:36:9: error: events.raid.at: 2003-05-04 is outside the span, 2000-01-01 to 2001-12-31 [outside-span]
 format: 2
 id: broken
 title: {en: "Broken"}

@@ -1,4 +1,4 @@
-# expect: many_events_outside_the_span.yaml:38:16: error: events.second.at: 1990-01-01 is outside the span, 2000-01-01 to 2001-12-31 (the same applies to third); move the event, or widen `span` [outside-span]
+# expect: many_events_outside_the_span.yaml:38:16: error: events.second.at: 1990-01-01 is outside the span, 2000-01-01 to 2001-12-31 (the same applies to third) [outside-span]
 format: 2
 id: broken
 title: {en: "Broken"}

@@ -30,6 +30,8 @@ from sim.utils.input_warnings import InputWarning
 
 BASE = (
     MINIMAL.read_text(encoding="utf-8")
+    .replace("crisis: {kind:", "crisis: {clarity: 0.7, kind:")  # cases so clear that one gets the same answer in every run
+    .replace("kind: aggression,", "kind: aggression, delimited: true,")
     + """
   rising:
     title: "A rising in <b>Gamma</b>"

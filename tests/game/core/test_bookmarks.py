@@ -32,8 +32,8 @@ def test_a_world_without_a_record_has_lived_by_its_governments_judgement(world):
             has_visited = any(event.kind == "ask taken" and event.who == state for event in game.events)  # the rival's reply
             appeals = game.scenario.calendar.appeals if game.scenario.calendar else ()
             season = [event for event in game.events if event.day >= bookmark.day.toordinal()]
-            happened = {game.names.events[event.subject] for event in season if event.kind == "event happened"}
-            is_appealed_to = any(appeal.event in happened for appeal in appeals)
+            happened = {event.subject for event in season if event.kind == "event happened"}
+            is_appealed_to = any(game.names.event(appeal.event) in happened for appeal in appeals)
             assert has_card or has_chosen or has_visited or is_appealed_to, (
                 f"{state} meets nothing of the scenario's own in its first season"
             )
