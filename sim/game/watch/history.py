@@ -14,6 +14,8 @@ from sim.game.core.story_readings import NamedEnding, named_ending_of
 from sim.game.session import Game
 from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Morning, Story
+from sim.hindcast.questions import history_with
+from sim.history.recorded_decisions import Occasion
 from sim.orders.order_log import EDIT_KEYS, EDIT_KIND, Desk, OrderRefused, Orders
 from sim.report.invented_names import Name
 from sim.report.leaders import Leaders
@@ -92,6 +94,9 @@ class History(Story):
         crises = (self.morning(day + 1).space.world.crises for day in days[:MOST_ADDED])
         rows = (row for table in crises for row in table if row["serial"] > 0 and 0 <= row["event"] < len(self.names.events))
         return frozenset(int(row["serial"]) for row in rows if self.names.events[row["event"]] in own)
+
+    def _occasions(self) -> tuple[Occasion, ...]:
+        return history_with(self._source, ())
 
     def _is_told(self, episode: Episode) -> bool:
         return episode.serial in self.added or super()._is_told(episode)

@@ -9,7 +9,7 @@ import numpy as np
 
 from sim.engine.run import Ruling
 from sim.game.watch.episodes import Episode, council_of, is_about_troops, read_episode
-from sim.hindcast.questions import history_with
+from sim.history.late_start import past_of
 from sim.history.recorded_decisions import Occasion, crises_of
 from sim.report.invented_names import Name
 from sim.report.script import WITHOUT_FIGHT
@@ -92,7 +92,11 @@ class Story(ABC):
     @cached_property
     def record(self) -> dict[str, Occasion]:
         """The scenario's recorded crises by the id of their event. Raises RecordError for a damaged record."""
-        return {occasion.event: occasion for occasion in crises_of(history_with(self._source, ()))[::-1]}
+        return {occasion.event: occasion for occasion in crises_of(self._occasions())[::-1]}
+
+    def _occasions(self) -> tuple[Occasion, ...]:
+        """Return the shipped record that the scenario follows. A saved game must play without its author's folder."""
+        return past_of(self._source) or past_of(self.scenario.record or self.scenario.id)
 
 
 def _is_grave(episode: Episode) -> bool:
