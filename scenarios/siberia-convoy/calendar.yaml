@@ -25,8 +25,8 @@ calendar:
         event: border-rebels
         label: "Rivas"
         title: "Rebels march on Rivas"
-        text: "They have crossed from Costa Rica. Nicaragua asks for the force from Nueva Gerona."
-        objectors: {CUB: "Fears for its oil convoy", DOM: "Fears for its oil convoy"}
+        text: "Nicaragua asks for your brigade. It would take the convoy that stocks your own front."
+        objectors: {CUB: "Fears for its oil convoy", DOM: "Trades with Costa Rica"}
         bills: [-10, -3, 10]
         tours: [short, short, long]
         days: 60
@@ -37,7 +37,7 @@ calendar:
         title: "Cartels hold the coast"
         text: "Their boats land by daylight, and the police have been bought. The Dominicans ask for soldiers."
         preview: "Cocaine boats are landing on the Dominican coast, and the police look away."
-        objectors: {CUB: "Fears for its oil convoy", NIC: "Fears for its oil convoy"}
+        objectors: {CUB: "Calls it police work", NIC: "Fears new rebels at home"}
         bills: [-10, -3, 10]
         tours: [short, short, long]
         days: 60
@@ -48,7 +48,7 @@ calendar:
         title: "A hurricane has hit Cuba"
         text: "The harvest is flat and the roads are gone. Cuba asks for every pair of hands."
         preview: "The storm season is late this year, and Cuba's dykes are old."
-        objectors: {NIC: "Fears for its oil convoy", DOM: "Fears for its oil convoy"}
+        objectors: {NIC: "Fears for its oil convoy", DOM: "Sells sugar against Cuba"}
         bills: [-10, -3, 10]
         tours: [short, short, long]
         days: 60

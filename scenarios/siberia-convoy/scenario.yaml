@@ -51,17 +51,17 @@ supplies:
 
 indicators:
   idle-convoys:
-    label: "Idle convoys"
+    label: "Supply convoys"
     expression: "lift_free(SIB)"
     states: [SIB]
     text: >-
       A tour of your brigade takes the spare convoy. While it is idle, it brings one load every four weeks to the Songhua depots.
       If it is idle when the war begins, it brings 1,500 marines.
   depots:
-    label: "Songhua depots"
+    label: "Loads for your war"
     expression: "stock(depots)"
     states: [SIB]
-    text: "When the war begins, every 8 loads feed 1,500 more defenders."
+    text: "Every 8 loads feed 1,500 more defenders."
 
 bookmarks:
   one-convoy:

@@ -34,7 +34,7 @@ def test_three_appeals_and_three_visits_lead_to_the_seats_own_appeal(case):
 
 
 @pytest.mark.parametrize(
-    ("case", "change"), [(CASES[1], "Idle convoys\u00a0\N{MINUS SIGN}1"), (CASES[2], "Months unpaid\u00a0+2")]
+    ("case", "change"), [(CASES[1], "Supply convoys\u00a0\N{MINUS SIGN}1"), (CASES[2], "Months unpaid\u00a0+2")]
 )
 def test_a_tour_takes_siberias_convoy_and_the_unions_wages(case, change):
     table = Table.start(case.scenario, case.seat, case.bookmark, 1, overrides=["calendar.acts.0.appeal.tours=[long]"])
