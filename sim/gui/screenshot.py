@@ -48,7 +48,7 @@ default for a day of a grave crisis in a new game without a player. `watch:BEAT`
 CARDS = ("table", "card", "ending", "downfall", "operations", "aftermath", "calendar")
 """Screens of a card game, whose bookmark is named after a colon.
 
-`table`, `card` and `calendar` are the next question in the council scene (`card:NAME` a named card), and `ending` the epilogue.
+`table`, `card` and `calendar` are the next question in the council scene (`card:NAME` a named card), and `ending` the result.
 `downfall` is the loss of office after leaving everything to ministers, `operations` the state's battle with the most promising
 order drafted, and `aftermath` the result of its first battle.
 """
@@ -94,8 +94,8 @@ def render_screen(wanted: ScreenshotRequest) -> App:
         if with_watching(app, wanted, about, is_asked_for=bool(name)):
             return app
     game = game_of(wanted)
-    if name == "verdict":
-        return with_ending(app, game)
+    if name in ("verdict", "comparison"):
+        return with_ending(app, game, "score" if name == "verdict" else "changes")
     if name == "count" and with_count(app, game):
         return app
     if not name and Schedule(game).next() is not None:

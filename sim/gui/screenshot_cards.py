@@ -12,7 +12,7 @@ from sim.game.turns.questions import CARD, DECISION, VOTE, Turn
 from sim.game.view.calendar import Calendar
 from sim.gui.app import App
 from sim.gui.screens.battle.result import NAME as AFTERMATH
-from sim.gui.screens.flow.downfall import ending_of, results_of
+from sim.gui.screens.flow.ending import Ending, Page, ending_of
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.scenario_loader import world_of
 from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in, date_in, load_save
@@ -126,13 +126,11 @@ def after_a_fight(app: App, screen: GameScreen) -> App:
     raise ValueError(f"no fight of {view.seat} ends before {game.today}")
 
 
-def with_ending(app: App, game: Game) -> App:
-    """Show a game's ending once its alternative histories and their maps are ready. Raises ValueError if it has failed."""
+def with_ending(app: App, game: Game, page: Page = "score") -> App:
+    """Show a game's ending once its alternative histories are ready. Raises ValueError if it has failed."""
     if game.failure is not None:
         raise ValueError(game.failure.text)
-    ending = results_of(app, game)
-    app.push(ending)
-    for _ in range(2):  # the maps are requested only once the histories are known
-        ending.wait()
-        app.settle(3)
+    app.push(ending := Ending(app, game, page=page))
+    ending.wait()
+    app.settle(3)
     return app

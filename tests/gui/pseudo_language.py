@@ -125,7 +125,6 @@ def show_all_screens(world, state, bookmark):
         scenario, name = ("kazakhstan-2021", panel) if panel == "calendar" else (world, name)
         app = render_screen(ScreenshotRequest(scenario, 1, day, state, name, (1280, 720), language=CODE))
         tips = [offered.pop(id)() for id in [*offered]]
-        tips = [] if panel == "comparison" else tips  # these quote the historical record, which is in English
         rows = [row[:2] for tip in tips for row in ((tip.title, tip.badge), (tip.note,), tip.total or (), *tip.rows)]
         yield f"screen {panel}", [*read_drawn(app.ui), *(text for row in rows for text in row)]
         app.close()

@@ -85,7 +85,7 @@ def test_nothing_is_said_that_the_catalogues_do_not_know(tmp_path, monkeypatch):
     monkeypatch.setattr(translation.Language, "look_up", listening)
     game = Game.start(SIX, 3, {"ARD": "person"})
     stage = Stage(lambda app: GameScreen(app, game), language="ru")
-    for panel in sorted({*PANELS, "council"} - {"comparison", "verdict"}):
+    for panel in sorted({*PANELS, "council"}):
         screenshot.open_place(stage.app.top, panel, "")
         stage.step(count=2)
     stage.app.close()

@@ -17,7 +17,6 @@ from sim.gui.scaling import usual_scale
 from sim.gui.screens.common.decision_text import order_words
 from sim.gui.screens.common.icons import men
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.inspectors.history_comparison import outcome_here
 from sim.gui.screens.voting.vote_count import vote_tip
 from sim.orders.order import Order
 from sim.vocab import kinds
@@ -114,14 +113,6 @@ def test_every_legend_of_the_map_is_read_whole():
     stage.app.close()
 
 
-def test_a_consultation_alone_is_told_as_nothing_beside_the_record():
-    game = small_world("2000-10-10")
-    assert game.give(Order("VAL", "appeal", "consultation", game.waiting()[0].subject)) is None
-    game.advance(game.day + 1, answers=False)
-    assert [(one.instrument, one.passed) for one in game.rulings] == [("consultation", True)]
-    assert outcome_here(game.rulings) == "none"
-
-
 def test_who_takes_over_the_screen_finds_the_decision_that_waits():
     game = Game.start("siberia", 283401729, {"SIB": "person", "CUB": "person"})
     game.advance(date(2010, 2, 2).toordinal(), answers=False)  # past the choices on the treaty's clauses
@@ -182,9 +173,9 @@ def test_at_the_end_each_player_has_a_verdict():
     game.advance(game.last_day + 1, answers=False)
     stage, _ = seated(game)
     stage.until(lambda: stage.has("How it went for Costerra"))
-    stage.click("epilogue.other")
+    stage.click("ending.other")
     stage.until(lambda: stage.has("How it went for Valden"))
-    assert stage.app.top.state == "COS"
+    assert stage.app.top.seat == "COS"
     stage.app.close()
 
 

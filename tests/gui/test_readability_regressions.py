@@ -7,6 +7,7 @@ from gui.stage import Stage
 from sim.game.session import Game
 from sim.game.storage.saves import save
 from sim.gui import screenshot
+from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.hud.timeline import coming
 from sim.gui.screens.inspectors.action_dialogs import lost_words
@@ -92,12 +93,12 @@ def test_a_set_of_the_charter_is_named_and_changed_part_by_part(stage):
 
 
 def test_the_alternate_histories_are_compared_with_the_record():
-    made = Stage(lambda app: GameScreen(app, Game.start("ballot-2010", 1, {"KAZ": "person"})), size=(1600, 900))
-    view = made.app.top.view
-    view.game.advance(view.game.first_day + 400, answers=False)
-    view.open("comparison")
+    game = Game.start("ballot-2010", 1, {"KAZ": "person"})
+    game.advance(game.first_day + 400, answers=False)
+    made = Stage(lambda app: Ending(app, game, page="changes"), size=(1600, 900))
+    made.app.top.wait()
     made.step(count=3)
-    assert made.has("cases ended as they did in history") and made.has("First Karabakh war")
+    assert made.has("As recorded") and any("Karabakh" in change.topic for change in made.app.top.changes)
     made.app.close()
 
 
@@ -117,7 +118,10 @@ def test_a_saved_game_is_shown_beside_its_alternatives(tmp_path):
     app = screenshot.render_screen(screenshot.ScreenshotRequest("real-timeline", seat="KGZ", panel="verdict", save=file))
     said = app.ui.texts()
     app.close()
-    assert {"YOUR HISTORY", "WITHOUT YOU", "AS RECORDED", "The history so far"} <= set(said)
+    app = screenshot.render_screen(screenshot.ScreenshotRequest("real-timeline", seat="KGZ", panel="comparison", save=file))
+    said += app.ui.texts()
+    app.close()
+    assert {"Your history", "Without you", "As recorded", "The history so far"} <= set(said)
     with pytest.raises(ValueError, match="not of siberia"):
         screenshot.render_screen(screenshot.ScreenshotRequest("siberia", panel="verdict", save=file))
 

@@ -52,8 +52,8 @@ def test_the_first_month_in_a_real_window(player):
     until = time.monotonic() + PATIENCE
     while not LATER_MONTH.search(said := player.screen()):
         assert time.monotonic() < until, said[:4000]
-        if "#downfall.follow [" in said:  # a change of the rules may make the government fall
-            player.click("downfall.follow")
+        if "#ending.follow [" in said:  # a change of the rules may make the government fall
+            player.click("ending.follow")
         else:
             player.key("1" if "#play.answer." in said else "space")
         time.sleep(0.3)

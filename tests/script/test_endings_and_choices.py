@@ -10,7 +10,7 @@ from sim import lab
 from sim.batch.render import endings_of
 from sim.cli import main
 from sim.game.session import Game
-from sim.gui.screens.common.war_text import headline_words
+from sim.gui.screens.flow.ending_briefs import headline_words
 from sim.history.replay_record import as_recorded
 from sim.scenario.build import build
 from sim.scenario.evaluate import Expression, read_out

@@ -1,11 +1,12 @@
-"""The epilogue of a card game: each goal's result, and the state's deadliest war."""
+"""What an ending recalls: each goal's result, who helped whom, and a state's deadliest war."""
 
+from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 
 from sim.game.cards.ledger import Reached, Turn
 from sim.game.core.monthly_samples import TerritorialWar, waged
 from sim.scenario.models.bookmarks import AimEntry
-from sim.vocab import kinds
+from sim.vocab import deeds, kinds
 
 if TYPE_CHECKING:
     from sim.game.cards.cabinet import Cabinet
@@ -57,6 +58,25 @@ def goal_results(cabinet: "Cabinet") -> list[GoalResult]:
             turn = next((turn for turn in reversed(ledger.turns) if turn.card == best.card and turn.day <= best.day), None)
         found.append(GoalResult(one.aim, aim, one, turn))
     return found
+
+
+def troops_arrived(game: "GamePosition") -> dict[tuple[str, str], set[int]]:
+    """Return the years in which a council's troops have arrived during the game, by sender and host.
+
+    Observers do not count. Nor do expeditions, which may fight against their host.
+    """
+    states, years = game.names.states, dict[tuple[str, str], set[int]]()
+    for row in game.branch.events[: game.seen_events]:
+        is_troops = row["kind"] == kinds.E_ARRIVED and row["detail"] in kinds.TROOPS
+        if is_troops and row["day"] >= game.first_day and row["who"] != row["whom"]:
+            years.setdefault((states[row["who"]], states[row["whom"]]), set()).add(date.fromordinal(int(row["day"])).year)
+    return years
+
+
+def remembered_deed(game: "GamePosition", by: str, towards: str) -> int:
+    """Return the deed that weighs most in a state's ledger, or `NO_DEED` if it precedes the game."""
+    entry = game.space.world.pairs[game.names.state(towards), game.names.state(by)]
+    return int(entry["deed"]) if entry["deed_day"] >= game.first_day else deeds.NO_DEED
 
 
 def deadliest_war(game: "GamePosition", place: int) -> TerritorialWar | None:

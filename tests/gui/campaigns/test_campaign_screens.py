@@ -13,7 +13,6 @@ from sim.game.turns.questions import CARD, DECISION
 from sim.game.turns.schedule import Schedule
 from sim.gui.headlines import headlines
 from sim.gui.screens.common.battle_result_text import beginning_words
-from sim.gui.screens.flow.epilogue_maps import AllianceMaps
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screenshot import ScreenshotRequest, render_screen
 from sim.gui.screenshot_games import advance_to
@@ -91,14 +90,6 @@ def test_the_islands_troops_are_not_flown_in_from_siberia():
     sent = game.space.world.contingents[game.space.world.deployments["serial"] > 0]
     sent = sent[sent["troops"] > 0]
     assert len(sent) >= 2 and (sent["lifter"] < 0).all()
-
-
-def test_the_endings_maps_show_the_allies_of_a_distant_leader():
-    game = campaign("SIB", date(2010, 6, 1))
-    maps = AllianceMaps(game, "SIB", [game.snapshot])
-    (longitude, latitude), _ = maps.view()
-    maps.close()
-    assert -90 < longitude < -65 and 10 < latitude < 25
 
 
 def test_an_ally_is_not_told_that_its_own_government_is_attacked():

@@ -3,13 +3,12 @@
 from datetime import date
 from itertools import combinations
 
-from gui.scene import seated, to_the_question
+from gui.scene import assert_readable, seated, to_the_question
 from gui.stage import Stage
 
 from sim.game.session import Game
 from sim.gui.kit.painter import overlap
-from sim.gui.screens.flow.downfall import Downfall, ending_of
-from sim.gui.screens.flow.ending import Ending
+from sim.gui.screens.flow.ending import Ending, ending_of
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.play.screen import PlayScreen
 
@@ -39,8 +38,9 @@ def test_one_of_several_players_sees_the_fall_once_and_the_others_play_on(tmp_pa
     stage, _ = seated(game)
     game.pass_time(date(2022, 2, 11), answers=False)
     stage.step(count=3)
-    assert isinstance(stage.app.top, Downfall) and stage.app.top.cabinet.state == "ARM"
-    stage.click("downfall.leave")
+    assert (stage.app.top.page, stage.app.top.seat) == ("fall", "ARM")
+    assert_readable(stage)
+    stage.click("ending.leave")
     stage.step(count=3)
     assert isinstance(stage.app.top, PlayScreen) and not game.is_over
     stage.app.close()
@@ -53,27 +53,26 @@ def test_who_has_lost_office_is_told_why_and_plays_on_from_where_it_turned_or_as
     to_the_question(stage, stage.app.top, check=lambda stage: None)
     stage.step(count=3)
     ending = stage.app.top
-    assert isinstance(ending, Downfall), "it comes up by itself"
+    assert isinstance(ending, Ending) and ending.page == "fall", "it comes up by itself"
     lost, fall = game.day, cabinet.ledger.fallen
     assert stage.has("You have been voted out") and stage.has("A new tax") and stage.has("Home stood at")
-    notes = [note for note in stage.ui.notes if note.kind == "text" and not note.text.isdecimal()]  # numbers stand on the chart
+    notes = [note for note in stage.ui.notes if note.kind == "text"]
     pairs = [
         (one.text, other.text) for one, other in combinations(notes, 2) if overlap(one.box.inset(2, 3), other.box.inset(2, 3))
     ]
-    assert not [pair for pair in pairs if pair[0] != pair[1]], "no words lie on others; those of the title have a shadow"
+    assert not pairs
 
-    stage.click("downfall.aims")
-    assert isinstance(stage.app.top, Ending)
-    stage.app.top.wait()
-    stage.key("escape")
-    stage.click("downfall.back.0")
-    assert (game.day, game.is_over, cabinet.is_open) == (ending.steps[0].day, False, True)
-    assert ending.steps[0].card in cabinet.ledger.hand, "the card is on the table again"
+    stage.click("ending.result")
+    ending.wait()
+    stage.click("ending.fall")
+    stage.click(f"play.answer.{game.first_day}")
+    assert (game.day, game.is_over, cabinet.is_open) == (game.first_day, False, True)
+    assert "tax" in cabinet.ledger.hand, "the card is on the table again"
 
     game.switch(0)
     assert (game.day, game.is_over) == (lost, True)
     stage.app.push(ending_of(stage.app, game))
     stage.step(count=2)
-    stage.click("downfall.follow")
+    stage.click("ending.follow")
     assert isinstance(stage.app.top, PlayScreen) and game.day > lost and cabinet.ledger.falls == [fall]
     stage.app.close()

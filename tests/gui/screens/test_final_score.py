@@ -18,10 +18,8 @@ from sim.game.view.calendar import Calendar
 from sim.game.view.seat import SeatView
 from sim.gui.i18n import choose, translate
 from sim.gui.kit.painter import CUT
-from sim.gui.screens.flow.downfall import Downfall, ending_of
-from sim.gui.screens.flow.ending import Ending
+from sim.gui.screens.flow.ending import Ending, ending_of
 from sim.gui.screens.flow.ending_briefs import GRANTED_WORDS
-from sim.gui.screens.flow.epilogue import Epilogue
 from sim.gui.screens.play.news import TERMS
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.settings import StartRecord, won_on
@@ -103,12 +101,11 @@ def test_the_ending_shows_outcomes_votes_and_pledges_beside_the_ministers_games(
     assert any(ally.has_sent for ally in ending.review.allies) == stage.has("The council voted to send troops.")
     assert not [note.text for note in stage.ui.notes if note.state == CUT]
     stage.click("ending.history")
-    assert isinstance(stage.app.top, Epilogue) and stage.has(f"{calendar.outcomes().office:.0f} of 100 points")
     stage.app.top.wait()
     stage.step()
-    assert stage.has("Ministers, with your seed") and not stage.has("Without you:") and not stage.has("AS RECORDED")
+    assert stage.has("Your ministers") and not stage.has("Without you") and not stage.has("As recorded")
     stage.key("escape")
-    assert stage.app.top is ending
+    assert stage.app.top is ending and ending.page == "score"
     stage.app.close()
 
 
@@ -126,7 +123,7 @@ def test_a_fight_without_allies_is_accounted_for_before_the_ending(language):
     assert account.loss.ground > 0 and account.loss.dead > 0 and sum(account.loss) + security == pytest.approx(100)
     assert translate(TERMS[account.terms]) in last.card.text and last.tally[0].result == f"{security:.0f}"
     assert f"{account.loss.ground:.0f} {translate('for lost ground')}" in last.tally[0].detail
-    stage.until(lambda: isinstance(stage.app.top, Ending) and not stage.app.top.thread.is_alive())
+    stage.until(lambda: isinstance(stage.app.top, Ending) and not stage.app.top.is_busy)
     ending = stage.app.top
     assert ending.review.force is None and translate(GRANTED_WORDS[ending.review.lesser.instrument]) in ending.stage.card.note
     stage.app.close()
@@ -154,7 +151,7 @@ def test_a_finished_game_is_recorded_and_leads_to_the_next(button, language):
     records = {key: StartRecord(best=1.0, endings=["thankless", "since-removed"])}
     leave_to_ministers(game, game.last_day + 1)
     stage, _ = seated(game, records=records, language=language)
-    stage.until(lambda: isinstance(stage.app.top, Ending) and not stage.app.top.thread.is_alive())
+    stage.until(lambda: isinstance(stage.app.top, Ending) and not stage.app.top.is_busy)
     reached = game.named_ending.name
     assert stage.app.settings.records[key] == StartRecord(best=game.score(SEAT), endings=["thankless", "since-removed", reached])
     assert stage.has(translate("{n} of {all}", n=2, all=7)) and not [one.text for one in stage.ui.notes if one.state == CUT]
@@ -180,8 +177,8 @@ def test_a_fall_before_the_crisis_has_no_named_ending_and_no_score():
     game = new_game()
     depose(game)
     stage = shown(game)
-    assert isinstance(stage.app.top, Downfall) and game.named_ending is None
-    stage.click("downfall.aims")
+    assert stage.app.top.page == "fall" and game.named_ending is None
+    stage.click("ending.result")
     stage.app.top.wait()
     stage.step()
     assert "nothing counts" in stage.app.top.stage.card.text and stage.note("play.gauge.security").text == "Security: 0"
@@ -207,7 +204,9 @@ def test_a_campaign_ends_with_its_goals_beside_the_same_game_under_ministers():
     assert stage.note("ending.score.ministers").text == f"Without you: {game.score('KAZ'):.0f}"
     assert stage.has(f"{sum(goal.is_won for goal in goals)} of {len(goals)}") and stage.has("made little difference")
     stage.click("ending.history")
-    assert isinstance(stage.app.top, Epilogue)
+    stage.app.top.wait()
+    stage.step()
+    assert stage.has("Your ministers would have made the same history.")
     stage.app.close()
 
 

@@ -7,8 +7,8 @@ from gui.stage import Stage
 
 from sim.game.review.epilogue import deadliest_war
 from sim.game.session import Game
-from sim.gui.screens.common.war_text import headline_words
-from sim.gui.screens.flow.epilogue import Epilogue
+from sim.gui.screens.flow.ending import Ending
+from sim.gui.screens.flow.ending_briefs import headline_words
 
 
 def lived_until(seat: str, day: date) -> Game:
@@ -29,7 +29,7 @@ def test_the_end_of_a_game_is_called_after_its_war(russia):
     headline, words = headline_words(russia, "RUS")
     assert headline == "Your war in Ukraine" and f"{round(war.dead):,} people have died" in words
     stage = Stage()
-    stage.app.push(Epilogue(stage.app, russia))
+    stage.app.push(Ending(stage.app, russia))
     stage.step()
     assert stage.has("Your war in Ukraine")
 

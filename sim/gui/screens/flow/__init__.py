@@ -1,1 +1,1 @@
-"""The top-level screens and the navigation between them, from the main menu to the epilogue."""
+"""The top-level screens and the navigation between them, from the main menu to the ending."""

@@ -1,16 +1,16 @@
-"""What an ending says: its name, and what each ally did in the last crisis or remembers of the player."""
-
-from datetime import date
+"""What an ending says: its name, what each ally did for the player, and what it remembers."""
 
 from sim.game.briefs.records import Brief, Reading, Stand, Tone
 from sim.game.review.calendar_review import AllyRecord, CalendarReview
+from sim.game.review.epilogue import deadliest_war, remembered_deed, troops_arrived
 from sim.game.session import Game
 from sim.game.view.situation import goal_text
 from sim.gui.i18n import translate
+from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import scenario_text
-from sim.gui.screens.common.war_text import headline_words
 from sim.gui.screens.flow.records import record_with
 from sim.gui.settings import Settings
+from sim.report.phrases import with_article
 from sim.utils.messages import translatable
 from sim.vocab import deeds
 
@@ -22,29 +22,93 @@ GRANTED_WORDS = translatable({
     "mission": "It approved observers.", "material_aid": "It approved supplies.", "statement": "It issued a statement.",
 })  # fmt: skip
 MOST_GOALS = 3
-MEMORIES: dict[int, tuple[str, str, Tone]] = {
-    deeds.SENT_TROOPS: (translatable("You came"), "plane-landing", "good"),
-    deeds.BACKED: (translatable("You backed it"), "check", "good"),
-    deeds.STOOD_ASIDE: (translatable("You stood aside"), "minus", "second"),
-    deeds.VOTED_AGAINST: (translatable("You said no"), "x", "danger"),
-    deeds.BROKE_PROMISE: (translatable("You broke your word"), "x", "danger"),
+GOAL_ICONS = {"won": "star", "lost": "x", "open": "hourglass"}
+DEEDS: dict[int, tuple[str, str, str, Tone]] = {
+    deeds.SENT_TROOPS: (translatable("Sent you troops"), translatable("You sent it troops"), "plane-landing", "good"),
+    deeds.BACKED: (translatable("Backed you"), translatable("You backed it"), "check", "good"),
+    deeds.STOOD_ASIDE: (translatable("Stood aside"), translatable("You stood aside"), "minus", "second"),
+    deeds.VOTED_AGAINST: (translatable("Voted no"), translatable("You said no"), "x", "danger"),
+    deeds.LEFT_EARLY: (translatable("Left early"), translatable("You left early"), "log-out", "danger"),
+    deeds.BROKE_PROMISE: (translatable("Broke its word"), translatable("You broke your word"), "x", "danger"),
 }
-"""The deed of the player that weighs most in an ally's ledger."""
+"""A deed as an ally's and as the player's, with its icon and tone."""
 
 
 def campaign_brief(game: Game, seat: str) -> Brief:
-    """Return the ending of a game without a calendar."""
-    goals, ledger = game.goals(seat), game.space.world.pairs[:, game.names.state(seat)]
-    count = translate("{n} of {all}", n=sum(goal.is_won for goal in goals), all=len(goals))
+    """Return the ending, or the history so far, of any game but a finished calendar. A spectator's `seat` is ""."""
+    brief = Brief(translate("The ending") if game.is_over else translate("So far"), *headline_words(game, seat), "", {})
+    if not seat:
+        return brief
+    goals, arrived = game.goals(seat), troops_arrived(game)
+    came = {sender: years for (sender, host), years in arrived.items() if host == seat}
+    helped = {host: years for (sender, host), years in arrived.items() if sender == seat}
+    readings = [
+        _troops_reading(translate("Came for you by treaty"), came),
+        _troops_reading(translate("Had your troops by treaty"), helped),
+    ]
+    if goals:
+        count = translate("{n} of {all}", n=sum(goal.is_won for goal in goals), all=len(goals))
+        readings.append(Reading(translate("Goals reached"), count))
     stands = {}
-    for state, entry in zip(game.names.states, ledger, strict=False):
-        if entry["deed"] in MEMORIES and entry["deed_day"] >= game.first_day:
-            label, icon, tone = MEMORIES[entry["deed"]]
-            when = translate("In {year}", year=date.fromordinal(int(entry["deed_day"])).year)
-            stands[state] = Stand(translate(label), icon, tone, when)
-    lines = tuple(("star" if goal.is_won else "x", goal_text(game.names, goal, goal.title)) for goal in goals[-MOST_GOALS:])
-    (title, text), readings = headline_words(game, seat), (Reading(translate("Goals reached"), count),)
-    return Brief(translate("The ending"), title, text, "", {}, stands=stands, readings=readings, lines=lines)
+    for state in game.names.states:
+        theirs = deeds.SENT_TROOPS if state in came else remembered_deed(game, state, seat)
+        yours = deeds.SENT_TROOPS if state in helped else remembered_deed(game, seat, state)
+        if theirs or yours:
+            stands[state] = _stand_after(theirs, yours)
+    lines = tuple((GOAL_ICONS[goal.result], goal_text(game.names, goal, goal.title)) for goal in goals[-MOST_GOALS:])
+    return brief._replace(stands=stands, readings=(*readings,), lines=lines)
+
+
+def _troops_reading(heading: str, years: dict[str, set[int]]) -> Reading:
+    stands = {state: Stand(", ".join(map(str, sorted(years[state]))), "check", "good") for state in years}
+    return Reading(heading, "" if stands else translate("Nobody"), "second", stands=stands)
+
+
+def _stand_after(theirs: int, yours: int) -> Stand:
+    """Return an ally's deed above the player's, or whichever there is."""
+    if not theirs:
+        _, label, icon, tone = DEEDS[yours]
+        return Stand(translate(label), icon, tone)
+    label, _, icon, tone = DEEDS[theirs]
+    return Stand(translate(label), icon, tone, translate(DEEDS[yours][1]) if yours else "")
+
+
+def headline_words(game: Game, state: str) -> tuple[str, str]:
+    """Return the ending's headline and text for the player of a state, or for a spectator if `state` is empty.
+
+    The scenario's named ending is the headline if there is one, and its text precedes the player's own.
+    """
+    headline, words = own_headline(game, state)
+    if (ending := game.named_ending) is None:
+        return headline, words
+    place = game.names.state(state) if state else -1
+    if place >= 0 and not game.snapshot.state("ended", state) and deadliest_war(game, place) is not None:
+        words = f"{headline}. {words}"  # the text about a war does not name it
+    return scenario_text(ending.title), f"{scenario_text(ending.text) if ending.text else ''} {words}".strip()
+
+
+def own_headline(game: Game, state: str) -> tuple[str, str]:
+    """Return a headline and text about the player: the end of the state, else a war, else the goal that has a headline."""
+    place = game.names.state(state) if state else -1
+    if (ending := game.ending) is not None and place >= 0 and game.snapshot.state("ended", state):
+        return translate("The end of the state"), f"{ending.words}."
+    decided = [goal for goal in (game.goals(state) if state else ()) if not goal.is_open]
+    named = max(decided, key=lambda goal: (goal.headline is not None, goal.is_won, goal.weight), default=None)
+    closing = None if named is None else named.won if named.is_won else named.lost
+    words = goal_text(game.names, named, closing) if named is not None and closing is not None else ""
+    if place >= 0 and not game.is_calendar_over and (war := deadliest_war(game, place)) is not None:
+        is_mine = war.by == place
+        other = with_article(game.names.text("states", war.on if is_mine else war.by), game.names.language)
+        headline = translate("Your war in {state}", state=other) if is_mine else translate("War with {state}", state=other)
+        dead = translate("{n} people have died in it.", n=format_number(war.dead))
+        return headline, f"{dead} {words}".strip()
+    if named is not None and (title := named.headline if named.is_won else named.missed) is not None:
+        return goal_text(game.names, named, title), words
+    if ending is not None and ending.words:
+        return ending.words, words
+    if not game.is_over:
+        return translate("The history so far"), words
+    return translate("The history you made") if state else translate("This history"), words
 
 
 def calendar_brief(game: Game, review: CalendarReview, settings: Settings) -> Brief:

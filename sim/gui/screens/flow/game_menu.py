@@ -5,7 +5,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.modal import dialog
 from sim.gui.kit.widgets import button
-from sim.gui.screens.flow.downfall import ending_of
+from sim.gui.screens.flow.ending import ending_of
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.view_state import View

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 from sim.game.session import Game
 from sim.gui.kit.core import Ui
 from sim.gui.screens.flow.dialogs import draw_dialog
-from sim.gui.screens.flow.downfall import Downfall, ending_of
+from sim.gui.screens.flow.ending import Ending, ending_of
 from sim.gui.screens.flow.messages import draw_messages
 from sim.gui.screens.flow.records import remember
 from sim.gui.screens.flow.routes import game_screen
@@ -55,7 +55,7 @@ class PlayExits:
         for state, cabinet in game.cabinets.items() if len(game.cabinets) > 1 and not (game.is_over or game.is_past) else ():
             if (fall := cabinet.ledger.fallen) is not None and (game.branch.number, state, fall.day) not in self._falls:
                 self._falls.add((game.branch.number, state, fall.day))
-                self.app.push(Downfall(self.app, game, cabinet))
+                self.app.push(Ending(self.app, game, state, "fall"))
                 return True
         return False
 

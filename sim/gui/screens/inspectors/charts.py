@@ -15,7 +15,6 @@ from sim.gui.kit.theme import Colour
 from sim.gui.kit.widgets import choice_chip, drop_down, tabs
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.icons import empty
-from sim.gui.screens.common.meter_chart import levels_over_time
 from sim.gui.screens.common.quantity_labels import is_shown
 from sim.gui.screens.inspectors.ledger import wide_head, widened
 from sim.gui.view_state import View
@@ -69,19 +68,11 @@ def charts_panel(ui: Ui, view: View, box: Box) -> None:
         stored_selection(ui, "charts.tab"),
     )
     ui.memory["charts.tab"] = tab
-    cabinet = view.game.cabinet
-    own = [translate("Threat, Home, Trust")] if cabinet is not None else []  # the player's meters come first
     quantities = [quantity for quantity in QUANTITIES if quantity.of != "state" or is_shown(view, quantity.column)]
-    choice = min(stored_selection(ui, "charts.what"), len(own) + len(quantities) - 1)
+    choice = min(stored_selection(ui, "charts.what"), len(quantities) - 1)
     area = Box(box.x + 16, y + 44, box.w - 32, box.bottom - y - 56)
-    if cabinet is not None and choice == 0:
-        if tab == 0:
-            levels_over_time(ui, view, cabinet, area)
-        else:
-            empty(ui, area, translate("This figure is not per state. Choose one that is."))
-    else:
-        (over_time, side_by_side)[tab](ui, view, area, quantities[choice - len(own)])
-    titles = own + [translate(quantity.title) for quantity in quantities]
+    (over_time, side_by_side)[tab](ui, view, area, quantities[choice])
+    titles = [translate(quantity.title) for quantity in quantities]
     ui.memory["charts.what"] = drop_down(ui, "charts.what", Box(box.right - 276, y, 260, 30), titles, choice)
 
 

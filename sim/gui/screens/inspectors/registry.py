@@ -11,7 +11,6 @@ from sim.gui.screens.inspectors.convoys import convoys_panel
 from sim.gui.screens.inspectors.crisis import crisis_panel
 from sim.gui.screens.inspectors.force import force_panel
 from sim.gui.screens.inspectors.handbook import handbook_panel
-from sim.gui.screens.inspectors.history_comparison import comparison_panel
 from sim.gui.screens.inspectors.ledger import ledger_panel
 from sim.gui.screens.inspectors.organisation import organisation_panel
 from sim.gui.screens.inspectors.state import state_panel
@@ -32,6 +31,5 @@ PANELS: dict[str, Callable[[Ui, View, Box], None]] = {
     "handbook": handbook_panel,
     "ledger": ledger_panel,
     "charts": charts_panel,
-    "comparison": comparison_panel,
     "tree": tree_panel,
 }
