@@ -52,6 +52,8 @@ class Explanation(NamedTuple):
     """The reading if all terms were zero, unless that is 0."""
     against: str = ""
     """For Trust, the attacker that it assumes, or "" for armed groups."""
+    ledger: TrustLedger = TrustLedger()
+    """For Trust, the votes behind its terms."""
 
 
 def explain_meters(space: StateBuffer, setting: Setting, names: Names, state: str) -> tuple[Explanation, ...]:
@@ -155,7 +157,7 @@ def _explain_home(world: World, setting: Setting, names: Names, place: int, read
 def _explain_trust(ledger: TrustLedger, reading: float) -> Explanation:
     if not ledger.allies:
         base = Cause("trust", "no_troops" if ledger.organisation else "no_treaty", "", 0.0)
-        return Explanation("trust", reading, {}, base._replace(sort="treaty", by=reading) if reading else base)
+        return Explanation("trust", reading, {}, base._replace(sort="treaty", by=reading) if reading else base, ledger=ledger)
 
     def doubt(chance: float) -> float:
         return -math.log(max(LEAST_CHANCE, chance))
@@ -174,4 +176,4 @@ def _explain_trust(ledger: TrustLedger, reading: float) -> Explanation:
     case = "troops_vote" if ledger.upheld is not None else "border" if ledger.attacker else "domestic"
     terms[case, ""] = doubt(ledger.own) - doubt(voted)
     terms["other_alliances", ""] = doubt(ledger.chance) - doubt(ledger.own)
-    return Explanation("trust", reading, terms, Cause("trust", "treaty", "", meters.FULL), ledger.attacker)
+    return Explanation("trust", reading, terms, Cause("trust", "treaty", "", meters.FULL), ledger.attacker, ledger)

@@ -2,6 +2,7 @@
 
 import numpy as np
 
+from sim.game.core.standing_orders import own_commands
 from sim.game.session import Game
 from sim.game.turns.copies import copy_of
 from sim.game.watch.episodes import Contingent, Episode
@@ -75,11 +76,17 @@ class PlayedStory(Story):
         is_planned = bool(found) and self.last_day <= max(one.last_day for one in found) < NEVER
         return tuple(sorted(found, key=lambda one: -one.troops)) if is_planned else ()
 
+    def is_own(self, episode: Episode) -> bool:
+        """Return whether a player has given orders in a crisis, or has appealed in it in a game without a calendar."""
+        has_appealed = episode.appeal is not None and self.names.states[episode.target] in self._game.seats.people
+        has_commanded = any(own_commands(self._game, episode.serial, seat) for seat in self._game.seats.people)
+        return has_commanded or (has_appealed and self.scenario.calendar is None)
+
     def _covers(self, opening: np.record) -> bool:
         return bool(opening["day"] >= self._since) or int(opening["subject"]) in self._open_at_first
 
     def _is_told(self, episode: Episode) -> bool:
-        return episode.serial in self.involved or super()._is_told(episode)
+        return episode.serial in self.involved or self.is_own(episode) or super()._is_told(episode)
 
     @staticmethod
     def _read(game: Game) -> Morning:

@@ -20,6 +20,7 @@ from sim.gui.screens.flow.tutorial import begin
 from sim.gui.screens.flow.watching import FullMap
 from sim.gui.screens.play.motion import StillScreen
 from sim.orders.order import Order
+from sim.orders.prices import open_crisis_index
 from sim.scenario.load import load
 from sim.vocab.calendar import NEVER
 
@@ -126,16 +127,38 @@ def test_a_card_shows_the_price_and_the_direction_of_its_move_and_its_tooltip_th
     stage.app.close()
 
 
-def test_results_and_goals_are_told_once():
+def test_results_goals_and_changes_of_the_meters_are_told_once_and_in_order():
     stage, screen = seated(start("real-timeline", "KAZ", "bloody-january"))
-    told = []
-    while screen.game.today < date(2022, 6, 1):
-        told += [beat.stage.card for beat in to_the_question(stage, screen) if beat.name == "news"]
+    told, asides, before, changes = [], [], screen.round.header.gauges[:3], 0
+    while True:
+        beats, gauges = to_the_question(stage, screen), screen.round.header.gauges[:3]
+        assert [beat.day for beat in beats] == sorted(beat.day for beat in beats)
+        moved = [(old, new) for old, new in zip(before, gauges, strict=True) if abs(int(old.value) - int(new.value)) >= 5]
+        printed = [block.result for beat in beats for block in beat.stage.aftermath if "→" in block.result]
+        assert printed == [f"{old.label} {old.value} → {new.value}" for old, new in moved]
+        told += [beat.stage.card for beat in beats if beat.name == "news"]
+        asides += [block for block in screen.round.prompt.pages[0].stage.tally if block.heading.startswith("What came of it")]
+        before, changes = gauges, changes + len(moved)
+        if screen.game.today >= date(2022, 6, 1):
+            break
         screen.answer(next((tile.id for tile in screen.round.prompt.pages[0].tiles), PASS))
-    told += [beat.stage.card for beat in to_the_question(stage, screen) if beat.name == "news"]
-    results = [one for one in screen.game.cabinet.ledger.told if one.part != "left"]
-    assert sum(len(one.lines) for one in told[1:]) == len(results) > 0  # the first has the goals
+    cabinet = screen.game.cabinet
+    orders = [cabinet.cards[one.card].answers[one.answer].order for one in cabinet.ledger.told if one.part != "left"]
+    results = sum(order is None or not order.asks_council for order in orders)  # a roll call answers an appeal
+    assert sum(len(one.lines) or 1 for one in told if one.kicker == "What came of it") + len(asides) == results
+    assert asides and changes
     assert sum(one.kicker == "Your goals" for one in told) == sum(not goal.is_open for goal in screen.game.goals("KAZ")) > 0
+    stage.app.close()
+
+
+def test_the_end_of_a_commanded_fight_is_told_before_the_next_question():
+    stage, screen = seated(start("real-timeline", "KAZ", "bloody-january"), nightly_orders=True)
+    question, told = to_the_kind(stage, screen, FIGHT).question, []
+    assert screen.game.give(Order("KAZ", "command", "lead", question.turn.subject)) is None
+    while open_crisis_index(screen.game.space, question.turn.subject) >= 0:
+        screen.answer(PASS)
+        told += [beat.name for beat in to_the_question(stage, screen)]
+    assert told.count("outcome") == 1 and "roll call" not in told[told.index("outcome") :]
     stage.app.close()
 
 

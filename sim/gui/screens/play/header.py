@@ -28,6 +28,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.flags import flag_code
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
+from sim.gui.screens.play.meter_news import Shift
 from sim.gui.screens.scene.drawing import EDGE, draw_header
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
@@ -62,6 +63,8 @@ class Gauge(NamedTuple):
     """More for its tooltip."""
     marks: tuple[tuple[str, str], ...] = ()
     """Icons with their tones, in the place of a value."""
+    trend: tuple[str, str] | None = None
+    """An arrow with its tone, if it has moved since the last question."""
 
 
 class Header(NamedTuple):
@@ -73,7 +76,7 @@ class Header(NamedTuple):
     course: tuple[Chapter, ...] = ()
 
 
-def header_of(game: Game, seat: str) -> Header:
+def header_of(game: Game, seat: str, shifts: Sequence[Shift] = ()) -> Header:
     """Return a player's header: the outcomes of its calendar, or else the meters and means of a game with cards."""
     seen, names, gauges = SeatView(game, seat), game.names, []
     course = seen.calendar.chapters() if seen.calendar.exists else ()
@@ -84,9 +87,8 @@ def header_of(game: Game, seat: str) -> Header:
         gauges += [_indicator_gauge(game, own)] if (own := seen.situation.indicators()) and seen.calendar.stage == "open" else []
     elif seat in game.cabinets:
         means, unit = seen.situation.resources(), game.cabinets[seat].cash_unit
-        gauges = [
-            Gauge(id, translate(METER_NAMES[id]), f"{level:.0f}", level) for id, level in seen.situation.shown_meters().items()
-        ]
+        moved = {shift.level: shift for shift in shifts}
+        gauges = [_meter_gauge(id, level, moved.get(id)) for id, level in seen.situation.shown_meters().items()]
         gauges.append(Gauge("influence", translate("Influence"), format_points(means.shown_influence, names.language)))
         gauges.append(Gauge("money", translate("Money"), format_money(means.money, unit, names.language)))
         if goals := seen.situation.goals():
@@ -96,6 +98,14 @@ def header_of(game: Game, seat: str) -> Header:
         gauges.append(Gauge("influence", translate("Influence"), f"{influence:.0f}"))
     name = sentence_case(names.text("states", names.state(seat)))
     return Header(name, flag_code(seat, names.words("flags", seat), game.today), tuple(gauges), tuple(course))
+
+
+def _meter_gauge(id: str, level: float, shift: Shift | None) -> Gauge:
+    gauge = Gauge(id, translate(METER_NAMES[id]), f"{level:.0f}", level)
+    if shift is None:
+        return gauge
+    arrow = "↑" if shift.after > shift.before else "↓"
+    return gauge._replace(note=f"{shift.block().result}. {shift.cause}", trend=(arrow, shift.block().tone))
 
 
 def _indicator_gauge(game: Game, indicators: Sequence[Indicator]) -> Gauge:
@@ -163,6 +173,10 @@ def draw_player(ui: Ui, header: Header, day: int) -> None:
             room = box.w - ui.text(box.right, box.y - 1.0, gauge.value, 20, c.text, "bold", "right") - 4.0
             ui.text(box.x, box.y + 4.0, gauge.label, ui.fitting(gauge.label, 15, room, least=14), c.second, most=room)
             bar = Box(box.x, box.y + 29.0, box.w, 7.0)
+            if gauge.id in METER_NAMES:
+                bar = bar._replace(w=bar.w - 16.0)
+            if gauge.trend is not None:
+                ui.text(box.right, box.y + 22.0, gauge.trend[0], 15, getattr(c, gauge.trend[1]), "bold", "right")
             ui.box(bar, c.raised, 3)
             ui.box(bar._replace(w=max(4.0, bar.w * gauge.level / 100.0)), getattr(c, TONES[gauge.id]), 3)
         ui.hit(id := f"play.gauge.{gauge.id}", box, focusable=False, text=f"{gauge.label}: {gauge.value}")

@@ -1,6 +1,8 @@
 """What has happened since a game's last question, as the beats that a spectator would have seen."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
 
 from sim.engine.run import Ruling
 from sim.game.briefs.chapters import brigade_reading, help_reading
@@ -19,12 +21,14 @@ from sim.game.watch.story import Story
 from sim.gui.headlines import CHOSEN, HAPPENED, headlines
 from sim.gui.i18n import translate
 from sim.gui.screens.play import news
+from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between
 from sim.gui.screens.play.prompts import stage_of
 from sim.gui.screens.scene.roll_call import roll_call_stage, sequel_words
 from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch.beats import (
     APPEAL,
     BETWEEN_STATES,
+    BRIDGE,
     DEPLOYMENT,
     OUTCOME,
     ROLL_CALL,
@@ -36,12 +40,31 @@ from sim.gui.screens.watch.beats import (
 from sim.gui.screens.watch.bridges import bridge_between
 from sim.report.names import sentence_case
 from sim.vocab import kinds
+from sim.vocab.cards import LEVELS
 
 NEWS = "news"
 """The name of a beat that belongs to no crisis."""
-HEADLINE_WORDS = 20
+HEADLINE_WORDS, ASIDE_WORDS = 20, 26
+"""The room beside a card for the scenario's events, or else for a result."""
+RECENT = 31
+"""Days for which the outcome of a crisis can still carry today's meters."""
 PATIENCE = 7
 """Days after which a crisis is told without waiting for a late appeal, and a force without its last contingents."""
+
+
+class Report(NamedTuple):
+    """What has happened between two questions.
+
+    Attributes:
+        current: The index of the first beat for which today's gauges are true.
+        aside: A result that stands beside the next question, since it is too slight for a beat.
+        shifts: How the meters of the seat that is asked have moved since its last question.
+    """
+
+    beats: list[Beat]
+    current: int
+    aside: tuple[Block, ...]
+    shifts: tuple[Shift, ...]
 
 
 class Narration:
@@ -66,6 +89,9 @@ class Narration:
         self._earlier: float | None = None
         """The chance of help at the open question and at the one before, in a calendar of appeals."""
         self._has_account = game.is_over
+        self._meters = {seat: record_meters(game, seat) for seat, cabinet in game.cabinets.items() if not cabinet.has_calendar}
+        self._question: Question | None = None
+        """The question that the last report led up to."""
         for episode in self.story.episodes:
             self._told |= {(episode.serial, name) for name in self._due(episode)}
 
@@ -140,11 +166,8 @@ class Narration:
         return [((seat, goal.name), goal) for seat in seats for goal in self.game.goals(seat) if not goal.is_open]
 
     def _news(self) -> Iterator[tuple[str, Brief]]:
-        """Yield the results of cards, the goals and the end of a calendar that have not been told, each with its seat."""
+        """Yield the goals and the end of a calendar that have not been told, each with its seat."""
         game = self.game
-        for seat, cabinet in game.cabinets.items():
-            results, self._results[seat] = cabinet.ledger.told[self._results[seat] :], len(cabinet.ledger.told)
-            yield from ((seat, brief) for brief in news.results_news(game, cabinet, results))
         for key, goal in self._decided_goals() if not game.is_over else ():
             if key not in self._goals:
                 self._goals.add(key)
@@ -153,11 +176,86 @@ class Narration:
             self._has_account = True
             yield seat, news.account_news(Calendar(game, seat), account)
 
-    def catch_up(self, palette: str) -> list[Beat]:
-        """Return the beats since the last call, in order of time. That simulates days again, so do it outside a frame."""
+    def catch_up(self, question: Question | None, answer: str, palette: str) -> Report:
+        """Return what has happened from the `answer` with this title until a question, in order of time.
+
+        That simulates days again, so do it outside a frame.
+        """
+        game, shifts = self.game, self._shifts(question)
+        notable = [shift for shift in shifts if shift.size >= NOTABLE]
+        happenings: list[Beat | news.Item] = [*self._new_results(), *self._crisis_beats(answer, palette)]
+        happenings.sort(key=lambda one: one.day)
+        aside: tuple[Block, ...] = ()
+        if happenings and not notable and isinstance(last := happenings[-1], news.Item) and self._fits_beside(question, last):
+            if len(happenings) == 1 or isinstance(happenings[-2], Beat):
+                aside = (Block(f"{translate('What came of it')}: {last.title}", detail=last.text),)
+                happenings.pop()
+        beats = [*self._gathered(happenings, palette)]
+        if self._day < game.day and (bridge := bridge_between(self.story, self._day, game.day, palette)):
+            beats.append(bridge)
+        if question is not None and notable:
+            beats = self._with_shifts(beats, question.seat, notable, palette)
+        current = len(beats) - bool(beats and (notable or beats[-1].name == NEWS))
+        self._day, self._question = game.day, question
+        return Report([*beats, *(self._tell(seat, brief, palette) for seat, brief in self._news())], current, aside, shifts)
+
+    def _shifts(self, question: Question | None) -> tuple[Shift, ...]:
+        if question is None or (before := self._meters.get(question.seat)) is None:
+            return ()
+        self._meters[question.seat] = record_meters(self.game, question.seat)
+        return tuple(shifts_between(self.game, before, self._meters[question.seat]))
+
+    def _new_results(self) -> Iterator[news.Item]:
+        for seat, cabinet in self.game.cabinets.items():
+            results, self._results[seat] = cabinet.ledger.told[self._results[seat] :], len(cabinet.ledger.told)
+            yield from news.result_items(cabinet, results)
+
+    def _fits_beside(self, question: Question | None, item: news.Item) -> bool:
+        """Return whether a question of the same seat in a campaign begins with a card that leaves room for a result."""
+        if question is None or question.seat != item.seat or item.seat not in self._meters:
+            return False
+        brief = question.briefs[0]
+        return bool(brief.card) and not brief.readings and len(f"{item.title} {item.text}".split()) <= ASIDE_WORDS
+
+    def _gathered(self, happenings: Sequence[Beat | news.Item], palette: str) -> Iterator[Beat]:
+        """Yield the beats, and between them one for every few consecutive results of a seat."""
+        for seat, group in groupby(happenings, key=lambda one: one.seat if isinstance(one, news.Item) else ""):
+            run = [*group]
+            yield from (one for one in run if isinstance(one, Beat))
+            items = [one for one in run if isinstance(one, news.Item)]
+            for first in range(0, len(items), news.MOST_RESULTS):
+                few = items[first : first + news.MOST_RESULTS]
+                day = self.game.day if few[-1] is happenings[-1] else few[-1].day
+                yield self._tell(seat, news.results_news(self.game, few), palette)._replace(day=day, last_day=day)
+
+    def _with_shifts(self, beats: list[Beat], seat: str, shifts: Sequence[Shift], palette: str) -> list[Beat]:
+        """Return the beats with changes of the meters at the foot of the last, which is a new one if none has room."""
+        blocks = tuple(shift.block() for shift in shifts)
+        if beats and beats[-1].name in (NEWS, BRIDGE, OUTCOME) and beats[-1].day >= self.game.day - RECENT:
+            *beats, last = beats
+        else:
+            cause = max(shifts, key=lambda shift: shift.size).cause
+            title, _, text = cause.partition(". ")
+            last = self._tell(seat, Brief(translate("Meanwhile"), title.rstrip("."), text, "", {}, about=seat), palette)
+            blocks = tuple(block._replace(detail="") if block.detail == cause else block for block in blocks)
+        return [*beats, last._replace(stage=last.stage._replace(aftermath=(*last.stage.aftermath, *blocks)[-len(LEVELS) :]))]
+
+    def _with_answer(self, beat: Beat, answer: str, crisis: int, motion: int = -1) -> Beat:
+        """Return a beat of a campaign with the last answer at its foot, if that was about its crisis or its motion."""
+        asked = self._question
+        if asked is None or not answer or [*self._meters] != [asked.seat]:
+            return beat
+        is_answered = (asked.kind, asked.turn.subject) == (VOTE, motion) or crisis in (brief.crisis for brief in asked.briefs)
+        return beat._replace(stage=beat.stage._replace(aftermath=(answer_block(answer),))) if is_answered else beat
+
+    def _crisis_beats(self, answer: str, palette: str) -> list[Beat]:
+        """Return the beats of the votes and crises since the last call."""
         story = self.story = self.story.today()
-        votes = [one for one in story.rulings[self._rulings :] if one.ruling.serial in self._motions and has_stands(one)]
-        beats = [self._with_objector(roll_call_of(story, vote, palette)) for vote in votes]
+        beats = [
+            self._with_answer(self._with_objector(roll_call_of(story, vote, palette)), answer, -1, int(vote.ruling.serial))
+            for vote in story.rulings[self._rulings :]
+            if vote.ruling.serial in self._motions and has_stands(vote)
+        ]
         for episode in story.episodes:
             if due := [name for name in self._due(episode) if (episode.serial, name) not in self._told]:
                 self._told |= {(episode.serial, name) for name in due}
@@ -165,17 +263,16 @@ class Narration:
                     due = [name for name in due if name != ROLL_CALL]
                 episode = episode._replace(contingents=story.under_way(episode) or episode.contingents)
                 told = filter(None, map(EpisodeBeats(story, episode, palette).beat, due))
-                beats += (beat._replace(opened=episode.day) for beat in told)
-        beats = sorted((self._with_aftermath(one) if one.name == OUTCOME else one for one in beats), key=lambda beat: beat.day)
-        bridge = bridge_between(story, self._day, self.game.day, palette) if self._day < self.game.day else None
-        self._day, self._rulings = self.game.day, len(story.rulings)
-        return [*beats, *filter(None, [bridge]), *(self._tell(seat, brief, palette) for seat, brief in self._news())]
+                beats += (self._with_answer(beat._replace(opened=episode.day), answer, episode.serial) for beat in told)
+        self._rulings = len(story.rulings)
+        return [self._with_aftermath(one) if one.name == OUTCOME else one for one in beats]
 
     def _due(self, episode: Episode) -> Iterator[str]:
         """Yield the beats of a crisis that later days can no longer change."""
         today, motions = self.game.day, self.game.space.world.proposals
         is_over = episode.ending is not None or self.game.is_over
         is_heard = not ((motions["stage"] == kinds.PROPOSAL_OPEN) & (motions["crisis"] == episode.serial)).any()
+        is_heard |= episode.ending is not None and self.story.is_own(episode)  # the next question may be about its end
         if is_over or episode.appeal is not None or today > episode.day + PATIENCE:
             yield APPEAL
         vote = episode.roll_call
@@ -186,6 +283,11 @@ class Narration:
             yield DEPLOYMENT
         if episode.ending is not None and is_heard:
             yield OUTCOME
+
+
+def answer_block(title: str) -> Block:
+    """Return the reminder of the player's last answer."""
+    return Block(translate("Your answer"), title, "gold")
 
 
 def roll_call_of(story: Story, vote: Ruling, palette: str) -> Beat:

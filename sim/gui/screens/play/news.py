@@ -1,6 +1,7 @@
 """What a player is told between questions, apart from crises: results of cards, goals, and the course of a calendar."""
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from sim.game.briefs.chapters import news_of
 from sim.game.briefs.records import Brief, Reading, Stand
@@ -41,23 +42,43 @@ def _news(kicker: str, title: str = "", text: str = "") -> Brief:
     return Brief(kicker, title, text, "", {})
 
 
-def results_news(game: Game, cabinet: Cabinet, results: Sequence[CardResult]) -> Iterator[Brief]:
-    """Yield what has come of a government's answers to cards, a few at a time."""
-    lines = [_result_line(cabinet, result) for result in results if result.part != LEFT]
-    names = game.names
-    kicker = names.text("states", names.state(cabinet.state)) if len(game.cabinets) > 1 else translate("What came of it")
-    for first in range(0, len(lines), MOST_RESULTS):
-        yield _news(kicker)._replace(lines=tuple(lines[first : first + MOST_RESULTS]), picture="office", about=cabinet.state)
+class Item(NamedTuple):
+    """What has come of a seat's answer to a card."""
+
+    day: int
+    seat: str
+    icon: str
+    title: str
+    text: str
 
 
-def _result_line(cabinet: Cabinet, result: CardResult) -> tuple[str, str]:
+def answer_title(cabinet: Cabinet, result: CardResult) -> str:
+    """Return the title of the answer that has led to a result, or else that of its card."""
     answer = None if result.card.startswith(ASKED) else cabinet.cards[result.card].answers.get(result.answer)
-    texts = (result.title if answer is None else answer.title, result.text)
-    title, text = (past_card_text(cabinet.game.names, one, result.whom) for one in texts)
-    threat, home, trust = result.moves
-    is_good = result.part in ("works", "kept", "followed") and home + trust - threat > SAD
-    changes = "" if cabinet.has_calendar else format_meter_changes(result.moves, result.season)  # a calendar has other gauges
-    return "check" if is_good else "x", f"{title.rstrip('?')}: {text}\n{changes}".strip()
+    return past_card_text(cabinet.game.names, result.title if answer is None else answer.title, result.whom).rstrip("?")
+
+
+def result_items(cabinet: Cabinet, results: Sequence[CardResult]) -> Iterator[Item]:
+    """Yield the results of a government's answers. That of an appeal is left out: its crisis has told it days before."""
+    for result in results:
+        answer = cabinet.cards[result.card].answers.get(result.answer)
+        if result.part == LEFT or (answer is not None and answer.order is not None and answer.order.asks_council):
+            continue
+        threat, home, trust = result.moves
+        is_good = result.part in ("works", "kept", "followed") and home + trust - threat > SAD
+        influence = "" if cabinet.has_calendar else sentence_case(format_meter_changes((0.0, 0.0, 0.0), result.season))
+        text = f"{past_card_text(cabinet.game.names, result.text, result.whom)} {influence}".strip()
+        yield Item(result.day, cabinet.state, "check" if is_good else "x", answer_title(cabinet, result), text)
+
+
+def results_news(game: Game, items: Sequence[Item]) -> Brief:
+    """Return a few results of one seat."""
+    names, first = game.names, items[0]
+    kicker = names.text("states", names.state(first.seat)) if len(game.cabinets) > 1 else translate("What came of it")
+    news = _news(kicker)._replace(picture="office", about=first.seat)
+    if len(items) == 1:
+        return news._replace(title=first.title, text=first.text)
+    return news._replace(lines=tuple((item.icon, f"{item.title}: {item.text}") for item in items))
 
 
 def opening_news(game: Game, cabinet: Cabinet) -> Brief:

@@ -22,7 +22,7 @@ from sim.gui.screens.battle.screen import PANEL as BATTLE
 from sim.gui.screens.hud.handover import handover
 from sim.gui.screens.play.answers import GAP, Tile, count_words, draw_tiles, tile_in_view, words_drawn
 from sim.gui.screens.play.header import Header, draw_player, header_of
-from sim.gui.screens.play.narration import NEWS, Narration
+from sim.gui.screens.play.narration import NEWS, Narration, answer_block
 from sim.gui.screens.play.prompts import Page, Prompt, bargains_with, prompt_of, stage_of, tiles_of
 from sim.gui.screens.scene.controls import Control, draw_corner, draw_row
 from sim.gui.screens.scene.drawing import EDGE, JOURNEY_SECONDS, CouncilScene, Moment, ballot_seconds
@@ -63,6 +63,8 @@ class Round(NamedTuple):
     stops: tuple[Stop, ...]
     prompt: Prompt | None
     header: Header
+    current: int = 0
+    """The index of the first beat for which the header's gauges are true."""
 
 
 def foot_of(ui: Ui) -> tuple[Box, Box]:
@@ -145,9 +147,15 @@ class PlayScreen:
         beats = narration.opening(palette) if is_new else narration.answered(palette)
         if (question := self.table.advance()) is not None:
             narration.note(question)
-        beats += narration.catch_up(palette)
-        prompt = None if question is None else prompt_of(game, question, palette, narration.headlines(question.seat))
-        return Round(tuple(beats), stops_of(narration.story), prompt, header_of(game, question.seat if question else seat))
+        report, prompt = narration.catch_up(question, self._answer, palette), None
+        if question is not None:
+            prompt = prompt_of(game, question, palette, "" if report.aside else narration.headlines(question.seat))
+            first, *others = prompt.pages
+            first = first._replace(stage=first.stage._replace(tally=(*report.aside, *first.stage.tally)))
+            prompt = prompt._replace(pages=(first, *others))
+        header = header_of(game, question.seat if question else seat, report.shifts)
+        current = len(beats) + report.current if report.beats else 0
+        return Round((*beats, *report.beats), stops_of(narration.story), prompt, header, current)
 
     def _begin_round(self, ui: Ui) -> None:
         game = self.table.game
@@ -231,9 +239,10 @@ class PlayScreen:
         stages += [page.stage for page in shown.prompt.pages] if shown is not None and shown.prompt is not None else []
         moment = moment or Moment(len(stage.call_order) + 1)
         self._has_map, pressed = self.scene.draw(ui, stage, moment, FOOT, lit, stages)
-        is_in_crisis = shown is not None and self.beat < len(shown.beats) and shown.beats[self.beat].name != NEWS
-        is_in_crisis &= not stage.aftermath
-        draw_player(ui, self._header._replace(gauges=()) if is_in_crisis else self._header, day)  # they would give its end away
+        is_early = shown is not None and self.beat < shown.current  # the gauges would give away what is yet to be told
+        if shown is not None and is_early and self.table.game.scenario.calendar is not None:
+            is_early = shown.beats[self.beat].name != NEWS and not stage.aftermath
+        draw_player(ui, self._header._replace(gauges=()) if is_early else self._header, day)
         if shown is not None:
             open_map, key = lambda: (self.game, self.exits.open_map(self.view)), ui.keymap.key("minimap")
             menu = Control("menu", "", "list", self._escape, "escape", translate("Menu"))
@@ -270,12 +279,11 @@ class PlayScreen:
         day = round(beat.day + moment.progress * (beat.last_day - beat.day))
         self._draw_stage(ui, stage, min(day, shown.prompt.question.day.toordinal()) if shown.prompt else day, moment)
         past = [stop for stop in shown.stops if stop.day <= (beat.opened or beat.day)]
-        if past and beat.name != NEWS and not shown.header.course:
+        if past and beat.name != NEWS and not shown.header.course and not stage.aftermath:
             line = Box(EDGE, ui.screen.h - 66.0 - TIMELINE, ui.screen.w - 2 * EDGE, TIMELINE)
             draw_timeline(ui, line, past, len(past) - 1, is_decided=beat.name in (DEPLOYMENT, OUTCOME, BRIDGE))
-        box = None
-        if shown.header.course and self._answer:
-            box = self._draw_aftermath(ui, (Block(translate("Your answer"), self._answer, "gold"), *stage.aftermath))
+        blocks = (answer_block(self._answer), *stage.aftermath) if shown.header.course and self._answer else stage.aftermath
+        box = self._draw_aftermath(ui, blocks) if blocks else None
         if stage.call_order and moment.called < steps:
             hurry = partial(setattr, self, "_since", -1e9)
             self._draw_onward(ui, Control("on", translate("Show all ballots"), "fast-forward", hurry, "space"), box)
@@ -285,6 +293,8 @@ class PlayScreen:
     def _draw_aftermath(self, ui: Ui, blocks: Sequence[Block]) -> Box:
         """Draw some blocks where the answers were, and return the box of the button beside them."""
         *cells, last = foot_of(ui)[1].columns(MOST_TILES, GAP)
+        if not self._header.course and any(block.detail for block in blocks):  # causes take all the room that there is
+            cells = cells[0]._replace(w=cells[-1].right - cells[0].x).columns(len(blocks), GAP)
         for index, (block, cell) in enumerate(zip(blocks, cells, strict=False)):
             ui.panel(cell, 10)
             draw_block(ui, f"aftermath.{index}", block, cell.inset(16.0, 12.0))
