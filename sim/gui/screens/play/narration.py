@@ -21,6 +21,7 @@ from sim.game.watch.story import Story
 from sim.gui.headlines import CHOSEN, HAPPENED, headlines
 from sim.gui.i18n import translate
 from sim.gui.screens.play import news
+from sim.gui.screens.play.header import GAUGES
 from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between
 from sim.gui.screens.play.prompts import stage_of
 from sim.gui.screens.scene.roll_call import roll_call_stage, sequel_words
@@ -188,7 +189,7 @@ class Narration:
         aside: tuple[Block, ...] = ()
         if happenings and not notable and isinstance(last := happenings[-1], news.Item) and self._fits_beside(question, last):
             if len(happenings) == 1 or isinstance(happenings[-2], Beat):
-                aside = (Block(f"{translate('What came of it')}: {last.title}", detail=last.text),)
+                aside = (Block(translate("What came of it"), last.title, "gold", last.text),)
                 happenings.pop()
         beats = [*self._gathered(happenings, palette)]
         if self._day < game.day and (bridge := bridge_between(self.story, self._day, game.day, palette)):
@@ -230,14 +231,14 @@ class Narration:
 
     def _with_shifts(self, beats: list[Beat], seat: str, shifts: Sequence[Shift], palette: str) -> list[Beat]:
         """Return the beats with changes of the meters at the foot of the last, which is a new one if none has room."""
-        blocks = tuple(shift.block() for shift in shifts)
         if beats and beats[-1].name in (NEWS, BRIDGE, OUTCOME) and beats[-1].day >= self.game.day - RECENT:
             *beats, last = beats
         else:
             cause = max(shifts, key=lambda shift: shift.size).cause
             title, _, text = cause.partition(". ")
             last = self._tell(seat, Brief(translate("Meanwhile"), title.rstrip("."), text, "", {}, about=seat), palette)
-            blocks = tuple(block._replace(detail="") if block.detail == cause else block for block in blocks)
+            shifts = [one._replace(cause=translate(GAUGES[one.level])) if one.cause == cause else one for one in shifts]
+        blocks = [shift.block() for shift in shifts]
         return [*beats, last._replace(stage=last.stage._replace(aftermath=(*last.stage.aftermath, *blocks)[-len(LEVELS) :]))]
 
     def _with_answer(self, beat: Beat, answer: str, crisis: int, motion: int = -1) -> Beat:

@@ -173,6 +173,8 @@ class PlayScreen:
         if isinstance(found, Round):
             self.round, self.beat, self.page, self.first, self.selected, self._since = found, 0, 0, 0, "", self.app.now
             self._header, self._has_ended, self._words = found.header, False, 0
+            if not found.header.course:  # its beats have the answer, and the next question may be settled on the map
+                self._answer = ""
             self.view.asked = None
             asked = self.view.seat if found.prompt is None else found.prompt.question.seat
             self.view.handing = None if asked == self.view.seat else asked
@@ -283,7 +285,9 @@ class PlayScreen:
             line = Box(EDGE, ui.screen.h - 66.0 - TIMELINE, ui.screen.w - 2 * EDGE, TIMELINE)
             draw_timeline(ui, line, past, len(past) - 1, is_decided=beat.name in (DEPLOYMENT, OUTCOME, BRIDGE))
         blocks = (answer_block(self._answer), *stage.aftermath) if shown.header.course and self._answer else stage.aftermath
-        box = self._draw_aftermath(ui, blocks) if blocks else None
+        box = self._draw_aftermath(ui, blocks)
+        if not blocks:  # below the timeline, and still under the pointer
+            box = box._replace(y=ui.screen.h - 58.0, h=44.0)
         if stage.call_order and moment.called < steps:
             hurry = partial(setattr, self, "_since", -1e9)
             self._draw_onward(ui, Control("on", translate("Show all ballots"), "fast-forward", hurry, "space"), box)
