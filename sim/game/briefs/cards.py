@@ -3,12 +3,16 @@
 import re
 
 from sim.game.briefs import wording
+from sim.game.briefs.decisions import MEANINGS
+from sim.game.briefs.goals import with_goals
 from sim.game.briefs.records import Brief, Caption, Effect, Tone
+from sim.game.briefs.votes import split_measures
 from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.meters import unit
 from sim.game.view.calendar_cards import CalendarCards, describe_shifts
 from sim.game.view.cards import Cards, describe_cost_if_left, describe_outcomes
+from sim.game.view.meters import METER_NAMES
 from sim.game.view.situation import format_money, format_points
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
@@ -40,6 +44,8 @@ def card_briefs(cards: Cards, only: str = "") -> tuple[Brief, ...]:
     """Return the briefs of the unanswered cards in hand, or of the card `only`."""
     hand = [cards.card(only)] if only else cards.hand()
     waiting = [card for card in hand if card.settled is None]
+    # The alternative to a card's only answer is to pass, which ends the month. Such cards therefore come last.
+    waiting.sort(key=lambda card: sum(not offer.refusal for offer in card.offers) < 2)
     return tuple(_brief(cards, card, is_alone=bool(only), is_last=len(waiting) == 1) for card in waiting)
 
 
@@ -49,11 +55,13 @@ def _brief(cards: Cards, card: DealtCard, is_alone: bool, is_last: bool) -> Brie
     if not card.name.startswith(ASKED):  # authors put the free answer first and the bold one last, which players would learn
         offers.sort(key=lambda offer: unit(cards.game.setup.seed, "order", card.name, offer.name))
     captions = {f"{card.name}:{offer.name}": _caption(cards, card, offer) for offer in offers}
-    if (is_alone or (is_last and len(offers) < 2)) and not card.name.startswith(ASKED):
-        captions["pass"] = Caption(translate("Leave it to your ministers", language), "minus", _if_left(cards, card))
+    if (is_alone or len(offers) < 2) and not card.name.startswith(ASKED):
+        title = translate("Leave it to your ministers" if is_last else "Leave the rest to ministers", language)
+        leaving = Caption(title, "minus", _if_left(cards, card))
+        captions["pass"] = with_goals(leaving, cards.goal_bearings(card.name, None), cards.game.names)
     return Brief(
         speaker_words(cards, card), card.say(card.entry.title), card.say(card.entry.text), translate("What do you do?", language),
-        captions, speaker=card.entry.speaker.of or card.whom, card=card.name,
+        captions, speaker=card.entry.speaker.of or card.whom, card=card.name, quote=card.say(card.entry.speaker.line),
     )  # fmt: skip
 
 
@@ -61,7 +69,16 @@ def _if_left(cards: Cards, card: DealtCard) -> tuple[Effect, ...]:
     calendar, names = CalendarCards(cards.game, cards.seat), cards.game.names
     if calendar.is_own(card.name):
         return _effects(card.say(card.entry.leave.says), describe_shifts(calendar.options(card.name)[-1].works, names))
-    return _effects(describe_cost_if_left(card, names.language), card.say(card.entry.leave.says), *card.left_effects)
+    cost = _with_source_of_threat(cards, card, None, describe_cost_if_left(card, names.language))
+    return _effects(cost, card.say(card.entry.leave.says), *card.left_effects)
+
+
+def _with_source_of_threat(cards: Cards, card: DealtCard, answer: str | None, changes: str) -> str:
+    """Say if a change of Threat is one of unrest. Otherwise a popular defiance of the enemy would seem to calm the enemy."""
+    language = cards.game.names.language
+    if not changes.startswith(translate(METER_NAMES["threat"], language)) or not cards.is_threat_from_unrest(card.name, answer):
+        return changes
+    return CHANGE.sub(lambda change: translate("{change} (unrest)", language, change=change[0]), changes, count=1)
 
 
 def _effects(*texts: str) -> tuple[Effect, ...]:
@@ -87,14 +104,16 @@ def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
         shifts = next(option.works for option in calendar.options(card.name) if option.answer == offer.name)
         effects = _effects(*describe_shifts(shifts, names).split(" · "))
     else:
-        meters = (effect._replace(tone=_tone_of(*offer.works)) for effect in _effects(describe_outcomes(offer, language)[0]))
-        effects = (*meters, *_effects(*offer.effects[int(is_appeal) :]))
+        changes = _with_source_of_threat(cards, card, offer.name, describe_outcomes(offer, language)[0])
+        meters = (effect._replace(tone=_tone_of(*offer.works)) for effect in _effects(changes))
+        effects = (*meters, *_effects(*(split_measures(text, language)[0] for text in offer.effects[int(is_appeal) :])))
     aside = entry.later or (entry.works.says if card.name.startswith(CHOICE) else None)
     effects = (*_effects(card.say(aside)), *effects) if aside else effects
     effects = tuple(effect for effect in effects if effect.text != card.say(entry.title))
-    effects = effects or _effects(card.say(entry.works.says) if entry.works.says else "")
+    meaning = MEANINGS.get(f"{entry.order.kind} {entry.order.option}", "") if entry.order is not None else ""
+    effects = effects or _effects(translate(meaning, language) if meaning else card.say(entry.works.says))
     if outlook.instead:
-        effects = (Effect(translate("The charter rules it out", language), "danger"), *effects)
+        effects = (Effect(translate("The charter rules it out", language), "danger"),)
     elif outlook.chance < 1.0 or outlook.prospect is not None:
         effects = (wording.odds_words(wording.PASSING if is_appeal else wording.WORKING, outlook.chance, language), *effects)
     prices = (
@@ -105,4 +124,6 @@ def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
     if offer.treasury:
         money = format_money(abs(offer.treasury), offer.cash_unit, language)
         prices.append(translate("Money \N{MINUS SIGN}{n}" if offer.treasury > 0 else "Money +{n}", language, n=money))
-    return Caption(card.say(entry.title), "megaphone" if is_appeal else "arrow-right", effects, ", ".join(prices))
+    caption = Caption(card.say(entry.title), "megaphone" if is_appeal else "arrow-right", effects, ", ".join(prices))
+    bearings = [] if outlook.instead else cards.goal_bearings(card.name, offer.name)
+    return with_goals(caption, bearings, names, after=int(is_appeal or outlook.chance < 1.0))

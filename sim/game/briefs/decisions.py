@@ -38,6 +38,7 @@ MEANINGS = translatable({
     "appeal material_aid": "Arms and supplies, but no troops.", "appeal peacekeepers": "Troops separate the sides.",
     "appeal rapid_reaction_force": "The joint force comes to fight.",
     "appeal collective_defence": "The allies go to war for you.",
+    "contribute no": "Your reputation suffers", "contribute yes": "They cost money and readiness",
     "consent no": "It cannot go ahead on your territory.", "consent yes": "You allow it on your territory.",
     "escalate stand_down": "Withdraw and let it cool.", "escalate hold": "Stay as you are.",
     "escalate escalate": "You may win, or the fight may spread.",
@@ -138,8 +139,8 @@ def _request(game: Game, decision: OpenDecision, brief: Brief) -> Brief:
     days = (own.arrives - game.today).days
     way = translate_plural("The first arrive in {n} day", "The first arrive in {n} days", days, language)
     way = translate("No transport is free for them", language) if own.carried is not None and own.carried <= 0.0 else way
-    sending = (Effect(way), Effect(translate("They cost money and readiness", language), "bad"))
-    staying = [Effect(translate("Your reputation suffers", language), "bad")]
+    sending = (Effect(way), Effect(translate(MEANINGS["contribute yes"], language), "bad"))
+    staying = [Effect(translate(MEANINGS["contribute no"], language), "bad")]
     staying += (
         [Effect(translate("It breaks your promise", language), "danger")] if fights.has_promised_troops(decision.subject) else []
     )

@@ -55,7 +55,7 @@ class Caption(NamedTuple):
         reading: What the brief's first reading would become.
         way: The journey that it takes.
         figures: The numbers behind its effects, as (label, value), and a `note` that explains them. Without figures, the
-            move's own text serves.
+            move's own text follows the note.
     """
 
     title: str
@@ -87,6 +87,7 @@ class Brief(NamedTuple):
         picture: The name of its illustration, if not that of its crisis, card or council.
         about: The id of the state that the map shows, if it has no crisis or card; "" for the whole alliance.
         place: The name and the longitude and latitude of the place in that state, if not its capital.
+        quote: What the speaker of its card says, which is shown if there is room.
     """
 
     kicker: str
@@ -106,3 +107,4 @@ class Brief(NamedTuple):
     picture: str = ""
     about: str = ""
     place: tuple[str, tuple[float, float]] | None = None
+    quote: str = ""

@@ -1,15 +1,19 @@
 """The brief of a vote: who appeals, how each member leans and why, and what each ballot of the player would do."""
 
+import re
 from collections.abc import Iterator
 
 from sim.compiler import call
 from sim.game.briefs import wording
+from sim.game.briefs.goals import goal_effect, with_goals
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand, Tone
 from sim.game.diplomacy.motion_view import MotionFork, MotionReading, Voter
 from sim.game.forecasting.chapter_previews import help_before_and_after
 from sim.game.view.council import Council
+from sim.game.view.goal_effects import GoalEffects
 from sim.judgement.terms import can_block
 from sim.orders.prices import open_crisis_index
+from sim.report.clause_phrases import ALLOWED
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
 from sim.utils.translation import translate, translate_message
@@ -22,6 +26,8 @@ OFFER_STAGES: dict[str, tuple[str, Tone]] = {
 }  # fmt: skip
 SURE, LEANING = 0.95, 0.6
 """The chances of a ballot from which a member is said to cast it, and to lean to it."""
+LIKELIER, MUCH_LIKELIER = 0.05, 0.25
+"""How far a vote must move the chance of a consequence to be mentioned, and to be stressed."""
 
 
 def vote_brief(council: Council, serial: int) -> Brief:
@@ -34,10 +40,12 @@ def vote_brief(council: Council, serial: int) -> Brief:
     if question:
         title, kicker = wording.crisis_title(game.space, names, motion.crisis), _appellant(council, motion)
     else:
-        proposer = wording.states_words(names, names.state(motion.proposer)) if motion.proposer else ""
+        proposer = wording.states_words(names, names.state(motion.proposer)) if _is_proposer_present(motion) else ""
         kicker = translate("{state} proposes", language, state=proposer) if proposer else translate("The council votes", language)
-        title = sentence_case(motion.words)
-    if motion.claim is not None:
+        title, question = split_measures(motion.words, language)
+    if motion.claim is not None and council.allows_some_troops(motion):
+        question += " " + translate("Without a yes, the charter allows only a lesser force.", language)
+    elif motion.claim is not None:
         question += " " + translate("Without a yes, the charter allows no troops.", language)
     is_on_troops = motion.claim is not None or kinds.INSTRUMENTS.index(motion.instrument) in kinds.TROOPS
     is_asked_to_go = is_on_troops and motion.target != council.seat
@@ -49,6 +57,42 @@ def vote_brief(council: Council, serial: int) -> Brief:
         stands_on(council, motion), (*_last_offer(council, serial),),
         motion.organisation, max(0, motion.crisis),
     )  # fmt: skip
+
+
+def split_measures(text: str, language: str) -> tuple[str, str]:
+    """Return a text without the long list of measures that follows a clause on troops, and that list as a sentence or ""."""
+    opening = translate(ALLOWED, language).partition("(")[2].partition("{")[0]
+    found = re.search(rf" \(({re.escape(opening)}[^()]*)\)", text)
+    if found is None:
+        return sentence_case(text), ""
+    return sentence_case(text.replace(found[0], "")), f"{sentence_case(found[1])}."
+
+
+def _is_proposer_present(motion: MotionReading) -> bool:
+    """Return whether a motion has a proposer that is expected at the session. It may have been tabled long before."""
+    return bool(motion.proposer) and not any(
+        voter.state == motion.proposer and voter.absent >= LEANING for voter in motion.voters
+    )
+
+
+def main_stake(council: Council, serial: int) -> Iterator[Reading]:
+    """Yield the consequence that a motion in a crisis makes likelier by the most, if there is one. This takes up to a second."""
+    motion, language = council.motion(serial), council.game.names.language
+    if motion.crisis <= 0 or motion.refusal is not None:
+        return
+    stakes = council.label_stakes(motion, council.stakes(serial).result())
+    gain, title = max(((one.chances.passed.value - one.chances.blocked.value, one.title) for one in stakes), default=(0.0, ""))
+    if gain >= LIKELIER:
+        heading = translate("Much likelier if it passes" if gain >= MUCH_LIKELIER else "Likelier if it passes", language)
+        yield Reading(heading, sentence_case(title))
+
+
+def bearing_of(council: Council, motion: MotionReading) -> float:
+    """Return `Council.goal_bearing`, but count help short of troops only if a goal is content with it."""
+    if motion.claim is None and motion.instrument in ("consultation", "statement", "mission", "material_aid"):
+        bearings = GoalEffects(council.game, council.seat).of_help(motion.crisis, motion.instrument)
+        return float(any(is_served for _, is_served in bearings))
+    return council.goal_bearing(motion.serial)
 
 
 def _last_offer(council: Council, serial: int) -> Iterator[Reading]:
@@ -138,7 +182,11 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
         "no": Effect(translate("{state} will not forgive it soon", language, state=state), "bad", target),
     }
     slight = Effect(translate("{state} will be disappointed", language, state=state), "bad", target)
-    bearing = council.goal_bearing(motion.serial)
+    bearing = bearing_of(council, motion)
+    goals = GoalEffects(game, seat)
+    if_yes = goals.of_sending(names.state(target)) if is_asked_to_go else []
+    if kinds.INSTRUMENTS.index(motion.instrument) in kinds.TROOPS:
+        if_yes += goals.of_help(motion.crisis, motion.instrument)
     for choice, (title, icon) in ballots.items():
         is_veto = choice == "no" and has_veto
         odds = Effect(translate("It fails", language), "danger")
@@ -152,9 +200,7 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
                 )
                 effects.append(Effect(broken, "danger", promise.to))
         if bearing and choice in ("yes", "no"):
-            serves = (bearing > 0.0) == (choice == "yes")
-            words = translate("It serves a goal of yours" if serves else "It harms a goal of yours", language)
-            effects.append(Effect(words, "good" if serves else "bad"))
+            effects.append(goal_effect((bearing > 0.0) == (choice == "yes"), language))
         elif bearing < 0.0:
             effects.append(Effect(translate("Passing harms a goal of yours", language), "bad"))
         if is_remembered and is_asked_to_go:
@@ -163,4 +209,5 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
         effects += [memories.get(choice, slight)] if is_remembered else []
         price = translate("{n:,.0f} troops", language, n=share) if choice == "yes" and share >= 1.0 else ""
         is_aside = choice == "absent" or (choice != "yes" and seat == (target if motion.crisis > 0 else motion.proposer))
-        yield f"vote:{choice}", Caption(title, icon, tuple(effects), price, whom=seat if is_aside else "")
+        caption = Caption(title, icon, tuple(effects), price, whom=seat if is_aside else "")
+        yield f"vote:{choice}", with_goals(caption, if_yes if choice == "yes" else [], names, after=1)

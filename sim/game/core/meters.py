@@ -63,7 +63,7 @@ def explain_meters(space: StateBuffer, setting: Setting, names: Names, state: st
         return tuple(Explanation(level, 0.0, {}) for level in LEVELS)
     threat, home, trust = read_meters(world, setting, place)
     return (
-        Explanation("threat", threat, _threats(world, setting, names, place)),
+        Explanation("threat", threat, threat_terms(world, setting, names, place)),
         _explain_home(world, setting, names, place, home),
         _explain_trust(trust_ledger(space, setting, names, state), trust),
     )
@@ -107,7 +107,7 @@ def _log_odds(chance: float) -> float:
     return math.log(chance / (1.0 - chance))
 
 
-def _threats(world: World, setting: Setting, names: Names, place: int) -> dict[Term, float]:
+def threat_terms(world: World, setting: Setting, names: Names, place: int) -> dict[Term, float]:
     terms = {
         ("uprising", ""): _rate(call(meters.protest_chance, world, setting, place)),
         ("rising", ""): _rate(call(chance_at_home, world, setting, place, history.RISING)),

@@ -7,15 +7,19 @@ from sim.game.briefs.calendars import MUCH, NOTICED, calendar_brief
 from sim.game.briefs.cards import card_briefs
 from sim.game.briefs.chapters import appeal_brief, defence_lines, help_reading, visit_brief
 from sim.game.briefs.decisions import decision_brief
+from sim.game.briefs.goals import goal_effect, with_goals
 from sim.game.briefs.records import Brief, Caption, Effect
-from sim.game.briefs.votes import vote_brief
+from sim.game.briefs.votes import bearing_of, main_stake, split_measures, vote_brief
 from sim.game.briefs.wars import fight_brief, war_brief
+from sim.game.diplomacy.available_orders import answer_order
 from sim.game.turns.questions import FIGHT, HAND, VOTE, Move, Turn
 from sim.game.turns.schedule import Schedule
 from sim.game.view.appeals import Appeals
 from sim.game.view.calendar import DECISIONS
+from sim.game.view.council import Council
+from sim.game.view.goal_effects import GoalEffects
 from sim.game.view.seat import SeatView
-from sim.report.names import sentence_case
+from sim.orders.dispatch import OpenDecision
 from sim.utils.messages import translatable
 from sim.utils.translation import translate
 
@@ -35,7 +39,7 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
         (brief,) = card_briefs(seen.cards, card)
         if decision is None:
             return (brief,)
-        plain = decision_brief(schedule.game, decision)
+        plain, brief = decision_brief(schedule.game, decision), _with_sold_vote(seen.council, decision, brief)
         return (brief._replace(crisis=plain.crisis, organisation=plain.organisation, stands=plain.stands, note=plain.note),)
     if turn.kind == FIGHT:
         return (fight_brief(seen.wars, int(turn.subject)),)
@@ -50,8 +54,26 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
     if isinstance(calendar := seen.calendar, Appeals) and calendar.exists and decision == calendar.decision():
         return (appeal_brief(calendar, seen.council, decision.subject) if turn.kind == VOTE else visit_brief(calendar),)
     if turn.kind == VOTE:
-        return (vote_brief(seen.council, decision.subject),)
-    return (calendar_brief(seen.calendar) if decision.kind in DECISIONS else decision_brief(schedule.game, decision),)
+        brief = vote_brief(seen.council, decision.subject)
+        return (brief._replace(readings=brief.readings or (*main_stake(seen.council, decision.subject),)),)
+    if decision.kind in DECISIONS:
+        return (calendar_brief(seen.calendar),)
+    brief, goals = decision_brief(schedule.game, decision), GoalEffects(schedule.game, turn.seat)
+    bearings = {f"{decision.kind}:{option}": goals.of_order(answer_order(decision, option)) for option in decision.options}
+    captions = {id: with_goals(one, bearings.get(id, []), schedule.game.names, after=2) for id, one in brief.captions.items()}
+    return (_with_sold_vote(seen.council, decision, brief._replace(captions=captions)),)
+
+
+def _with_sold_vote(council: Council, decision: OpenDecision, brief: Brief) -> Brief:
+    """Return a decision's brief, with a warning if it is on a deal that buys the player's vote against a goal."""
+    deal, names = council.game.deal(decision.subject) if decision.kind == "deal" else None, council.game.names
+    if deal is None or deal.taker != council.seat or deal.get not in ("yes", "no") or deal.subject not in council.pending():
+        return brief
+    bearing, id = bearing_of(council, council.motion(deal.subject)), f"{brief.card or decision.kind}:yes"
+    if not bearing or (bearing > 0.0) == (deal.get == "yes") or id not in brief.captions:
+        return brief
+    effects = tuple(dict.fromkeys((goal_effect(False, names.language), *brief.captions[id].effects)))
+    return brief._replace(captions={**brief.captions, id: brief.captions[id]._replace(effects=effects)})
 
 
 def bargain_captions(moves: Iterable[Move], language: str) -> dict[str, Caption]:
@@ -64,7 +86,8 @@ def bargain_captions(moves: Iterable[Move], language: str) -> dict[str, Caption]
 
 
 def _caption(move: Move, language: str) -> Caption:
-    facts, effects = move.facts, []
+    facts = move.facts
+    effects = [goal_effect(False, language)] if "harms_goals" in facts else []
     if facts.get("to_player"):
         effects.append(Effect(translate("Its player decides", language)))
     elif "acceptance" in facts:
@@ -77,4 +100,4 @@ def _caption(move: Move, language: str) -> Caption:
         else:
             words = translate("Passing becomes much less likely" if -gain >= MUCH else "Passing becomes less likely", language)
         effects.append(Effect(words))
-    return Caption(sentence_case(move.description.plain), "handshake", tuple(effects))
+    return Caption(split_measures(move.description.plain, language)[0], "handshake", tuple(effects))

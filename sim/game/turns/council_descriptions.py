@@ -1,5 +1,6 @@
 """Motions, offers, initiatives and decisions without a card, as a text seat reads them. Texts are in the game's language."""
 
+from sim.game.briefs.goals import describe_bearings
 from sim.game.cards.ledger import season_price
 from sim.game.session import Game
 from sim.game.turns.appeal_descriptions import describe_appeal, describe_visit
@@ -11,6 +12,7 @@ from sim.game.view.appeals import Appeals, calendar_of
 from sim.game.view.bargains import Offer
 from sim.game.view.council import Action, Council
 from sim.game.view.fights import Fights
+from sim.game.view.goal_effects import GoalEffects
 from sim.game.view.motions import MotionReading
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order, is_clause_motion
@@ -87,7 +89,7 @@ def offer_numbers(council: Council, offer: Offer) -> Facts:
 def describe_offer(council: Council, offer: Offer) -> Description:
     """Describe an offer or a demand. Another player decides for itself, so the text gives no chance that it accepts."""
     names, to_player = council.game.names, council.is_player(offer.whom)
-    facts = {"gain": round(offer.gain, 3), "kept": offer.kept and round(offer.kept, 3)}
+    facts: dict[str, object] = {"gain": round(offer.gain, 3), "kept": offer.kept and round(offer.kept, 3)}
     language, sentence = names.language, Message("offer {state} {payment} for {request}")
     if offer.order.kind != "offer":
         sentence = Message("ask {state} for {payment} in return for {request} from you")
@@ -97,6 +99,9 @@ def describe_offer(council: Council, offer: Offer) -> Description:
     odds += [Message("keeps it {:.0%}", offer.kept)] if offer.kept is not None and not to_player else []
     odds += [Message("passing {:+.0f}", 100 * offer.gain)] if round(100 * offer.gain) else []
     text = f"{label} ({', '.join(translate_message(one, language) for one in odds)})"
+    if harms := [(goal, served) for goal, served in GoalEffects(council.game, council.seat).of_offer(offer) if not served]:
+        text += f". {describe_bearings(harms, names)}"
+        facts["harms_goals"] = [goal.name for goal, _ in harms]
     return Description(text, {**offer_numbers(council, offer), **facts}, label)
 
 

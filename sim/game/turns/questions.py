@@ -26,9 +26,10 @@ ALLIANCE = frozenset(("vote", "offer", "appeal", "contingent", "clause", "member
 
 Facts = Mapping[str, Any]
 """Plain data that can be written as JSON."""
-FORECASTS = frozenset(
-    ("chance", "works", "fails", "if_left", "effects", "acceptance", "gain", "yes", "ministers_yes", "ends", "advice", "outlook")
-)
+FORECASTS = frozenset((
+    "chance", "works", "fails", "if_left", "effects", "acceptance", "gain", "yes", "ministers_yes", "ends", "advice", "outlook",
+    "harms_goals",
+))  # fmt: skip
 """The keys of facts that hold printed effects and chances, as opposed to the situation and prices."""
 
 

@@ -6,8 +6,11 @@ from typing import NamedTuple
 from sim.game.ai.appeal_preview import Prospect
 from sim.game.cards import previews
 from sim.game.cards.cabinet import Cabinet
+from sim.game.cards.declining import implied_refusals
 from sim.game.cards.hand import DealtCard, Offer, filled
+from sim.game.core.meters import threat_terms
 from sim.game.view.council import Council
+from sim.game.view.goal_effects import Bearings, GoalEffects
 from sim.game.view.meters import describe_changes
 from sim.game.view.situation import format_money, localise
 from sim.game.view.slow_query import SlowQuery, slow_query
@@ -83,6 +86,24 @@ class Cards(Subject):
         """Return the changes of the meters if ministers settle a card."""
         cabinet = self._cabinet
         return previews.changes(cabinet, cabinet.ministers_act(card, cabinet.card_log.whom[card]))
+
+    def goal_bearings(self, card: str, answer: str | None) -> Bearings:
+        """Return the goals that an answer serves or harms if it works; for None, if ministers settle the card."""
+        cabinet, goals = self._cabinet, GoalEffects(self.game, self.seat)
+        found = goals.of_world(previews.world_after_answer(cabinet, card, answer))
+        if answer is not None:
+            own = cabinet.order_for(card, answer, cabinet.whom_of(card)).order
+            for order in filter(None, (own, *implied_refusals(cabinet, cabinet.cards[card], answer))):
+                found += goals.of_order(order)
+        return found
+
+    def is_threat_from_unrest(self, card: str, answer: str | None) -> bool:
+        """Return whether an answer changes Threat mainly through the risk of a rising at home, armed or not."""
+        game, cabinet = self.game, self._cabinet
+        spaces = game.space.fork(), previews.world_after_answer(cabinet, card, answer)
+        before, after = (threat_terms(space.world, game.setting, game.names, cabinet.state_index) for space in spaces)
+        unrest = sum(after[sort, ""] - before[sort, ""] for sort in ("uprising", "rising"))
+        return abs(unrest) > abs(sum(after.values()) - sum(before.values()) - unrest)
 
     def outlook(self, card: str, answer: str) -> Outlook:
         """Return an answer's chance. For an appeal that takes a forecast; see `appeal_outlook`."""

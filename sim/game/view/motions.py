@@ -5,13 +5,17 @@ from datetime import date
 from functools import partial
 from typing import NamedTuple
 
+from sim.compiler import call
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.diplomacy import motion_view
 from sim.game.diplomacy.motion_commitments import Task, task_of
 from sim.game.diplomacy.motion_view import Aims, MotionFork, MotionReading
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
+from sim.orders.prices import open_crisis_index
 from sim.vocab import kinds
+from sim.world.crises.cases import measures_in_crisis
+from sim.world.facts import TROOP_MEASURES
 
 ROUGH_DRAWS = 200
 """Vote samples for a chance that no person reads."""
@@ -81,6 +85,12 @@ class Motions(Subject):
         """The chance that troops of some kind pass if a ruling is upheld."""
         position, aims = self.position(), self.aims(serial).job()
         return lambda: motion_view.troop_chance(MotionFork(position.space, position.setting, serial, aims()))
+
+    def allows_some_troops(self, motion: MotionReading) -> bool:
+        """Return whether the charter allows any kind of force in a motion's crisis as things stand, without a ruling."""
+        space = self.game.space
+        council, crisis = self.game.names.organisation(motion.organisation), open_crisis_index(space, motion.crisis)
+        return crisis >= 0 and bool(call(measures_in_crisis, space.world, council, crisis)[0] & TROOP_MEASURES)
 
     def rough_odds(self, serial: int) -> RoughOdds:
         """Return the main numbers of `motion`, for programs that play many games."""

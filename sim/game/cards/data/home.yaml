@@ -237,8 +237,7 @@ after-the-defeat:
   speaker: {office: chief of staff, line: "My resignation is typed. The date is blank."}
   title: "After the defeat"
   text: >-
-    You have lost, and {dead} people are dead. The country wants to know whose fault it was, and the army whether there will be a
-    next time.
+    You have lost. The country wants to know whose fault it was, and the army whether there will be a next time.
   stake: *office
   answers:
     generals:

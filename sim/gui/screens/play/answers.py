@@ -83,7 +83,7 @@ def _tip_of(tile: Tile, key: int) -> Tip:
     """Return an answer's figures, with the effects for which its tile may have had no room."""
     caption = tile.caption
     if not caption.figures:
-        return Tip(caption.title, str(key), note=tile.details)
+        return Tip(caption.title, str(key), note=f"{caption.note}\n{tile.details}".strip())
     note = " ".join((*(f"{effect.text}." for effect in caption.effects[1:]), caption.note))
     return Tip(caption.title, str(key), rows=[TipRow(*row) for row in caption.figures], note=note.strip())
 

@@ -6,14 +6,14 @@ from typing import NamedTuple
 
 from sim.game.briefs.records import Brief, Caption, Reading, Way
 from sim.game.session import Game
-from sim.game.turns.questions import Move, Question
+from sim.game.turns.questions import VOTE, Move, Question
 from sim.gui.i18n import translate
 from sim.gui.illustration_choice import in_climate, scene_of
 from sim.gui.kit.portrait_drawing import Mood
 from sim.gui.kit.tooltips import Tip
 from sim.gui.place_names import towns_in, translate_place
 from sim.gui.portrait_choice import face_of, local_face
-from sim.gui.screens.play.answers import Tile
+from sim.gui.screens.play.answers import Tile, count_words
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.roll_call import without_long_remarks
 from sim.gui.screens.scene.stage import Block, Card, Journey, MapView, Spot, Stage, Stance
@@ -23,6 +23,8 @@ from sim.report.names import sentence_case
 
 REASON_WORDS = 24
 """The room for the members' reasons beside a row of answers."""
+CARD_WORDS = 120
+"""The room for a card, the news, the members and the answers. A speaker's line is left out sooner than an effect."""
 
 
 class Page(NamedTuple):
@@ -53,7 +55,16 @@ def partner_of(question: Question, move: Move) -> str:
 
 def bargains_with(question: Question, state: str) -> list[Move]:
     """Return the bargains that are offered under a member."""
-    return [move for move in question.moves[len(question.answers) :] if partner_of(question, move) == state]
+    return [move for move in _bargains(question) if partner_of(question, move) == state]
+
+
+def _bargains(question: Question) -> Sequence[Move]:
+    """Return a question's bargains, without those for a no to the player's own appeal or proposal."""
+    moves = question.moves[len(question.answers) :]
+    if question.kind == VOTE and moves:
+        sponsor = question.matter.facts["motion"]["target" if question.briefs[0].crisis else "proposer"]
+        return [move for move in moves if sponsor != question.seat or not move.id.endswith("_for_no")]
+    return moves
 
 
 def tiles_of(question: Question, captions: dict[str, Caption]) -> tuple[Tile, ...]:
@@ -67,17 +78,33 @@ def prompt_of(game: Game, question: Question, palette: str, headlines: str = "")
     news = (Reading(translate("Meanwhile"), "", detail=headlines),) if headlines else ()
     briefs = [brief._replace(readings=brief.readings or news) if brief.card else brief for brief in question.briefs]
     pages = tuple(_page_of(game, question, brief, palette) for brief in briefs)
-    return Prompt(question, pages, frozenset(partner_of(question, move) for move in question.moves[len(question.answers) :]))
+    return Prompt(question, pages, frozenset(partner_of(question, move) for move in _bargains(question)))
 
 
 def _page_of(game: Game, question: Question, brief: Brief, palette: str) -> Page:
     chamber = _chamber_of(game, brief)
-    stage, previews = _stage_in(chamber, game, question.seat, brief, palette), {}
+    stage, previews = _with_quote(_stage_in(chamber, game, question.seat, brief, palette), brief), {}
     for id, caption in brief.captions.items():
         if caption.reading is not None:
             shown = stage._replace(tally=(_block_of(chamber, caption.reading), *stage.tally[1:]))
             previews[id] = _with_ways(shown, chamber, [caption.way] if caption.way else [])
-    return Page(stage, brief.ask, tiles_of(question, {**brief.captions}), brief.speaker, previews)
+    tiles = tiles_of(question, {**brief.captions})
+    if question.kind == VOTE and brief.crisis:
+        tiles = tuple(
+            tile if tile.caption.figures else tile._replace(details=question.stakes.replace("* ", "")) for tile in tiles
+        )
+    return Page(stage, brief.ask, tiles, brief.speaker, previews)
+
+
+def _with_quote(stage: Stage, brief: Brief) -> Stage:
+    """Return a stage with the line of its card's speaker, if there is room for it."""
+    texts = [brief.kicker, brief.title, brief.text, brief.note, brief.quote, *(block.detail for block in stage.tally)]
+    texts += [f"{seat.name} {seat.stance.label if seat.stance else ''} {seat.reason}" for seat in stage.seats]
+    for caption in brief.captions.values():
+        texts += [caption.title, caption.price, *(effect.text for effect in caption.effects[:2])]
+    if not brief.quote or count_words(" ".join(texts)) > CARD_WORDS:
+        return stage
+    return stage._replace(card=stage.card._replace(lines=(("message-square", translate("“{line}”", line=brief.quote)),)))
 
 
 def _chamber_of(game: Game, brief: Brief) -> Chamber:
