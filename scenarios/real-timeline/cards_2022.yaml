@@ -2227,7 +2227,7 @@ cards:
     title: "Baku's five principles"
     text: >-
       Azerbaijan proposes a peace in which each side recognises the other's territory. That means Karabakh is theirs. A border
-      commission would be the first step. If you refuse, your generals expect an attack within the year.
+      commission would be the first step. Your generals distrust Baku, and would rather deter it.
     stake: "Prepare for peace, or for war"
     answers:
       commission:

@@ -107,6 +107,8 @@ def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
         changes = _with_source_of_threat(cards, card, offer.name, describe_outcomes(offer, language)[0])
         meters = (effect._replace(tone=_tone_of(*offer.works)) for effect in _effects(changes))
         effects = (*meters, *_effects(*(split_measures(text, language)[0] for text in offer.effects[int(is_appeal) :])))
+        if entry.order is not None and entry.order.kind == "budget":  # the order's own label does not say what it buys
+            effects = (Effect(translate("Your army becomes readier", language), "good"), *effects)
     aside = entry.later or (entry.works.says if card.name.startswith(CHOICE) else None)
     effects = (*_effects(card.say(aside)), *effects) if aside else effects
     effects = tuple(effect for effect in effects if effect.text != card.say(entry.title))

@@ -59,10 +59,15 @@ class GoalEffects(Subject):
         row, level, found = self.game.space.world.crises[slot], kinds.INSTRUMENTS.index(measure), []
         for goal, pull in self._pulls():
             if pull.row.op in (opcodes.GRANTED, GRANTED_BY) and pull.row.a == row["event"] and pull.limit is not None:
-                found.append((goal, pull.sign * (level - pull.limit) >= pull.is_strict))
+                is_met = pull.sign * (max(level, int(row["granted"])) - pull.limit) >= pull.is_strict
             elif pull.row.op == opcodes.TROOPS_HOSTED and pull.row.a == row["target"] and _is_decisive(goal, pull):
-                found.append((goal, (level in kinds.TROOPS) == (pull.sign > 0.0)))
-        return [(goal, is_served) for goal, is_served in found if is_served != goal.holds]
+                is_met = (level in kinds.TROOPS) == (pull.sign > 0.0)
+            else:
+                continue
+            # A goal that wants help is at stake until it holds. One that wants none can only be harmed.
+            if not (goal.holds if pull.sign > 0.0 else is_met):
+                found.append((goal, is_met))
+        return found
 
     def of_sending(self, host: int) -> Bearings:
         """Return how it bears on the goals if the seat sends troops to the state with this index."""

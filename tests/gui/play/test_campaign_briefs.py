@@ -44,7 +44,7 @@ def test_sending_troops_warns_a_seat_whose_goal_is_to_stay_at_home():
     assert harmful(vote_brief(Council(table.game, "KGZ"), table.question.turn.subject).captions) == {"vote:yes"}
 
 
-def test_defying_the_enemy_calms_only_unrest_and_every_card_has_an_alternative():
+def test_a_threat_from_unrest_is_called_so_and_every_card_has_an_alternative():
     table = january("ARM", ask=["hand"])
     captions = {}
     while "five-principles:dig" not in captions:
@@ -52,7 +52,8 @@ def test_defying_the_enemy_calms_only_unrest_and_every_card_has_an_alternative()
             assert len(brief.captions) > 1
             captions |= brief.captions
         table.play(PASS)
-    assert captions["five-principles:dig"].effects[0].text.startswith("Threat ↓ (unrest)")
+    assert captions["five-principles:commission"].effects[0].text.startswith("Threat ↑ (unrest)")
+    assert "unrest" not in captions["five-principles:dig"].effects[0].text
 
 
 def test_a_ruling_says_whether_some_troops_are_lawful_without_it():
