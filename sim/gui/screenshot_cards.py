@@ -8,13 +8,16 @@ from sim.game.cards.generic_cards import generic_cards
 from sim.game.core.bookmarks import bookmarks_of
 from sim.game.core.setup import start_of
 from sim.game.session import Game
-from sim.game.turns.questions import CARD, DECISION, VOTE, Turn
+from sim.game.turns.questions import CARD, Turn
 from sim.game.view.calendar import Calendar
+from sim.game.watch.played import PlayedStory
 from sim.gui.app import App
-from sim.gui.screens.battle.result import NAME as AFTERMATH
+from sim.gui.date_format import format_day
 from sim.gui.screens.flow.ending import Ending, Page, ending_of
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.scenario_loader import world_of
+from sim.gui.screens.play.motion import StillScreen
+from sim.gui.screens.watch.beats import OUTCOME, EpisodeBeats
 from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in, date_in, load_save
 from sim.gui.screenshot_scene import with_question
 from sim.scenario.models.cards import first_deal
@@ -67,9 +70,11 @@ def with_cards(app: App, wanted: ScreenshotRequest, name: str, about: str) -> Ap
         game.cabinet.put(about)
         if about not in game.cabinet.ledger.hand:
             raise ValueError(f"{about} has no state to be about for {game.cabinet.state} on {game.today}; try --day or --as")
-    if name in ("operations", "aftermath"):
+    if name == "aftermath":
+        return after_a_fight(app, game, game.cabinet.state)
+    if name == "operations":
         app.push(screen := GameScreen(app, game))
-        return with_a_fight(app, screen) if name == "operations" else after_a_fight(app, screen)
+        return with_a_fight(app, screen)
     if name == "calendar" and not Calendar(game, game.cabinet.state).exists:
         raise ValueError(f"{game.cabinet.state} follows no calendar in this start of {game.scenario.id}")
     is_alone = is_named and (game.cabinet.cards[about].is_called or not game.cabinet.is_open)
@@ -92,7 +97,6 @@ def with_a_fight(app: App, screen: GameScreen) -> App:
     if game.cabinet is not None and game.cabinet.is_open:
         game.cabinet.deal()
         game.cabinet.close()
-    screen.view.schedule.ask -= {CARD, DECISION, VOTE}  # nothing else may open over the screenshot
     screen.view.open("operations", mine[0])
     app.settle(2)
     if operations.front is not None:
@@ -111,19 +115,23 @@ def with_a_fight(app: App, screen: GameScreen) -> App:
     return app
 
 
-def after_a_fight(app: App, screen: GameScreen) -> App:
-    """Show the aftermath of the first battle that the state leads. Raises ValueError if none ends during the game."""
-    view, game, state = screen.view, screen.view.game, player_state(screen)
+def after_a_fight(app: App, game: Game, state: str) -> App:
+    """Show the outcome of the first battle that the state leads. Raises ValueError if none ends during the game."""
+    story = PlayedStory(game, game.day)
     while game.day <= game.last_day and game.failure is None:
         heard = game.seen_events
         advance_to(game, date.fromordinal(game.day + 1))
-        for row in ended_fights(game, heard):
-            after = aftermath(game, row, state)
-            if after is not None:
-                view.dialog = (AFTERMATH, after)
+        ended = {int(row["subject"]) for row in ended_fights(game, heard) if aftermath(game, row, state) is not None}
+        if not ended:
+            continue
+        story.involved |= ended
+        story = story.today()
+        for episode in story.episodes:
+            if episode.serial in ended and (beat := EpisodeBeats(story, episode, app.ui.theme.palette_name).beat(OUTCOME)):
+                app.push(StillScreen(app, beat.stage, format_day(beat.day), ""))
                 app.settle(4)
                 return app
-    raise ValueError(f"no fight of {view.seat} ends before {game.today}")
+    raise ValueError(f"no fight of {state} ends before {game.today}")
 
 
 def with_ending(app: App, game: Game, page: Page = "score") -> App:

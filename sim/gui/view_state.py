@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING, Any
 
 from sim.game.auto_speed import is_quiet
+from sim.game.battles.battle import is_left
 from sim.game.session import AN_ANSWER, AN_EVENT, AT_THE_DAY, Game
 from sim.game.turns.questions import FIGHT, HAND, VOTE, WAR_KINDS, Turn
 from sim.game.turns.schedule import Schedule, turn_of
@@ -62,8 +63,6 @@ class View(SavingState):
         self.wish_centre: str | None = None
         self.asked: Turn | None = None
         """The turn, or the motion, for which the map is to give way to the council scene."""
-        self.fight_waits = False
-        """Whether a battle turn is waiting for a human player's orders, which stops the clock."""
         self.schedule = Schedule(game)
         """Decides who is asked what, and when."""
         self.commands_fights = True
@@ -92,7 +91,7 @@ class View(SavingState):
     @property
     def running(self) -> bool:
         """Whether the clock is running."""
-        return not (self.paused or self.game.is_over or self.fight_waits or self.dialog is not None)
+        return not (self.paused or self.game.is_over or self.dialog is not None)
 
     @property
     def settles(self) -> bool:
@@ -113,14 +112,17 @@ class View(SavingState):
             self.schedule.ask = ask.difference(WAR_KINDS) if commands else ask.union(WAR_KINDS)
 
     def ask_next(self) -> bool:
-        """Pause for the turn that waits today, unless it is a fight's, and return whether there was one."""
+        """Pause for the turn that waits today, and return whether there was one."""
         while (turn := self.turn) is not None and turn.kind == HAND:
             cabinet = self.game.cabinets[turn.seat]
             cabinet.deal_cards()
             if any(name not in cabinet.card_log.settled for name in cabinet.card_log.hand):
                 break
             cabinet.close()
-        if turn is None or turn.kind == FIGHT:
+        while turn is not None and turn.kind == FIGHT and is_left(self.game, int(turn.subject), turn.seat):
+            self.schedule.close(turn)
+            turn = self.turn
+        if turn is None:
             return False
         self.app.ui.sounds.append("telephone")
         self.asked, self.paused = turn, True
@@ -151,7 +153,7 @@ class View(SavingState):
     def pass_time(self, seconds: float) -> None:
         """Advance the game by `seconds` of real time at the current speed, if the clock is running."""
         self.wait_for_autosave(patient=False)
-        if not self.running or self.ask_next() or self.turn is not None:
+        if not self.running or self.ask_next():
             self.owed = 0.0
             return
         self.passed_at = self.app.now

@@ -10,7 +10,7 @@ from sim.game.battles.battle import led_by
 from sim.game.core.branch import GameBranch
 from sim.game.core.standing_orders import HANDED_OVER
 from sim.game.session import Game
-from sim.game.turns.questions import FIGHT, HAND
+from sim.game.turns.questions import HAND
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.orders.order import Order
 from sim.report.events import ChronicleEvent
@@ -57,7 +57,7 @@ def leave_fights(stage: Stage) -> None:
     for state in view.game.seats.people:
         for serial in led_by(view.game, state):
             assert view.give(Order(state, "command", HANDED_OVER, serial))
-    stage.until(lambda: not view.fight_waits)
+    stage.step(count=2)
 
 
 def next_day(stage: Stage) -> None:
@@ -75,7 +75,7 @@ def stage_on(day: str = "2022-01-04", seat: str | None = "KAZ", size=(1920, 1080
 
 def leave_questions(view) -> None:
     """Leave to ministers what the council scene would ask today."""
-    while (turn := view.turn) is not None and turn.kind != FIGHT:
+    while (turn := view.turn) is not None:
         if turn.kind == HAND:
             view.game.cabinets[turn.seat].deal_cards()
             view.game.cabinets[turn.seat].close()

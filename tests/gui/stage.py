@@ -53,12 +53,6 @@ class Stage:
             self.frame()
         raise AssertionError(f"the screen never finishes appearing:\n{self.ui.dump()}")
 
-    def past_the_scenes(self):
-        """Go on from each scene that fills the screen, such as the end of a fight."""
-        while (on := next((name for name in ("aftermath.on", "aim.on") if self.ui.place_of(name) is not None), None)) is not None:
-            self.click(on)
-            self.step(count=3)
-
     def until(self, reached, seconds=900):
         """Draw frames until what a thread beside the screen does has been taken up; the bound only ends a test that hangs."""
         end = time.monotonic() + seconds

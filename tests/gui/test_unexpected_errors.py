@@ -132,7 +132,7 @@ def test_an_error_in_the_evaluation_of_a_fight_is_not_waited_for(monkeypatch):
     screen.operations.face(22, "NIC")
     screen.operations.front.weighing.first.exception()
     with pytest.raises(KeyError, match="seeded bug"):
-        screen.operations.tend(waits=False)
+        screen.operations.tend()
     stage.app.close()
 
 
@@ -144,7 +144,7 @@ def test_an_ally_that_has_withdrawn_is_not_shown_the_fight():
     view.take_seat("CUB")
     view.open("operations", 22)
     stage.step(count=2)
-    assert (view.panel, view.fight_waits) == ("", False)
+    assert (view.panel, view.asked) == ("", None)
     stage.app.close()
 
 

@@ -11,15 +11,15 @@ from sim.orders.order import Order
 class BattleEvaluator:
     """A battle with its background evaluation thread."""
 
-    def __init__(self, battle: Battle, advises: bool = True) -> None:
-        """Start searching for the best order, if it `advises`."""
+    def __init__(self, battle: Battle) -> None:
+        """Start searching for the best order."""
         self.battle = battle
         self.best: tuple[Order | None, float] | None = None
         """The best order and its gain in points; None until it is known."""
         self.wanted: deque[tuple[Order, ...]] = deque()
         self.asked: set[tuple[Order, ...]] = set()
         self.pool = ThreadPoolExecutor(1, "operations")
-        self.first = self.pool.submit(self.find if advises else lambda: None)
+        self.first = self.pool.submit(self.find)
         self.jobs = [self.first]
 
     def find(self) -> None:

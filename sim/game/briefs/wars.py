@@ -3,8 +3,11 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from sim.game.battles.battle import suing_enemy
+from sim.game.battles.last_turn import last_turn
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand
+from sim.game.session import Game
+from sim.game.view.battlefield import Battlefield
 from sim.game.view.fights import Fights
 from sim.game.view.wars import HEADINGS, WarForecast, Wars
 from sim.orders.troop_orders import theatre_of
@@ -21,6 +24,8 @@ PLACES = {
     "held": ("shield", translatable("Held: {places}")), "contested": ("swords", translatable("Under attack: {places}")),
     "lost": ("x", translatable("Lost: {places}")),
 }  # fmt: skip
+CHANGES = translatable(("Lost: {places}.", "Now contested: {places}.", "Now ours: {places}."))
+"""The places that a turn has changed, by their new status for the player's side."""
 NOTICED_POINTS = 1.0
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.03, 0.15, 10.0
 """The least differences that are told: in ground or in a chance, and in deaths, as a share and as a number."""
@@ -151,7 +156,24 @@ def _differences(usual: WarForecast, other: WarForecast, quarter: WarForecast | 
     return [*each()]
 
 
+def last_turn_words(game: Game, field: Battlefield) -> str:
+    """Return what a fight's last turn did to its places and how many died in it, or "" if the game has seen no turn."""
+    language, turn = game.names.language, last_turn(game, field.battle.serial)
+    if turn is None:
+        return ""
+    sentences = [translate("Dead in the last turn: {n:,.0f}.", language, n=turn.dead)]
+    for status, words in enumerate(CHANGES):
+        if names := [field.location_name(place) for place in turn.changed if field.locations[place].status == status]:
+            sentences.append(translate(words, language, places=", ".join(names)))
+    if not turn.changed:
+        sentences.append(translate("No place changed hands.", language))
+    return " ".join(sentences)
+
+
 def fight_brief(wars: Wars, crisis: int) -> Brief:
     """Return the brief of a fight's turn. Orders to units need the battle map, so it captions none."""
-    language = wars.game.names.language
-    return _situation(wars, crisis, translate("The fight", language), translate("Your units wait for orders", language), {})
+    game, language = wars.game, wars.game.names.language
+    brief = _situation(wars, crisis, translate("The fight", language), translate("Your units wait for orders", language), {})
+    field = Fights(game, wars.seat).battlefield(crisis)
+    report = last_turn_words(game, field)
+    return brief._replace(text=f"{report} {translate_message(field.morale, language)}") if report else brief

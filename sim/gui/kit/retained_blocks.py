@@ -124,8 +124,6 @@ class Layers:
         """Whether part of the screen is deferred to a later frame."""
         self.is_whole = False
         """Whether all blocks must appear in this frame, including patient ones."""
-        self.are_covered = False
-        """Whether something covers the whole screen. Blocks below it are neither redrawn nor added."""
         self.sheets: Sheets = {}
         self.before: Sheets = {}
         self.painted: list[pygame.Rect] = []
@@ -180,12 +178,12 @@ class Layers:
         if ui.recording is not None:
             draw()
             return
-        if id not in self.blocks and ((patient and self.has_new and not self.is_whole) or self.are_covered):
-            self.is_coming = self.is_coming or not self.are_covered
+        if id not in self.blocks and patient and self.has_new and not self.is_whole:
+            self.is_coming = True
             return
         self.has_new = self.has_new or id not in self.blocks
         block = self.blocks.get(id) or Block(id, len(self.shown))
-        if not self.are_covered and self._stale(block, box, key, tick, patient):
+        if self._stale(block, box, key, tick, patient):
             block.key, block.tick, block.box, block.look = key, tick, box, self._look()
             self._record(block, draw)
         else:

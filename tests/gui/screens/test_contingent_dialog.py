@@ -10,7 +10,6 @@ from sim.gui.screens.flow.game_screen import GameScreen
 def opened(**settings) -> Stage:
     game, _ = after_the_vote("yes", ("RUS",))
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), **settings)
-    stage.past_the_scenes()
     view = stage.app.top.view
     view.dialog = ("contingents", request_of(game).subject)
     stage.step(count=30)

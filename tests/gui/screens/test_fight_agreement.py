@@ -33,7 +33,6 @@ def open_window(monkeypatch):
         stage.app.push(GameScreen(stage.app, game))
         stage.app.top.view.schedule.ask = frozenset(ask)
         stage.step()
-        stage.past_the_scenes()
         return stage
 
     yield open_game
@@ -45,7 +44,7 @@ def test_both_show_the_same_strengths_and_outlook(open_window):
     game, _, _ = before_the_vote(("KAZ",))
     matter = Table(copy_of(game), ask=(FIGHT,)).question.matter
     stage, fight = open_window(game, (FIGHT,)), matter.facts["fight"]
-    stage.app.top.view.paused = False
+    stage.app.top.view.open("operations", stage.app.top.view.turn.subject)
     stage.until(lambda: stage.has("Further deaths expected") and stage.has("men ·"), 60)
     texts, front = stage.ui.texts(), stage.app.top.operations.front
     ends = {note.id.rpartition(".")[2]: note.text for note in stage.ui.notes if note.id.startswith("operations.end.")}

@@ -23,7 +23,7 @@ def test_the_places_of_a_fight_stand_where_they_lie(size):
         assert math.dist(box.centre, screen.ground.map.screen_of(stage.ui, area, seen.at)) < 10.0, seen.name
     south = ["Stepanakert", "Shusha", "Lachin road", "Hadrut", "Jabrayil"]
     assert sorted(centres, key=lambda name: centres[name][1]) == south
-    news = stage.ui.place_of("operations.news")
+    news = stage.ui.place_of("operations.header")
     assert news is not None and all(not news.contains(centre) for centre in centres.values()), "the headline covers no place"
     stage.app.close()
 

@@ -1,21 +1,18 @@
-"""A fight that is led on the map: time stops for a turn that is worth it, orders change it, and the General Staff can take it
-over."""
+"""The battle map takes one turn's orders. Time passes, and what follows is told, only in the council scene."""
 
 from datetime import date
 
-import pygame
 import pytest
-from gui.games import leave_questions
-from gui.stage import Stage, presses
+from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_kind, to_the_question  # noqa: F401
+from gui.stage import Stage
 
 from sim.game.battles.battle import is_left, led_by
 from sim.game.core.standing_orders import given
 from sim.game.session import Game
-from sim.game.turns.questions import FIGHT
+from sim.game.turns.questions import FIGHT, PASS
 from sim.gui.screens.battle.screen import PANEL
 from sim.gui.screens.common.battle_text import ORDERS
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.orders.order import Order
 from sim.orders.troop_orders import theatre_of
 
 
@@ -26,9 +23,7 @@ def leading(bookmark="bloody-january", seat="KAZ", size=(1600, 900), **settings)
     game.cabinet.close()
     stage = Stage(lambda app: GameScreen(app, game), size, **settings)
     view = stage.app.top.view
-    for turn in [turn for turn in view.schedule.waiting() if turn.kind != FIGHT]:
-        view.schedule.close(turn)  # ministers decide on the appeal
-    view.paused = False
+    view.open(PANEL, led_by(game, seat)[0])
     stage.until(lambda: view.panel == PANEL and stage.ui.place_of("operations.begin") is not None)
     return stage, view
 
@@ -40,7 +35,7 @@ def fight():
     stage.app.close()
 
 
-def test_a_turn_opens_by_itself_and_time_waits_for_it(fight):
+def test_no_time_passes_on_the_battle_map(fight):
     stage, view = fight
     day = view.game.day
     view.paused = False
@@ -49,10 +44,15 @@ def test_a_turn_opens_by_itself_and_time_waits_for_it(fight):
     assert stage.has("Start the night") and stage.has("Possible outcomes".upper()) and stage.has("Almaty airport")
 
 
-def standing(stage, front):
-    """Where the places of a fight are on the screen."""
-    boxes = {place: stage.ui.place_of(f"operations.map.{place}") for place in front.battle.places}
-    return {place: tuple(round(middle) for middle in box.centre) for place, box in boxes.items() if box is not None}
+@pytest.mark.parametrize("widget", ["operations.map.{}", "operations.map.{}.label", "operations.place.{}"])
+def test_a_press_on_a_place_completes_a_move(fight, widget):
+    stage, _ = fight
+    front = stage.app.top.operations.front
+    for offer in front.offers("move"):
+        stage.click("operations.order.move")
+        stage.click(widget.format(offer.place))
+        assert front.orders == (offer.order,)
+        stage.key("backspace")
 
 
 def test_an_order_is_drawn_up_by_keys_struck_out_and_given_with_the_turn(fight):
@@ -66,61 +66,40 @@ def test_an_order_is_drawn_up_by_keys_struck_out_and_given_with_the_turn(fight):
     assert not front.orders
     stage.key("6")
     assert [order.option for order in front.orders] == ["talks"]
-    places = standing(stage, front)
     stage.key("space")
-    stage.until(lambda: given(view.game, front.serial, "KAZ") == ["talks"], 60)
-    view.open(PANEL, front.serial)
-    stage.until(lambda: stage.app.top.operations.front is not None and len(standing(stage, stage.app.top.operations.front)) > 1)
-    stage.step(count=3, seconds=1.0)
-    assert standing(stage, stage.app.top.operations.front) == places, "the places of a fight stand where they stood"
+    assert given(view.game, front.serial, "KAZ") == ["talks"]
+    assert view.asked == front.turn and view.game.day == view.game.first_day
 
 
-def test_who_leaves_it_to_the_staff_is_not_asked_again(fight):
-    stage, view = fight
-    (serial,) = led_by(view.game, "KAZ")
-    stage.until(lambda: not view.fight_waits or view.panel == PANEL)
-    if view.panel != PANEL:
-        view.open(PANEL, serial)
-        stage.until(lambda: stage.ui.place_of("operations.staff") is not None)
+def at_the_first_turn(seed=1, **settings):
+    game = Game.start("real-timeline", seed, {"KAZ": "person"}, bookmark="bloody-january")
+    stage, screen = seated(game, nightly_orders=True, **settings)
+    return stage, screen, to_the_kind(stage, screen, FIGHT).question.turn
+
+
+def test_who_leaves_it_to_the_staff_is_not_asked_again():
+    stage, screen, turn = at_the_first_turn()
+    stage.key("o")
     stage.click("operations.staff")
-    stage.step(count=3)
-    assert is_left(view.game, serial, "KAZ") and not led_by(view.game, "KAZ")
-    seen, day, given = set(), view.game.day, len(view.game.course.entries)
-    view.paused = False
-
-    for _ in range(600):
-        seen.add(view.panel)
-        if view.game.day >= day + 3 or theatre_of(view.game.space, serial) < 0:
+    assert stage.app.top is screen and is_left(screen.game, turn.subject, "KAZ")
+    for prompt in prompts(stage, screen):
+        assert prompt.question.kind != FIGHT
+        if theatre_of(screen.game.space, turn.subject) < 0:
             break
-        leave_questions(view)
-        view.leave()
-        view.dialog = None
-        view.paused = False
-        stage.step(seconds=0.2)
-        if stage.app.top.operations.front is not None:
-            stage.app.top.operations.front.weighing.wait()
-    assert view.game.day > day
-    assert PANEL not in seen and is_left(view.game, serial, "KAZ")
-    assert not any(entry["by"] == "person" and entry["kind"] == "command" for entry in view.game.course.entries[given:])
+    assert given(screen.game, turn.subject, "KAZ") == ["staff"]
+    stage.app.close()
 
 
 @pytest.mark.extended
 def test_two_people_lead_their_sides_of_the_same_turn():
     game = Game.start("real-timeline", 1, {"ARM": "person", "AZE": "person"})
     game.advance(date(2020, 9, 29), answers=False)
-    stage = Stage(lambda app: GameScreen(app, game), (1280, 720))
-    stage.app.top.operations.before_the_council = lambda _front: None
-    view, day = stage.app.top.view, game.day
-    view.paused = False
-    asked = []
-    while game.day == day:
-        stage.until(lambda: view.panel == PANEL or view.handing is not None or game.day > day)
-        if view.handing is not None:
-            stage.click("handover.go")
-        elif view.panel == PANEL:
-            asked.append(view.seat)
-            stage.until(lambda: stage.ui.place_of("operations.begin") is not None)
-            stage.click("operations.begin")
+    day, asked = game.day, []
+    stage, screen = seated(game, nightly_orders=True)
+    while to_the_kind(stage, screen, FIGHT) and game.day == day:
+        stage.key("o")
+        asked.append(stage.app.top.inner.operations.front.state)
+        stage.click("operations.begin")
     assert sorted(asked) == ["ARM", "AZE"]
     stage.app.close()
 
@@ -140,67 +119,34 @@ def test_every_size_has_all_parts_and_nothing_lies_on_another(size):
     stage.app.close()
 
 
-def test_a_key_that_was_on_its_way_when_the_fight_opened_gives_no_order():
-    stage, _ = leading(size=(1280, 720))
-    front = stage.app.top.operations.front
-    stage.step([*presses(pygame.K_5), *presses(pygame.K_SPACE)])
-    stage.step()
-    assert not front.orders and not front.chosen and stage.app.top.view.panel == PANEL
-    stage.step(seconds=0.6)
-    stage.key("2")
-    assert front.chosen == "move"
-    stage.app.close()
-
-
-def test_a_turn_that_is_left_open_waits_and_space_goes_back_to_it():
-    stage, view = leading(size=(1280, 720))
-    day = view.game.day
+def test_a_turn_that_is_left_open_waits_in_the_scene():
+    stage, screen, turn = at_the_first_turn()
+    day = screen.game.day
+    stage.key("o")
     stage.key("escape")
-    stage.step(count=3)
-    assert view.panel != PANEL and stage.has("Your troops await orders")
-    stage.step(count=5, seconds=1.0)
-    assert view.game.day == day
-    stage.key("space")
-    stage.step(count=2)
-    assert view.panel == PANEL
+    assert stage.app.top is screen and (screen.round.prompt.question.turn, screen.game.day) == (turn, day)
     stage.app.close()
 
 
-def test_the_council_votes_before_the_night():
-    stage, view = leading()
-    appeal = next(one for one in view.waiting() if one.kind == "appeal")
-    assert view.give(Order("KAZ", "appeal", "peacekeepers", appeal.subject, organisation=str(appeal.organisation)))
-    while view.asked is None or view.asked.kind != "vote":
-        assert view.game.day < view.game.first_day + 10
-        if view.panel == PANEL and stage.ui.place_of("operations.begin") is not None:
+def test_the_scene_tells_each_turn_then_the_vote_and_the_end():
+    stage, screen, turn = at_the_first_turn(seed=3)
+    game, told, dead, compared = screen.game, [], {}, 0
+    while "outcome" not in told:
+        assert game.day < game.first_day + 120
+        if screen.round.prompt.question.kind == FIGHT:
+            assert_readable(stage)
+            text = screen.round.prompt.pages[0].stage.card.text
+            stage.key("o")
+            front, view = stage.app.top.inner.operations.front, stage.app.top.inner.view
+            dead[game.day] = round(front.dead)
+            if game.day - 1 in dead:
+                assert f"last turn: {dead[game.day] - dead[game.day - 1]}." in front.report
+                assert front.report in text and stage.has(front.report)
+                compared += 1
             stage.click("operations.begin")
-        elif view.asked is not None:
-            view.schedule.close(view.asked)
-            view.asked = None
+            assert stage.app.top is screen and not view.messages
         else:
-            view.paused = False
-            stage.step(seconds=0.1)
-    assert any(view.schedule.due_fights()) and view.panel != PANEL
-    stage.app.close()
-
-
-def test_a_fight_ends_in_a_scene_of_its_own_and_can_be_fought_again():
-    stage, view = leading(size=(1280, 800), reduced_motion=True)
-    assert stage.has("Crowds have turned against you"), "the first turn says what it is about"
-    began = view.game.day
-    stage.click("operations.staff")
-    while view.dialog is None:
-        leave_questions(view)
-        if view.panel:
-            view.leave()
-        assert view.game.day < began + 120
-        view.go(view.game.day + 1)
-        stage.step(count=2)
-    assert view.dialog[0] == "aftermath" and stage.has("WHO CAME, AND WHO DID NOT") and stage.has("WHAT IT COST")
-    ended, branches = view.game.day, len(view.game.courses)
-    stage.step(count=5, seconds=1.0)
-    assert view.game.day == ended, "time waits for it"
-    stage.click("aftermath.again")
-    assert view.dialog is None and view.game.day < ended and len(view.game.courses) == branches + 1
-    assert not view.game.cabinet.is_open, "the month's answers stay as they were given"
+            screen.answer(PASS)
+        told += [beat.name for beat in to_the_question(stage, screen)]
+    assert compared and told.index("roll call") < told.index("outcome") and theatre_of(game.space, turn.subject) < 0
     stage.app.close()

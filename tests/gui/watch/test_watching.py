@@ -15,6 +15,7 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.watching import FullMap, WatchExits, load_history
 from sim.gui.screens.play.screen import PlayScreen
+from sim.gui.screens.scene import backdrop
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.programme import OPENING
 from sim.gui.screens.watch.screen import WatchScreen
@@ -53,6 +54,7 @@ def assert_true_to_the_log(stage, history, episode, beat):
         rows = rows[[subject in {force["subject"] for force in episode.forces} for subject in rows["subject"]]]
         sent = [round(rows["value"][rows["who"] == who].sum()) for who in set(rows["who"])]
         assert stage.has(f"{sum(sent):,} troops") and stage.has(f"{max(sent):,}")
+        assert all(stage.ui.place_of(f"scene.journey.{index}") for index in range(len(sent))), "every sender has a tag"
     if beat == OUTCOME and episode.ending is not None:
         ended = date.fromordinal(max([episode.ending["day"], *(one.ruling.day for one in episode.rulings)]))
         assert stage.has(f"{ended.day} {ended:%B %Y}")
@@ -190,3 +192,18 @@ def test_a_screenshot_without_a_seat_shows_the_scene_only_around_a_grave_crisis(
         app.close()
     with pytest.raises(ValueError, match="there is no beat 'end'; there are appeal, vote"):
         render_screen(ScreenshotRequest("real-timeline", panel="watch:end"))
+
+
+def test_pins_wait_until_their_map_has_faded_in(monkeypatch):
+    stage, screen = watch("real-timeline", reduced_motion=False)
+    drawn, screen.is_paused, screen.scene.is_patient = [], True, False
+    monkeypatch.setattr(backdrop, "FADE", 1000.0)
+    monkeypatch.setattr(backdrop, "_blend", lambda *_: drawn.append("fade"))
+    monkeypatch.setattr(backdrop, "_draw_marks", lambda *_: drawn.append("pins"))
+    stage.now += backdrop.FADE
+    screen.go_to(1)
+    stage.until(lambda: "fade" in drawn, 60)
+    assert "pins" not in drawn
+    stage.step(seconds=backdrop.FADE)
+    assert "pins" in drawn
+    stage.app.close()

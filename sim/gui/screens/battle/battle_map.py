@@ -1,7 +1,7 @@
 """The battle map: locations with their units, the enemy's reported move, and the routes of moving units."""
 
 import math
-from collections.abc import Hashable
+from collections.abc import Callable, Hashable
 from typing import NamedTuple
 
 from sim.game.view.battlefield import Unit
@@ -26,8 +26,7 @@ from sim.vocab.theatre import FIRST, KM_A_DEGREE
 
 LEAST = 200.0
 """Minimum map width in km."""
-HEADLINE = 112.0
-"""Height of the strip at the top of the map that is reserved for the turn's news."""
+NAME_SIZE = 16
 Point = tuple[float, float]
 
 
@@ -38,8 +37,8 @@ class Sizes(NamedTuple):
     plate: tuple[float, float]
 
 
-FULL, SMALL = Sizes(27.0, (178.0, 38.0)), Sizes(18.0, (92.0, 22.0))
-SIGN, LITTLE_SIGN = (214.0, 138.0), (150.0, 66.0)
+FULL, SMALL = Sizes(27.0, (190.0, 40.0)), Sizes(18.0, (100.0, 24.0))
+SIGN, LITTLE_SIGN = (214.0, 138.0), (200.0, 82.0)
 """Size of the enemy's portrait and label, normal and small."""
 
 
@@ -60,8 +59,9 @@ LEAST_RING = 0.72
 class TheatreMap:
     """Draws a battle over the map."""
 
-    def __init__(self, ground: MapLayer) -> None:
-        self.ground = ground
+    def __init__(self, ground: MapLayer, pick: Callable[[int], None]) -> None:
+        """`pick` is called with a location that the player presses."""
+        self.ground, self.pick = ground, pick
         self.looked: object = None
         self.since = 0.0
         """When this turn was first shown, for the arrow animation."""
@@ -80,8 +80,8 @@ class TheatreMap:
             return
         if wanted != self.looked:
             self.looked = wanted
-            board = board_of(free)
-            room = board.inset(board.w * 0.14, board.h * 0.09)
+            board = free.inset(6)
+            room = board.inset(board.w * 0.14, board.h * 0.16)
             ground.map.show(ui, spots, area, room, LEAST)
         turn = (front.serial, front.state, front.theatre.turn)
         if turn != self.turn:
@@ -95,7 +95,7 @@ class TheatreMap:
         area, free = places["map"], places["free"]
         battle = front.battle
         small = free.w < 700 or free.h < 480
-        sizes, board = SMALL if small else FULL, board_of(free)
+        sizes, board = SMALL if small else FULL, free.inset(6)
         units = front.drafted_units()
         spots = [self.ground.map.screen_of(ui, area, place.at) for place in front.theatre.places]
         near = min((math.dist(a, b) for place, a in enumerate(spots) for b in spots[:place]), default=math.inf)
@@ -144,12 +144,11 @@ class TheatreMap:
         """Return the size of a location's label: its name, status and units."""
         count = sum(unit.stood == place for unit in units) + (front.enemies_at(place) > 0.0)
         columns = 0 if not count else 1 if count <= ONE_COLUMN else 2
-        size = 13 if small else 15
-        wide = ui.text_width(sentence_case(front.location_name(place)), size, "bold") + 12
+        wide = ui.text_width(sentence_case(front.location_name(place)), NAME_SIZE, "bold") + 12
         if not small:
-            wide = max(wide, ui.text_width(status_label(front.status(place), front.is_challenger), 13, "medium") + 12)
+            wide = max(wide, ui.text_width(status_label(front.status(place), front.is_challenger), 14, "medium") + 12)
         plates = -(-count // columns) * (sizes.plate[1] + 3) if columns else 0.0
-        return max(wide, columns * (sizes.plate[0] + 4) - 4), (20.0 if small else 40.0) + plates
+        return max(wide, columns * (sizes.plate[0] + 4) - 4), (24.0 if small else 42.0) + plates
 
     def roads(
         self, ui: Ui, front: BattleView, centres: dict[int, Point], spots: list[Point], taken: list[Box], small: bool
@@ -168,11 +167,11 @@ class TheatreMap:
             if not small and math.dist(start, end) > 210:
                 x, y = (start[0] + end[0]) / 2, (start[1] + end[1]) / 2
                 words = translate("{n} km", n=f"{round(length, -1):.0f}")
-                wide = ui.text_width(words, 13) + 14
+                wide = ui.text_width(words, 14) + 14
                 chip = Box(x - wide / 2, y - 10, wide, 20)
                 if not any(shared(chip, other) for other in taken):
                     ui.box(chip, (12, 20, 30, 230), 10)
-                    ui.text(x, y - 9, words, 13, ui.colours.second, align="middle")
+                    ui.text(x, y - 9, words, 14, ui.colours.second, align="middle")
         for place, spot in zip(places, spots, strict=True):
             if math.dist(spot, centres[place]) > 34:
                 ui.lines([spot, centres[place]], (120, 140, 160), 1.0)
@@ -198,7 +197,7 @@ class TheatreMap:
         seen = front.theatre.places[front.battle.places.index(place)]
         id = f"operations.map.{place}"
         hit = ui.hit(id, Box(x - ring, y - ring, 2 * ring, 2 * ring), focusable=False, text=seen.name)
-        if place == front.place:
+        if front.wants_place or place == front.place:
             ui.circle(x, y, ring + 6, with_alpha(c.gold, 60))
             ui.circle(x, y, ring + 5, c.gold, 1.6)
         ui.circle(x, y, ring, mix_colours((12, 20, 30), hue, 0.28))
@@ -207,17 +206,17 @@ class TheatreMap:
         bx, by, badge = x + ring * 0.75, y - ring * 0.75, ring * 0.36
         ui.circle(bx, by, badge, hue)
         ui.icon(icon, bx, by, badge * 1.3, (12, 20, 30), centre=True)
-        if hit.clicked:
-            front.place = place
-        called, size = sentence_case(seen.name), 13 if small else 15
+        if ui.hit(f"{id}.label", box, focusable=False).clicked or hit.clicked:
+            self.pick(place)
+        called, size = sentence_case(seen.name), NAME_SIZE
         status = "" if small else status_label(front.status(place), front.is_challenger)
-        wide = max(ui.text_width(called, size, "bold"), ui.text_width(status, 13, "medium")) + 12
+        wide = max(ui.text_width(called, size, "bold"), ui.text_width(status, 14, "medium")) + 12
         left = aligned(words, wide)
-        ui.box((left, box.y, wide, 18 if small else 37), (10, 16, 24, 200), 5)
+        ui.box((left, box.y, wide, 22 if small else 39), (10, 16, 24, 200), 5)
         ui.text(left + wide / 2, box.y, called, size, c.text, "bold", "middle")
         if status:
-            ui.text(left + wide / 2, box.y + 18, status, 13, hue, "medium", "middle")
-        top = box.y + (20 if small else 40)
+            ui.text(left + wide / 2, box.y + 18, status, 14, hue, "medium", "middle")
+        top = box.y + (24 if small else 42)
         wide, high = sizes.plate
         here, enemies = [unit for unit in units if unit.stood == place], front.enemies_at(place)
         count = len(here) + (enemies > 0.0)
@@ -231,7 +230,7 @@ class TheatreMap:
             ui.box(spot, mix_colours((12, 20, 30), c.danger, 0.18), 5, c.danger)
             ui.icon("swords", spot.x + 7, spot.y + (high - 14) / 2, 14, c.danger)
             told = translate("about {n} enemy", n=format_troops(enemies)) if not small else format_troops(enemies)
-            ui.text(spot.x + 27, spot.y + (high - 20) / 2, told, 13, c.text, "medium", most=wide - 32)
+            ui.text(spot.x + 27, spot.y + (high - 20) / 2, told, 14, c.text, "medium", most=wide - 32)
 
     def plate(self, ui: Ui, front: BattleView, unit: Unit, box: Box, small: bool) -> None:
         """Draw a unit's plate: flag, name, task and readiness."""
@@ -245,13 +244,13 @@ class TheatreMap:
         if flag:
             ui.flag(flag, box.x + 7, box.y + (5 if not small else 6), 10)
         if small:
-            ui.text(box.x + 28, box.y + 1, format_troops(unit.men), 13, c.text, "medium", most=box.w - 48)
+            ui.text(box.x + 28, box.y + 1, format_troops(unit.men), 15, c.text, "medium", most=box.w - 48)
             ui.icon(TASK_ICONS[unit.task], box.right - 18, box.y + 4, 13, c.second)
         else:
             whose = shared_contingent_name(self.ground.view, front, unit, []) if unit.is_guest and not unit.state else name
-            if unit.row >= FIRST[2] and ui.text_width(whose, 11, "medium") > box.w - 34:
+            if unit.row >= FIRST[2] and ui.text_width(whose, 14, "medium") > box.w - 34:
                 whose = translate("Contingent") if unit.is_guest else translate("Army brigade")
-            size = ui.fitting(whose, 13, box.w - 34, "medium", 11)
+            size = ui.fitting(whose, 14, box.w - 34, "medium", 11)
             ui.text(box.x + 28, box.y + 2, whose, size, c.text, "medium", most=box.w - 34)
             goes = unit.place != unit.stood
             words = (
@@ -264,13 +263,15 @@ class TheatreMap:
                 else translate(TASK_WORDS[unit.task])
             )
             ui.icon("route" if goes or unit.arrives else TASK_ICONS[unit.task], box.x + 9, box.y + 20, 12, c.second)
-            ui.text(box.x + 28, box.y + 17, words, 13, c.second, most=box.w - 34)
+            ui.text(box.x + 28, box.y + 17, words, 14, c.second, most=box.w - 34)
         bar = Box(box.x + 5, box.bottom - 3, box.w - 10, 2)
         ui.fill(bar, c.pressed)
         ui.fill(bar._replace(w=max(1.0, bar.w * unit.ready)), c.good if unit.ready >= 0.85 else c.gold)
         ui.focus_ring(id, box, 5)
         explain(ui, id, box, lambda: Tip(name))
-        if hit.clicked and unit.obeys:
+        if hit.clicked and front.wants_place:
+            self.pick(unit.stood)
+        elif hit.clicked and unit.obeys:
             front.unit, front.chosen = unit.row, ""
 
     def moves(self, ui: Ui, front: BattleView, units: list[Unit], centres: dict[int, Point], sizes: Sizes) -> None:
@@ -294,9 +295,9 @@ class TheatreMap:
             return
         words = translate("or {place}, {chance}", place=front.location_name(place), chance=percent(chance))
         x, y = box.x + box.w / 2, box.bottom + 2
-        wide = ui.text_width(words, 13) + 14
+        wide = ui.text_width(words, 14) + 14
         ui.box((x - wide / 2, y, wide, 21), (12, 18, 26, 225), 5)
-        ui.text(x, y, words, 13, ui.colours.bad, align="middle")
+        ui.text(x, y, words, 14, ui.colours.bad, align="middle")
 
     def enemy(self, ui: Ui, front: BattleView, box: Box, centres: dict[int, Point], sizes: Sizes, small: bool) -> None:
         """Draw the enemy with its reported move, that move's chance, and a less likely alternative."""
@@ -321,28 +322,22 @@ class TheatreMap:
         ui.box(label, mix_colours((12, 20, 30), hue, 0.16), 6, hue)
         first = translate("They are attacking {place}", place=front.location_name(target)) if target >= 0 else front.waits()
         room = label.w - 20
-        lines = [first] if small or ui.text_width(first, 13, "bold") <= room else ui.lines_within(2, first, room, 13, "bold")
-        size = ui.fitting(max(lines, key=len), 13 if small or lines[1:] else 15, room, "bold", 11)
+        lines = [first] if ui.text_width(first, 14, "bold") <= room else ui.lines_within(2, first, room, 14, "bold")
+        size = ui.fitting(max(lines, key=len), 14 if lines[1:] else 15, room, "bold", 11)
         for number, line in enumerate(lines):
-            ui.text(label.x + 10, label.y + (2 if small or lines[1:] else 7) + 16 * number, line, size, c.text, "bold", most=room)
+            ui.text(label.x + 10, label.y + (2 if lines[1:] else 7) + 16 * number, line, size, c.text, "bold", most=room)
         if not small:
             chance = format_frequency(chances.get(target, 0.0)) if chances else "…"
             men = format_troops(front.theatre.sides[1 - front.battle.side].men)
             words = (
                 translate("about {n}, {chance} likely", n=men, chance=chance) if target >= 0 else translate("about {n}", n=men)
             )
-            ui.text(label.x + 10, label.y + (35 if lines[1:] else 29), words, 13, c.second, most=room)
+            ui.text(label.x + 10, label.y + (35 if lines[1:] else 29), words, 14, c.second, most=room)
 
 
 def distance(one: Point, other: Point) -> float:
     """Return the distance in km between two nearby (longitude, latitude) points."""
     return KM_A_DEGREE * distance_degrees(one, other)
-
-
-def board_of(free: Box) -> Box:
-    """Return the map area for locations, below the news strip if the window is high enough."""
-    above = HEADLINE if free.h >= 480 else 0.0
-    return Box(free.x + 6, free.y + above + 6, free.w - 12, free.h - above - 12)
 
 
 def aligned(words: LabelPosition, wide: float) -> float:

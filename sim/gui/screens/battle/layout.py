@@ -8,16 +8,13 @@ ROOMY = (1500.0, 800.0)
 """Width and height from which everything has its full size."""
 
 
-def battle_layout(screen: Box, count: int, guests: int, ends: int, is_watched: bool = False) -> dict[str, Box]:
-    """Return the battle screen's boxes for `count` locations, `guests` allied contingents and `ends` outcomes.
-
-    A fight that `is_watched` has a low bar in place of the orders.
-    """
+def battle_layout(screen: Box, count: int, guests: int, ends: int) -> dict[str, Box]:
+    """Return the battle screen's boxes for `count` locations, `guests` allied contingents and `ends` outcomes."""
     wide, high = screen.w, screen.h
     roomy = wide >= ROOMY[0] and high >= ROOMY[1]
-    low = 78.0 if is_watched else 180.0 if roomy else 148.0 if high >= 640 else 118.0
-    left = 304.0 if roomy else max(176.0, min(270.0, wide * 0.2))
-    right = 416.0 if roomy else max(264.0, min(360.0, wide * 0.29))
+    low = 180.0 if roomy else 148.0 if high >= 640 else 118.0
+    left = 304.0 if roomy else max(176.0, min(290.0, wide * 0.225))
+    right = 416.0 if roomy else max(264.0, min(380.0, wide * 0.3))
     top = HEIGHT + GAP
     foot = Box(GAP, high - GAP - low, wide - 2 * GAP, low)
     middle = foot.y - GAP - top
@@ -27,8 +24,9 @@ def battle_layout(screen: Box, count: int, guests: int, ends: int, is_watched: b
         "screen": screen,
         "map": Box(0, HEIGHT, wide, high - HEIGHT),
         "operations": screen,
+        "header": screen._replace(h=HEIGHT),
         "places": places,
-        "coming": Box(wide - GAP - right, top, right, min(middle, (390.0 + 74.0 * ends) if roomy else (262.0 + 74.0 * ends))),
+        "coming": Box(wide - GAP - right, top, right, min(middle, (390.0 + 74.0 * ends) if roomy else (340.0 + 74.0 * ends))),
         "orders": foot,
         "free": Box(places.right + GAP, top, wide - left - right - 4 * GAP, middle),
     }

@@ -34,7 +34,7 @@ def orders_bar(ui: Ui, operations: BattleControls, front: BattleView, box: Box) 
     ui.panel(box)
     ui.block("operations.orders", box)
     inner = box.inset(14, 12)
-    left = min(500.0, max(190.0, inner.w * 0.27))
+    left = min(500.0, max(190.0, inner.w * (0.27 if inner.w >= 1400 else 0.2)))
     right = min(380.0, max(196.0, inner.w * 0.21))
     unit_part(ui, operations, front, Box(inner.x, inner.y, left - 12, inner.h))
     middle = Box(inner.x + left, inner.y, inner.w - left - right - 16, inner.h)
@@ -72,7 +72,7 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
     ui.text(x, box.y, name, ui.fitting(name, 18 if tall else 15, wide, "bold", 11), c.text, "bold", most=wide)
     fatigue = translate("rested") if unit.ready >= 0.85 else translate("tired") if unit.ready >= 0.45 else translate("worn out")
     y = box.y + (27 if tall else 21)
-    ui.text(x, y, translate("{n} men · {rest}", n=format_troops(unit.men), rest=fatigue), 14 if tall else 13, c.second, most=wide)
+    ui.text(x, y, translate("{n} men · {rest}", n=format_troops(unit.men), rest=fatigue), 14, c.second, most=wide)
     if tall:
         threatened = front.target == unit.stood
         line = commander_words(unit.ready, unit.lost, unit.arrives, threatened)
@@ -87,13 +87,13 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
         at,
         y,
         translate_plural("{n} order left", "{n} orders left", max(0, free)),
-        14 if tall else 13,
+        14,
         c.text,
         "medium",
         most=box.right - at,
     )
     more = translate("a third costs a little influence") if free > 0 else translate("one more costs a little influence")
-    ui.text(x, y + 20, more, 13, c.third, most=wide)
+    ui.text(x, y + 20, more, 14, c.third, most=wide)
 
 
 def six_orders(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> None:
@@ -151,21 +151,21 @@ def tile(
     ink = c.third if reason else c.text
     tall = box.h >= 110
     if place >= 0 and box.w >= 50:
-        ui.text(box.x + 8, box.y + 5, str(place + 1), 13, c.third, "medium")
+        ui.text(box.x + 8, box.y + 5, str(place + 1), 14, c.third, "medium")
     ui.icon(
         icon, box.x + box.w / 2, box.y + box.h * (0.3 if tall else 0.26), 26 if tall else 18, c.gold if on else ink, centre=True
     )
-    size = 15 if tall else 13
+    size = 15 if tall else 14
     ui.text(box.x + box.w / 2, box.y + box.h * 0.5, title, size, ink, "bold", "middle", most=box.w - 8)
     said = reason or below
     room = max(1, int((box.h * 0.5 - 26) // 17))
-    lines = list(ui.lines_of(said, box.w - 10, 13))
+    lines = list(ui.lines_of(said, box.w - 10, 14))
     is_cut = len(lines) > room
     if is_cut:
         lines = [*lines[: room - 1], f"{lines[room - 1]} …"]  # the tooltip has the full text
     for number, line in enumerate(lines):
         y = box.y + box.h * 0.5 + 24 + 17 * number
-        ui.text(box.x + box.w / 2, y, line, 13, c.bad if reason else c.second, "regular", "middle", most=box.w - 8)
+        ui.text(box.x + box.w / 2, y, line, 14, c.bad if reason else c.second, "regular", "middle", most=box.w - 8)
     ui.focus_ring(id, box, 7)
     if is_cut or (note and not reason):  # a tooltip that repeats the caption would only cover other buttons
         explain(ui, id, box, lambda: Tip(title, translate("cannot be done") if reason else "", note=reason or note or said))
@@ -244,14 +244,14 @@ def advice(ui: Ui, front: BattleView, box: Box) -> None:
     """Draw the General Staff's advice, which a click drafts, or a note that the commanders' plan stands."""
     c, order = ui.colours, advised_order(front.weighing.best)
     if order is None:
-        ui.text(box.x, box.y, translate("Your commanders follow their plan."), 13, c.second, most=box.w)
+        ui.text(box.x, box.y, translate("Your commanders follow their plan."), 14, c.second, most=box.w)
         return
     words_ = translate("The staff advises: {what}", what=front.said(order))
     hit = ui.hit("operations.advice", box._replace(h=20), text=words_)
     ui.icon("star", box.x, box.y + 3, 13, c.gold)
     ink = c.text if hit.hovered else c.gold
     if ui.text_width(words_, 12, "medium") > box.w - 20:  # wrap instead of truncating
-        ui.paragraph(Box(box.x + 19, box.y, box.w - 20, box.h), words_, 13, ink)
+        ui.paragraph(Box(box.x + 19, box.y, box.w - 20, box.h), words_, 14, ink)
     else:
         ui.text(box.x + 19, box.y, words_, ui.fitting(words_, 14, box.w - 20, "medium", 12), ink, "medium")
     ui.focus_ring("operations.advice", box._replace(h=20))
@@ -291,7 +291,7 @@ def summary(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> 
             hue = c.good if better else c.bad
             ui.text(box.x, y, text, ui.fitting(text, 14, box.w, "medium", 12), hue, "medium", most=box.w)
     spot = Box(box.x, box.bottom - high, box.w, high)
-    title = begin_words(front.theatre.turn_days) if operations.view.fight_waits else translate("Give the orders")
+    title = begin_words(front.theatre.turn_days) if front.is_due else translate("Give the orders")
     if button(
         ui, "operations.begin", spot, title, "moon" if front.theatre.turn_days == 1 else "play", primary=True, action="", size=16
     ):

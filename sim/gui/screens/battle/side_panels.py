@@ -19,7 +19,6 @@ from sim.gui.screens.battle.state import BattleView
 from sim.gui.screens.common.battle_text import (
     PLACE_MEANINGS,
     STATUS_LOOKS,
-    describe_deaths,
     format_troops,
     morning_words,
     status_label,
@@ -52,7 +51,7 @@ def look_of(ui: Ui, status: int) -> tuple[str, Colour]:
     return icon, getattr(ui.colours, colour)
 
 
-def places_panel(ui: Ui, front: BattleView, box: Box) -> None:
+def places_panel(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> None:
     """Draw the battle's locations and their statuses."""
     c, battle = ui.colours, front.battle
     ui.panel(box)
@@ -60,13 +59,10 @@ def places_panel(ui: Ui, front: BattleView, box: Box) -> None:
     x, wide, low = box.x + 16, box.w - 32, box.h < 300
     ui.icon("flame", x, box.y + 13, 15, c.danger)
     called = front.theatre.title or translate("The fight")
-    if ui.text_width(called.upper(), 13, "bold") + 0.8 * len(called) <= wide - 22:
-        ui.text(x + 22, box.y + 11, called.upper(), 13, c.second, "bold", spacing=0.8)
-    else:
-        lines = ui.lines_within(2 if low else 3, called, wide - 22, 13, "bold")
-        for number, line in enumerate(lines):
-            ui.text(x + 22, box.y + 11 + 16 * number, line, 13, c.second, "bold", most=wide - 22)
-        box = box._replace(y=box.y + 16 * (len(lines) - 1), h=box.h - 16 * (len(lines) - 1))
+    lines = ui.lines_within(2 if low else 3, called, wide - 22, 14, "bold")
+    for number, line in enumerate(lines):
+        ui.text(x + 22, box.y + 11 + 16 * number, line, 14, c.second, "bold", most=wide - 22)
+    box = box._replace(y=box.y + 16 * (len(lines) - 1), h=box.h - 16 * (len(lines) - 1))
     ours = sum(front.status(place) == words.HELD for place in battle.places)
     title = translate_plural("{n} place of {all} is yours", "{n} places of {all} are yours", ours, all=len(battle.places))
     ui.text(x, box.y + 34, title, 17 if not low else 15, c.text, "bold", most=wide)
@@ -77,7 +73,7 @@ def places_panel(ui: Ui, front: BattleView, box: Box) -> None:
             if front.is_challenger
             else translate("Hold them until enemy morale breaks.")
         )
-        ui.text(x, y - 4, aim, 13, c.second, most=wide)
+        ui.text(x, y - 4, aim, 14, c.second, most=wide)
         y += 20
     for place, bar in zip(battle.places, Box(x, y, wide, 5).columns(len(battle.places), 5), strict=True):
         ui.box(bar, look_of(ui, front.status(place))[1], 2.5)
@@ -101,11 +97,11 @@ def places_panel(ui: Ui, front: BattleView, box: Box) -> None:
         size = ui.fitting(name, 15 if two else 14, room, "medium", 11)
         ui.text(x + 32, middle - (20 if two else 10), name, size, c.text, "medium", most=room)
         if two:
-            ui.text(x + 32, middle, f"{state} · {translate(PLACE_MEANINGS[seen.kind])}", 13, c.second, most=room)
+            ui.text(x + 32, middle, f"{state} · {translate(PLACE_MEANINGS[seen.kind])}", 14, c.second, most=room)
         ui.focus_ring(id, row)
         explain(ui, id, row, lambda place=place: place_tip(front, place))  # type: ignore[misc]
         if hit.clicked:
-            front.place = place
+            operations.pick(place)
         y += high
 
 
@@ -128,13 +124,13 @@ def allies_panel(ui: Ui, view: View, front: BattleView, box: Box) -> None:
     ui.panel(box)
     ui.block("operations.allies", box)
     x, wide = box.x + 16, box.w - 32
-    ui.text(x, box.y + 11, translate("Allied troops").upper(), 13, c.second, "bold", spacing=1.2)
+    ui.text(x, box.y + 11, translate("Allied troops").upper(), 14, c.second, "bold", spacing=1.2)
     if not guests:
         ui.paragraph(Box(x, box.y + 40, wide, box.h - 50), awaited_words(view, front), 14, c.second)
         return
     if (mandate := front.mandate(guests[0])) is not None and view.game.day <= mandate.until < NEVER:
         until = translate("until {day}", day=format_day(mandate.until, False))
-        ui.text(box.right - 16, box.y + 11, until, 13, c.gold, align="right")
+        ui.text(box.right - 16, box.y + 11, until, 14, c.gold, align="right")
     high = min(62.0, (box.h - 44) / len(guests))
     for place, unit in enumerate(guests):
         y = box.y + 38 + place * high
@@ -156,7 +152,7 @@ def allies_panel(ui: Ui, view: View, front: BattleView, box: Box) -> None:
         ui.text(x + size + 14, y, name, ui.fitting(name, 15, room - men - 8, "medium", 11), c.text, "medium", most=room - men - 8)
         if high >= 40:
             terms = describe_conditions(front, unit)
-            ui.text(x + size + 14, y + 20, terms, ui.fitting(terms, 13, room, least=11), c.second, most=room)
+            ui.text(x + size + 14, y + 20, terms, ui.fitting(terms, 14, room, least=11), c.second, most=room)
 
 
 def shared_contingent_name(view: View, front: BattleView, unit: Unit, named: list[str | None]) -> str:
@@ -202,96 +198,75 @@ def coming_panel(ui: Ui, operations: BattleControls, front: BattleView, box: Box
     ui.panel(box)
     ui.block("operations.coming", box)
     x, wide, low = box.x + 16, box.w - 32, box.w < 400
-    ui.text(x, box.y + 11, turn_words(seen.turn_days).upper(), 13, c.danger, "bold", spacing=1.4)
+    ui.text(x, box.y + 11, turn_words(seen.turn_days).upper(), 14, c.danger, "bold", spacing=1.4)
     target = front.target
     title = translate("They are attacking {place}", place=front.location_name(target)) if target >= 0 else front.waits()
     if seen.standoff is not None:
         title = translate(STANDOFF_TITLES[seen.standoff.awaits])
     else:
         caveat = translate("two reports in three are right")
-        ui.text(box.right - 16, box.y + 11, caveat, 13, c.third, align="right", most=wide - 120)
+        ui.text(box.right - 16, box.y + 11, caveat, 14, c.third, align="right", most=wide - 120)
     ui.text(x, box.y + 32, title, ui.fitting(title, 20 if not low else 16, wide, "bold", 11), c.text, "bold", most=wide)
     y = box.y + (62 if not low else 54)
     if not low:
-        y += ui.paragraph(Box(x, y, wide, 70), report(operations, front), 14, c.second) + 10
+        y += ui.paragraph(Box(x, y, wide, 70), strength_words(front), 14, c.second) + 10
     plain, ordered = front.plain, front.ordered
-    toggle_high = 0.0 if front.is_watched else 50.0 if not low else 32.0
+    toggle_high = 50.0 if not low else 32.0
     bottom = box.bottom - toggle_high - 8
     y = by_morning(ui, front, Box(x, y, wide, 0), plain, ordered, low)
-    price = 56.0 + 24 * (seen.aim == "land") if box.w >= 400 else 0.0
+    price = 56.0 + 24 * (seen.aim == "land") if box.w >= 400 or box.h >= 470 else 0.0
     y = ends(ui, front, Box(x, y, wide, bottom - y - price), plain, ordered)
     if price and plain is not None and ordered is not None:
         lives(ui, front, Box(x, y + 4, wide, price), plain, ordered)
-    if front.is_watched:
-        return
     ui.line(x, bottom, box.right - 16, bottom)
     spot = Box(x, bottom + 6, wide, 26)
     if toggle(ui, "operations.staff", spot, translate("Delegate to the General Staff"), False):
         operations.leave_to_staff()
     if not low and operations.view.commands_fights:
-        ui.text(x + 44, bottom + 30, translate("It plans every turn. You will not be asked again."), 13, c.second, most=wide - 44)
+        ui.text(x + 44, bottom + 30, translate("It plans every turn. You will not be asked again."), 14, c.second, most=wide - 44)
 
 
-def report(operations: BattleControls, front: BattleView) -> str:
-    """What has changed since the last turn, and how many are on the other side."""
-    before, seen = operations.before.get((front.serial, front.state)), front.theatre
+def strength_words(front: BattleView) -> str:
+    """Say how many are on the other side, and what they face."""
+    seen, places = front.theatre, front.battle.places
     if seen.standoff is not None:
         return translate("The attacker holds what it has taken, and nobody fights. An ordered assault ends the standoff.")
-    parts = []
-    if before is not None and before.turn < seen.turn:
-        for place, old, new in zip(front.locations, before.places, seen.places, strict=True):
-            if old.status != new.status:
-                status = status_label(front.status(place), front.is_challenger)
-                parts.append(translate("{place} is {status} now.", place=new.name, status=status))
-        parts.append(describe_deaths(seen.dead - before.dead))
-    theirs = seen.sides[1 - front.battle.side]
-    if len(parts) < 3:
-        target = front.target
-        here = (
-            sum(unit.men for unit in front.drafted_units() if unit.place == target and not unit.arrives) if target >= 0 else 0.0
-        )
-        if target >= 0:
-            parts.append(
-                translate(
-                    "About {n} attackers; you have {men} troops there.", n=format_troops(theirs.men), men=format_troops(here)
-                )
-            )
-        else:
-            n, total = format_troops(theirs.men), len(front.battle.places)
-            in_places = sum(front.enemies_at(place) > 0.0 for place in front.battle.places)
-            parts.append(
-                translate("About {n} attackers. They are not after territory.", n=n) if seen.aim == POGROM
-                else translate("About {n} attackers. You have no units there.", n=n) if front.undefended >= 0
-                else translate("About {n} attackers, in {here} of {all} places.", n=n, here=in_places,
-                all=total) if front.camp >= 0
-                else translate("About {n} attackers, resting.", n=n)
-            )  # fmt: skip
-    return " ".join(parts)
+    n = format_troops(seen.sides[1 - front.battle.side].men)
+    if front.target >= 0:
+        here = sum(unit.men for unit in front.drafted_units() if unit.place == front.target and not unit.arrives)
+        return translate("About {n} attackers; you have {men} troops there.", n=n, men=format_troops(here))
+    if seen.aim == POGROM:
+        return translate("About {n} attackers. They are not after territory.", n=n)
+    if front.undefended >= 0:
+        return translate("About {n} attackers. You have no units there.", n=n)
+    if front.camp >= 0:
+        occupied = sum(front.enemies_at(place) > 0.0 for place in places)
+        return translate("About {n} attackers, in {here} of {all} places.", n=n, here=occupied, all=len(places))
+    return translate("About {n} attackers, resting.", n=n)
 
 
 def by_morning(ui: Ui, front: BattleView, box: Box, plain: Outlook | None, ordered: Outlook | None, low: bool) -> float:
     """Draw the selected location's chances after this turn, with and without the orders. Return the y coordinate below."""
     c, step = ui.colours, 20.0 if low else 25.0
     first, second, wide = box.right - box.w * 0.44, box.right - box.w * 0.2, box.w * 0.18
-    y, first = box.y, second if front.is_watched else first  # nobody drafts orders, so there is one column
+    y = box.y
     ui.text(
         box.x,
         y,
         morning_words(front.location_name(front.place), front.theatre.turn_days),
-        13,
+        14,
         c.text,
         "medium",
         most=first - box.x - 8,
     )
-    if not front.is_watched:
-        ui.text(first, y, translate("current"), 13, c.second, most=wide)
-        ui.text(second, y, translate("ordered"), 13, c.gold, most=wide + 8)
+    ui.text(first, y, translate("current"), 14, c.second, most=wide)
+    ui.text(second, y, translate("ordered"), 14, c.gold, most=wide + 8)
     y += 22
     for status in (2, 1, 0):
         icon, hue = look_of(ui, status)
         ui.icon(icon, box.x, y + 3, 13, hue)
         ui.text(box.x + 24, y, status_label(status, front.is_challenger), 14, c.text, most=first - box.x - 30)
-        for at, outlook in ((first, plain), (second, ordered))[front.is_watched :]:
+        for at, outlook in ((first, plain), (second, ordered)):
             if outlook is None:
                 ui.text(at, y, "…", 14, c.third)
                 continue
@@ -341,15 +316,15 @@ def ends(ui: Ui, front: BattleView, box: Box, plain: Outlook | None, ordered: Ou
     c, y = ui.colours, box.y
     ui.line(box.x, y, box.right, y)
     y += 8
-    ui.text(box.x, y, translate("Possible outcomes").upper(), 13, c.second, "bold", spacing=1.2)
+    ui.text(box.x, y, translate("Possible outcomes").upper(), 14, c.second, "bold", spacing=1.2)
     if plain is None or ordered is None:
         ui.text(box.x, y + 26, translate("Your staff is estimating the outcomes …"), 14, c.third, most=box.w)
         return y + 50
     n = next(iter(plain.ends.values())).n
-    ui.text(box.right, y, translate("{n} simulations", n=n), 13, c.third, align="right", most=box.w * 0.5)
+    ui.text(box.right, y, translate("{n} simulations", n=n), 14, c.third, align="right", most=box.w * 0.5)
     y += 24
     if front.assumption:
-        y += ui.paragraph(Box(box.x, y - 4, box.w, 36), translate_term(front.assumption), 13, c.gold)
+        y += ui.paragraph(Box(box.x, y - 4, box.w, 36), translate_term(front.assumption), 14, c.gold)
     found = front.ends()
     high = min(74.0, (box.bottom - y) / max(1, len(found)))
     fits = max(1, int((box.bottom - y) // max(30.0, high)))
@@ -372,7 +347,7 @@ def end_row(ui: Ui, front: BattleView, end: str, box: Box, plain: Outlook, order
     ui.hit(id, box, focusable=False, text=f"{title}: {percent(chance.value)} ({100 * chance.low:.0f}–{100 * chance.high:.0f})")
     ui.box(box, c.bar, 5, c.line)
     ui.fill((box.x, box.y + 2, 3, box.h - 4), hue)
-    tall = box.h >= 44
+    tall = box.h >= 54
     top = box.y + (5 if tall else (box.h - 22) / 2)
     ui.icon(icon, box.x + 12, top + 3, 16, hue)
     right = box.right - 12
@@ -384,8 +359,8 @@ def end_row(ui: Ui, front: BattleView, end: str, box: Box, plain: Outlook, order
     room = at - used - box.x - 44
     ui.text(box.x + 36, top, title, ui.fitting(title, 15, room, "bold", 12), c.text, "bold", most=room)
     if tall:
-        ui.text(box.x + 36, top + 20, translate(meaning), 13, c.second, most=box.w - 110)
-        ui.text(right, top + 20, f"{100 * chance.low:.0f}–{100 * chance.high:.0f}", 13, c.third, align="right")
+        ui.text(box.x + 36, top + 20, translate(meaning), 14, c.second, most=box.w - 110)
+        ui.text(right, top + 20, f"{100 * chance.low:.0f}–{100 * chance.high:.0f}", 14, c.third, align="right")
         track = Box(box.x + 36, box.bottom - 11, box.w - 48, 5)
         ui.box(track, c.pressed, 2)
         if chance.value > 0.0:

@@ -2,11 +2,12 @@
 
 from typing import NamedTuple
 
-from sim.game.battles.battle import is_left
+from sim.game.battles.battle import next_turn
 from sim.game.battles.outlook import Outlook
 from sim.game.battles.worker import BattleEvaluator
-from sim.game.core.standing_orders import is_suing
+from sim.game.briefs.wars import last_turn_words
 from sim.game.session import Game
+from sim.game.turns.questions import FIGHT, Turn
 from sim.game.view.battlefield import Battlefield, Unit, likely_ends
 from sim.gui.i18n import translate, translate_term
 from sim.gui.number_format import format_number
@@ -36,13 +37,12 @@ class OrderOption(NamedTuple):
 class BattleView(Battlefield):
     """A battlefield with the player's selection and draft. Its outlooks are computed in a background thread."""
 
-    def __init__(self, game: Game, serial: int, state: str, is_watched: bool = False) -> None:
-        """Load a battle. One that `is_watched` is left to the General Staff, and no order is sought."""
+    def __init__(self, game: Game, serial: int, state: str) -> None:
         super().__init__(game, serial, state)
         self.serial, self.state = serial, state
-        self.is_left, self.is_watched = is_left(game, serial, state), is_watched
-        self.is_suing = is_watched and is_suing(game, serial, state)
-        self.weighing = BattleEvaluator(self.battle, not is_watched and not self.is_left)
+        self.turn, self.is_due = Turn(state, FIGHT, serial), next_turn(game, serial) <= game.day
+        self.report = last_turn_words(game, self)
+        self.weighing = BattleEvaluator(self.battle)
         self.orders: tuple[Order, ...] = ()
         self.chosen = ""
         """The order kind (from `ORDERS`) whose options are shown; empty while the six kinds are shown."""
@@ -131,6 +131,11 @@ class BattleView(Battlefield):
         return translate_term(self.unit_name(row))
 
     # -- what may be ordered ------------------------------------------------------------------------------------------
+    @property
+    def wants_place(self) -> bool:
+        """Whether the chosen kind of order is waiting for a location."""
+        return self.chosen in ("move", "assign")
+
     def offers(self, kind: str) -> tuple[OrderOption, ...]:
         """Return the options of an order kind for the selected unit, including those that are not allowed."""
         key = (kind, self.unit, self.orders)

@@ -59,14 +59,6 @@ def format_troops(men: float) -> str:
     return f"{format_number(max(step, round(men / step) * step))}" if men > 0 else "0"
 
 
-def describe_deaths(dead: float) -> str:
-    """Say how many have died in a turn."""
-    count = round(dead)
-    if count <= 0:
-        return translate("Nobody died.")
-    return translate_plural("{n} person died.", "{n} people died.", count, n=format_number(count))
-
-
 def turn_words(days: int) -> str:
     """The time of a turn, as a heading."""
     return translate("Tonight") if days == 1 else translate("This week") if days == 7 else translate("The next four weeks")

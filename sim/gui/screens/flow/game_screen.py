@@ -10,8 +10,6 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.widgets import tips_of
 from sim.gui.place_names import translated
-from sim.gui.screens.battle.result import NAME as AFTERMATH
-from sim.gui.screens.battle.result import BattleEndWatcher
 from sim.gui.screens.battle.screen import Operations
 from sim.gui.screens.flow.dialogs import draw_dialog
 from sim.gui.screens.flow.downfall import ending_of
@@ -48,7 +46,6 @@ class GameScreen:
         self.ground = MapLayer(self.view)
         self.hearing = SoundTriggers(self.view)
         self.operations = Operations(self.view, self.ground)
-        self.endings = BattleEndWatcher(self.view, self.operations.before)
         self.last = app.now
         self.outliner_open: bool | None = None
         self.view.follow_settings()
@@ -56,7 +53,7 @@ class GameScreen:
         self.opened: tuple[Any, ...] = ()
         self.surprised_at = -STARTLED
         """When something last opened without the player's request."""
-        self.clock = (True, 0, False)
+        self.clock = (True, 0)
         """The clock state shown in the top bar. An automatic pause appears one frame after its cause."""
 
     @property
@@ -88,11 +85,12 @@ class GameScreen:
             self.speak()
         seconds, self.last = self.app.now - self.last, self.app.now
         was_running, sight = view.running, self.sight()
+        self.operations.tend()
         view.pass_time(max(0.0, seconds))
         if was_running and not view.running:
             ui.layers.take_turn()  # draw the reason for the pause first
         else:
-            self.clock = (view.paused, view.speed, view.fight_waits)
+            self.clock = (view.paused, view.speed)
         if view.game.is_over and not self.was_over:
             self.end()
         self.was_over = view.game.is_over
@@ -103,8 +101,6 @@ class GameScreen:
         if view.handing is not None:
             handover(ui, view, view.handing)
             return
-        self.endings.tend()
-        self.operations.tend(view.asked is not None)
         if self.sight() != sight:
             self.surprised_at = self.app.now
             ui.deaf_until = ui.instant + STARTLED
@@ -117,12 +113,9 @@ class GameScreen:
             self.opened = opened
             tips_of(ui).hush(ui)
         places = self.layout(ui)
-        ui.layers.are_covered = view.dialog is not None and view.dialog[0] == AFTERMATH
         self.ground.draw(ui, places)
         if not view.hidden:
             self.panels(ui, places)
-        self.operations.way_back(ui)
-        ui.layers.are_covered = False
         if view.dialog is not None:
             draw_dialog(ui, view)
         self.hearing.listen(ui)
@@ -150,6 +143,7 @@ class GameScreen:
         view = self.view
         if "operations" in places:
             self.operations.draw(ui, places)
+            return
         if "outliner" in places:
             self.stay(ui, "outliner", places["outliner"], lambda: outliner(ui, view, places["outliner"]))
         if "log" in places:
@@ -185,7 +179,8 @@ class GameScreen:
         view = self.view
         if view.dialog is not None or view.handing is not None:
             return
-        clock_keys(ui, view)
+        if not self.operations.is_open:
+            clock_keys(ui, view)
         if ui.action("next_decision"):
             view.open_next_decision()
         if ui.action("outliner"):

@@ -37,7 +37,7 @@ def draw_shortcuts(ui: Ui, view: View, edge: Box, show: Callable[[str], None]) -
 
 
 def clock_keys(ui: Ui, view: View) -> None:
-    """Handle the keys that pause, set the speed or take a step. No step is taken while a fight waits."""
+    """Handle the keys that pause, set the speed or take a step."""
     if ui.action("pause"):
         view.paused = not view.paused
     for number in range(1, SPEEDS + 1):
@@ -47,10 +47,10 @@ def clock_keys(ui: Ui, view: View) -> None:
         view.speed = max(1, view.speed - 1)
     if ui.action("faster"):
         view.speed = min(SPEEDS, view.speed + 1)
-    if ui.action("step_day") and not view.fight_waits:
+    if ui.action("step_day"):
         view.paused = True
         view.go(view.game.day + 1)
-    if ui.action("step_event") and not view.fight_waits:
+    if ui.action("step_event"):
         view.paused = True
         go_to_next_event(view)
 

@@ -3,20 +3,16 @@
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.painter import overlap
-from sim.gui.screens.flow.dialogs import SCENES
 from sim.gui.screens.hud.indicators import STRIP
 from sim.gui.screens.hud.topbar import HEIGHT
 from sim.gui.view_state import NOTE_SECONDS, View
 
-READ_FIRST = ("operations.back.to", "operations.news", "event", "event.before", "panel", "waits.decisions",
-              "waits.motions", "table.news")  # fmt: skip
+READ_FIRST = ("panel", "waits.decisions", "waits.motions")
 """Ids of the widgets that notifications must not cover."""
 
 
 def draw_messages(ui: Ui, view: View) -> None:
     """Draw the notifications below the top bar."""
-    if view.dialog is not None and view.dialog[0] in SCENES:
-        view.messages.clear()  # no notifications over a scene
     view.messages = [message for message in view.messages if view.app.now - message.since < NOTE_SECONDS]
     y = HEIGHT + 14.0 + (STRIP if view.seen.situation.indicators() else 0.0)
     c = ui.colours

@@ -140,7 +140,7 @@ def clock(ui: Ui, view: View, wide: float) -> float:
     keys = f"{ui.hint('speed_1')}–{ui.hint('speed_5')}"
     x -= speeds + (0 if narrow else 62 if wide < 1500 else 100)
     if not narrow:
-        told = translate("paused") if view.paused or view.fight_waits else translate("speed {n}", n=view.speed)
+        told = translate("paused") if view.paused else translate("speed {n}", n=view.speed)
         ui.text(x + speeds + 6, 6, told, 13, c.second, most=54 if wide < 1500 else 92)
         used = key_cap(ui, x + speeds + 6, 27, ui.hint("pause"))
         if wide >= 1500:
@@ -150,13 +150,7 @@ def clock(ui: Ui, view: View, wide: float) -> float:
         hit = ui.hit(
             f"top.speed.{number}", box, text=translate("speed {n}", n=number), state="on" if number == view.speed else ""
         )
-        colour = (
-            c.good
-            if number <= view.speed and not (view.paused or view.fight_waits)
-            else c.gold
-            if number <= view.speed
-            else c.line
-        )
+        colour = c.good if number <= view.speed and not view.paused else c.gold if number <= view.speed else c.line
         if hit.hovered:
             colour = c.text
         ui.polygon([(box.x + 1, 16), (box.x + 16, 27), (box.x + 1, 38)], colour)

@@ -159,18 +159,15 @@ def forces(ui: Ui, view: View, serial: int, flow: Flow) -> None:
 
 
 def lead(ui: Ui, view: View, serial: int, flow: Flow) -> None:
-    """If the player's troops are involved, draw a button to open the battle map or take command from the General Staff."""
+    """If the player's troops are involved, draw a button to take command and open the battle map."""
     seat = str(view.seat)
     if serial not in fights_of(view.game.space, view.game.names.state(seat)):
         return
-    if view.schedule.is_with_staff(seat, serial):
-        if button(ui, "crisis.fight", flow.take(38, 6), translate("Watch the fight"), "swords", primary=True, size=15):
-            view.open("operations", serial)
-    elif not is_left(view.game, serial, seat):
-        if button(ui, "crisis.fight", flow.take(38, 6), translate("Command on the map"), "swords", primary=True, size=15):
-            view.open("operations", serial)
-    elif button(ui, "crisis.lead", flow.take(38, 6), translate("Take command from the staff"), "swords", size=15):
-        view.give(Order(seat, "command", TAKEN_OVER, serial))
+    is_delegated = view.schedule.is_with_staff(seat, serial) or is_left(view.game, serial, seat)
+    label = translate("Take command") if is_delegated else translate("Give orders")
+    is_pressed = button(ui, "crisis.fight", flow.take(38, 6), label, "swords", primary=True, size=15)
+    if is_pressed and (not is_delegated or view.give(Order(seat, "command", TAKEN_OVER, serial))):
+        view.open("operations", serial)
 
 
 def draw_crisis_actions(ui: Ui, view: View, row, serial: int, flow: Flow) -> None:

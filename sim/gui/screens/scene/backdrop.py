@@ -16,13 +16,12 @@ from sim.gui.kit.theme import Colour
 from sim.gui.kit.widgets import explain
 from sim.gui.map import arcs, render
 from sim.gui.map.camera import Camera
+from sim.gui.map.marker_layout import place_marker_labels, separate_markers
 from sim.gui.map.projections import EARTH, Projection, place_on
 from sim.gui.map.worker import Worker
 from sim.gui.screens.scene.stage import Journey, MapView, Spot, Stage
 
-NARROWEST = 1500.0
-"""The least kilometres across the part of the map that nothing covers."""
-FADE = 0.5
+FADE = 0.3
 """Seconds in which one map gives way to the next."""
 SHADE = (205, 205, 212)
 """Dims the map, so that the table and the panels stand out."""
@@ -43,7 +42,7 @@ def camera_for(ui: Ui, view: MapView, box: Box, free: Box) -> Camera:
     points = np.array([place_on(view.kind, place) for place in view.subject])
     (left, low), (right, top) = points.min(axis=0), points.max(axis=0)
     inner, s = free.inset(36.0, 26.0), ui.theme.scale
-    scale = min(inner.w / max(right - left, NARROWEST / EARTH), inner.h / max(top - low, 1e-9)) * s
+    scale = min(inner.w / max(right - left, view.narrowest / EARTH), inner.h / max(top - low, 1e-9)) * s
     across, down = (s * (inner.centre[axis] - box.centre[axis]) / scale for axis in (0, 1))
     return Camera(float(left + right) / 2 - across, float(low + top) / 2 + down, float(scale), *ui.device(box).size)
 
@@ -75,6 +74,8 @@ class Backdrop:
         self._shown: pygame.Surface | None = None
         self._before: pygame.Surface | None = None
         self._shown_at, self._loaded = 0.0, ""
+        self._camera: Camera | None = None
+        """That of the last map that has faded in. Marks for another would stand on the wrong ground."""
 
     def close(self) -> None:
         """Stop the thread."""
@@ -99,7 +100,7 @@ class Backdrop:
             self._worker.want(partial(_read_illustration, name))
 
     def draw(self, ui: Ui, box: Box, free: Box, stage: Stage, coming: Sequence[Stage], progress: float, is_patient: bool) -> bool:
-        """Draw a stage's map, and return whether it was ready. Until then, the previous map stays.
+        """Draw a stage's map, and return whether it was ready. Until then, the previous map stays, without marks.
 
         Args:
             free: The part of `box` that nothing covers.
@@ -122,10 +123,13 @@ class Backdrop:
             ui.fill(box, NIGHT)
         if share < 1.0 and self._shown is not None:
             ui.stroke(area, _blend, self._shown, area.topleft, round(255 * share))
-        if picture is not None:
+        elif picture is not None:
+            self._camera = wanted[0][1]
+        is_ready = picture is not None and self._camera == wanted[0][1]
+        if is_ready:
             with ui.clip(box):
                 _draw_marks(ui, stage, partial(_on_screen, ui, box, wanted[0][1]), free, progress)
-        return picture is not None
+        return is_ready
 
 
 def _on_screen(ui: Ui, box: Box, camera: Camera, points: np.ndarray) -> np.ndarray:
@@ -142,11 +146,14 @@ def _draw_marks(ui: Ui, stage: Stage, on_screen: "partial[np.ndarray]", free: Bo
     for journey, way, share in zip(stage.journeys, ways, shares, strict=True):
         _draw_way(ui, way, share, getattr(ui.colours, journey.tone))
     taken: list[Box] = []
-    for spot in stage.spots:
-        x, y = on_screen(np.array([place_on(kind, spot.at)]))[0].tolist()
-        _draw_spot(ui, spot, x, y, free, taken)
+    points = [on_screen(np.array([place_on(kind, spot.at)]))[0].tolist() for spot in stage.spots]
+    if len(points) > 1 and all(spot.icon for spot in stage.spots):
+        _draw_front(ui, stage.spots, points, free)
+    else:
+        for spot, (x, y) in zip(stage.spots, points, strict=True):
+            _draw_spot(ui, spot, x, y, free, taken)
     for index, (journey, way, share) in enumerate(zip(stage.journeys, ways, shares, strict=True)):
-        if journey.troops:
+        if journey.troops or journey.arrives:
             _draw_tag(ui, f"scene.journey.{index}", journey, way, share if journey.arrives else 0.5, free, taken)
 
 
@@ -174,11 +181,38 @@ def _draw_way(ui: Ui, way: np.ndarray, share: float, colour: Colour) -> None:
     ui.circle(x, y, 3.6, c.text)
 
 
+def _draw_front(ui: Ui, spots: Sequence[Spot], points: Sequence[Sequence[float]], free: Box) -> None:
+    """Draw the places of a fight, moved apart where they would cover one another."""
+    marks = separate_markers([Box(x - 18.0, y - 18.0, 36.0, 36.0) for x, y in points], free)
+    labels = place_marker_labels(tuple(marks), tuple(_label_size(ui, spot) for spot in spots), free, ())
+    for mark, label in zip(marks, labels, strict=True):
+        nearest = Box(*mark.centre, 0.0, 0.0).within(label.box)
+        ui.lines([mark.centre, nearest.centre], ui.colours.text, 1.5)
+    for spot, mark, label in zip(spots, marks, labels, strict=True):
+        ui.circle(*mark.centre, 16.5, NIGHT)
+        ui.circle(*mark.centre, 14.5, getattr(ui.colours, spot.tone))
+        ui.icon(spot.icon, *mark.centre, 18, NIGHT, centre=True)
+        _draw_label(ui, spot, label.box)
+
+
+def _label_size(ui: Ui, spot: Spot) -> tuple[float, float]:
+    wide = max(ui.text_width(spot.label, 17 if spot.icon else 15, "bold"), ui.text_width(spot.detail, 14, "medium"))
+    return wide + 12.0, 42.0 if spot.detail else 24.0
+
+
+def _draw_label(ui: Ui, spot: Spot, label: Box) -> None:
+    c, tone = ui.colours, getattr(ui.colours, spot.tone)
+    if spot.label:
+        ui.box(label, (*NIGHT, 205), 6)
+        ui.middle_text(label._replace(h=24.0), spot.label, 17 if spot.icon else 15, c.text if spot.icon else tone, "bold")
+    if spot.detail:
+        ui.text(label.centre[0], label.y + 22.0, spot.detail, 14, tone if spot.tone == "danger" else c.second, "medium", "middle")
+
+
 def _draw_spot(ui: Ui, spot: Spot, x: float, y: float, free: Box, taken: list[Box]) -> None:
     """Draw a place with its label on the first side where there is room. A place without an icon needs that room."""
-    c, tone, size = ui.colours, getattr(ui.colours, spot.tone), 17.0 if spot.icon else 15.0
-    reach, high = 26.0 if spot.icon else 9.0, 42.0 if spot.detail else 24.0
-    wide = max(ui.text_width(spot.label, size, "bold"), ui.text_width(spot.detail, 14, "medium")) + 12.0
+    c, tone, reach = ui.colours, getattr(ui.colours, spot.tone), 26.0 if spot.icon else 9.0
+    wide, high = _label_size(ui, spot)
     mark = Box(x - reach, y - reach, 2 * reach, 2 * reach).inset(4.0)
     beside, centred = y - high / 2, x - wide / 2
     corners = ((x + reach, beside), (x - reach - wide, beside), (centred, y + reach), (centred, y - reach - high))
@@ -195,11 +229,7 @@ def _draw_spot(ui: Ui, spot: Spot, x: float, y: float, free: Box, taken: list[Bo
     if spot.icon:
         ui.icon(spot.icon, x, y, 18, (255, 255, 255), centre=True)
     label = next(iter(clear), labels[0].within(free))
-    if spot.label:
-        ui.box(label, (*NIGHT, 205), 6)
-        ui.middle_text(label._replace(h=24.0), spot.label, size, c.text if spot.icon else tone, "bold")
-    if spot.detail:
-        ui.text(label.centre[0], label.y + 22.0, spot.detail, 14, tone if spot.tone == "danger" else c.second, "medium", "middle")
+    _draw_label(ui, spot, label)
     taken += [mark, label]
 
 

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 
 from sim.compiler import call
+from sim.game.briefs.records import Stand
 from sim.game.briefs.wording import article_words, states_words
 from sim.game.core.snapshot import Snapshot
 from sim.gui.i18n import chosen
@@ -38,6 +39,8 @@ PLAYED = Look("played", "", (196, 160, 72))
 CRISIS_ICONS = {
     kinds.UNREST: "flame", kinds.TERROR: "bomb", kinds.TRAFFICKING: "package", kinds.DISASTER: "waves", kinds.PRESSURE: "zap",
 }  # fmt: skip
+FRONT_KM = 350.0
+"""The least width of the map of a fight's places."""
 NEIGHBOURS = 3
 """The states that are named on the map beside the parties."""
 UPRIGHT = 70.0
@@ -150,6 +153,13 @@ class Chamber:
             place,
             *(Spot(self.capital_of(state), sentence_case(self.name_of(state)), tone=tone) for state, tone in tones.items()),
         )
+
+    def front_of(
+        self, places: Iterable[tuple[str, Place, Stand]], palette: str, target: int, enemy: int
+    ) -> tuple[tuple[Spot, ...], MapView]:
+        """Return the places of a fight with how each stands, and a map that is close enough to tell them apart."""
+        spots = tuple(Spot(at, name, stand.icon, stand.tone, stand.label) for name, at, stand in places)
+        return spots, self.map_of([spot.at for spot in spots], palette, target, enemy)._replace(narrowest=FRONT_KM)
 
     def _marker_of(self, crisis: int, target: int) -> Place:
         countries, placed = self.snapshot.crisis_countries(self.setting), adapter.with_places(self.scenario)

@@ -87,7 +87,7 @@ class Journey(NamedTuple):
 
 
 class Spot(NamedTuple):
-    """A labelled place on the map. Only the crisis has an icon."""
+    """A labelled place on the map. Only the crisis has an icon, or else each of the places that are fought over."""
 
     at: Place
     label: str
@@ -102,6 +102,8 @@ class MapView(NamedTuple):
     kind: Projection
     ground: BaseLayer
     subject: tuple[Place, ...]
+    narrowest: float = 1500.0
+    """The least kilometres across the part of the map that nothing covers."""
 
 
 class Stage(NamedTuple):

@@ -32,6 +32,7 @@ from sim.report.rulings import leanings
 from sim.report.script import crises_off_land, outcome_to_tell
 from sim.report.sentences import EventContext, describe_event
 from sim.scenario.models.name_index import Names
+from sim.utils.messages import translatable
 from sim.vocab import contingents, deeds, kinds, law
 from sim.vocab.theatre import HELD_OUT, SETTLED
 from sim.world.crises.cases import case_of, measures_in_crisis
@@ -47,8 +48,10 @@ MOST_MEMORIES, LEAST_MEMORY = 3, 0.25
 """How many members' memories of the target an appeal shows, and the least entry in a ledger that counts as one."""
 OPEN_DAYS = 14
 """The days after an outbreak in which a council may still decide on lesser help."""
-MOST_TAGS = 4
-"""The contingents whose numbers and days are printed. Those of smaller ones are in tooltips."""
+MOST_FIGURES = 8
+"""The room for figures on contingents. Their troops come first; days that do not fit are put in words."""
+WAITS = {2: translatable("Within two days"), 4: translatable("Within four days"), 7: translatable("Within a week"),
+         14: translatable("Within two weeks"), 30: translatable("Within a month")}  # fmt: skip
 
 
 class Beat(NamedTuple):
@@ -75,6 +78,13 @@ def shown_ruling(vote: Ruling, names: Names) -> RulingView:
     """Return a vote for the roll call. A motion that was withdrawn shows the members' leanings."""
     ruling = decided(vote, names)
     return ruling._replace(votes=tuple(leanings(vote, names))) if ruling.verdict == "withdrawn" else ruling
+
+
+def wait_words(days: int, is_exact: bool) -> str:
+    """Return how long a contingent takes to arrive, without a figure unless it `is_exact`."""
+    if is_exact:
+        return translate_plural("{n} day away", "{n} days away", days)
+    return next((translate(words) for most, words in WAITS.items() if days <= most), translate("Over a month away"))
 
 
 class EpisodeBeats:
@@ -247,7 +257,7 @@ class EpisodeBeats:
         day = int(force["day"])
         chamber = chamber_on(self.history, day + 2, episode.council)  # by then every member has answered
         last_day = max(contingent.first_day for contingent in episode.contingents)
-        journeys = [self._journey(chamber, one, last_day, index < MOST_TAGS) for index, one in enumerate(episode.contingents)]
+        journeys = [self._journey(chamber, one, last_day, index < MOST_FIGURES) for index, one in enumerate(episode.contingents)]
         entry, at_home = (
             self.history.scenario.organisations[chamber.names.organisations[episode.council]],
             translate("Sends none"),
@@ -258,8 +268,8 @@ class EpisodeBeats:
             if not entry.one_army
         }
         stances[chamber.names.states[episode.target]] = Stance(translate("Waits for them"), "hourglass", "blue"), ""
-        for index, one in enumerate(episode.contingents):
-            when = translate_plural("{n} day away", "{n} days away", one.first_day - day) if index < MOST_TAGS else ""
+        for one in episode.contingents:
+            when = wait_words(one.first_day - day, is_exact=2 * len(journeys) <= MOST_FIGURES)
             stances[chamber.names.states[one.state]] = Stance(translate("Sends troops"), "check", "good"), when
         tips = {chamber.names.states[one.state]: journey.tip for one, journey in zip(episode.contingents, journeys, strict=True)}
         seats = tuple(
@@ -279,7 +289,7 @@ class EpisodeBeats:
         stage = Stage(card, view, seats, (tally,), (self.spots[0]._replace(detail=""),), tuple(journeys))
         return Beat(DEPLOYMENT, stage.with_stances(stances), day, last_day)
 
-    def _journey(self, chamber: Chamber, contingent: Contingent, last_day: int, has_tag: bool) -> Journey:
+    def _journey(self, chamber: Chamber, contingent: Contingent, last_day: int, has_number: bool) -> Journey:
         world, state, day = chamber.space.world, contingent.state, int(self.episode.forces[0]["day"])
         slots = np.flatnonzero(world.deployments["serial"] == self.episode.forces[0]["subject"])
         route, unit = (int(world.contingents[field][slots[0], state]) if len(slots) else -1 for field in ("route", "unit"))
@@ -293,7 +303,7 @@ class EpisodeBeats:
         ]
         return Journey(
             chamber.flag_of(state),
-            format_number(contingent.troops) if has_tag else "",
+            format_number(contingent.troops) if has_number else "",
             "truck" if route == contingents.IN_COUNTRY else VEHICLES.get(route, "plane"),
             (*course, self.spots[0].at),
             max(1, contingent.first_day - day) / max(1, last_day - day),
