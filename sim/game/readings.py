@@ -212,8 +212,8 @@ class GameReadings(Bargaining, GameRecord):
         """The first of the scenario's `endings` that holds, once the game is over; otherwise None."""
         if not self.is_over or self.failure is not None:
             return None
-        if self.space.world.calendar["stage"].item(0) == calendars.OPEN:  # its endings describe a crisis that has not come
-            return None
+        if self.space.world.calendar["stage"].item(0) in (calendars.WAITING, calendars.OPEN):
+            return None  # its endings describe a crisis that has not come
         saved = self.saved_standings
         name = read_ending(self, self.space.world) if saved is None else saved.ending
         return describe_ending(self.beginning.start, name, date.fromordinal(self.day - 1))

@@ -53,13 +53,17 @@ def odds_words(words: Sequence[str], chance: float, language: str) -> Effect:
     return Effect(translate(words[band], language), TONES[band])
 
 
-def help_change(before: float, after: float, language: str) -> Effect:
-    """Word a change in the seat's own chance of help. One scale serves all answers, so that they compare."""
+def help_arrows(before: float, after: float) -> str:
+    """Return the arrows for a change in the seat's own chance of help. One scale serves all answers, so that they compare."""
     old, new = (log((chance + FLOOR) / (1.0 - chance + FLOOR)) for chance in (before, after))
-    arrows = ("↑" if new > old else "↓") * bisect(CHANGE_BANDS, abs(new - old))
-    if not arrows:
+    return ("↑" if new > old else "↓") * bisect(CHANGE_BANDS, abs(new - old))
+
+
+def help_change(before: float, after: float, language: str) -> Effect:
+    """Word a change in the seat's own chance of help."""
+    if not (arrows := help_arrows(before, after)):
         return Effect(translate("Help for you: unchanged", language))
-    return Effect(translate("Help for you {arrows}", language, arrows=arrows), "good" if new > old else "bad")
+    return Effect(translate("Help for you {arrows}", language, arrows=arrows), "good" if after > before else "bad")
 
 
 def states_words(names: Names, *states: int) -> str:

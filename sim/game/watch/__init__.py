@@ -1,1 +1,1 @@
-"""A history without players, told crisis by crisis, and the what-ifs that a spectator can ask of it."""
+"""A history without players, shown crisis by crisis, and the what-ifs that a spectator can ask of it."""

@@ -30,7 +30,7 @@ class Episode(NamedTuple):
 
     Attributes:
         opening: The chronicle's row of its outbreak.
-        council: The organisation that it is told of.
+        council: The organisation whose council is shown.
         appeal: The row of the target's strongest appeal to that council, or None.
         rulings: The council's decisions in it, without renewals of a mandate.
         forces: The rows that mobilised the council's forces.

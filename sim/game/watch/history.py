@@ -87,7 +87,7 @@ class History(Story):
 
     @cached_property
     def added(self) -> frozenset[int]:
-        """The serials of the crises that a variant's author has added. They are told however slight they are."""
+        """The serials of the crises that a variant's author has added. They are shown however slight they are."""
         own = own_entries(load(self.setup.scenario, self.setup.overrides)).get("events", ())
         happened = self.events[self.events["kind"] == kinds.E_HAPPENED]
         days = happened["day"][np.isin(happened["subject"], [self.names.event(name) for name in own])].tolist()
@@ -98,8 +98,8 @@ class History(Story):
     def _occasions(self) -> tuple[Occasion, ...]:
         return history_with(self._source, ())
 
-    def _is_told(self, episode: Episode) -> bool:
-        return episode.serial in self.added or super()._is_told(episode)
+    def _is_shown(self, episode: Episode) -> bool:
+        return episode.serial in self.added or super()._is_shown(episode)
 
     def _live(self, run: Run, day: int) -> Iterator[Drained]:
         """Simulate from the first day to the morning of `day`, making the changes of that morning too."""

@@ -1,4 +1,4 @@
-"""A game in progress as a story, so that its crises are told as a spectator's are."""
+"""A game in progress as a story, so that its crises are shown as a spectator's are."""
 
 import numpy as np
 
@@ -31,7 +31,7 @@ class PlayedStory(Story):
         self._game, self._copy, self._since, self._branch = game, copy_of(game), since, game.branch.number
         self._mornings: dict[int, Morning] = {} if earlier is None else earlier._mornings
         self.involved: set[int] = set() if earlier is None else earlier.involved
-        """The serials of the crises about which a player has been asked. They are told, however grave they are."""
+        """The serials of the crises about which a player has been asked. They are shown, however grave they are."""
         self._today = self._read(game)
         world = game.space.world
         events = np.frombuffer(b"".join(row.tobytes() for row in game.branch.events[: game.seen_events]), world.chronicle.dtype)
@@ -85,8 +85,8 @@ class PlayedStory(Story):
     def _covers(self, opening: np.record) -> bool:
         return bool(opening["day"] >= self._since) or int(opening["subject"]) in self._open_at_first
 
-    def _is_told(self, episode: Episode) -> bool:
-        return episode.serial in self.involved or self.is_own(episode) or super()._is_told(episode)
+    def _is_shown(self, episode: Episode) -> bool:
+        return episode.serial in self.involved or self.is_own(episode) or super()._is_shown(episode)
 
     @staticmethod
     def _read(game: Game) -> Morning:

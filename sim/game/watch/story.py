@@ -20,7 +20,7 @@ from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting, World
 
 SERIOUS, GRAVE = 0.4, 0.6
-"""The intensities from which a member's fight is told if it appeals, and even if it does not."""
+"""The intensities from which a member's fight is shown if it appeals, and even if it does not."""
 
 
 class Morning(NamedTuple):
@@ -64,11 +64,11 @@ class Story(ABC):
         openings = (self.events[index] for index in np.flatnonzero(self.events["kind"] == kinds.E_CRISIS_OPENED))
         for opening in filter(self._covers, openings):
             episode = read_episode(opening, council_of(opening, self.events, self.rulings, self.focus), self.events, self.rulings)
-            if self._is_told(episode):
+            if self._is_shown(episode):
                 found.append(episode)
         return tuple(found)
 
-    def _is_told(self, episode: Episode) -> bool:
+    def _is_shown(self, episode: Episode) -> bool:
         return _is_grave(episode) and self._concerns_alliance(episode, self.morning(episode.day).space.world)
 
     def include(self, episode: Episode) -> None:

@@ -98,7 +98,7 @@ def test_the_ending_writes_the_article_beside_the_saves(stage, tmp_path, monkeyp
     stage.click("ending.article")
     ending.wait()
     (page,) = (tmp_path / "saves").glob("*.html")
-    assert ending.files.told == f"Saved as {page}" and not opened
+    assert ending.files.status == f"Saved as {page}" and not opened
     assert "Armenia gave notice of withdrawal from the CSTO" in re.sub(r"<[^>]+>", "", page.read_text(encoding="utf-8"))
     with monkeypatch.context() as windowed:
         windowed.setattr(stage.app, "headless", False)
@@ -108,4 +108,4 @@ def test_the_ending_writes_the_article_beside_the_saves(stage, tmp_path, monkeyp
     monkeypatch.setenv("ARTICLE4_HOME", str(page))
     stage.click("ending.article")
     ending.wait()
-    assert ending.files.told.startswith("The article could not be saved: ")
+    assert ending.files.status.startswith("The article could not be saved: ")

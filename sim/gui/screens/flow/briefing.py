@@ -67,7 +67,7 @@ class Briefing(Loading[Game]):
         draw_night(ui)
         draw_scene(ui, self.start.mark.scene, Box(0, 0, screen.w, rules.y), 0, 0.6, NIGHT, 0.5)
         self.draw_story(ui, page._replace(h=rules.y - page.y - 18 * k))
-        for rule, part in zip(told := rules_of(self.start), rules.columns(len(told), GAP), strict=True):
+        for rule, part in zip(shown := rules_of(self.start), rules.columns(len(shown), GAP), strict=True):
             self.draw_rule(ui, *rule, part)
         self.draw_score(ui, Box(page.x, rules.bottom + 12 * k, wide, 84 * k))
         departures = Box(page.x, rules.bottom + 106 * k, wide, 70 * k)

@@ -109,7 +109,7 @@ class Ending:
 
     def turn_to(self, page: Page, chosen: int = 0) -> None:
         """Show a page, and begin the simulations that it needs."""
-        self.page, self.chosen, self.files.told = page, chosen, ""
+        self.page, self.chosen, self.files.status = page, chosen, ""
         work = self._compare if page == "score" and self.goals else self._trace
         if page != "fall" and work not in self.threads:
             self.threads[work] = start_background_thread(partial(self._attempt, work), "forecast of the ending")
@@ -175,7 +175,7 @@ class Ending:
         heading, row = foot_of(ui)
         draw_row(ui, "ending", heading, (), controls, is_quiet=True)
         room = heading._replace(w=heading.w - width_of(ui, *controls), h=row.y - heading.y)
-        verdict = self.files.told or self.fault or verdict
+        verdict = self.files.status or self.fault or verdict
         draw_text(ui, room, verdict, size_within(ui, verdict, room.w, 1, 20.0, "bold"), ui.colours.gold, "bold")
         last = row.columns(MOST_TILES, GAP)[-1]
         if button(ui, f"ending.{onward.id}", last, onward.label, onward.icon, primary=True, default=True, size=18):

@@ -155,11 +155,11 @@ def _stand_of(ally: AllyRecord) -> Stand:
     elif ally.call is not None:
         past.append((translate("Paid on the last night"), scenario_text(ally.call.price)))
     rows = [*((subject, translate(VOTE_WORDS[choice])) for subject, choice in votes if choice in VOTE_WORDS), *past]
-    told = ally.memory or (past[-1][0] if past else ""), "\n".join(f"{label}: {words}" for label, words in rows)
+    texts = ally.memory or (past[-1][0] if past else ""), "\n".join(f"{label}: {words}" for label, words in rows)
     if ally.has_sent:
-        return Stand(translate("Came" if ally.arrived else "On its way"), "plane-landing", "good", *told)
+        return Stand(translate("Came" if ally.arrived else "On its way"), "plane-landing", "good", *texts)
     if "no" in (ally.ruling, ally.force):
-        return Stand(translate("Voted no"), "x", "danger", *told)
+        return Stand(translate("Voted no"), "x", "danger", *texts)
     if (ally.force or ally.ruling) == "yes":
-        return Stand(translate("Voted yes"), "check", "good", *told)
-    return Stand(translate("Sent no troops"), "minus", "second", *told)
+        return Stand(translate("Voted yes"), "check", "good", *texts)
+    return Stand(translate("Sent no troops"), "minus", "second", *texts)

@@ -19,10 +19,10 @@ if TYPE_CHECKING:
 
 
 class EndingFiles:
-    """Writes a game's files. `told` says what came of the last one."""
+    """Writes a game's files. `status` says what came of the last one."""
 
     def __init__(self, app: "App", game: Game) -> None:
-        self.app, self.game, self.told = app, game, ""
+        self.app, self.game, self.status = app, game, ""
         self.writer: Thread | None = None
 
     @property
@@ -43,13 +43,13 @@ class EndingFiles:
                 path = save_folder() / name
                 write_article(timeline, path, self.app.settings.language)
             except OSError as error:
-                self.told = translate("The article could not be saved: {reason}", reason=error)
+                self.status = translate("The article could not be saved: {reason}", reason=error)
                 return
-            self.told = translate("Saved as {file}", file=path)
+            self.status = translate("Saved as {file}", file=path)
             if not self.app.headless:
                 webbrowser.open(path.resolve().as_uri())
 
-        self.told = translate("Writing the article …")
+        self.status = translate("Writing the article …")
         self.writer = start_background_thread(write, "article")
 
     def save_screenshot(self) -> None:
@@ -57,6 +57,6 @@ class EndingFiles:
         path = save_folder() / f"article-4-{self.game.setup.bookmark or self.game.scenario.id}-{self.game.today}.png"
         try:
             save_picture(self.app.surface, path)
-            self.told = translate("Saved as {file}", file=path)
+            self.status = translate("Saved as {file}", file=path)
         except (pygame.error, OSError) as error:
-            self.told = str(error)
+            self.status = str(error)

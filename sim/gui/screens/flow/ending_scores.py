@@ -85,7 +85,7 @@ def compare_calendar(review: CalendarReview, is_wanted: Callable[[], bool]) -> C
 
 
 def _yardstick(review: CalendarReview, is_wanted: Callable[[], bool]) -> tuple[Step | None, float]:
-    """Return the score without the player, if that can be told, and its standard error."""
+    """Return the score without the player, if that can be estimated, and its standard error."""
     if review.has_appeals:
         idle = review.when_idle()
         meaning = translate("What you could have expected of the same allies, had you always stood aside and stayed at home.")

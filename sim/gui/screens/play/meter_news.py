@@ -19,7 +19,7 @@ from sim.vocab import kinds
 from sim.vocab.cards import ASKED, LEFT, LEVELS
 
 NOTABLE = 5
-"""The points from which a change is told in a beat. A smaller one is in its gauge's tooltip."""
+"""The points from which a change is shown in a beat. A smaller one is in its gauge's tooltip."""
 BETTER = translatable({
     "invasion": "An attack by {state} is less likely.", "deterrence": "Your allies deter attackers more.",
     "uprising": "Mass protests are less likely.", "rising": "An armed rising is less likely.",

@@ -5,9 +5,8 @@ from itertools import groupby
 from typing import NamedTuple
 
 from sim.engine.run import Ruling
-from sim.game.briefs.chapters import brigade_reading, help_reading
+from sim.game.briefs.chapters import help_reading
 from sim.game.briefs.records import Brief
-from sim.game.briefs.wording import help_change
 from sim.game.core.goals import Goal
 from sim.game.review.calendar_review import graded_seat
 from sim.game.review.crisis_account import account_of
@@ -21,6 +20,7 @@ from sim.game.watch.story import Story
 from sim.gui.headlines import CHOSEN, HAPPENED, headlines
 from sim.gui.i18n import translate
 from sim.gui.screens.play import news
+from sim.gui.screens.play.appeal_news import AppealNews, with_memories
 from sim.gui.screens.play.header import GAUGES
 from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between
 from sim.gui.screens.play.prompts import stage_of
@@ -50,7 +50,7 @@ HEADLINE_WORDS, ASIDE_WORDS = 20, 26
 RECENT = 31
 """Days for which the outcome of a crisis can still carry today's meters."""
 PATIENCE = 7
-"""Days after which a crisis is told without waiting for a late appeal, and a force without its last contingents."""
+"""Days after which a crisis is shown without waiting for a late appeal, and a force without its last contingents."""
 
 
 class Report(NamedTuple):
@@ -80,85 +80,73 @@ class Narration:
         self._day, self._rulings, self._events = game.day, game.seen_rulings, game.seen_events
         self._motions: set[int] = set()
         """The serials of the motions that were put to a player."""
-        self._told: set[tuple[int, str]] = set()
-        """The beats that need no telling any more, by the serial of their crisis."""
+        self._shown: set[tuple[int, str]] = set()
+        """The beats that need not be shown any more, by the serial of their crisis."""
         self._results = {state: len(cabinet.ledger.told) for state, cabinet in game.cabinets.items()}
         self._goals = {key for key, _ in self._decided_goals()}
         self._asked: tuple[str, int, int] | None = None
-        """The seat and day of the last question, and how many consequences of its calendar had been told by then."""
-        self._help: float | None = None
-        self._earlier: float | None = None
-        """The chance of help at the open question and at the one before, in a calendar of appeals."""
+        """The seat and day of the last question, and how many consequences of its calendar had been shown by then."""
+        self._present: AppealNews | None = None
+        self._earlier: AppealNews | None = None
+        """What the open question and the one before have promised, in a calendar of appeals."""
         self._has_account = game.is_over
         self._meters = {seat: record_meters(game, seat) for seat, cabinet in game.cabinets.items() if not cabinet.has_calendar}
         self._question: Question | None = None
         """The question that the last report led up to."""
         for episode in self.story.episodes:
-            self._told |= {(episode.serial, name) for name in self._due(episode)}
+            self._shown |= {(episode.serial, name) for name in self._due(episode)}
 
     def note(self, question: Question) -> None:
         """Note a question that is being put. It stands in for its crisis's appeal, and its vote will be shown."""
-        self._told |= {(brief.crisis, APPEAL) for brief in question.briefs}
+        self._shown |= {(brief.crisis, APPEAL) for brief in question.briefs}
         self.story.involved.update(brief.crisis for brief in question.briefs)
         if question.kind == VOTE:
             self._motions.add(int(question.turn.subject))
         calendar = calendar_of(self.game, question.seat)
         self._asked = (question.seat, self.game.day, len(calendar.consequences())) if calendar.exists else None
-        self._help = calendar.position().help if isinstance(calendar, Appeals) and calendar.stage == "open" else None
+        self._present = AppealNews(calendar) if isinstance(calendar, Appeals) and calendar.stage == "open" else None
 
     def answered(self, palette: str) -> list[Beat]:
         """Return what the answer to the last question has done to a calendar. Call this before time passes."""
-        asked, self._asked, self._earlier = self._asked, None, self._help
+        asked, self._asked, self._earlier = self._asked, None, self._present
         if asked is None or asked[1] != self.game.day:
             return []
         calendar = calendar_of(self.game, asked[0])
         brief = news.calendar_news(calendar, calendar.consequences()[asked[2] :])
         if brief is not None and isinstance(calendar, Appeals):
             brief = brief._replace(stands=help_reading(calendar).stands)
-        return [] if brief is None else [self._with_aftermath(self._tell(asked[0], brief, palette))]
-
-    def _appeals(self) -> Appeals | None:
-        """Return the player's calendar of appeals, if the last question came before its own crisis."""
-        entry = self.game.scenario.calendar
-        return None if self._earlier is None or entry is None else Appeals(self.game, entry.state)
+        return [] if brief is None else [self._with_aftermath(self._news_beat(asked[0], brief, palette))]
 
     def _with_aftermath(self, beat: Beat) -> Beat:
-        """Return a beat with where it leaves the player of a calendar of appeals, while its own crisis is still to come."""
-        if (calendar := self._appeals()) is None or self._earlier is None or calendar.stage != "open":
-            return beat
-        help, brigade = help_reading(calendar), brigade_reading(calendar)
-        change = help_change(self._earlier, calendar.position().help, self.game.names.language).text
-        blocks = Block(*help[:3], change, level=help.level), Block(*brigade[:4])
-        return beat._replace(stage=beat.stage._replace(aftermath=blocks))
+        return beat if self._earlier is None else self._earlier.with_aftermath(beat)
 
-    def _with_objector(self, beat: Beat) -> Beat:
-        """Return a roll call in which a calendar's objector gives its own reason, since its motives did not decide."""
-        calendar = self._appeals()
-        appeals = [] if calendar is None else [one for one in calendar.appeals() if one.choice != "none"]
-        if calendar is None or not appeals or not (objector := appeals[-1].objector):
+    def _with_reasons(self, beat: Beat, target: int) -> Beat:
+        """Return a beat of a crisis. A roll call gets the reasons that only a calendar of appeals knows."""
+        entry = self.game.scenario.calendar
+        if beat.name != ROLL_CALL or entry is None or not entry.appeals or entry.state not in self.game.cabinets:
             return beat
-        reason = calendar.say(appeals[-1].entry.objectors[objector])
-        stances = {seat.state: (seat.stance, reason) for seat in beat.stage.seats if seat.state == objector}
-        return beat._replace(stage=beat.stage.with_stances(stances))
+        if target == self.game.names.state(entry.state):
+            return with_memories(Appeals(self.game, entry.state), beat)
+        return beat if self._earlier is None else self._earlier.with_objector(beat)
 
     def opening(self, palette: str) -> list[Beat]:
         """Return the goals of a lone player without a calendar, on the first morning of its game."""
         game, cabinets = self.game, [*self.game.cabinets.values()]
         if len(cabinets) != 1 or game.day > game.first_day or cabinets[0].has_calendar or not game.goals(cabinets[0].state):
             return []
-        return [self._tell(cabinets[0].state, news.opening_news(game, cabinets[0]), palette)]
+        return [self._news_beat(cabinets[0].state, news.opening_news(game, cabinets[0]), palette)]
 
     def headlines(self, seat: str) -> str:
         """Return the latest of the scenario's own events since the last call, as far as a few words allow."""
         game, heard, self._events = self.game, self._events, self.game.seen_events
-        told = [
+        texts = [
             one.text for one in headlines(game.events[heard:], game.scenario, game.names, seat) if one.kind in (HAPPENED, CHOSEN)
         ]
-        while len(" ".join(told).split()) > HEADLINE_WORDS:
-            del told[0]
-        return "\n".join(map(sentence_case, told))
+        while len(" ".join(texts).split()) > HEADLINE_WORDS:
+            del texts[0]
+        return "\n".join(map(sentence_case, texts))
 
-    def _tell(self, seat: str, brief: Brief, palette: str) -> Beat:
+    def _news_beat(self, seat: str, brief: Brief, palette: str) -> Beat:
         return Beat(NEWS, stage_of(self.game, seat, brief, palette), self.game.day, self.game.day)
 
     def _decided_goals(self) -> list[tuple[tuple[str, str], Goal]]:
@@ -167,7 +155,7 @@ class Narration:
         return [((seat, goal.name), goal) for seat in seats for goal in self.game.goals(seat) if not goal.is_open]
 
     def _news(self) -> Iterator[tuple[str, Brief]]:
-        """Yield the goals and the end of a calendar that have not been told, each with its seat."""
+        """Yield the goals and the end of a calendar that have not been shown, each with its seat."""
         game = self.game
         for key, goal in self._decided_goals() if not game.is_over else ():
             if key not in self._goals:
@@ -198,7 +186,7 @@ class Narration:
             beats = self._with_shifts(beats, question.seat, notable, palette)
         current = len(beats) - bool(beats and (notable or beats[-1].name == NEWS))
         self._day, self._question = game.day, question
-        return Report([*beats, *(self._tell(seat, brief, palette) for seat, brief in self._news())], current, aside, shifts)
+        return Report([*beats, *(self._news_beat(seat, brief, palette) for seat, brief in self._news())], current, aside, shifts)
 
     def _shifts(self, question: Question | None) -> tuple[Shift, ...]:
         if question is None or (before := self._meters.get(question.seat)) is None:
@@ -227,7 +215,7 @@ class Narration:
             for first in range(0, len(items), news.MOST_RESULTS):
                 few = items[first : first + news.MOST_RESULTS]
                 day = self.game.day if few[-1] is happenings[-1] else few[-1].day
-                yield self._tell(seat, news.results_news(self.game, few), palette)._replace(day=day, last_day=day)
+                yield self._news_beat(seat, news.results_news(self.game, few), palette)._replace(day=day, last_day=day)
 
     def _with_shifts(self, beats: list[Beat], seat: str, shifts: Sequence[Shift], palette: str) -> list[Beat]:
         """Return the beats with changes of the meters at the foot of the last, which is a new one if none has room."""
@@ -236,7 +224,7 @@ class Narration:
         else:
             cause = max(shifts, key=lambda shift: shift.size).cause
             title, _, text = cause.partition(". ")
-            last = self._tell(seat, Brief(translate("Meanwhile"), title.rstrip("."), text, "", {}, about=seat), palette)
+            last = self._news_beat(seat, Brief(translate("Meanwhile"), title.rstrip("."), text, "", {}, about=seat), palette)
             shifts = [one._replace(cause=translate(GAUGES[one.level])) if one.cause == cause else one for one in shifts]
         blocks = [shift.block() for shift in shifts]
         return [*beats, last._replace(stage=last.stage._replace(aftermath=(*last.stage.aftermath, *blocks)[-len(LEVELS) :]))]
@@ -252,19 +240,20 @@ class Narration:
     def _crisis_beats(self, answer: str, palette: str) -> list[Beat]:
         """Return the beats of the votes and crises since the last call."""
         story = self.story = self.story.today()
-        beats = [
-            self._with_answer(self._with_objector(roll_call_of(story, vote, palette)), answer, -1, int(vote.ruling.serial))
-            for vote in story.rulings[self._rulings :]
-            if vote.ruling.serial in self._motions and has_stands(vote)
-        ]
+        beats = []
+        for vote in story.rulings[self._rulings :]:
+            if vote.ruling.serial in self._motions and has_stands(vote):
+                beat = self._with_reasons(roll_call_of(story, vote, palette), int(vote.ruling.target))
+                beats.append(self._with_answer(beat, answer, -1, int(vote.ruling.serial)))
         for episode in story.episodes:
-            if due := [name for name in self._due(episode) if (episode.serial, name) not in self._told]:
-                self._told |= {(episode.serial, name) for name in due}
+            if due := [name for name in self._due(episode) if (episode.serial, name) not in self._shown]:
+                self._shown |= {(episode.serial, name) for name in due}
                 if episode.roll_call is not None and episode.roll_call.ruling.serial in self._motions:
                     due = [name for name in due if name != ROLL_CALL]
                 episode = episode._replace(contingents=story.under_way(episode) or episode.contingents)
-                told = filter(None, map(EpisodeBeats(story, episode, palette).beat, due))
-                beats += (self._with_answer(beat._replace(opened=episode.day), answer, episode.serial) for beat in told)
+                for beat in filter(None, map(EpisodeBeats(story, episode, palette).beat, due)):
+                    beat = self._with_reasons(beat._replace(opened=episode.day), episode.target)
+                    beats.append(self._with_answer(beat, answer, episode.serial))
         self._rulings = len(story.rulings)
         return [self._with_aftermath(one) if one.name == OUTCOME else one for one in beats]
 

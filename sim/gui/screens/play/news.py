@@ -1,4 +1,4 @@
-"""What a player is told between questions, apart from crises: results of cards, goals, and the course of a calendar."""
+"""What a player is shown between questions, apart from crises: results of cards, goals, and the course of a calendar."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -59,7 +59,7 @@ def answer_title(cabinet: Cabinet, result: CardResult) -> str:
 
 
 def result_items(cabinet: Cabinet, results: Sequence[CardResult]) -> Iterator[Item]:
-    """Yield the results of a government's answers. That of an appeal is left out: its crisis has told it days before."""
+    """Yield the results of a government's answers. That of an appeal is left out: its crisis has shown it days before."""
     for result in results:
         answer = cabinet.cards[result.card].answers.get(result.answer)
         if result.part == LEFT or (answer is not None and answer.order is not None and answer.order.asks_council):

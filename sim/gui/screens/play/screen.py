@@ -241,7 +241,7 @@ class PlayScreen:
         stages += [page.stage for page in shown.prompt.pages] if shown is not None and shown.prompt is not None else []
         moment = moment or Moment(len(stage.call_order) + 1)
         self._has_map, pressed = self.scene.draw(ui, stage, moment, FOOT, lit, stages)
-        is_early = shown is not None and self.beat < shown.current  # the gauges would give away what is yet to be told
+        is_early = shown is not None and self.beat < shown.current  # the gauges would give away what is yet to be shown
         if shown is not None and is_early and self.table.game.scenario.calendar is not None:
             is_early = shown.beats[self.beat].name != NEWS and not stage.aftermath
         draw_player(ui, self._header._replace(gauges=()) if is_early else self._header, day)
@@ -264,7 +264,8 @@ class PlayScreen:
             self._draw_stage(ui, self._last[0], self._last[1])
 
     def _draw_waiting(self, ui: Ui) -> None:
-        self._draw_last(ui)
+        """Keep the last picture still. Drawing it anew would compete with the thread for the interpreter, and slow both."""
+        ui.layers.retain("play.waiting", ui.screen, None, partial(self._draw_last, ui))
         ui.middle_text(foot_of(ui)[1], translate("Time passes …"), 18, ui.colours.second)
 
     def _draw_onward(self, ui: Ui, control: Control, box: Box | None = None) -> None:

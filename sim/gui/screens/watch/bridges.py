@@ -38,18 +38,18 @@ FULL_SCALE = 0.85
 
 def _news(history: Story, chamber: Chamber, since: int, until: int) -> tuple[tuple[str, str], ...]:
     """Return who joined, left or fell in some days, as (icon, sentence) in order of time."""
-    events, told = history.events, {episode.serial for episode in history.episodes}
+    events, shown = history.events, {episode.serial for episode in history.episodes}
     founded_on = events["day"][(events["kind"] == kinds.E_IN_FORCE) & (events["organisation"] == history.focus)]
 
     def is_news(row: np.record) -> bool:
         if row.kind == kinds.E_OUTCOME:
-            return row.detail == GOVERNMENT_FALLEN and row.who in chamber.members and row.subject not in told
+            return row.detail == GOVERNMENT_FALLEN and row.who in chamber.members and row.subject not in shown
         if row.kind == kinds.E_CRISIS_OPENED:
             return (
                 row.detail == kinds.AGGRESSION
                 and row.whom in chamber.members
                 and row.value >= FULL_SCALE
-                and row.subject not in told
+                and row.subject not in shown
             )
         if row.kind in (kinds.E_DISSOLVED, kinds.E_SPLIT, kinds.E_MERGED):
             return True

@@ -1,0 +1,55 @@
+"""What a calendar of appeals adds to the beats: where an answer leaves the player, and why an ally votes as it does."""
+
+from sim.game.briefs.chapters import brigade_reading, help_reading, memory_of
+from sim.game.briefs.wording import help_arrows, help_change
+from sim.game.view.appeals import Appeals
+from sim.gui.i18n import translate
+from sim.gui.screens.scene.stage import Block
+from sim.gui.screens.watch.beats import Beat
+
+
+class AppealNews:
+    """Remembers what one question before the player's own crisis has promised."""
+
+    def __init__(self, calendar: Appeals) -> None:
+        self._calendar, self._before = calendar, calendar.position().help
+        ballots = (preview for preview in calendar.previews().values() if preview.order.kind == "vote")
+        self._promised = {preview.order.option: preview.cases[0].help for preview in ballots}
+        self._appeal = len(calendar.appeals()) - 1
+
+    def with_aftermath(self, beat: Beat) -> Beat:
+        """Return a beat with where it leaves the player, while its own crisis is still to come."""
+        if self._calendar.stage != "open":
+            return beat
+        help, brigade = help_reading(self._calendar), brigade_reading(self._calendar)
+        blocks = Block(*help[:3], self._change(), level=help.level), Block(*brigade[:4])
+        return beat._replace(stage=beat.stage._replace(aftermath=blocks))
+
+    def _change(self) -> str:
+        """Repeat the answer's preview. The vote, the fight and the passing weeks move the chance too, and stand apart."""
+        calendar = self._calendar
+        now = calendar.position().help
+        promised = self._promised.get(calendar.appeals()[self._appeal].choice, now) if self._promised else now
+        if not (later := help_arrows(promised, now)):
+            return help_change(self._before, promised, calendar.game.names.language).text
+        if own := help_arrows(self._before, promised):
+            return translate("Your answer {own}, later events {later}", own=own, later=later)
+        return translate("Later events {later}", later=later)
+
+    def with_objector(self, beat: Beat) -> Beat:
+        """Return a roll call in which the objector gives its own reason, since its motives did not decide."""
+        if not self._promised or not (appeal := self._calendar.appeals()[self._appeal]).objector:
+            return beat
+        reason = self._calendar.say(appeal.entry.objectors[appeal.objector])
+        stances = {seat.state: (seat.stance, reason) for seat in beat.stage.seats if seat.state == appeal.objector}
+        return beat._replace(stage=beat.stage.with_stances(stances))
+
+
+def with_memories(calendar: Appeals, beat: Beat) -> Beat:
+    """Return the roll call in the player's own crisis with what each ally remembers. Its motives stay in the tooltip."""
+    stances = {
+        seat.state: (seat.stance, memory)
+        for seat in beat.stage.seats
+        if seat.stance is not None and (memory := memory_of(calendar, seat.state, seat.stance.tone == "good"))
+    }
+    return beat._replace(stage=beat.stage.with_stances(stances))
