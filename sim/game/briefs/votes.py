@@ -26,8 +26,6 @@ OFFER_STAGES: dict[str, tuple[str, Tone]] = {
 }  # fmt: skip
 SURE, LEANING = 0.95, 0.6
 """The chances of a ballot from which a member is said to cast it, and to lean to it."""
-LIKELIER, MUCH_LIKELIER = 0.05, 0.25
-"""How far a vote must move the chance of a consequence to be mentioned, and to be stressed."""
 
 
 def vote_brief(council: Council, serial: int) -> Brief:
@@ -73,18 +71,6 @@ def _is_proposer_present(motion: MotionReading) -> bool:
     return bool(motion.proposer) and not any(
         voter.state == motion.proposer and voter.absent >= LEANING for voter in motion.voters
     )
-
-
-def main_stake(council: Council, serial: int) -> Iterator[Reading]:
-    """Yield the consequence that a motion in a crisis makes likelier by the most, if there is one. This takes up to a second."""
-    motion, language = council.motion(serial), council.game.names.language
-    if motion.crisis <= 0 or motion.refusal is not None:
-        return
-    stakes = council.label_stakes(motion, council.stakes(serial).result())
-    gain, title = max(((one.chances.passed.value - one.chances.blocked.value, one.title) for one in stakes), default=(0.0, ""))
-    if gain >= LIKELIER:
-        heading = translate("Much likelier if it passes" if gain >= MUCH_LIKELIER else "Likelier if it passes", language)
-        yield Reading(heading, sentence_case(title))
 
 
 def bearing_of(council: Council, motion: MotionReading) -> float:

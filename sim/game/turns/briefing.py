@@ -9,7 +9,7 @@ from sim.game.briefs.chapters import appeal_brief, defence_lines, help_reading, 
 from sim.game.briefs.decisions import decision_brief
 from sim.game.briefs.goals import goal_effect, with_goals
 from sim.game.briefs.records import Brief, Caption, Effect
-from sim.game.briefs.votes import bearing_of, main_stake, split_measures, vote_brief
+from sim.game.briefs.votes import bearing_of, split_measures, vote_brief
 from sim.game.briefs.wars import fight_brief, war_brief
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.turns.questions import FIGHT, HAND, VOTE, Move, Turn
@@ -54,8 +54,7 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
     if isinstance(calendar := seen.calendar, Appeals) and calendar.exists and decision == calendar.decision():
         return (appeal_brief(calendar, seen.council, decision.subject) if turn.kind == VOTE else visit_brief(calendar),)
     if turn.kind == VOTE:
-        brief = vote_brief(seen.council, decision.subject)
-        return (brief._replace(readings=brief.readings or (*main_stake(seen.council, decision.subject),)),)
+        return (vote_brief(seen.council, decision.subject),)
     if decision.kind in DECISIONS:
         return (calendar_brief(seen.calendar),)
     brief, goals = decision_brief(schedule.game, decision), GoalEffects(schedule.game, turn.seat)

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from sim.compiler import call
 from sim.game.core.goals import Goal
 from sim.game.diplomacy.offers import Offer
 from sim.game.view.subject import Subject, cached_until_change
@@ -14,8 +15,7 @@ from sim.scenario.models.encoder import Instruction
 from sim.script import opcodes
 from sim.vocab import deals, goals, kinds
 from sim.world.buffer import StateBuffer
-from sim.world.law import CLAUSE, FIRST_DECLARED
-from sim.world.layout import World
+from sim.world.law import set_clause
 
 Bearings = list[tuple[Goal, bool]]
 """Some goals, each with whether it is served."""
@@ -48,7 +48,7 @@ class GoalEffects(Subject):
         world, pending = after.world, self.game.space.world.proposals["serial"]
         for motion in world.proposals[(world.proposals["matter"] == kinds.AMENDMENT) & (world.proposals["serial"] > 0)]:
             if motion["serial"] not in pending:
-                _suppose_clause(world, int(motion["organisation"]), int(motion["subject"]), float(motion["value"]))
+                call(set_clause, world, int(motion["organisation"]), int(motion["subject"]), float(motion["value"]))
         holds = {goal.slot: goal.holds for goal in self.game.beginning.goal_book.read(world, str(self.seat))}
         return [(goal, holds[goal.slot]) for goal in self._open_goals() if holds[goal.slot] != goal.holds]
 
@@ -104,21 +104,11 @@ class GoalEffects(Subject):
         for promise in world.promises[deal]:
             term, subject = int(promise["term"]), int(promise["subject"])
             if term == deals.CLAUSE:
-                _suppose_clause(world, int(world.deals["organisation"][deal]), subject, float(promise["value"]))
+                call(set_clause, world, int(world.deals["organisation"][deal]), subject, float(promise["value"]))
             elif term in (deals.BASE_OPEN, deals.BASE_CLOSED):
                 on_base = (one for one in self._pulls() if (one[1].row.op, one[1].row.a) == (opcodes.BASE_OPEN, subject))
                 found += [(goal, (pull.sign > 0.0) == (term == deals.BASE_OPEN)) for goal, pull in on_base]
         return found + self.of_world(fork)
-
-
-def _suppose_clause(world: World, organisation: int, clause: int, value: float) -> None:
-    """Like `sim.world.law.set_clause`, which the shipped program does not export and would take seconds to compile."""
-    if clause >= FIRST_DECLARED:
-        world.variables["value"][world.clauses["variable"][clause - FIRST_DECLARED]] = value
-        return
-    table, row, field, _ = CLAUSE[clause]
-    column = getattr(world, table.name)[field.name]
-    column[organisation if column.ndim == 1 else (organisation, row)] = value
 
 
 def _is_decisive(goal: Goal, pull: Pull) -> bool:

@@ -7,7 +7,7 @@ from sim.game.turns.briefing import bargain_captions
 from sim.game.turns.questions import PASS, VOTE
 from sim.game.turns.table import Table
 from sim.game.view.council import Council
-from sim.gui.screens.play.prompts import bargains_with, prompt_of
+from sim.gui.screens.play.prompts import bargains_with
 from sim.report.names import describe_clause
 from sim.vocab import kinds, law
 from sim.world.law import NUMBER
@@ -35,8 +35,6 @@ def test_an_appellant_is_warned_of_lost_goals_and_is_not_offered_a_no():
     assert harmful(bargain_captions(offered, "en")) == {"offer:RUS:clause_for_yes"}
     assert any(move.id.endswith("_for_no") for move in question.moves)
     assert not any(move.id.endswith("_for_no") for move in offered)
-    (page,) = prompt_of(table.game, question, "standard").pages
-    assert "Almaty" in page.stage.tally[0].result and "At stake" in page.tiles[0].details
 
 
 def test_sending_troops_warns_a_seat_whose_goal_is_to_stay_at_home():

@@ -89,10 +89,6 @@ def _page_of(game: Game, question: Question, brief: Brief, palette: str) -> Page
             shown = stage._replace(tally=(_block_of(chamber, caption.reading), *stage.tally[1:]))
             previews[id] = _with_ways(shown, chamber, [caption.way] if caption.way else [])
     tiles = tiles_of(question, {**brief.captions})
-    if question.kind == VOTE and brief.crisis:
-        tiles = tuple(
-            tile if tile.caption.figures else tile._replace(details=question.stakes.replace("* ", "")) for tile in tiles
-        )
     return Page(stage, brief.ask, tiles, brief.speaker, previews)
 
 
