@@ -1,4 +1,4 @@
-"""Summarise a finished fight for one of its parties: territory, casualties and what each ally did.
+"""Summarise a finished fight for one of its parties: what became of its locations, and why it ended.
 
 It is read on the following day: a closed theatre's row keeps its last state until another crisis reuses it.
 """
@@ -8,12 +8,10 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.compiler import call
-from sim.game.cards.vote_feedback import is_on_help
 from sim.game.session import Game
 from sim.orders.troop_orders import side_of
-from sim.report.ruling_view import RulingView
 from sim.report.theatres import TheatreView, seen_theatre
-from sim.theatre.consequences import count_fled, final_status
+from sim.theatre.consequences import final_status
 from sim.theatre.outcome import SPENT
 from sim.theatre.prospects import STALEMATE
 from sim.theatre.turn import days_of
@@ -22,23 +20,6 @@ from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.buffer import StateBuffer
 from sim.world.layout import World
-
-PARTS = ("came", "late", "aid", "stayed", "against", "abstained", "words", "aye", "unheard", "unasked")
-"""An ally's contribution, greatest first: troops in time, troops still in transit, aid, refused to send troops, voted against,
-abstained, supported only words, voted yes but was asked for nothing, did not vote, was never asked.
-"""
-
-BY_VOTE = {"yes": "aye", "no": "against", "abstain": "abstained"}
-
-
-class Ally(NamedTuple):
-    """One member's contribution. `men` and `day` are its troops and their arrival day, or 0 if it sent none."""
-
-    state: str
-    part: str
-    men: float = 0.0
-    day: int = 0
-
 
 ENDS_OF_WILL = ("worn", "heart", "streets", "guarded", "outmatched", "enough")
 """Why the challenger gave up: too few men, no will, no streets held, police guarding every target, outmatched, or other."""
@@ -81,32 +62,12 @@ def fates_of(world: World, slot: int) -> tuple[str, ...]:
 class Aftermath(NamedTuple):
     """A finished fight from the viewpoint of one party."""
 
-    crisis: int
     state: str
     side: int
     end: str
     """How it ended (`theatre.OUTCOMES`)."""
-    began: int
-    ended: int
     seen: TheatreView
     """The final state of the locations and both sides."""
-    civilians: int
-    fighters: int
-    guests: int
-    """Deaths among civilians, the fighters of both sides and alliance troops, respectively."""
-    lost: int
-    """The killed and wounded on the state's own side."""
-    fled: int
-    """The number of displaced people."""
-    land: tuple[str, ...]
-    """The territories that changed hands."""
-    asked: bool
-    """Whether the target state appealed to its alliance for more than words."""
-    allies: tuple[Ally, ...]
-    staying: int
-    """Alliance troops in the country or in transit to it."""
-    home: int = 0
-    """The change in the home meter since the fight began; 0 in a game without cards."""
     last: Last = Last()
     fates: tuple[str, ...] = ()
     """Each location's fate (`FATES`). Both the title and the list of locations are derived from it."""
@@ -114,18 +75,6 @@ class Aftermath(NamedTuple):
     """Why both sides stopped (`STOPPED`); "" if one gave up or the end was imposed."""
     attacks: tuple[int, ...] = ()
     """The indices in `seen` of the locations that the player ordered attacked in the last turn."""
-    before: TheatreView | None = None
-    """The theatre as the government saw it when giving its last orders; None if it was not in command."""
-
-    @property
-    def days(self) -> int:
-        """The duration in days, at least 1."""
-        return max(1, self.ended - self.began)
-
-    @property
-    def dead(self) -> int:
-        """The total number of deaths."""
-        return self.civilians + self.fighters
 
 
 def ended_fights(game: Game, since: int) -> list[np.record]:
@@ -143,32 +92,12 @@ def aftermath(game: Game, row: np.record, state: str) -> Aftermath | None:
     if side < 0 or goes_on(game.space.world, row):
         return None
     world = game.space.world
-    theatre, target = world.theatres[slot], int(row["who"])
-    crisis, opened, ended = int(row["subject"]), int(theatre.opened), int(row["day"])
-    since = [event for event in game.events if event.day >= opened]
-    taken = [event.subject for event in since if event.kind == "land changed hands" and event.day == ended]
+    crisis, ended = int(row["subject"]), int(row["day"])
     return Aftermath(
-        crisis=crisis,
         state=state,
         side=side,
         end=words.OUTCOMES[int(row["detail"])],
-        began=opened,
-        ended=ended,
         seen=seen_theatre(world, slot, game.names, game.place_names, game.names.language),
-        civilians=round(float(theatre.civilians)),
-        # must add up to the total shown elsewhere
-        fighters=round(float(theatre.dead + theatre.civilians)) - round(float(theatre.civilians)),
-        guests=round(float(theatre.own_dead)),
-        lost=round(float(world.theatre_sides["lost"][slot, side])),
-        fled=round(float(call(count_fled, world, slot))),
-        land=tuple(game.names.text("pieces", piece) for piece in dict.fromkeys(taken)),
-        asked=any(
-            event.kind == "appeal made" and event.who == game.names.states[target] and is_on_help(kinds.INSTRUMENTS[event.detail])
-            for event in since
-        ),
-        allies=allies(game, crisis, target, opened, state),
-        staying=guests_of(game, game.names.states[target]),
-        home=home_moved(game, state, opened),
         last=last_of(world, slot),
         fates=fates_of(world, slot),
         stopped=stopped_by(world, slot, ended),
@@ -221,23 +150,6 @@ def last_attacks(game: Game, slot: int, crisis: int, state: str, ended: int) -> 
     return tuple(dict.fromkeys(found))
 
 
-def home_moved(game: Game, state: str, since: int) -> int:
-    """Return the change of Home since the start of the month of the day `since`."""
-    cabinet = game.cabinets.get(state)
-    if cabinet is None:
-        return 0
-    ledger = cabinet.ledger
-    before = next((levels for day, levels in reversed(ledger.past) if day <= since), ledger.past[0][1])
-    return round(ledger.levels.home) - round(before.home)
-
-
-def guests_of(game: Game, state: str) -> int:
-    """Return the number of allied troops in a country or in transit to it."""
-    rows, host = game.space.world.deployments, game.names.state(state)
-    here = (rows["serial"] > 0) & (rows["host"] == host) & np.isin(rows["stage"], (kinds.MOVING, kinds.IN_PLACE))
-    return round(float(rows["troops"][here & (rows["side"] == 0)].sum()))
-
-
 def closed_row(space: StateBuffer, event: np.record) -> int:
     """Return the theatre row of an outcome event, or -1 if another crisis has reused it."""
     rows, sides = space.world.theatres, space.world.theatre_sides["state"]
@@ -245,44 +157,6 @@ def closed_row(space: StateBuffer, event: np.record) -> int:
     same &= (sides[:, words.HOLDER] == event["who"]) & (sides[:, words.CHALLENGER] == event["whom"]) & (rows["opened"] > 0)
     found = np.flatnonzero(same)
     return int(found[np.argmax(rows["opened"][found])]) if len(found) else -1
-
-
-def allies(game: Game, crisis: int, target: int, since: int, teller: str) -> tuple[Ally, ...]:
-    """Return each member's contribution to a crisis, greatest first, excluding the target and `teller`."""
-    host, day = game.names.states[target], game.day
-    men: dict[str, float] = {}
-    arrived: dict[str, int] = {}
-    refused = set()
-    for event in game.events:
-        if event.day < since or event.whom != host:
-            continue
-        if event.kind == "force arrived" and event.who is not None:
-            men[event.who] = men.get(event.who, 0.0) + event.value
-            arrived.setdefault(event.who, event.day)
-        elif event.kind == "contribution refused":
-            refused.add(event.who)
-    coming = on_the_way(game, crisis)
-    votes, givers = last_votes(game.rulings, crisis), aided(game.rulings, crisis)
-    voted = [one for one in game.rulings if one.crisis == crisis and one.refused is None]
-    was_on_words = not any(one.claim or is_on_help(one.instrument) for one in voted)
-    has_called = any(event.kind == "appeal made" and event.who == host and event.day >= since for event in game.events)
-    found = []
-    for state in game.snapshot.members():
-        if state in (host, teller):
-            continue
-        if state in men:
-            found.append(Ally(state, "came", men[state], arrived[state]))
-        elif state in coming:
-            found.append(Ally(state, "late", *coming[state]))
-        elif state in refused:
-            found.append(Ally(state, "stayed"))
-        elif state in givers and votes.get(state) != "no":
-            found.append(Ally(state, "aid"))
-        elif was_on_words and votes.get(state) == "yes":
-            found.append(Ally(state, "words"))
-        else:
-            found.append(Ally(state, BY_VOTE.get(votes.get(state, ""), "unheard" if has_called else "unasked")))
-    return tuple(sorted(found, key=lambda ally: (PARTS.index(ally.part), -ally.men, ally.day or day)))
 
 
 def on_the_way(game: Game, crisis: int) -> dict[str, tuple[float, int]]:
@@ -296,19 +170,4 @@ def on_the_way(game: Game, crisis: int) -> dict[str, tuple[float, int]]:
             lands = int(world.contingents["arrives"][force, place])
             if lands >= game.day:
                 found[game.names.states[place]] = float(world.contingents["troops"][force, place]), lands % NEVER
-    return found
-
-
-def aided(rulings: list[RulingView], crisis: int) -> set[str]:
-    """Return the states that voted for material aid that was adopted."""
-    sent = [one for one in rulings if one.crisis == crisis and one.instrument == "material_aid" and one.verdict == "adopted"]
-    return {vote.state for one in sent for vote in one.votes if vote.choice == "yes"}
-
-
-def last_votes(rulings: list[RulingView], crisis: int) -> dict[str, str]:
-    """Return each member's last vote on troops or a ruling in a crisis, or on other help if there was no such vote."""
-    found: dict[str, str] = {}
-    for ruling in sorted(rulings, key=lambda one: one.matter == "use_of_force"):
-        if ruling.crisis == crisis and ruling.refused is None:
-            found |= {vote.state: vote.choice for vote in ruling.votes}
     return found

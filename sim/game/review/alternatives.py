@@ -130,14 +130,6 @@ def play_on_from_deal(game: Game, day: int) -> None:
     game.branch_here()
 
 
-def play_on_from_commands(game: Game, day: int) -> None:
-    """Like `play_on_from_deal`, but just before the day's first military command, keeping the earlier answers."""
-    game.rewind(day)
-    orders = game.branch.orders_on(game.day)
-    game.give_again(next((index for index, entry in enumerate(orders) if entry["kind"] == "command"), len(orders)))
-    game.branch_here()
-
-
 class Alternatives:
     """Compares a game with its alternatives. It works on a copy, so all but the constructor may run in another thread."""
 

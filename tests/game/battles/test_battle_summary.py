@@ -1,27 +1,21 @@
-"""What a fight has left: everybody who died is counted, every ally has its line, and nothing is told of another fight."""
+"""What a fight has left: its dead, why it ended, and its guests. Nothing is told of another fight."""
 
 from datetime import date
-from types import SimpleNamespace
 
 import pytest
 
 from sim.game.battles.battle import Battle, fight, led_by
 from sim.game.battles.battle_summary import (
     ENDS_OF_WILL,
-    PARTS,
     aftermath,
-    aided,
     closed_row,
     ended_fights,
     goes_on,
-    guests_of,
-    last_votes,
 )
 from sim.game.cards.dealing import after_fight, called
 from sim.game.review.alternatives import play_on_from_deal
 from sim.game.session import Game
-from sim.gui.screens.common.battle_result_text import attack_words, last_words, story_words, turned_words
-from sim.report.theatres import seen_theatre
+from sim.gui.screens.common.battle_result_text import attack_words, last_words, story_words
 from sim.vocab import kinds
 
 
@@ -39,26 +33,12 @@ def january(request):
     return lived_on(request.param)
 
 
-def test_the_dead_are_those_of_the_chronicle_and_every_ally_has_done_something(january):
+def test_the_dead_are_those_of_the_chronicle_and_the_end_has_a_reason(january):
     game, row = january
     after = aftermath(game, row, "KAZ")
-    assert after.dead == pytest.approx(float(row["value"]), abs=1.0) and after.guests <= after.fighters
-    assert {ally.state for ally in after.allies} == {*game.snapshot.members()} - {"KAZ"}
-    assert [PARTS.index(ally.part) for ally in after.allies] == sorted(PARTS.index(ally.part) for ally in after.allies)
-    assert after.began < after.ended == int(row["day"]) and after.seen.title
+    assert after.seen.dead == pytest.approx(float(row["value"]), abs=1.0) and after.seen.title
     told = last_words(after)
     assert after.last.why in ENDS_OF_WILL and (after.end not in ("held", "settled") or told.endswith(".")), "why they gave up"
-
-
-def test_who_came_is_who_arrived_before_it_was_over(january):
-    game, row = january
-    after = aftermath(game, row, "KAZ")
-    landed = {event.who for event in game.events if event.kind == "force arrived" and event.whom == "KAZ"}
-    assert {ally.state for ally in after.allies if ally.part == "came"} == landed
-    assert all(ally.men > 0 and after.began <= ally.day <= game.day for ally in after.allies if ally.part == "came")
-    assert bool(after.staying) == bool(landed)
-    if not landed:
-        assert after.asked and {ally.part for ally in after.allies} <= {"aye", "against", "abstained"}
 
 
 def test_nothing_is_told_to_who_led_no_side_nor_of_a_row_that_another_fight_has(january):
@@ -84,23 +64,12 @@ def test_guests_go_home_as_their_host_has_answered():
         assert game.cabinet.take(card, answer) is None and game.cabinet.ledger.taken == taken, "to be asked takes no time"
         legitimacy = game.snapshot.state("legitimacy", "KAZ")
         game.pass_time(game.day + 18, answers=False)
-        found[answer] = guests_of(game, "KAZ"), game.snapshot.state("legitimacy", "KAZ") - legitimacy
+        forces = game.space.world.deployments
+        forces = forces[(forces["serial"] > 0) & (forces["host"] == game.names.state("KAZ")) & (forces["side"] == 0)]
+        guests = sum(force["troops"] for force in forces if force["stage"] in (kinds.MOVING, kinds.IN_PLACE))
+        found[answer] = guests, game.snapshot.state("legitimacy", "KAZ") - legitimacy
     assert found["stay"][0] > 1000 and found["airport"][0] == found["tonight"][0] == 0
     assert found["stay"][1] < found["airport"][1] - 0.04
-
-
-def test_a_vote_on_troops_weighs_more_than_one_on_aid_and_aid_that_was_refused_is_no_aid():
-    def ruling(instrument, verdict, **votes):
-        cast = [SimpleNamespace(state=state, choice=choice) for state, choice in votes.items()]
-        matter = "aid" if instrument == "material_aid" else "use_of_force"
-        return SimpleNamespace(crisis=1, matter=matter, instrument=instrument, verdict=verdict, refused=None, votes=cast)
-
-    troops = ruling("peacekeepers", "objection", ARM="no", RUS="yes")
-    aid = ruling("material_aid", "adopted", ARM="yes", RUS="yes", TJK="abstain")
-    assert last_votes([troops, aid], 1) == {"ARM": "no", "RUS": "yes", "TJK": "abstain"}
-    assert last_votes([ruling("none", "objection", RUS="no"), aid], 1)["RUS"] == "no"  # a ruling counts as one on troops
-    assert aided([troops, aid], 1) == {"ARM", "RUS"}
-    assert aided([ruling("material_aid", "none", RUS="yes")], 1) == set()
 
 
 def test_shooting_that_has_become_an_invasion_has_no_end_to_tell_and_who_orders_it_is_asked_before():
@@ -134,7 +103,6 @@ def test_the_end_says_why_and_what_became_of_the_last_orders():
     game = Game.start("real-timeline", 3, {"RUS": "person"}, bookmark="bloody-january")
     game.advance(date(2022, 1, 23), answers=False)
     battle = next(one for serial in led_by(game, "RUS") if (one := Battle(game, serial, "RUS")).is_for_land)
-    before = seen_theatre(battle.space.world, battle.slot, game.names, game.place_names)
     attack = next(order for order in battle.choices() if order.option == "assault")
     assert fight(game, battle.serial, "RUS", (attack,)) is None
     heard = game.seen_events
@@ -142,8 +110,3 @@ def test_the_end_says_why_and_what_became_of_the_last_orders():
     after = next(filter(None, (aftermath(game, row, "RUS") for row in ended_fights(game, heard))))
     goal = after.seen.places[after.attacks[0]]
     assert after.stopped == "talks" and goal.name in attack_words(after) and "ceasefire" in story_words(after)
-    fell = [place for place, fate in enumerate(after.fates) if fate == "held" and place not in after.attacks]
-    mine = tuple(one._replace(status="lost") if place in fell else one for place, one in enumerate(before.places))
-    told = turned_words(after._replace(before=before._replace(places=mine)))
-    assert fell and all(after.seen.places[place].name in told for place in fell)
-    assert not turned_words(after._replace(before=after.seen)), "what he has seen himself is no news"

@@ -7,7 +7,6 @@ from sim.game.battles.battle_summary import FATES, aftermath, ended_fights, fate
 from sim.game.session import Game
 from sim.game.view.battlefield import TAKER_TITLES, end_title
 from sim.game.view.stakes import TITLES as END_TITLES
-from sim.gui.screens.common.battle_result_text import fate_look
 from sim.orders.order import Order
 from sim.orders.troop_orders import theatre_of
 from sim.report.names import sentence_case
@@ -57,9 +56,6 @@ def test_the_title_says_nothing_that_the_list_denies(world, bookmark, state, day
                 assert fate in ("lost", "given_up"), (title, became)
         if after.end == "government_fallen":
             assert not {"held", "returned"} & set(became.values()), "who governs has the places"
-        looks = [fate_look(after, place) for place in range(len(after.fates))]
-        assert all((look[1] == "good") == ((fate == "held") != is_taker) for look, fate in zip(looks, after.fates, strict=True)
-                   if fate in ("held", "lost", "given_up"))  # fmt: skip
 
 
 def test_a_title_names_the_worthiest_place_that_is_gone():

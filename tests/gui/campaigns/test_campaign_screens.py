@@ -12,7 +12,6 @@ from sim.game.storage.saves import save
 from sim.game.turns.questions import CARD, DECISION
 from sim.game.turns.schedule import Schedule
 from sim.gui.headlines import headlines
-from sim.gui.screens.common.battle_result_text import beginning_words
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screenshot import ScreenshotRequest, render_screen
 from sim.gui.screenshot_games import advance_to
@@ -90,12 +89,6 @@ def test_the_islands_troops_are_not_flown_in_from_siberia():
     sent = game.space.world.contingents[game.space.world.deployments["serial"] > 0]
     sent = sent[sent["troops"] > 0]
     assert len(sent) >= 2 and (sent["lifter"] < 0).all()
-
-
-def test_an_ally_is_not_told_that_its_own_government_is_attacked():
-    game = campaign("SIB", date(2010, 5, 12))
-    seen = game.theatre(next(one.subject for one in game.events if one.kind == "crisis opened" and one.who == "NIC"))
-    assert "your government" in beginning_words(seen, False) and "your government" not in beginning_words(seen, False, False)
 
 
 def test_generated_battlefields_have_russian_names():

@@ -4,7 +4,6 @@ from collections.abc import Callable
 from typing import Any
 
 from sim.gui.kit.core import Ui
-from sim.gui.screens.battle.result import aftermath_dialog
 from sim.gui.screens.flow.game_menu import menu_dialog
 from sim.gui.screens.flow.rules_dialog import rules_dialog
 from sim.gui.screens.flow.save_dialogs import load_dialog, save_dialog
@@ -24,11 +23,9 @@ DIALOGS: dict[str, Callable[[Ui, View, Any], None]] = {
     "load": load_dialog,
     "settings": settings_dialog,
 }
-SCENES: dict[str, Callable[[Ui, View, Any], None]] = {"aftermath": aftermath_dialog}
-"""Full scenes shown over a game to report an event."""
 
 
 def draw_dialog(ui: Ui, view: View) -> None:
     """Draw the dialog that is open."""
     name, about = view.dialog
-    (DIALOGS | SCENES)[name](ui, view, about)
+    DIALOGS[name](ui, view, about)
