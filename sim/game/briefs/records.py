@@ -88,6 +88,7 @@ class Brief(NamedTuple):
         about: The id of the state that the map shows, if it has no crisis or card; "" for the whole alliance.
         place: The name and the longitude and latitude of the place in that state, if not its capital.
         quote: What the speaker of its card says, which is shown if there is room.
+        front: The places that are fought over, each with its name, its longitude and latitude, and how it stands.
     """
 
     kicker: str
@@ -108,3 +109,4 @@ class Brief(NamedTuple):
     about: str = ""
     place: tuple[str, tuple[float, float]] | None = None
     quote: str = ""
+    front: tuple[tuple[str, tuple[float, float], Stand], ...] = ()

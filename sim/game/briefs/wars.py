@@ -24,6 +24,12 @@ PLACES = {
     "held": ("shield", translatable("Held: {places}")), "contested": ("swords", translatable("Under attack: {places}")),
     "lost": ("x", translatable("Lost: {places}")),
 }  # fmt: skip
+STANDS = (
+    Stand(translatable("theirs"), "x", "danger"),
+    Stand(translatable("contested"), "swords", "gold"),
+    Stand(translatable("ours"), "shield", "good"),
+)
+"""How a place stands, by its status for the player's side."""
 CHANGES = translatable(("Lost: {places}.", "Now contested: {places}.", "Now ours: {places}."))
 """The places that a turn has changed, by their new status for the player's side."""
 NOTICED_POINTS = 1.0
@@ -55,14 +61,18 @@ def _situation(wars: Wars, crisis: int, kicker: str, ask: str, captions: Mapping
         Reading(sentence_case(field.theatre.sides[1 - field.battle.side].name), count, "danger", theirs),
         Reading(translate("Your side", language), translate("{n:,.0f} troops", language, n=own), "good", ours),
     )
-    places = [place for place in field.theatre.places if place.worth > 0.0 and not field.is_challenger]
-    lines = places_lines([(place.name, place.status) for place in places], language)
     sentences = [field.morale]
     sentences += [Message("Dead so far: {:,.0f}.", field.dead)] if field.dead >= 1.0 else []
     sentences += [Message("Alliance troops are on their way.")] if field.is_help_coming else []
     text = translate_message(join_messages(" ", sentences), language)
     stands = {} if field.is_challenger else dict(_allies_in(wars, crisis))
-    return brief._replace(text=text, readings=readings, lines=lines, stands=stands)
+    return brief._replace(text=text, readings=readings, front=tuple(_front_of(field, language)), stands=stands)
+
+
+def _front_of(field: Battlefield, language: str) -> Iterator[tuple[str, tuple[float, float], Stand]]:
+    for place, location in zip(field.theatre.places, field.locations.values(), strict=True):
+        stand = STANDS[location.status]
+        yield sentence_case(place.name), place.at, stand._replace(label=translate(stand.label, language))
 
 
 def _allies_in(wars: Wars, crisis: int) -> Iterator[tuple[str, Stand]]:

@@ -150,3 +150,14 @@ def test_the_scene_tells_each_turn_then_the_vote_and_the_end():
         told += [beat.name for beat in to_the_question(stage, screen)]
     assert compared and told.index("roll call") < told.index("outcome") and theatre_of(game.space, turn.subject) < 0
     stage.app.close()
+
+
+def test_the_scene_shows_every_place_and_the_battle_map_keeps_its_scale():
+    stage, screen, turn = at_the_first_turn()
+    words = {"held": "ours", "contested": "contested", "lost": "theirs"}
+    texts, scale = stage.ui.texts(), stage.ui.theme.scale
+    for place in screen.game.theatre(turn.subject).places:
+        assert texts[texts.index(place.name) + 1] == words[place.status]
+    stage.key("o")
+    assert stage.has("Start the night") and stage.ui.theme.scale == scale
+    stage.app.close()

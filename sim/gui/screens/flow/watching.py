@@ -13,6 +13,7 @@ from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.widgets import button
+from sim.gui.screens.battle.screen import PANEL as BATTLE
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.routes import game_screen, map_screen
 from sim.gui.screens.flow.settings_dialog import draw_settings
@@ -63,6 +64,11 @@ class FullMap:
     def __init__(self, app: "App", game: Game) -> None:
         self.app, self.inner = app, map_screen(app, game)
 
+    @property
+    def fills_window(self) -> bool:
+        """Whether the battle map is shown. It has the scale of the council scene, and its own way back."""
+        return self.inner.view.panel == BATTLE
+
     def close(self) -> None:
         """Stop the game's threads."""
         self.inner.close()
@@ -71,14 +77,16 @@ class FullMap:
         """Draw one frame. The key that opened the map closes it, and so does a question for a player."""
         view = self.inner.view
         is_left = ui.action("minimap") or (not view.panel and view.dialog is None and ui.take("escape"))
-        with ui.without_foot(STRIP) as strip:
+        if self.fills_window:
             self.inner.draw(ui)
-        ui.fill(strip, ui.colours.bar)
-        label = translate("Back to the council ({key})", key=ui.hint("minimap"))
-        box = Box(strip.centre[0] - 190.0, strip.y + 6.0, 380.0, STRIP - 12.0)
-        if (
-            button(ui, "watch.council", box, label, "landmark", primary=True, size=19) or is_left or view.asked
-        ) and self.app.top is self:
+        else:
+            with ui.without_foot(STRIP) as strip:
+                self.inner.draw(ui)
+            ui.fill(strip, ui.colours.bar)
+            label = translate("Back to the council ({key})", key=ui.hint("minimap"))
+            box = Box(strip.centre[0] - 190.0, strip.y + 6.0, 380.0, STRIP - 12.0)
+            is_left |= button(ui, "watch.council", box, label, "landmark", primary=True, size=19)
+        if (is_left or view.asked) and self.app.top is self:
             self.app.pop()
 
 

@@ -170,6 +170,8 @@ def _setting(chamber: Chamber, game: Game, seat: str, brief: Brief, palette: str
         enemy = enemy if kind in BETWEEN_STATES else -1
         spots = chamber.spots_of(brief.crisis, target, enemy, kind)
         picture = in_climate(PICTURES.get(kind, "night"), spots[0].at[1])
+        if brief.front:
+            return picture, *chamber.front_of(brief.front, palette, target, enemy), target
         spots = tuple(spot for spot in spots if spot.tone != "second")  # the answers need the words more than neighbours do
         spots = (spots[0]._replace(detail=""), *spots[1:]) if brief.ways else spots
         return picture, spots, chamber.map_of([spots[0].at], palette, target, enemy), target
