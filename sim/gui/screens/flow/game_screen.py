@@ -12,7 +12,7 @@ from sim.gui.kit.widgets import tips_of
 from sim.gui.place_names import translated
 from sim.gui.screens.battle.screen import Operations
 from sim.gui.screens.flow.dialogs import draw_dialog
-from sim.gui.screens.flow.downfall import ending_of
+from sim.gui.screens.flow.ending import ending_of
 from sim.gui.screens.flow.game_layout import lay_out
 from sim.gui.screens.flow.game_shortcuts import OPENINGS, clock_keys, draw_shortcuts
 from sim.gui.screens.flow.messages import draw_messages
