@@ -85,6 +85,8 @@ def _effects(*texts: str) -> tuple[Effect, ...]:
     """Return some effects with arrows in the place of their figures, which the move's own text has."""
 
     def arrows(change: re.Match[str]) -> str:
+        if change.string[change.end() :].lstrip()[:1].isalpha():  # a unit follows, which needs its figure
+            return change[0]
         return ("↑" if change[1] == "+" else "↓") * (1 + (len(change[2]) > 1))
 
     return tuple(Effect(sentence_case(CHANGE.sub(arrows, text))) for text in texts if text)

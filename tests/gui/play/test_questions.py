@@ -80,6 +80,16 @@ def test_pointing_at_a_visit_shows_its_journey_and_the_stands_that_the_next_scre
     stage.app.close()
 
 
+def test_an_outcome_repeats_the_preview_and_shows_later_events_apart():
+    stage, screen = seated(start("armenia-2021", "ARM", "one-brigade", seed=16))
+    (page,) = to_the_kind(stage, screen, VOTE).pages
+    assert page.tiles[1].caption.effects[0].text == "Help for you: unchanged"
+    screen.answer("vote:abstain")
+    (outcome,) = (beat.stage for beat in to_the_question(stage, screen) if beat.stage.aftermath)
+    assert outcome.aftermath[0].detail == "Later events ↑↑"
+    stage.app.close()
+
+
 @pytest.mark.parametrize("language", ["en", "ru"])
 @pytest.mark.parametrize("campaign", CAMPAIGNS, ids=lambda one: one[0])
 def test_the_cards_of_a_campaign_are_readable(campaign, language):

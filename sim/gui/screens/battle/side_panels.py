@@ -171,7 +171,7 @@ def awaited_words(view: View, front: BattleView) -> str:
     if front.has_force:
         return translate("The council has agreed. Your allies are deciding on troops.")
     if front.is_ruled_out:
-        return translate("Without the ruling, the charter allows no troops.")
+        return translate("Without the ruling, the charter rules out these troops.")
     if front.assumption:
         return translate("The defender has asked for help, and the council is deciding.")
     if front.battle.is_party and front.is_challenger:

@@ -141,7 +141,11 @@ def _stage_in(chamber: Chamber, game: Game, seat: str | None, brief: Brief, pale
     if brief.card:
         cabinet = game.cabinets[str(seat)]
         speaker = cabinet.cards[brief.card].speaker
-        card = card._replace(face=local_face(game.scenario, face_of(speaker), brief.speaker or cabinet.state))
+        country = brief.speaker or cabinet.state
+        flag = speaker.flag
+        if flag is None:
+            flag = "" if speaker.office == "secretary general" else chamber.flag_of(names.state(country))
+        card = card._replace(face=local_face(game.scenario, face_of(speaker), country), flag=flag)
     tally = tuple(_block_of(chamber, reading) for reading in brief.readings)
     stage, ways = Stage(card, view, without_long_remarks(seats, REASON_WORDS), tally, spots), brief.ways
     if not ways and spots and brief.crisis and any(caption.icon == "send" for caption in brief.captions.values()):

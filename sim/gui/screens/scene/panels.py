@@ -45,7 +45,7 @@ def draw_card(ui: Ui, card: Card, room: Box) -> None:
     if top >= LEAST_PICTURE:
         draw_scene(ui, card.picture, Box(box.x + 1, box.y + 1, box.w - 2, top + 10.0), 9, 0.55)
     if card.face:
-        draw_face(ui, card.face, c.gold, box.right + 10.0, box.y, FACE)
+        draw_face(ui, card.face, c.gold, box.right + 10.0, box.y, FACE, card.flag)
     line = Box(box.x + MARGIN, box.y + top, width, box.h)
     y = line.y + draw_text(ui, line, card.kicker.upper(), LEAST_TEXT, getattr(c, card.tone), "bold") + 3.0
     y += draw_text(ui, line._replace(y=y), card.title, title, c.text, "bold") + 5.0

@@ -166,7 +166,7 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
         kicker = translate("The council votes")
     else:
         kicker = translate("{organisation} votes", organisation=chamber.called)
-    text = translate("Without a yes, the charter allows no troops.") if ruling.claim is not None else ""
+    text = translate("Without a yes, the charter rules out these troops.") if ruling.claim is not None else ""
     rule = rule_words(chamber.space, chamber.names, chamber.council, kinds.MATTERS.index(ruling.matter))
     card = Card("hall", kicker, question_of(chamber, ruling), text, rule, "gavel", "gold")
     verdict = verdict_of(chamber, ruling)

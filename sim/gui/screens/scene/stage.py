@@ -26,6 +26,8 @@ class Card(NamedTuple):
     """A list below the text, as (icon, sentence)."""
     face: str = ""
     """The portrait of whoever speaks, if that is nobody at the table."""
+    flag: str = ""
+    """That of the speaker's country."""
 
 
 class Stance(NamedTuple):

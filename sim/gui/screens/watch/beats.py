@@ -167,7 +167,8 @@ class EpisodeBeats:
         if vote is None:
             return {}
         votes = [one for one in shown_ruling(vote, self.chamber.names).votes if one.choice not in ("absent", "barred")]
-        return {one.state: leaning_of(one) for one in votes}
+        is_played = self.chamber.space.world.states["played"]
+        return {one.state: leaning_of(one) for one in votes if not is_played[self.chamber.names.state(one.state)]}
 
     def _memories(self) -> dict[str, str]:
         """Return what the members remember of the target, for those in whose ledger it weighs most."""
