@@ -20,6 +20,12 @@ events:
         anda: {worth: 0.25, cover: 1.5, behind: songhua}
         daqing: {worth: 0.25, cover: 2.2, behind: anda}
         qiqihar: {worth: 0.25, cover: 3.0, behind: daqing}
+  supplied-reserves:
+    title: "The Songhua depots feed reserves from Chita"
+    narrative: "stores laid up on the Songhua let reserves from Chita join the defence"
+    on: {what: crisis_opened, crisis: songhua-2013}
+    if: "stock(depots) >= 1"
+    do: [{enlist: {of: songhua-2013, men: "150 * stock(depots)"}}]
   border-rebels:
     title: "Rebels cross into Nicaragua from Costa Rica"
     narrative: "rebels crossed into Nicaragua from Costa Rica"

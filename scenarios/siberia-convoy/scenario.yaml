@@ -9,7 +9,16 @@ briefing: >-
   three appeals, the objectors, the convoys and the war of 2013 are invented for this start.
 extends: siberia-2012
 replace: [bookmarks, calendar, endings, measures, expect, indicators]
-remove: [cards, flags.appealed, events.allies-called, events.australian-stores]
+remove:
+  - cards
+  - flags.appealed
+  - templates.reserve
+  - events.allies-called
+  - events.australian-stores
+  - events.first-reserve
+  - events.second-reserve
+  - events.third-reserve
+  - events.fourth-reserve
 include: [crises.yaml, calendar.yaml]
 
 organisations:
@@ -55,13 +64,13 @@ indicators:
     expression: "lift_free(SIB)"
     states: [SIB]
     text: >-
-      A tour of your brigade takes the spare convoy. While it is idle, it brings one load every four weeks to the Songhua depots.
+      A tour of your brigade takes the spare convoy. While it is idle, it supplies 150 more reserves every four weeks.
       If it is idle when the war begins, it brings 1,500 marines.
   depots:
-    label: "Loads for your war"
-    expression: "stock(depots)"
+    label: "Reserves supplied"
+    expression: "150 * stock(depots)"
     states: [SIB]
-    text: "Every 8 loads feed 1,500 more defenders."
+    text: "They join you when the war begins."
 
 bookmarks:
   one-convoy:

@@ -34,7 +34,7 @@ calendar:
         event: tavush-war
         label: "Tavush"
         title: "Baku crosses the border"
-        text: "Azerbaijani troops are in Armenia's north. It is outside the Union, but inside the treaty."
+        text: "Azerbaijani troops are in Armenia's north. Armenia has left the Union, but not the treaty."
         preview: "Shells are falling on Armenia's northern villages."
         objectors: {TJK: "Its subsidy would pay for it", KGZ: "Its subsidy would pay for it", UZB: "Its subsidy would pay for it"}
         bills: [-10, -2, 11]

@@ -115,7 +115,7 @@ def memory_of(seen: Appeals, state: str, helps: bool | None = None) -> str:
         if helps in (None, deed in WELCOME):
             return translate(DEEDS.get(deed, DEEDS["abstain"]), language, place=seen.say(appeal.entry.label))
     if any(ask.entry.holder == state and ask.status == "kept" for ask in seen.asks()):
-        return translate("Despite your favour" if helps is False else "You did it a favour", language)
+        return translate("One favour is not enough" if helps is False else "You did it a favour", language)
     if not deeds:
         return ""
     return translate("It forgives you" if helps else "Despite your support", language)
@@ -304,10 +304,11 @@ def _visit(seen: Appeals, preview: Preview) -> Caption:
         title, icon, effect = translate("Stay at home", language), "house", Effect(translate("You sign nothing", language))
     effects = [_help_after(seen, after), effect]
     if option == "pledge" and brigade.host:
-        effects.append(Effect(translate("Keeping it deserts {state}", language, state=_name(seen, brigade.host)), "danger"))
+        effects.append(Effect(translate("It would have to leave {state}", language, state=_name(seen, brigade.host)), "danger"))
     if (courted := seen.courted()) and courted != whom:
         values = {"rival": seen.say(seen.entry.rival.name), "state": _name(seen, courted)}
-        effects.append(Effect(sentence_case(translate("{rival} cools {state}", language, **values)), "bad", courted))
+        cooling = Effect(sentence_case(translate("{rival} cools {state}", language, **values)), "bad", courted)
+        effects.insert(1 if effects[0].tone == "bad" else len(effects), cooling)  # a loss needs its cause beside it
     way = Way(translate("You", language), "plane", "gold", str(seen.seat), str(seen.seat), whom) if whom else None
     caption = Caption(title, icon, tuple(effects), _price(seen, preview.cases, after.changes), way=way)
     note = seen.say(seen.entry.asks[preview.ask].text) if preview.ask else ""

@@ -86,7 +86,6 @@ class Brief(NamedTuple):
         ways: The journeys that are in view whatever the answer.
         picture: The name of its illustration, if not that of its crisis, card or council.
         about: The id of the state that the map shows, if it has no crisis or card; "" for the whole alliance.
-        place: The name and the longitude and latitude of the place in that state, if not its capital.
         quote: What the speaker of its card says, which is shown if there is room.
         front: The places that are fought over, each with its name, its longitude and latitude, and how it stands.
     """
@@ -107,6 +106,5 @@ class Brief(NamedTuple):
     ways: tuple[Way, ...] = ()
     picture: str = ""
     about: str = ""
-    place: tuple[str, tuple[float, float]] | None = None
     quote: str = ""
     front: tuple[tuple[str, tuple[float, float], Stand], ...] = ()

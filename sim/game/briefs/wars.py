@@ -1,6 +1,6 @@
 """The briefs of a war: the appeal in an announced crisis, reserves, terms, and a turn that waits for orders."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 
 from sim.game.battles.battle import suing_enemy
 from sim.game.battles.last_turn import last_turn
@@ -20,10 +20,6 @@ ICONS = {
     "reserves:none": "minus", "reserves:some": "users", "reserves:all": "siren", "terms:fight": "swords",
     "terms:offer": "handshake", "appeal:none": "minus",
 }  # fmt: skip
-PLACES = {
-    "held": ("shield", translatable("Held: {places}")), "contested": ("swords", translatable("Under attack: {places}")),
-    "lost": ("x", translatable("Lost: {places}")),
-}  # fmt: skip
 STANDS = (
     Stand(translatable("theirs"), "x", "danger"),
     Stand(translatable("contested"), "swords", "gold"),
@@ -32,17 +28,11 @@ STANDS = (
 """How a place stands, by its status for the player's side."""
 CHANGES = translatable(("Lost: {places}.", "Now contested: {places}.", "Now ours: {places}."))
 """The places that a turn has changed, by their new status for the player's side."""
+UNSETTLED = Effect(Message("A settlement is less likely"), "bad")
+EMBOLDENED = Effect(Message("You stop attacking: a settlement is less likely"), "bad")
 NOTICED_POINTS = 1.0
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.03, 0.15, 10.0
-"""The least differences that are told: in ground or in a chance, and in deaths, as a share and as a number."""
-
-
-def places_lines(places: Sequence[tuple[str, str]], language: str) -> tuple[tuple[str, str], ...]:
-    """Return a line with an icon for each status (`held`, `contested`, `lost`) of a defender's places, given with their names."""
-    names = {status: ", ".join(name for name, own in places if own == status) for status in PLACES}
-    return tuple(
-        (icon, translate(words, language, places=names[status])) for status, (icon, words) in PLACES.items() if names[status]
-    )
+"""The least differences that are shown: in ground or in a chance, and in deaths, as a share and as a number."""
 
 
 def _situation(wars: Wars, crisis: int, kicker: str, ask: str, captions: Mapping[str, Caption]) -> Brief:
@@ -120,7 +110,9 @@ def war_brief(wars: Wars, topic: str, crisis: int) -> Brief:
             differences = differences or [Effect(Message("It changes little in the fight"))]
             is_refusable = answer.id == "terms:offer" and not suing_enemy(wars.game, crisis, str(wars.seat))
             if is_refusable and all(effect.tone != "bad" for effect in differences):
-                differences.append(Effect(Message("Each refusal costs morale"), "bad"))
+                differences.append(Effect(Message("If they refuse, your morale falls"), "bad"))
+            if is_refusable:  # without its cause, this reads as the opposite of an offer
+                differences = [EMBOLDENED if effect == UNSETTLED else effect for effect in differences]
             if topic == "reserves" and answer.office < 0.5:
                 differences.append(Effect(Message("It costs morale at home"), "bad"))
             differences[1:] = sorted(differences[1:], key=lambda effect: effect.tone != "bad")  # a small screen drops the last
@@ -155,7 +147,7 @@ def _differences(usual: WarForecast, other: WarForecast, quarter: WarForecast | 
         if other.settled - usual.settled >= NOTICED:
             yield Effect(Message("A settlement is likelier"), "good")
         if usual.settled - other.settled >= NOTICED:
-            yield Effect(Message("A settlement is less likely"), "bad")
+            yield UNSETTLED
         if abs(other.dead - usual.dead) >= max(FEW_DEATHS, NOTICED_DEATHS * usual.dead):
             yield (
                 Effect(Message("Fewer people die"), "good")

@@ -33,8 +33,8 @@ WORKING = translatable((
 HELP = translatable((
     "Help is very unlikely", "Help is unlikely", "Help is a toss-up", "Help is likely", "Help is almost certain",
 ))  # fmt: skip
-CHANGE_BANDS = (0.06, 0.3, 0.8)
-"""The changes in the log odds of help that earn one, two and three arrows. Odds show a gain even where the chance is small."""
+CHANGE_BANDS = (0.06, 0.3, 0.8, 1.5)
+"""The changes in the log odds of help that earn one to four arrows. Odds show a gain even where the chance is small."""
 FLOOR = 0.03
 """Added to the chances for and against, so that a hopeless or a certain case shows no large change."""
 QUESTIONS = translatable({

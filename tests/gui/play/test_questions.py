@@ -231,7 +231,10 @@ def test_a_player_takes_command_from_a_question_of_its_war():
         "operations",
         crisis,
     )
-    stage.key("m")
+    stage.click("operations.leave")
+    assert next(prompts(stage, screen)).question.kind == RESERVES
+    stage.key("o")
+    stage.key("space")
     assert {prompt.question.kind for prompt in prompts(stage, screen)} == {FIGHT} and isinstance(stage.app.top, Ending)
     stage.app.close()
 

@@ -134,7 +134,7 @@ def test_a_fight_that_outlasts_the_government_is_counted_as_it_stands():
     game = copy_of(eve_of_crisis())
     stage, screen = seated(game)
     depose(game)
-    assert "the fight is counted as it stands" in to_the_question(stage, screen)[-1].stage.card.text
+    assert "this front is what counts" in to_the_question(stage, screen)[-1].stage.card.text
     stage.app.close()
 
 

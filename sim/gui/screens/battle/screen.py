@@ -7,7 +7,7 @@ from collections.abc import Callable, Hashable
 from typing import Any
 
 from sim.game.battles.battle import Battle, fight, fights_of
-from sim.game.core.standing_orders import HANDED_OVER
+from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER
 from sim.gui.date_format import format_day, translate_refusal
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
@@ -86,6 +86,9 @@ class Operations:
         """Give the drafted orders, and leave the turn to the council scene."""
         view, front = self.view, self.front
         if front is None:
+            return
+        is_taken_over = view.schedule.is_with_staff(front.state, front.serial)  # until now, the player has only looked
+        if is_taken_over and not view.give(Order(front.state, "command", TAKEN_OVER, front.serial)):
             return
         refusal = fight(view.game, front.serial, front.state, front.orders)
         if refusal is not None:

@@ -135,7 +135,7 @@ def _council_words(review: CalendarReview) -> str:
     if review.force is not None and review.force.passed:
         return translate("The council voted to send troops.")
     if review.ruling is not None and not review.ruling.passed:
-        words = translate("The council refused the ruling, and sent no troops.")
+        words = translate("The council did not count it as a case for troops.")
     elif review.force is not None:
         words = translate("The council refused to send troops.")
     else:

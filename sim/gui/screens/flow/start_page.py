@@ -177,7 +177,7 @@ def _draw_foot(ui: Ui, opening: MenuState, row: Box) -> None:
     )
     for id, label, icon, act in entries:
         box = row._replace(x=x, w=ui.text_width(label, 17, "bold") + 48.0)
-        if button(ui, f"opening.{id}", box, label, icon, quiet=True, size=17):
+        if button(ui, f"opening.{id}", box, label, icon, quiet=id != "tutorial", size=17):
             act()
         x = box.right + 2.0
     notes = (

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from sim.game.briefs.chapters import news_of
 from sim.game.briefs.records import Brief, Reading, Stand
-from sim.game.briefs.wars import places_lines
+from sim.game.briefs.wars import STANDS
 from sim.game.briefs.wording import states_words
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import CardResult
@@ -24,13 +24,14 @@ from sim.gui.screens.scene.roll_call import BALLOTS
 from sim.gui.screens.watch.results import dead_words
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
+from sim.vocab import theatre
 from sim.vocab.cards import ASKED, LEFT
 
 MOST_RESULTS, MOST_GOALS = 2, 4
 """The results of cards, and the goals, that one beat tells."""
 SAD = -8.0
 """A result is bad news, even after a success, if the net change of all three meters is this low."""
-STATUSES = {"lost": "lost", "given_up": "lost", "contested": "contested"}
+STATUSES = {"lost": theatre.LOST, "given_up": theatre.LOST, "contested": theatre.CONTESTED}
 """The fates of a place other than being held at the end."""
 TERMS = translatable({
     "accepted": "They accepted your offer of terms.", "refused": "They did not accept your offer of terms.",
@@ -150,11 +151,11 @@ def account_news(calendar: Calendar, account: CrisisAccount) -> Brief:
     """Return how a calendar's last fight has ended, and what it has cost."""
     after, sentences = account.after, [translate(TERMS[account.terms])] if account.terms else []
     if after is None:
-        lost = sum(STATUSES.get(fate) == "lost" for fate in account.fates)
+        lost = sum(STATUSES.get(fate) == theatre.LOST for fate in account.fates)
         title = (
             translate("You have lost {n} of {all} places", n=lost, all=len(account.fates)) if lost else translate("You hold on")
         )
-        sentences.append(translate("The game ends here, so the fight is counted as it stands."))
+        sentences.append(translate("There is no peace yet, and this front is what counts."))
     else:
         # A place that is held at the end may have been lost and retaken, so the headline names none as having held.
         fates = tuple("returned" if fate == "held" else fate for fate in after.fates)
@@ -174,12 +175,14 @@ def account_news(calendar: Calendar, account: CrisisAccount) -> Brief:
         Stand(translate("Sent no troops"), "minus", "second"),
     )
     stands = {state: came if state in senders else stayed for state in calendar.members()}
-    news = _news(account.seen.title, title, " ".join(sentences))
-    places = [place for place in account.seen.places if place.worth > 0.0]
-    statuses = [(place.name, STATUSES.get(fate, "held")) for place, fate in zip(places, account.fates, strict=True)]
-    front = next((place for place, (_, status) in zip(places, statuses, strict=True) if status != "held"), places[0])
-    return news._replace(
-        place=(sentence_case(front.name), front.at),
+    if senders:
+        allies = states_words(calendar.game.names, *map(calendar.game.names.state, sorted(senders)))
+        sentences.insert(0, translate("Troops were sent by {states}.", states=allies))
+    front = []
+    for place, fate in zip((place for place in account.seen.places if place.worth > 0.0), account.fates, strict=True):
+        stand = STANDS[STATUSES.get(fate, theatre.HELD)]
+        front.append((sentence_case(place.name), place.at, stand._replace(label=translate(stand.label))))
+    return _news(account.seen.title, title, " ".join(sentences))._replace(
         note=dead_words(account.seen.dead), readings=(security, office), stands=stands, picture="column",
-        about=str(calendar.seat), lines=places_lines(statuses, calendar.game.names.language),
+        about=str(calendar.seat), front=tuple(front),
     )  # fmt: skip

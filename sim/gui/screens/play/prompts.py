@@ -181,9 +181,11 @@ def _setting(chamber: Chamber, game: Game, seat: str, brief: Brief, palette: str
         return picture, spots, chamber.map_of([spots[0].at], palette, target, enemy), target
     if brief.about:
         state = game.names.state(brief.about)
-        name, at = brief.place or (sentence_case(chamber.name_of(state)), chamber.capital_of(state))
-        spot = Spot(at, name)
-        return in_climate(brief.picture or "hall", spot.at[1]), (spot,), chamber.map_of([spot.at], palette, state), -1
+        spot = Spot(chamber.capital_of(state), sentence_case(chamber.name_of(state)))
+        picture = in_climate(brief.picture or "hall", spot.at[1])
+        if brief.front:
+            return picture, *chamber.front_of(brief.front, palette, state, -1), -1
+        return picture, (spot,), chamber.map_of([spot.at], palette, state), -1
     if not brief.card:
         return brief.picture or "hall", (), chamber.alliance_map(palette), -1
     card = game.cabinets[seat].dealt(brief.card, game.cabinets[seat].card_log.whom[brief.card], False)

@@ -5,7 +5,6 @@ from functools import partial
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from sim.game.briefs.records import Brief
-from sim.game.core.standing_orders import TAKEN_OVER
 from sim.game.session import Game
 from sim.game.turns.briefing import bargain_captions
 from sim.game.turns.questions import FIGHT, HAND, PASS, WAR_KINDS, IllegalMove
@@ -31,7 +30,6 @@ from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.watch.beats import BRIDGE, DEPLOYMENT, OUTCOME, Beat
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_timeline, stops_of
 from sim.gui.view_state import View
-from sim.orders.order import Order
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -376,23 +374,14 @@ class PlayScreen:
             controls.append(Control("page", translate("Next card"), "skip-forward", partial(self._turn_page, prompt), "n"))
         if kind in (FIGHT, *WAR_KINDS):
             label = translate("Give orders") if kind == FIGHT else translate("Take command")
-            controls.append(
-                Control("command", label, "swords", partial(self._open_battle, int(prompt.question.turn.subject)), "o")
-            )
+            open_battle = partial(self.exits.open_map, self.view, BATTLE, int(prompt.question.turn.subject))
+            controls.append(Control("command", label, "swords", open_battle, "o"))
         if all(tile.id != PASS for tile in page.tiles):
             label = translate(
                 "End the turn" if kind == FIGHT else "Leave the rest to ministers" if kind == HAND else "Leave it to ministers"
             )
             controls.append(Control("pass", label, "users", partial(self.answer, PASS), "0"))
         return controls
-
-    def _open_battle(self, crisis: int) -> None:
-        """Show the battle map, where the player gives the orders from now on."""
-        view = self.view
-        if not view.schedule.is_with_staff(str(view.seat), crisis) or view.give(
-            Order(str(view.seat), "command", TAKEN_OVER, crisis)
-        ):
-            self.exits.open_map(view, BATTLE, crisis)
 
     def _turn_page(self, prompt: Prompt) -> None:
         self.page, self.first = (self.page + 1) % len(prompt.pages), 0

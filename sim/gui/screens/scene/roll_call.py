@@ -90,7 +90,7 @@ def _card_after(chamber: Chamber, ruling: RulingView, asking: Card) -> Card:
         states = chamber.in_sentence(*against)
         text = translate("{states} {states:sg=says|pl=say} no." if ruling.no else "{states} would say no.", states=states)
     else:
-        text = translate("Nobody objects.") if ruling.refused is None else ""
+        text = translate("Nobody says no.") if ruling.refused is None else ""
     text = sentence_case(text)
     if ruling.crisis and ruling.target is not None and ruling.refused is None:
         state, text = chamber.in_sentence(chamber.names.state(ruling.target)), f"{asking.title}\n{text}"
