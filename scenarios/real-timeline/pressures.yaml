@@ -614,7 +614,7 @@ events:
     source: "decisions.yaml ukraine_2022: Belarus let Russian forces use its land"
 
   belarus_staging_ends_2023:
-    title: "Russian forces leave Belarus"
+    title: "Russia ends its build-up in Belarus"
     in_article: false
     at: 2023-07-31
     if: "fired(belarus_staging_2022)"

@@ -6,10 +6,12 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.compiler import call
+from sim.game.battles.battle import pending_commands
 from sim.game.session import Game
 from sim.game.turns.copies import copy_of
 from sim.orders.troop_orders import theatre_of
 from sim.theatre.turn import days_of
+from sim.vocab.theatre import HOLDER, LAND, TALKS
 
 
 class LastTurn(NamedTuple):
@@ -17,6 +19,10 @@ class LastTurn(NamedTuple):
 
     changed: tuple[int, ...]
     dead: int
+    fled: float
+    """The holder's troops that scattered in a rout."""
+    suing: frozenset[str]
+    """The states that offered talks."""
 
 
 def last_turn(game: Game, serial: int) -> LastTurn | None:
@@ -39,4 +45,10 @@ def _compare(game: Game, serial: int) -> LastTurn | None:
         return None
     changed = np.flatnonzero(earlier.space.world.theatre_places["status"][slot] != world.theatre_places["status"][slot])
     before, after = (round(float(row["dead"] + row["civilians"])) for row in (then, now))
-    return LastTurn(tuple(changed.tolist()), after - before)
+    holder, units = world.theatre_sides[slot, HOLDER], world.formations[slot]
+    left = units["men"][(units["side"] == HOLDER) & (units["guest"] == 0) & (units["arrives"] <= day)].sum()
+    is_routed = now["aim"] == LAND and holder["flow"] == 0.0
+    fled = float(holder["men"] - left) if is_routed else 0.0  # a side is counted after its casualties and before its rout
+    earlier.give_again(len(earlier.branch.orders_on(day)))
+    suing = frozenset(game.names.states[state] for state in pending_commands(earlier.space, serial, TALKS)["state"])
+    return LastTurn(tuple(changed.tolist()), after - before, fled, suing)

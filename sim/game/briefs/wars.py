@@ -164,6 +164,10 @@ def last_turn_words(game: Game, field: Battlefield) -> str:
     if turn is None:
         return ""
     sentences = [translate("Dead in the last turn: {n:,.0f}.", language, n=turn.dead)]
+    if (fled := round(turn.fled, -1)) > 0.0:
+        sentences.append(translate("Routed: {n:,.0f} defenders fled.", language, n=fled))
+    if field.battle.state in turn.suing:
+        sentences.append(translate("Your offer of talks failed.", language))
     for status, words in enumerate(CHANGES):
         if names := [field.location_name(place) for place in turn.changed if field.locations[place].status == status]:
             sentences.append(translate(words, language, places=", ".join(names)))

@@ -7,8 +7,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sim.game.cards.ledger import Fall
 from sim.game.cards.meter_causes import at_start_of, of_level
 from sim.game.core.meters import Cause, causes_of
+from sim.vocab import kinds
 from sim.vocab.calendar import DAYS_IN_YEAR
 from sim.vocab.cards import HOME, LEFT
+from sim.vocab.theatre import TERRITORY_LOST
 
 if TYPE_CHECKING:
     from sim.game.cards.cabinet import Cabinet
@@ -56,6 +58,15 @@ def misstep(cabinet: "Cabinet", told: "CardResult") -> Misstep | None:
     if not turns:
         return None
     return Misstep(turns[-1].day, told.card, turns[-1].answer, told.moves[HOME], told.whom, told.title)
+
+
+def outbreak_of(cabinet: "Cabinet") -> int:
+    """Return the first day in the game of the last war in which a state has ceded land."""
+    game = cabinet.game
+    events = [row for row in game.branch.events[: game.seen_events] if row["who"] == cabinet.state_index]
+    lost = [row["subject"] for row in events if row["kind"] == kinds.E_OUTCOME and row["detail"] == TERRITORY_LOST]
+    days = [int(row["day"]) for row in events if row["kind"] == kinds.E_CRISIS_OPENED and row["subject"] in lost[-1:]]
+    return max([game.first_day, *days])
 
 
 def last_hold(cabinet: "Cabinet", fall: Fall) -> tuple[float, list[Cause]]:

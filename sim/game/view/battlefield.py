@@ -42,7 +42,7 @@ NAMED = {
 }
 """The fates (`battle_summary.FATES`) of the location that an outcome is named after, and its title if there is none."""
 MORALE_CAUSES = {
-    "moved_by_ground": (Message("lowered by lost ground and failed attacks"), Message("raised by the ground that you have won")),
+    "moved_by_ground": (Message("lowered by setbacks in the field"), Message("raised by the ground that you have won")),
     "moved_by_losses": (Message("lowered by losses and fear"), Message("recovering")),
     "moved_by_allies": (Message("lowered by what other states do"), Message("raised by your allies")),
 }

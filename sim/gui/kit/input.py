@@ -63,8 +63,8 @@ class Input(Painter):
         self.free_press: list[tuple[int, tuple[float, float]]] = []
         self.instant = 0.0
         self.deaf_until = -1.0
-        """Clicks and Enter are ignored until this time, because something opened automatically and they were meant for the
-        previous view.
+        """Clicks, digits and Enter are ignored until this time, because something opened automatically and they were meant for
+        the previous view.
         """
         self.last_click = ("", -1.0)
         self.last_press: tuple[str, float, tuple[float, float]] = ("", -1.0, (0.0, 0.0))
@@ -154,7 +154,7 @@ class Input(Painter):
             if not repeats and self.instant >= self.deaf_until:
                 self.focus_shown = self.focus_shown or pressed is target
                 self.clicks[pressed.id] = "click"
-        else:
+        elif not name.isdigit() or self.instant >= self.deaf_until:
             self.pressed_keys.append(Key(name, command_name(event), repeats))
 
     # -- hit testing and focus --

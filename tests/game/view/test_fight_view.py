@@ -115,4 +115,4 @@ def test_a_seat_sees_its_morale_with_a_cause_and_the_enemys_as_a_band():
     sides = game.space.world.theatre_sides[Battle(game, crisis, "KAZ").slot]
     sides["will"], sides["moved_by_ground"][words.HOLDER] = (0.42, 0.91), -0.3
     morale = str(SeatView(copy_of(game), "KAZ").fights.battlefield(crisis).morale)
-    assert morale == "Your morale is 42 of 100, lowered by lost ground and failed attacks. The enemy's is high."
+    assert morale == "Your morale is 42 of 100, lowered by setbacks in the field. The enemy's is high."

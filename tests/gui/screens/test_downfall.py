@@ -4,11 +4,12 @@ from datetime import date
 from itertools import combinations
 
 from gui.scene import assert_readable, seated, to_the_question
-from gui.stage import Stage
+from gui.stage import Stage, presses
 
 from sim.game.session import Game
 from sim.gui.kit.painter import overlap
 from sim.gui.screens.flow.ending import Ending, ending_of
+from sim.gui.screens.flow.ending_fall import why_words
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.play.screen import PlayScreen
 
@@ -61,6 +62,9 @@ def test_who_has_lost_office_is_told_why_and_plays_on_from_where_it_turned_or_as
         (one.text, other.text) for one, other in combinations(notes, 2) if overlap(one.box.inset(2, 3), other.box.inset(2, 3))
     ]
     assert not pairs
+    stage.step(presses(ord("1")))
+    assert game.day == lost, "a digit that was meant for the last question rewinds nothing"
+    assert "Home stood" not in why_words(cabinet, fall._replace(cause="defeat")), "Home has no part in that fall"
 
     stage.click("ending.result")
     ending.wait()

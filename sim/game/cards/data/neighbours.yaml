@@ -231,7 +231,7 @@ pressure:
 
 one-pipe:
   whom: leader
-  if: dependence(me, whom) > 0.35 and not at_war(me, whom)
+  if: dependence(me, whom) > 0.35 and not at_war(me, whom) and not answered(one-pipe, sell)
   meter: home
   peacetime: true
   speaker: {office: minister of energy, line: "We have one pipe, and they have the tap."}

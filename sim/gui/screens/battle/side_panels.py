@@ -176,7 +176,7 @@ def awaited_words(view: View, front: BattleView) -> str:
         return translate("The defender has asked for help, and the council is deciding.")
     if front.battle.is_party and front.is_challenger:
         return translate("No treaty obliges allies to join a war you wage abroad.")
-    return translate("Nobody yet. The council can send a force, if your allies agree.")
+    return translate("No allied force is on its way.")
 
 
 def describe_conditions(front: BattleView, unit: Unit) -> str:

@@ -10,7 +10,6 @@ from sim.game.briefs.records import Caption, Effect
 from sim.game.core.goals import Goal
 from sim.game.review.alternatives import GOAL, Alternatives, DecisionPoint, play_on_from, play_on_from_deal
 from sim.game.review.calendar_review import CalendarReview, graded_seat
-from sim.game.review.downfall import missteps
 from sim.game.session import Game
 from sim.game.turns.copies import restarted
 from sim.game.view.situation import goal_text
@@ -25,7 +24,7 @@ from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.ending_briefs import calendar_brief, campaign_brief
 from sim.gui.screens.flow.ending_changes import ICONS, Change, change_card, changes_of
-from sim.gui.screens.flow.ending_fall import fall_stage, misstep_tile
+from sim.gui.screens.flow.ending_fall import fall_stage, turning_points
 from sim.gui.screens.flow.ending_files import EndingFiles
 from sim.gui.screens.flow.ending_scores import Comparison, compare_calendar, compare_campaign, draw_step, own_step
 from sim.gui.screens.flow.error_screens import FailureScreen
@@ -36,7 +35,7 @@ from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.play.answers import GAP, Tile, draw_tiles, words_drawn
 from sim.gui.screens.play.header import Gauge, Header, draw_player, header_of
 from sim.gui.screens.play.prompts import stage_of
-from sim.gui.screens.play.screen import FOOT, MOST_TILES, foot_of
+from sim.gui.screens.play.screen import FOOT, MOST_TILES, STARTLED, foot_of
 from sim.gui.screens.scene.controls import Control, draw_corner, draw_row, width_of
 from sim.gui.screens.scene.drawing import CouncilScene, Moment
 from sim.gui.screens.scene.stage import Block, Stage
@@ -78,13 +77,15 @@ class Ending:
         cabinet = game.cabinets.get(seat)
         fall = cabinet.ledger.fallen if cabinet and not game.is_calendar_over else None  # nobody takes over a closed calendar
         self.fall = fall_stage(self.stage, cabinet, fall) if cabinet and fall else None
-        self.missteps = [misstep_tile(cabinet, step) for step in missteps(cabinet, fall)] if cabinet and fall else []
+        self.missteps = turning_points(cabinet, fall) if cabinet and fall else []
         self.comparison: Comparison | None = None
         self.changes: list[Change] | None = None
         self.causes: dict[Key, DecisionPoint | None] = {}
         self.chosen, self.fault, self.is_closed = 0, "", False
         self.threads: dict[Callable[[], None], Thread] = {}
         self.turn_to(page)
+        if page == "fall":
+            app.ui.deaf_until = app.ui.instant + STARTLED
 
     def _header(self) -> Header:
         if not self.seat:

@@ -3,7 +3,7 @@
 from sim.game.briefs.records import Caption, Effect
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import Fall
-from sim.game.review.downfall import Misstep, last_hold
+from sim.game.review.downfall import Misstep, last_hold, missteps, outbreak_of
 from sim.game.view.cards import past_card_text
 from sim.game.view.meters import METER_NAMES, describe_cause
 from sim.gui.date_format import format_day
@@ -44,6 +44,14 @@ def fall_stage(ending: Stage, cabinet: Cabinet, fall: Fall) -> Stage:
     return ending._replace(card=card, tally=(successor,)).with_stances(stances)
 
 
+def turning_points(cabinet: Cabinet, fall: Fall) -> list[Tile]:
+    """Return the ways back to what has caused a fall. Their ids are days."""
+    if fall.cause != "defeat":
+        return [misstep_tile(cabinet, step) for step in missteps(cabinet, fall)]
+    day = outbreak_of(cabinet)
+    return [Tile(str(day), Caption(translate("The outbreak of the war"), "rotate-ccw", (Effect(format_day(day)),)), "")]
+
+
 def misstep_tile(cabinet: Cabinet, step: Misstep) -> Tile:
     """Return the way back to a costly card. Its id is the card's day."""
     names, said = cabinet.game.names, translate("left to your ministers")
@@ -57,6 +65,8 @@ def misstep_tile(cabinet: Cabinet, step: Misstep) -> Tile:
 
 def why_words(cabinet: Cabinet, fall: Fall) -> str:
     """Return how likely a fall was, and what had weakened the government."""
+    if fall.cause == "defeat":
+        return translate("Any government that cedes land may fall, however firm its hold at home.")
     home, causes = last_hold(cabinet, fall)
     if cabinet.ledger.is_recorded:
         return translate("Home stood at {home} when the month began.", home=f"{home:.0f}")

@@ -134,7 +134,8 @@ class Narration:
         game, cabinets = self.game, [*self.game.cabinets.values()]
         if len(cabinets) != 1 or game.day > game.first_day or cabinets[0].has_calendar or not game.goals(cabinets[0].state):
             return []
-        return [self._news_beat(cabinets[0].state, news.opening_news(game, cabinets[0]), palette)]
+        beat = self._news_beat(cabinets[0].state, news.opening_news(game, cabinets[0]), palette)
+        return [beat._replace(stage=beat.stage._replace(aftermath=news.goal_terms(game, cabinets[0].state)))]
 
     def headlines(self, seat: str) -> str:
         """Return the latest of the scenario's own events since the last call, as far as a few words allow."""
@@ -154,16 +155,21 @@ class Narration:
         seats = [seat for seat in self.game.cabinets if not Calendar(self.game, seat).exists]
         return [((seat, goal.name), goal) for seat in seats for goal in self.game.goals(seat) if not goal.is_open]
 
-    def _news(self) -> Iterator[tuple[str, Brief]]:
-        """Yield the goals and the end of a calendar that have not been shown, each with its seat."""
+    def _goal_beats(self, palette: str) -> Iterator[Beat]:
+        """Yield the goals that have not been shown, each on the day that decided it."""
         game = self.game
         for key, goal in self._decided_goals() if not game.is_over else ():
             if key not in self._goals:
                 self._goals.add(key)
-                yield key[0], news.goal_news(game, goal)
+                day = (goal.decided or goal.day).toordinal()
+                yield self._news_beat(key[0], news.goal_news(game, goal), palette)._replace(day=day, last_day=day)
+
+    def _account_beats(self, palette: str) -> Iterator[Beat]:
+        """Yield the end of a calendar, once."""
+        game = self.game
         if game.is_over and not self._has_account and (seat := graded_seat(game)) and (account := account_of(game, seat)):
             self._has_account = True
-            yield seat, news.account_news(Calendar(game, seat), account)
+            yield self._news_beat(seat, news.account_news(Calendar(game, seat), account), palette)
 
     def catch_up(self, question: Question | None, answer: str, palette: str) -> Report:
         """Return what has happened from the `answer` with this title until a question, in order of time.
@@ -172,7 +178,11 @@ class Narration:
         """
         game, shifts = self.game, self._shifts(question)
         notable = [shift for shift in shifts if shift.size >= NOTABLE]
-        happenings: list[Beat | news.Item] = [*self._new_results(), *self._crisis_beats(answer, palette)]
+        happenings: list[Beat | news.Item] = [
+            *self._new_results(),
+            *self._crisis_beats(answer, palette),
+            *self._goal_beats(palette),
+        ]
         happenings.sort(key=lambda one: one.day)
         aside: tuple[Block, ...] = ()
         if happenings and not notable and isinstance(last := happenings[-1], news.Item) and self._fits_beside(question, last):
@@ -186,7 +196,7 @@ class Narration:
             beats = self._with_shifts(beats, question.seat, notable, palette)
         current = len(beats) - bool(beats and (notable or beats[-1].name == NEWS))
         self._day, self._question = game.day, question
-        return Report([*beats, *(self._news_beat(seat, brief, palette) for seat, brief in self._news())], current, aside, shifts)
+        return Report([*beats, *self._account_beats(palette)], current, aside, shifts)
 
     def _shifts(self, question: Question | None) -> tuple[Shift, ...]:
         if question is None or (before := self._meters.get(question.seat)) is None:
@@ -267,6 +277,8 @@ class Narration:
             yield APPEAL
         vote = episode.roll_call
         is_decided = vote is not None and is_about_troops(vote) and not (vote.ruling.claim and vote.ruling.verdict in ADOPTED)
+        if vote is not None and episode.appeal is not None and not is_about_troops(vote):
+            is_decided = vote.ruling.instrument == episode.appeal["detail"]
         if vote is not None and (is_heard or is_decided):
             yield ROLL_CALL
         if self.story.under_way(episode) or (episode.contingents and (is_over or today > episode.forces[0]["day"] + PATIENCE)):

@@ -21,6 +21,7 @@ from sim.gui.i18n import translate
 from sim.gui.screens.common.battle_result_text import story_words
 from sim.gui.screens.common.card_text import format_meter_changes
 from sim.gui.screens.scene.roll_call import BALLOTS
+from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch.results import dead_words
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
@@ -87,8 +88,14 @@ def opening_news(game: Game, cabinet: Cabinet) -> Brief:
     names, mark = game.names, game.scenario.bookmarks[cabinet.bookmark]
     lines = tuple(("target", goal_text(names, goal, goal.title)) for goal in game.goals(cabinet.state)[:MOST_GOALS])
     news = _news(localise(names, mark.title), translate("Your goals"), localise(names, mark.seats[cabinet.state].line))
-    note = translate("They decide your score. Point at their marks in the header for the terms.")
+    note = translate("They decide your score. Point at their marks in the header for the deadlines.")
     return news._replace(lines=lines, note=note, picture=mark.scene, about=cabinet.state)
+
+
+def goal_terms(game: Game, seat: str) -> tuple[Block, ...]:
+    """Return the conditions of the goals that `opening_news` names."""
+    names, goals = game.names, game.goals(seat)[:MOST_GOALS]
+    return tuple(Block(goal_text(names, goal, goal.title), detail=describe_condition(names, goal)) for goal in goals)
 
 
 def goal_news(game: Game, goal: Goal) -> Brief:
