@@ -12,7 +12,7 @@ from sim.game.forecasting.chapter_previews import help_before_and_after
 from sim.game.view.council import Council
 from sim.game.view.goal_effects import GoalEffects
 from sim.judgement.terms import can_block
-from sim.orders.prices import open_crisis_index
+from sim.orders.prices import open_crisis_index, open_motion_index
 from sim.report.clause_phrases import ALLOWED
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
@@ -74,10 +74,16 @@ def _is_proposer_present(motion: MotionReading) -> bool:
 
 
 def bearing_of(council: Council, motion: MotionReading) -> float:
-    """Return `Council.goal_bearing`, but count help short of troops only if a goal is content with it."""
+    """Return `Council.goal_bearing`, but judge lesser help and the loss of a seat by the goals' own conditions."""
     if motion.claim is None and motion.instrument in ("consultation", "statement", "mission", "material_aid"):
         bearings = GoalEffects(council.game, council.seat).of_help(motion.crisis, motion.instrument)
         return float(any(is_served for _, is_served in bearings))
+    row = council.game.space.world.proposals[open_motion_index(council.game.space, motion.serial)]
+    if row["matter"] in (kinds.MEMBERSHIP, kinds.SUSPENDING) and row["subject"] in (kinds.SUSPENDED, kinds.EXPELLED):
+        after = council.game.space.fork()
+        after.world.seats["status"][row["organisation"], row["target"]] = row["subject"]
+        signs = [1.0 if is_served else -1.0 for _, is_served in GoalEffects(council.game, council.seat).of_world(after)]
+        return min(signs, default=min(0.0, council.goal_bearing(motion.serial)))
     return council.goal_bearing(motion.serial)
 
 

@@ -3,6 +3,7 @@
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
 from sim.game.turns.questions import VOTE
+from sim.game.view.fights import Fights
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.orders.prices import open_motion_index
@@ -25,8 +26,14 @@ def position_in(game: Game, seat: str, crisis: int, organisation: int) -> str:
     return ""
 
 
+def _breaks_promise(game: Game, decision: OpenDecision, option: str) -> bool:
+    if decision.kind == VOTE:
+        return any(promise.choice != option for promise in game.promises_on(decision.subject, str(decision.state)))
+    return option == "no" and Fights(game, str(decision.state)).has_promised_troops(decision.subject)
+
+
 def answer_by_position(game: Game, decision: OpenDecision) -> Order | None:
-    """Return the answer to a decision that follows from the player's position, or None if none does or it is refused."""
+    """Return the answer to a decision that follows from the player's position, unless it is refused or breaks a promise."""
     world, crisis = game.space.world, 0
     if decision.kind == VOTE and (slot := open_motion_index(game.space, decision.subject)) >= 0:
         motion = world.proposals[slot]
@@ -38,5 +45,7 @@ def answer_by_position(game: Game, decision: OpenDecision) -> Order | None:
     option = position_in(game, str(decision.state), crisis, game.names.organisation(str(decision.organisation)))
     if option and decision.kind == "contribute":
         option = "no" if option != "yes" and "no" in decision.options else "yes"
+    if option and _breaks_promise(game, decision, option):
+        return None
     order = answer_order(decision, option) if option in decision.options else None
     return order if order is not None and game.try_order(order) is None else None

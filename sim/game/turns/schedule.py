@@ -7,6 +7,7 @@ from sim.game.briefs.wars import has_choice
 from sim.game.cards import dealing
 from sim.game.core.position import next_month
 from sim.game.core.standing_orders import is_commanded
+from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import AN_ANSWER, AT_THE_DAY, AdvanceResult, Game
 from sim.game.turns.fights import Fights
 from sim.game.turns.positions import answer_by_position
@@ -45,7 +46,7 @@ class Schedule:
         calendar = game.scenario.calendar
         self.routine_until = 0 if calendar is not None and calendar.brigade is not None else NEVER
         """The last day on which routine is put. After it, a player takes one position on every appeal, ministers keep the
-        routine votes and offers, and a war asks only where an answer would gain something. A calendar of appeals
+        routine votes and refuse offers for them, and a war asks only where an answer would gain something. A calendar of appeals
         never puts routine."""
 
     @property
@@ -202,6 +203,8 @@ class Schedule:
         decision = self.decision_of(turn) if turn.kind == DECISION else None
         if cabinet is None or decision is None or decision == Wars(self.game, turn.seat).appeal():
             return ""
+        if self._is_lean and decision != next(one for one in self.game.waiting(turn.seat) if one.kind == decision.kind):
+            return ""  # the card would answer the earlier decision, which was left to ministers
         return cabinet.ask(decision)
 
     def advance(self, until: int, stop_for: Iterable[str] = ()) -> AdvanceResult:
@@ -235,6 +238,8 @@ class Schedule:
         for decision in (one for seat in seats for one in game.waiting(seat)) if self._is_lean and not game.is_past else ():
             if (order := answer_by_position(game, decision)) is not None:
                 game.give(order)
+            elif decision.kind == "deal" and decision.deadline <= game.today and not self._is_grave(decision):
+                game.give(answer_order(decision, "no"))  # or ministers might give the player's word unseen
         for fight in self._fights_with_staff(seats) if TERMS in self.ask and not game.is_past else ():
             renew_offer(game, fight)
         if seats and not self.ask.isdisjoint((FIGHT, *WAR_KINDS)):

@@ -45,7 +45,7 @@ def is_worth_asking(game: Game, seat: str, serial: int) -> bool:
 def is_grave(game: Game, seat: str, serial: int) -> bool:
     """Return whether a motion is on troops or their claim, or binds or concerns the seat, or changes the alliance and may pass.
 
-    Ministers answer the lesser measures of a crisis, and the routine business of computer states.
+    So is the first vote in another state's crisis. Ministers answer the lesser measures after it, and routine business.
     """
     if open_motion_index(game.space, serial) < 0:
         return False
@@ -56,7 +56,8 @@ def is_grave(game: Game, seat: str, serial: int) -> bool:
     if motion.claim or game.promises_on(serial, seat):
         return True
     if motion.crisis > 0:
-        return motion.instrument in kinds.TROOPS and motion.business != deals.RENEWAL
+        is_first = place != motion.target and not any(one.votes for one in game.rulings if one.crisis == motion.crisis)
+        return (is_first or motion.instrument in kinds.TROOPS) and motion.business != deals.RENEWAL
     if motion.proposer >= 0 and game.names.states[motion.proposer] in game.seats.people:
         return True
     is_routine = motion.business not in (deals.NO_BUSINESS, deals.AMENDMENT)

@@ -15,7 +15,7 @@ from sim.report.invented_names import Name
 from sim.report.script import WITHOUT_FIGHT
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.vocab import kinds
+from sim.vocab import deals, kinds
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting, World
 
@@ -67,6 +67,14 @@ class Story(ABC):
             if self._is_shown(episode):
                 found.append(episode)
         return tuple(found)
+
+    def breaches(self, day: int, motion: int) -> dict[int, int]:
+        """Return the states that broke their promise of a ballot on a motion decided on `day`, each with its creditor."""
+        if kinds.E_PROMISE_BROKEN not in self.events["kind"][self.events["day"] == day]:
+            return {}  # spares simulating the day again
+        rows = self.morning(day + 1).space.world.promises
+        broken = rows[(rows["status"] == deals.BROKEN) & (rows["subject"] == motion)]
+        return {int(one["debtor"]): int(one["creditor"]) for one in broken if one["term"] in (deals.YES, deals.NO)}
 
     def _is_shown(self, episode: Episode) -> bool:
         return _is_grave(episode) and self._concerns_alliance(episode, self.morning(episode.day).space.world)

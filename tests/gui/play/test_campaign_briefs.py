@@ -2,12 +2,15 @@
 
 import pytest
 
-from sim.game.briefs.votes import split_measures, vote_brief
+from sim.game.briefs.votes import bearing_of, split_measures, vote_brief
 from sim.game.turns.briefing import bargain_captions
-from sim.game.turns.questions import PASS, VOTE
+from sim.game.turns.questions import DECISION, PASS, VOTE
 from sim.game.turns.table import Table
+from sim.game.turns.votes import is_grave
 from sim.game.view.council import Council
-from sim.gui.screens.play.prompts import bargains_with
+from sim.game.watch.played import PlayedStory
+from sim.gui.screens.play.narration import roll_call_of
+from sim.gui.screens.play.prompts import bargains_with, prompt_of
 from sim.report.names import describe_clause
 from sim.vocab import kinds, law
 from sim.world.law import NUMBER
@@ -35,6 +38,7 @@ def test_an_appellant_is_warned_of_lost_goals_and_is_not_offered_a_no():
     assert harmful(bargain_captions(offered, "en")) == {"offer:RUS:clause_for_yes"}
     assert any(move.id.endswith("_for_no") for move in question.moves)
     assert not any(move.id.endswith("_for_no") for move in offered)
+    assert prompt_of(table.game, question, "standard").pages[0].ask == "Do you bargain before the vote?"
 
 
 def test_sending_troops_warns_a_seat_whose_goal_is_to_stay_at_home():
@@ -69,3 +73,40 @@ def test_a_title_does_without_the_list_of_measures(language):
     words = describe_clause(NUMBER["in_case_of.revolt.measures"], 63, january("ARM").game.names, language)
     title, measures = split_measures(words, language)
     assert "(" not in title and measures[1:-1] in words and measures
+
+
+def test_an_offer_that_is_left_unanswered_does_not_bind_a_ballot_cast_in_person():
+    table = january("ARM", seed=718589245, ask=[DECISION, VOTE])
+    table.schedule.routine_until = 0
+    game = table.game
+    while (question := table.question).day.isoformat() < "2022-01-07":
+        table.play("vote:abstain" if question.kind == VOTE else PASS)
+    assert {deal.stage for deal in Council(game, "ARM").deals() if deal.taker == "ARM"} == {"refused"}
+
+
+def test_an_appeal_for_less_than_troops_is_put_to_the_allies():
+    table = january("ARM", ask=[VOTE])
+    serial, rows = table.question.turn.subject, table.game.space.world.proposals
+    rows["instrument"][rows["serial"] == serial] = kinds.MISSION
+    assert is_grave(table.game, "ARM", serial)
+
+
+def test_a_roll_call_says_who_broke_its_word():
+    table = january("KAZ", ask=[VOTE])
+    game, serial = table.game, table.question.turn.subject
+    day = game.day
+    table.schedule.pass_time(day + 1)
+    story = PlayedStory(game, day)
+    story.breaches = lambda day, motion: {game.names.state("RUS"): game.names.state("KAZ")}
+    vote = next(one for one in story.rulings if one.ruling.serial == serial)
+    assert "It broke its word to Kazakhstan" in [seat.reason for seat in roll_call_of(story, vote, "standard").stage.seats]
+
+
+def test_suspending_one_of_four_members_harms_the_goal_of_four():
+    table = Table.start("siberia", "SIB", "an-ocean-away", ask=[VOTE])
+    game, council = table.game, Council(table.game, "SIB")
+    motion = council.motion(table.question.turn.subject)._replace(instrument="suspension")
+    rows = game.space.world.proposals
+    for field, value in {"matter": kinds.SUSPENDING, "subject": kinds.SUSPENDED, "target": game.names.state("DOM")}.items():
+        rows[field][rows["serial"] == motion.serial] = value
+    assert bearing_of(council, motion) < 0.0 < council.goal_bearing(motion.serial)

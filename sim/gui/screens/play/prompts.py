@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from sim.game.briefs.goals import goal_effect
 from sim.game.briefs.records import Brief, Caption, Reading, Way
 from sim.game.session import Game
 from sim.game.turns.questions import VOTE, Move, Question
@@ -59,11 +60,15 @@ def bargains_with(question: Question, state: str) -> list[Move]:
 
 
 def _bargains(question: Question) -> Sequence[Move]:
-    """Return a question's bargains, without those for a no to the player's own appeal or proposal."""
+    """Return a question's bargains, without those for a no to the player's own motion, or for a ballot against its goals."""
     moves = question.moves[len(question.answers) :]
     if question.kind == VOTE and moves:
         sponsor = question.matter.facts["motion"]["target" if question.briefs[0].crisis else "proposer"]
-        return [move for move in moves if sponsor != question.seat or not move.id.endswith("_for_no")]
+        if sponsor == question.seat:
+            return [move for move in moves if not move.id.endswith("_for_no")]
+        gain, captions = goal_effect(True, question.language), question.briefs[0].captions
+        unwanted = tuple(end for id, end in (("vote:yes", "_for_no"), ("vote:no", "_for_yes")) if gain in captions[id].effects)
+        return [move for move in moves if not (move.id.startswith("offer:") and move.id.endswith(unwanted))]
     return moves
 
 
@@ -78,7 +83,11 @@ def prompt_of(game: Game, question: Question, palette: str, headlines: str = "")
     news = (Reading(translate("Meanwhile"), "", detail=headlines),) if headlines else ()
     briefs = [brief._replace(readings=brief.readings or news) if brief.card else brief for brief in question.briefs]
     pages = tuple(_page_of(game, question, brief, palette) for brief in briefs)
-    return Prompt(question, pages, frozenset(partner_of(question, move) for move in _bargains(question)))
+    partners = frozenset(partner_of(question, move) for move in _bargains(question))
+    if question.kind == VOTE and sum(not tile.caption.whom for tile in pages[0].tiles) == 1:
+        ask = translate("Do you bargain before the vote?" if partners - {question.seat} else "Only the vote is left")
+        pages = (pages[0]._replace(ask=ask),)
+    return Prompt(question, pages, partners)
 
 
 def _page_of(game: Game, question: Question, brief: Brief, palette: str) -> Page:

@@ -326,12 +326,12 @@ class PlayScreen:
 
     def _draw_question(self, ui: Ui, prompt: Prompt, page: Page) -> None:
         question, (heading, row) = prompt.question, foot_of(ui)
-        members = {tile.caption.whom for tile in page.tiles} | prompt.partners
+        seats = {seat.state: seat for seat in page.stage.seats}
+        members = seats.keys() if prompt.partners else {tile.caption.whom for tile in page.tiles}
         stage = page.previews.get(tile_in_view(ui), page.stage)
         pressed = self._draw_stage(ui, stage, question.day.toordinal(), lit=self.selected or page.speaker)
         if pressed:
             self.selected, self.first = pressed if pressed != self.selected and pressed in members else "", 0
-        seats = {seat.state: seat for seat in page.stage.seats}
         tiles, bargains = (
             [tile for tile in page.tiles if tile.caption.whom == self.selected],
             self._bargains_with(prompt, self.selected),
@@ -344,6 +344,8 @@ class PlayScreen:
             ui.text(x, heading.y + 8.0, translate("Press an ally to bargain first."), 15, ui.colours.second)
         if bargains is None:
             ui.middle_text(row, translate("Your staff is estimating the outcomes …"), 16, ui.colours.second)
+        elif self.selected and not tiles:
+            ui.middle_text(row, translate("You have no offer to make here now."), 16, ui.colours.second)
         controls = self._side_controls(prompt, page, len(tiles))
         if not tiles and not self.selected:  # as in a fight, whose orders need the battle map
             self._draw_onward(ui, controls.pop(0))

@@ -53,16 +53,18 @@ class Chamber:
     Attributes:
         council: The organisation's index.
         names: The names of that day, in the language of the screens.
+        breaches: `Story.breaches`, if the council is part of a story.
     """
 
     def __init__(
         self, scenario: Scenario, names: Names, space: StateBuffer, setting: Setting, council: int,
-        leader_name: Callable[[int], Name | None],
+        leader_name: Callable[[int], Name | None], breaches: Callable[[int, int], dict[int, int]] = lambda day, motion: {},
     ) -> None:  # fmt: skip
         """Read `space`, which must not change while this is in use. `leader_name` takes a state's index."""
         self.scenario, self.space, self.setting, self.council = scenario, space, setting, council
         self.day = int(space.world.now["day"][0])
         self.names, self._leader_name = names.on(self.day), leader_name
+        self.breaches = breaches
         self.snapshot = Snapshot(space, self.names)
         self.capitals = capitals_on(scenario, date.fromordinal(self.day))
         self._territory = Territory(scenario.map, names.states)

@@ -150,6 +150,10 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
         follows: What comes of the vote, for the tally.
     """
     votes = {chamber.names.state(vote.state): vote for vote in ruling.votes}
+    for debtor, creditor in chamber.breaches(ruling.day, ruling.serial).items():
+        votes[debtor] = votes[debtor]._replace(
+            reason=translate("it broke its word to {state}", state=chamber.in_sentence(creditor))
+        )
     moods: dict[int, Mood] = {state: "angry" for state, vote in votes.items() if vote.choice == "no"}
     target = chamber.names.state(ruling.target) if ruling.crisis else -1
     states = sorted(votes) or chamber.members

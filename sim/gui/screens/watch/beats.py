@@ -71,7 +71,7 @@ class Beat(NamedTuple):
 def chamber_on(history: Story, day: int, council: int) -> Chamber:
     """Return a council on the morning of a day of a history."""
     space, setting, leaders = history.morning(day)
-    return Chamber(history.scenario, translated(history.names), space, setting, council, leaders.__getitem__)
+    return Chamber(history.scenario, translated(history.names), space, setting, council, leaders.__getitem__, history.breaches)
 
 
 def shown_ruling(vote: Ruling, names: Names) -> RulingView:
