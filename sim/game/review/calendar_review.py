@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.briefs.chapters import memory_of
 from sim.game.core.goals import Goal
 from sim.game.review.alternatives import is_traceable, leave_to_ministers
@@ -20,7 +19,6 @@ from sim.game.view.calendar import AskView, Calendar, Outcomes
 from sim.game.view.calendar_records import offence_against
 from sim.game.view.wars import NightCall, Wars
 from sim.report.ruling_view import RulingView
-from sim.summits.schedule import cost_of_defeat
 from sim.vocab import calendars, kinds
 
 PLEDGED = ("owed", "kept", "broken", "released")
@@ -110,11 +108,6 @@ def result_of(game: Game, seat: str) -> CalendarResult:
 def crisis_day(game: Game) -> int:
     """Return the day of the announced crisis, as an ordinal."""
     return int(game.setting.calendar_steps["day"][-1])
-
-
-def cost_in_office(game: Game, security: float) -> float:
-    """Return the office that the announced crisis costs if it leaves this much security."""
-    return float(call(cost_of_defeat, game.setting, security))
 
 
 def expectation_of(game: Game, seat: str) -> Expectation | None:

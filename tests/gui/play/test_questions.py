@@ -80,6 +80,16 @@ def test_pointing_at_a_visit_shows_its_journey_and_the_stands_that_the_next_scre
     stage.app.close()
 
 
+def test_the_last_fight_costs_as_much_office_as_the_gauge_loses():
+    stage, screen = seated(start("first-appeal", "ARM", "one-good-turn"))
+    for prompt in prompts(stage, screen):
+        before = next(int(gauge.value) for gauge in screen.round.header.gauges if gauge.id == "office")
+        screen.answer("vote:no" if prompt.question.kind == VOTE else prompt.pages[0].tiles[0].id)
+    _, office = screen.round.beats[-1].stage.tally
+    assert office.detail == f"\N{MINUS SIGN}{before - int(office.result)} for the fight"
+    stage.app.close()
+
+
 def test_an_outcome_repeats_the_preview_and_shows_later_events_apart():
     stage, screen = seated(start("armenia-2021", "ARM", "one-brigade", seed=16))
     (page,) = to_the_kind(stage, screen, VOTE).pages

@@ -169,7 +169,8 @@ class Narration:
         game = self.game
         if game.is_over and not self._has_account and (seat := graded_seat(game)) and (account := account_of(game, seat)):
             self._has_account = True
-            yield self._news_beat(seat, news.account_news(Calendar(game, seat), account), palette)
+            office = self.story.morning(game.day - 1).space.world.outcomes["office"].item(game.names.state(seat))
+            yield self._news_beat(seat, news.account_news(Calendar(game, seat), account, office), palette)
 
     def catch_up(self, question: Question | None, answer: str, palette: str) -> Report:
         """Return what has happened from the `answer` with this title until a question, in order of time.

@@ -10,7 +10,7 @@ from sim.game.briefs.wording import states_words
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import CardResult
 from sim.game.core.goals import Goal
-from sim.game.review.calendar_review import cost_in_office, helpers_of
+from sim.game.review.calendar_review import helpers_of
 from sim.game.review.crisis_account import CrisisAccount
 from sim.game.session import Game
 from sim.game.view.battlefield import end_title
@@ -154,7 +154,7 @@ def _consequence_line(calendar: Calendar, one: Consequence) -> tuple[str, str]:
     return icon, sentence_case(words)
 
 
-def account_news(calendar: Calendar, account: CrisisAccount) -> Brief:
+def account_news(calendar: Calendar, account: CrisisAccount, office_before: float) -> Brief:
     """Return how a calendar's last fight has ended, and what it has cost."""
     after, sentences = account.after, [translate(TERMS[account.terms])] if account.terms else []
     if after is None:
@@ -172,8 +172,7 @@ def account_news(calendar: Calendar, account: CrisisAccount) -> Brief:
     causes = zip((ground, translate("for the dead"), translate("for earlier fights")), account.loss, strict=True)
     losses = "\n".join(f"\N{MINUS SIGN}{points:.0f} {cause}" for cause, points in causes if points >= 0.5)
     security = Reading(translate("Security"), f"{calendar.outcomes().security:.0f}", "gold", losses)
-    defeat = cost_in_office(calendar.game, calendar.outcomes().security)
-    defeat = round(calendar.outcomes().office + defeat) - round(calendar.outcomes().office)  # as the gauge has moved
+    defeat = round(office_before) - calendar.outcomes().office
     cost = f"\N{MINUS SIGN}{defeat:.0f} {translate('for the fight')}" if defeat >= 0.5 else ""
     office = Reading(translate("Office"), f"{calendar.outcomes().office:.0f}", "gold", cost)
     senders = helpers_of(calendar.game, str(calendar.seat))
