@@ -102,6 +102,8 @@ def war_brief(wars: Wars, topic: str, crisis: int) -> Brief:
             effects = [wording.odds_words(wording.PASSING, forecast.granted, language)]
             if kinds.INSTRUMENTS.index(answer.order.option) not in kinds.TROOPS:
                 effects.append(Effect(translate("Nobody fights for you", language)))
+            elif (risk := wars.office_at_risk(crisis, answer.order.option)) >= 0.5:
+                effects.append(Effect(translate("A refusal may cost {n:.0f} office", language, n=risk), "bad"))
         elif answer is answers[0] or topic == "appeal":
             effects = [Effect(translate_message(answer.text, language))]
         else:

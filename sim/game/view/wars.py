@@ -176,6 +176,11 @@ class Wars(Subject):
             return fight._replace(offers=fight.offers | own if order.option == "talks" else fight.offers & ~own)
         return fight._replace(space=fork_with_orders(fight.space, fight.setting, self.game.names, (order,)))
 
+    def office_at_risk(self, crisis: int, measure: str) -> float:
+        """Return the office that an appeal costs if the council rejects the ruling that it needs."""
+        needs_ruling = self.is_announced(crisis) and self._is_barred(crisis, measure)
+        return self.game.setting.parameters["calendar_rebuff"].item(0) if needs_ruling else 0.0
+
     def _is_barred(self, crisis: int, measure: str) -> bool:
         """Return whether the alliance's charter bars a measure in a crisis as it stands."""
         space = self.game.space
