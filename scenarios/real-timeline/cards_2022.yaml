@@ -2532,8 +2532,8 @@ cards:
     speaker: {office: foreign minister}
     title: "Whose observers?"
     text: >-
-      The European Union would keep a hundred unarmed observers on your border. The alliance, which will not say where that border
-      runs, offers a mission of its own. Moscow warns that you cannot have both.
+      The European Union would keep a hundred unarmed observers on your border. The alliance offers a mission of its own.
+      Moscow warns that you cannot have both.
     stake: "Binoculars, and a direction"
     answers:
       europe:

@@ -83,7 +83,7 @@ def defence_lines(seen: Appeals) -> tuple[tuple[str, str], ...]:
     if round(with_brigade, -1) and seen.position().brigade.host:
         lines.append(("plane", translate("{men} men short: your brigade is abroad", language, men=_men(seen, with_brigade))))
     elif round(with_brigade, -1):
-        lines.append(("tent", translate("{men} men short: your brigade is worn", language, men=_men(seen, with_brigade))))
+        lines.append(("tent", translate("Your worn brigade costs {men} defenders", language, men=_men(seen, with_brigade))))
     if round(unpaid, -1):
         lines.append(("hand-coins", translate("{men} unpaid men stay in barracks", language, men=_men(seen, unpaid))))
     for store in seen.game.indicators(str(seen.seat))[1:2]:
@@ -115,7 +115,7 @@ def memory_of(seen: Appeals, state: str, helps: bool | None = None) -> str:
         if helps in (None, deed in WELCOME):
             return translate(DEEDS.get(deed, DEEDS["abstain"]), language, place=seen.say(appeal.entry.label))
     if any(ask.entry.holder == state and ask.status == "kept" for ask in seen.asks()):
-        return translate("One favour is not enough" if helps is False else "You did it a favour", language)
+        return translate("Your favours are not enough" if helps is False else "You did it a favour", language)
     if not deeds:
         return ""
     return translate("It forgives you" if helps else "Despite your support", language)

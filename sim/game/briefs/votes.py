@@ -112,6 +112,12 @@ def _appellant(council: Council, motion: MotionReading) -> str:
     return translate("{state} invokes {article}", language, state=state, article=article)
 
 
+def _has_appealed(council: Council, motion: MotionReading) -> bool:
+    """Return whether a motion's target has asked for any help. A council can also take up a crisis by itself."""
+    slot = open_crisis_index(council.game.space, motion.crisis)
+    return slot >= 0 and council.game.space.world.crises["first_asked"].item(slot) >= 0
+
+
 def _is_asked_for(council: Council, motion: MotionReading) -> bool:
     """Return whether a motion is what its target has appealed for, so that it will remember the answer."""
     slot = open_crisis_index(council.game.space, motion.crisis) if motion.crisis > 0 else -1
@@ -135,7 +141,7 @@ def _stand(council: Council, motion: MotionReading, voter: Voter) -> Stand:
         return Stand(translate("Sealed ballot", language), "lock", "second")
     reason = sentence_case(voter.reason)
     figures = translate("Yes {yes}, no {no}.", language, yes=percent(round(voter.yes, 2)), no=percent(round(voter.no, 2)))
-    if voter.state == motion.target and motion.crisis > 0 and voter.yes >= LEANING:
+    if voter.state == motion.target and motion.crisis > 0 and voter.yes >= LEANING and _has_appealed(council, motion):
         return Stand(translate("Asks for help", language), "megaphone", "blue", figures=figures)
     if voter.yes >= LEANING:
         return Stand(translate("Firmly for" if voter.yes >= SURE else "Leans yes", language), "check", "good", reason, figures)

@@ -29,7 +29,7 @@ STANDS = (
 CHANGES = translatable(("Lost: {places}.", "Now contested: {places}.", "Now ours: {places}."))
 """The places that a turn has changed, by their new status for the player's side."""
 UNSETTLED = Effect(Message("A settlement is less likely"), "bad")
-EMBOLDENED = Effect(Message("You stop attacking: a settlement is less likely"), "bad")
+UNPRESSED = Effect(Message("Left alone, they are less likely to settle"), "bad")
 NOTICED_POINTS = 1.0
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.03, 0.15, 10.0
 """The least differences that are shown: in ground or in a chance, and in deaths, as a share and as a number."""
@@ -114,7 +114,7 @@ def war_brief(wars: Wars, topic: str, crisis: int) -> Brief:
             if is_refusable and all(effect.tone != "bad" for effect in differences):
                 differences.append(Effect(Message("If they refuse, your morale falls"), "bad"))
             if is_refusable:  # without its cause, this reads as the opposite of an offer
-                differences = [EMBOLDENED if effect == UNSETTLED else effect for effect in differences]
+                differences = [UNPRESSED if effect == UNSETTLED else effect for effect in differences]
             if topic == "reserves" and answer.office < 0.5:
                 differences.append(Effect(Message("It costs morale at home"), "bad"))
             differences[1:] = sorted(differences[1:], key=lambda effect: effect.tone != "bad")  # a small screen drops the last

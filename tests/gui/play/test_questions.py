@@ -284,7 +284,7 @@ def test_every_answer_of_a_short_start_shows_what_it_is_for(featured):
         assert [effect.text for tile in tiles for effect in tile.caption.effects[:2] if effect.text not in shown] == [], shown
         screen.answer(tiles[0].id)
     to_the_question(stage, screen)
-    assert stage.has("men short: your brigade is")
+    assert stage.has("men short: your brigade is") or stage.has("Your worn brigade costs")
     stage.app.close()
 
 

@@ -19,7 +19,7 @@ from sim.vocab.number_format import percent
 MARGIN = 2.5
 """The points by which two scores may differ before the ending calls one better."""
 SKILL = translatable((
-    "Your choices left you worse off.", "Your choices made little difference.", "Your choices left you better off.",
+    "Your choices left you worse off.", "Your ministers would have scored about the same.", "Your choices left you better off.",
 ))  # fmt: skip
 DIPLOMACY = translatable((
     "Your diplomacy left you worse placed.", "Your diplomacy made little difference.", "Your diplomacy left you better placed.",

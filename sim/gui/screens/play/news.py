@@ -35,7 +35,7 @@ SAD = -8.0
 STATUSES = {"lost": theatre.LOST, "given_up": theatre.LOST, "contested": theatre.CONTESTED}
 """The fates of a place other than being held at the end."""
 TERMS = translatable({
-    "accepted": "They accepted your offer of terms.", "refused": "They did not accept your offer of terms.",
+    "accepted": "The enemy accepted your offer of terms.", "refused": "The enemy did not accept your offer of terms.",
     "withdrawn": "You offered terms, and withdrew them before they were accepted.",
 })  # fmt: skip
 

@@ -95,7 +95,7 @@ def _page_of(game: Game, question: Question, brief: Brief, palette: str) -> Page
     stage, previews = _with_quote(_stage_in(chamber, game, question.seat, brief, palette), brief), {}
     for id, caption in brief.captions.items():
         if caption.reading is not None:
-            shown = stage._replace(tally=(_block_of(chamber, caption.reading), *stage.tally[1:]))
+            shown = stage._replace(tally=(_block_of(chamber, caption.reading),))  # the others would read as forecasts too
             previews[id] = _with_ways(shown, chamber, [caption.way] if caption.way else [])
     tiles = tiles_of(question, {**brief.captions})
     return Page(stage, brief.ask, tiles, brief.speaker, previews)
