@@ -31,6 +31,11 @@ from sim.vocab import kinds
 
 Data = dict[str, Any]
 
+COUNTED_COLUMNS = [
+    "seed", "faulted", "organisation", "event", "crisis", "crisis_kind", "target", "asked_on", "asked", "granted", "verdict",
+    "reason", "article", "last",
+]  # fmt: skip
+"""Those of `decisions` that the summary reads. Each filter would otherwise copy every state's ballot too."""
 AT_ONCE = 1_000_000
 """Values read from the runs table at a time, in whole columns. Opening the file takes longer than reading a column."""
 
@@ -104,6 +109,7 @@ class SummaryAccumulator:
         if name == "runs":
             self._take_runs(frame)
         elif name == "decisions":
+            frame = frame[COUNTED_COLUMNS].rechunk()
             self._take_answers(frame)
             self._take_refusals(frame)
             self._take_promises(frame)

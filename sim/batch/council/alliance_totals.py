@@ -81,10 +81,11 @@ class AllianceTotals:
         """Count the noes. Where an absence alone stopped a motion, the absent members are its objectors."""
         is_force = pl.col("matter") == "use_of_force"
         objection = pl.when(pl.col("no") > 0).then(pl.lit("no")).otherwise(pl.lit("absent"))
-        for name, chosen in MOTIONS.items():
-            for key, rows in ((name, motions.filter(chosen)), (f"{name}_force", motions.filter(chosen, is_force))):
-                for column, count in rows.select((pl.col("^vote_.*$") == objection).sum()).row(0, named=True).items():
-                    self._objections[column.removeprefix("vote_"), key] += count
+        groups = motions.select(pl.col("^vote_.*$") == objection, is_force=is_force, is_blocked=MOTIONS["blocked"])
+        for counts in groups.group_by("is_force", "is_blocked").sum().iter_rows(named=True):
+            name = "blocked" if counts.pop("is_blocked") else "outvoted"
+            for key in (name, f"{name}_force") if counts.pop("is_force") else (name,):
+                self._objections.update({(column.removeprefix("vote_"), key): count for column, count in counts.items()})
 
     def summary(self, runs: int, record: Mapping[str, Data], wars: Mapping[str, str]) -> Data:
         """Return the keys `gravest_appeals`, `objectors` and `estranged` of the summary.

@@ -85,6 +85,11 @@ def by_state(rows: pl.LazyFrame, prefix: str, *index: str) -> pl.LazyFrame:
     return values.drop_nulls("value").with_columns(pl.col("state").str.strip_prefix(prefix))
 
 
+def _once(rows: pl.LazyFrame) -> pl.LazyFrame:
+    """Compute rows that several counts share. Polars would read and join them again for each."""
+    return rows.collect().lazy()
+
+
 def _counts(crises: pl.LazyFrame, decisions: pl.LazyFrame, forces: pl.LazyFrame, focus: str) -> dict[str, pl.LazyFrame]:
     """Return frames with the columns `KEY`, then what is counted, then the count."""
     is_own = pl.col("organisation") == focus
@@ -93,19 +98,22 @@ def _counts(crises: pl.LazyFrame, decisions: pl.LazyFrame, forces: pl.LazyFrame,
     crises = crises.join(grants, on=CRISIS, how="left").with_columns(
         pl.col("own").fill_null(-1), wanted=strength_of("sought"), best=strength_of("best_response")
     )
+    crises = _once(crises.drop(pl.selectors.starts_with("motive_")))
     appeals = crises.filter("appealed", is_own).select(*CRISIS, *KEY, "own", "wanted", request=_named(pl.col("wanted"), HELP))
 
     motions = appeals.filter(pl.col("own") < pl.col("wanted")).join(decisions, on=CRISIS)
     motions = motions.filter(pl.col("claim").is_not_null() | (strength_of("instrument") == pl.col("wanted")))
+    motions = _once(motions.drop(pl.selectors.starts_with("p_")))
     first = pl.min_horizontal(pl.when(applies).then(index) for index, applies in enumerate(OBSTACLES.values()))
     refused = motions.group_by(*CRISIS, *KEY, "request").agg(first=first.min()).drop_nulls("first")
-    noes = by_state(motions.filter(OBSTACLES["noes"]), "vote_", "request", "motion").filter(value="no")
+    noes = _once(by_state(motions.filter(OBSTACLES["noes"]), "vote_", "request", "motion").filter(value="no"))
     why = pl.when(pl.col("claim").is_not_null() & (pl.col("value") == "legality")).then(pl.lit("merits")).otherwise("value")
     motives = by_state(motions.filter(OBSTACLES["noes"]), "why_", "request", "claim", "motion").select(
         *CRISIS, "state", "motion", why=why
     )
     reasons = noes.join(motives, on=[*CRISIS, "state", "motion"]).unique([*CRISIS, "state", "why"])
-    senders = by_state(crises.join(forces, on=CRISIS), "sent_").filter(pl.col("value").cast(pl.Float64) > 0.0)
+    senders = by_state(crises.join(forces, on=CRISIS).with_columns(pl.selectors.starts_with("sent_") > 0.0), "sent_")
+    senders = senders.filter(value="true")
 
     force = pl.when(is_own).then("instrument").otherwise(pl.lit("others_troops"))
     arrivals = forces.filter(pl.col("arrived").is_not_null()).select(*CRISIS, force=force).unique()
