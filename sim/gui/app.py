@@ -86,7 +86,7 @@ class App(ScreenStack):
         bound_heap()
         self.headless = headless
         self.waits_for_queries = headless
-        """Whether a paused game computes slow queries while it draws, so that screenshots and tests get complete frames."""
+        """Whether a game computes slow queries while it draws, so that screenshots and tests get complete frames."""
         self.settings = settings if settings is not None else load_settings()
         ALPHABET.limit_to(can_draw)
         ALPHABET.add_font_folders(text_folders()[:-1])

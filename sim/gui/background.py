@@ -100,16 +100,12 @@ class BackgroundQueries:
         Args:
             at_once: Compute it in this thread instead.
         """
-        if at_once or query.key not in self._pending:  # a running job is not overtaken, or a fast clock would let none finish
+        if at_once or query.key not in self._pending:  # a running job is not overtaken, or quick steps would let none finish
             job = query.job()
             if at_once or job.is_done:
                 self._store(query.key, job())
             else:
                 self._pending[query.key] = self._pool.submit(lambda: give_way() or job())
-        return self._values.get(query.key)
-
-    def previous(self, query: "SlowQuery[T]") -> T | None:
-        """Like `latest`, but start nothing."""
         return self._values.get(query.key)
 
     def collect(self) -> None:

@@ -1,6 +1,5 @@
 """What the screens add to a seat's view (`GameQueries.seen`): display names, and when slow queries are computed."""
 
-import weakref
 from collections.abc import Callable
 from datetime import date
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -51,7 +50,6 @@ class GameQueries:
         game.speak(translated(game.beginning.names))
         self.seat: str | None = game.seats.people[0] if game.seats.people else None
         self.background = BackgroundQueries()
-        self.forecast_values: dict[str, tuple[Callable[[], Any], Any, Any]] = {}
 
     @property
     def seen(self) -> SeatView:
@@ -61,20 +59,15 @@ class GameQueries:
     def latest(self, query: SlowQuery[T]) -> T | None:
         """Return a slow query's newest value without waiting, or None before the first.
 
-        The value of the present position is computed in the background, and `tick` changes when it arrives.
+        The value of the present position is computed in the background, and `stamp` changes when it arrives.
         """
-        return self.background.latest(query, at_once=self.app.waits_for_queries and not self.running)
+        return self.background.latest(query, at_once=self.app.waits_for_queries)
 
     # -- names --------------------------------------------------------------------------------------------------------
     @property
     def snapshot(self) -> Snapshot:
         """Today's snapshot of the world state."""
         return self.game.snapshot
-
-    @property
-    def running(self) -> bool:
-        """Whether the clock is running."""
-        return False
 
     @property
     def focus(self) -> str:
@@ -118,25 +111,10 @@ class GameQueries:
 
     # -- cached queries --
     def stamp(self) -> tuple[Any, ...]:
-        """Return a key for the displayed state that `Game.revision` does not cover."""
-        return (self.version, self.game.branch.name, self.game.is_past)
-
-    def past(self) -> tuple[Any, ...]:
-        """Return a key for the player and branch. Changes to it must be shown without a frame's delay."""
-        return (self.seat, self.game.branch.name, self.game.is_past)
-
-    def tick(self) -> tuple[Any, ...]:
-        """Return a key for the position and forecast progress. Changes to it may be shown a few frames late."""
-        progress = tuple(round(ticket.progress, 1) for ticket in self.game.foresight.forecaster.tickets)
-        return (self.version, self.game.revision, progress, self.forecasting, self.background.arrivals)
-
-    def foreseen(self, name: str, ticket: Any, make: Callable[[], Any]) -> Any:
-        """Cache a value derived from a forecast. It is recomputed for each tenth of the rollouts, not for each day."""
-        key = (round(ticket.progress, 1), self.seat, self.focus)
-        known = self.forecast_values.get(name)
-        if known is None or known[0]() is not ticket or known[1] != key:
-            known = self.forecast_values[name] = (weakref.ref(ticket), key, make())
-        return known[2]
+        """Return a key that changes with anything that a panel may show: the view, the position and the forecasts."""
+        game = self.game
+        progress = tuple((round(ticket.progress, 1), ticket.is_done) for ticket in game.foresight.forecaster.tickets)
+        return (self.version, game.revision, game.branch.name, progress, self.background.arrivals)
 
     def read(self, key: Any, make: Callable[[], Any]) -> Any:
         """Return `make()`, stored in the game's cache under `key` for this window and player."""
@@ -177,27 +155,9 @@ class GameQueries:
         )
         return found
 
-    # -- forecasts --
-    @property
-    def forecasting(self) -> bool:
-        """Whether rollouts or AI votes are being computed."""
-        return self.background.is_busy or any(not ticket.is_done for ticket in self.game.foresight.forecaster.tickets)
-
     def capital(self, state: str) -> str:
         """Return the name of a state's capital, used to refer to its government."""
         return localised_name(capital_on(self.game.scenario, state, self.game.today).name)
-
-    def watched(self) -> list[tuple[str, float, float, float]]:
-        """Return the watched forecasts as (name, low, estimate, high) probabilities. Empty until the first rollouts finish."""
-        if self.game.is_over or self.game.day >= self.game.last_day - 1:
-            return []
-        ticket = self.seen.council.watch()
-        if ticket.progress < 0.08:  # keep the previous rows, so that none moves under the pointer
-            known = self.forecast_values.get("watched")
-            chances = known[2] if known is not None and known[1][1:] == (self.seat, self.focus) else []
-        else:
-            chances = self.foreseen("watched", ticket, lambda: self.seen.council.watched_chances(ticket.so_far()))
-        return [(translate_term(title), chance.low, chance.value, chance.high) for title, chance in chances]
 
     def refusal(self, order: Order) -> str:
         """Return why an order would be refused, or an empty string if it would be accepted."""

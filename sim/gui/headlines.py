@@ -11,7 +11,7 @@ from sim.vocab.events import EVENTS
 
 HAPPENED, CHOSEN, OPENED = (EVENTS[kind].name for kind in (kinds.E_HAPPENED, kinds.E_CHOSEN, kinds.E_CRISIS_OPENED))
 TOLD_ELSEWHERE = frozenset({"message", "choice", "exercise", "poll"})
-"""An event with one of these effects is reported by the effect's own line, under that line's notification policy."""
+"""An event with one of these effects is reported by the effect's own line."""
 
 
 def headlines(events: Sequence[ChronicleEvent], scenario: Scenario, names: Names, seat: str | None) -> list[ChronicleEvent]:

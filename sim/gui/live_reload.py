@@ -68,12 +68,11 @@ class ScenarioWatcher:
                 self.files = WatchedFiles([self.world])
                 self._read()
             screen = self.app.top
-            if (
-                self.saved > self.taken_up
-                and self.ready is None
-                and (isinstance(screen, GameScreen) or (isinstance(screen, PlayScreen) and screen.is_at_rest))
-            ):
-                self._prepare(screen)
+            if self.saved > self.taken_up and self.ready is None:
+                if isinstance(screen, GameScreen) and not screen.is_over_scene:
+                    self._prepare(screen)
+                if isinstance(screen, PlayScreen) and screen.is_at_rest:
+                    self._prepare(screen)
 
     def _read(self, first: bool = False) -> None:
         """Validate the scenario. Report errors, or mark a valid version as pending."""
@@ -91,7 +90,6 @@ class ScenarioWatcher:
     def _prepare(self, screen: GameScreen | PlayScreen) -> None:
         """Replay a screen's game in the new scenario."""
         game, saved = screen.view.game, self.saved
-        screen.view.paused = True
         try:
             self.ready = Ready(screen, replay_in_current_scenario(game))
         except (ScenarioError, ValueError) as error:
@@ -127,7 +125,7 @@ class ScenarioWatcher:
         """Replace the current game with the replayed one."""
         game, old = ready.relived.game, ready.screen
         screen = GameScreen(self.app, game) if isinstance(old, GameScreen) else game_screen(self.app, game)
-        screen.view.panel, screen.view.speed = old.view.panel, old.view.speed
+        screen.view.panel, screen.view.stops_monthly = old.view.panel, old.view.stops_monthly
         self.app.replace(screen)
         words = [translate("Scenario reloaded and replayed to {day}.", day=f"{game.today:%Y-%m-%d}")]
         if game.today != ready.relived.wanted:

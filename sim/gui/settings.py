@@ -66,6 +66,7 @@ class Settings(BaseModel):
     keys: dict[str, str] = Field(default_factory=dict)
     policies: dict[str, Literal["log", "note", "pause"]] = Field(default_factory=dict)
     snoozed: list[str] = Field(default_factory=list)
+    """Like `policies`, it is only kept for releases up to 0.3.0, which may share the file."""
     nightly_orders: bool = False
     """Whether the player commands every fight turn by turn, instead of being asked about reserves and terms."""
     tutorial_done: bool = False

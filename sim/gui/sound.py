@@ -17,11 +17,7 @@ SOFT_EDGE = 0.004
 WOOD = ((1.0, 1.0), (2.76, 0.5), (5.4, 0.2))
 BELL = ((0.5, 0.5), (1.0, 1.0), (1.2, 0.5), (1.5, 0.25), (2.0, 0.6))
 SKIN = ((1.0, 1.0), (1.59, 0.45), (2.14, 0.25))
-HORN = ((1.0, 1.0), (2.0, 0.6), (3.0, 0.35), (4.0, 0.18))
-"""(Frequency ratio, amplitude) partials of a free bar, a bell, a round membrane and an air column.
-
-The amplitudes are estimates.
-"""
+"""(Frequency ratio, amplitude) partials of a free bar, a bell and a round membrane. The amplitudes are estimates."""
 
 
 def moments(seconds: float) -> np.ndarray:
@@ -35,15 +31,6 @@ def struck(body: Sequence[tuple[float, float]], hertz: float, seconds: float, fa
     bent = t + fall * 0.04 * (1.0 - np.exp(-t / 0.04))
     ringing = (part * np.sin(2 * np.pi * hertz * times * bent) * np.exp(-5.0 * t * times**0.5 / seconds) for times, part in body)
     return np.sum(list(ringing), axis=0)
-
-
-def blown(hertz: float, seconds: float) -> np.ndarray:
-    """Synthesise a horn note that swells and fades."""
-    t = moments(seconds)
-    return (
-        np.sum([part * np.sin(2 * np.pi * hertz * times * t) for times, part in HORN], axis=0)
-        * np.sin(np.pi * t / seconds) ** 0.6
-    )
 
 
 def hiss(low: float, high: float, seconds: float, peak: float = 0.1) -> np.ndarray:
@@ -72,19 +59,9 @@ def engines() -> np.ndarray:
     return mix((0.0, 1.0, drone * np.sin(np.pi * t / 1.3) ** 2), (0.0, 0.5, hiss(90, 900, 1.3, 0.5)))
 
 
-def telephone() -> np.ndarray:
-    """Synthesise two rings of an old telephone: two bells struck 20 times a second."""
-    t = moments(0.36)
-    ring = (np.sin(2 * np.pi * 1180 * t) + np.sin(2 * np.pi * 1480 * t)) * (0.55 + 0.45 * np.sin(2 * np.pi * 20 * t))
-    ring *= np.minimum(1.0, (0.36 - t) / 0.1)
-    return mix((0.0, 1.0, ring), (0.5, 1.0, ring))
-
-
 SOUNDS: dict[str, Callable[[], np.ndarray]] = {
     "press": lambda: struck(WOOD, 900, 0.04),
     "refuse": lambda: struck(WOOD, 170, 0.12),
-    "dealt": lambda: mix((0.0, 1.0, hiss(1400, 6500, 0.13, 0.6)), (0.11, 0.7, struck(WOOD, 310, 0.07))),
-    "taken": lambda: hiss(900, 4200, 0.16, 0.75),
     "sealed": lambda: mix((0.0, 1.0, struck(SKIN, 120, 0.22, 0.5)), (0.0, 0.35, hiss(300, 2400, 0.1))),
     "ballot": lambda: mix((0.0, 0.6, hiss(2200, 7000, 0.07, 0.4)), (0.06, 1.0, struck(WOOD, 520, 0.05))),
     "passed": lambda: mix(
@@ -95,18 +72,12 @@ SOUNDS: dict[str, Callable[[], np.ndarray]] = {
     "drum": lambda: mix(
         (0.0, 1.0, struck(SKIN, 74, 0.4, 0.6)), (0.26, 0.7, struck(SKIN, 74, 0.3, 0.6)), (0.4, 1.0, struck(SKIN, 70, 0.55, 0.6))
     ),
-    "held": lambda: mix((0.0, 0.8, blown(262, 0.2)), (0.17, 1.0, blown(392, 0.5))),
-    "lost": lambda: mix((0.0, 0.9, blown(233, 0.28)), (0.24, 1.0, blown(165, 0.6))),
-    "season": lambda: mix((0.0, 1.0, struck(BELL, 587, 1.1)), (0.3, 0.6, struck(BELL, 440, 1.0))),
-    "telephone": telephone,
 }  # fmt: skip
 """The sounds by name.
 
-They cover a button press and a refusal; a card dealt, opened and answered; a ballot, and the gavel for a passed or blocked
-motion; a departing force; a new crisis (drum); a location held or lost; a new season; and a pending decision (telephone).
+They cover a button press and a refusal; an answer; a ballot, and the gavel for a passed or blocked motion; a departing force;
+and a new crisis (drum).
 """
-SAME = {"decision": "dealt", "crisis": "drum"}
-"""Aliases for sound names."""
 
 
 def waves(name: str) -> np.ndarray:
@@ -142,7 +113,7 @@ class Sounds:
 
     def play(self, names: Iterable[str]) -> None:
         """Play the last of the named sounds."""
-        wanted = [SAME.get(name, name) for name in names]
+        wanted = [*names]
         if self.volume <= 0.0 or not wanted or not self.opened():
             return
         name = wanted[-1]

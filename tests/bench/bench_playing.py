@@ -22,7 +22,8 @@ from sim.gui.settings import Settings
 GAMES = [*((one.world.id, one.state, one.bookmark) for one in featured_starts()), ("real-timeline", "KAZ", "bloody-january")]
 
 
-def measure(world, seat, bookmark):
+def measure(world, seat, bookmark, rounds=1000):
+    """Return the milliseconds of each frame, and the seconds until each of the first `rounds` was ready."""
     app = App((1920, 1080), headless=True, settings=Settings())
     app.waits_for_queries = False
     app.push(screen := game_screen(app, Game.start(world, 1, {seat: "person"}, bookmark=bookmark)))
@@ -36,7 +37,7 @@ def measure(world, seat, bookmark):
             frames.append(time.perf_counter() - began)
             time.sleep(max(0.0, 1 / FRAMES - frames[-1]))
 
-    while app.top is screen:
+    while app.top is screen and len(waits) < rounds:
         asked = time.perf_counter()
         while screen.round is None:
             show(1)
@@ -52,13 +53,16 @@ def measure(world, seat, bookmark):
             screen.answer(next((tile.id for tile in prompt.pages[0].tiles), "pass"))
     show(30)
     app.close()
-    clock = 1000 * np.array(frames)
+    return 1000 * np.array(frames), waits
+
+
+def report(world, clock, waits):
     print(
-        f"{world:15} {len(frames):6} frames  ms: median {np.median(clock):.1f}, 99 % {np.percentile(clock, 99):.0f}, "
+        f"{world:15} {len(clock):6} frames  ms: median {np.median(clock):.1f}, 99 % {np.percentile(clock, 99):.0f}, "
         f"worst {clock.max():.0f}, over 50: {(clock > 50).sum()}  ready: median {np.median(waits):.2f}, worst {max(waits):.2f} s"
     )
 
 
 if __name__ == "__main__":
     for game in GAMES:
-        measure(*game)
+        report(game[0], *measure(*game))

@@ -15,11 +15,12 @@ from gui.window import display
 from sim.gui.kit import scenes
 from sim.gui.kit.cache import shared_surface_caches
 from sim.gui.kit.core import Ui
-from sim.gui.map import minimap, render, view
+from sim.gui.map import render, view
 from sim.gui.screens.flow import loading
+from sim.gui.screens.hud import timeline
 
 Ui.strict = True
-minimap.Worker = view.Worker = OnDemand
+timeline.Worker = view.Worker = OnDemand
 loading.freeze_gc = loading.forget = loading.release_memory = lambda: None
 
 shared_surface_caches()[0].usual = 64 << 20

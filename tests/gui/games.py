@@ -61,9 +61,10 @@ def leave_fights(stage: Stage) -> None:
 
 
 def next_day(stage: Stage) -> None:
-    """The next day, as by the key for it, without a fight that asks for orders."""
+    """Let a day pass beneath the map, without a fight that asks for orders."""
     leave_fights(stage)
-    stage.key(".")
+    view = stage.app.top.view
+    view.schedule.pass_time(view.game.day + 1)
     leave_fights(stage)
 
 
@@ -75,7 +76,7 @@ def stage_on(day: str = "2022-01-04", seat: str | None = "KAZ", size=(1920, 1080
 
 def leave_questions(view) -> None:
     """Leave to ministers what the council scene would ask today."""
-    while (turn := view.turn) is not None:
+    while (turn := view.schedule.next()) is not None:
         if turn.kind == HAND:
             view.game.cabinets[turn.seat].deal_cards()
             view.game.cabinets[turn.seat].close()

@@ -26,18 +26,13 @@ def fill(folder: Path) -> Path:
 
 def autosaved(stage, view, times: int) -> None:
     """Let a month pass by keys as if it were the sixth, as often as said, until it has been tried to save."""
-    from gui.games import leave_fights, leave_questions
 
     for _ in range(times + (not view.saved_month)):  # the first month only begins the count
         view.saved_month = before = view.saved_month and view.saved_month - 5
         while view.saved_month == before:
-            leave_fights(stage)
-            leave_questions(view)
-            if view.dialog is not None:
-                stage.key("escape")
-            elif view.paused:
-                stage.key("5")
-            stage.step(seconds=0.1)
+            screen = stage.app.top
+            is_asked = screen.round.prompt is not None and screen.beat == len(screen.round.beats)
+            stage.key("0" if is_asked else "space")
         stage.until(lambda: view.saving is None)
 
 
@@ -47,17 +42,15 @@ def main(folder: Path, refusing: bool) -> None:
     signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
     bounds = resource.getrlimit(resource.RLIMIT_FSIZE)
     resource.setrlimit(resource.RLIMIT_FSIZE, (bounds[1], bounds[1]))
-    from gui.games import stage_on
-    from gui.on_demand import OnDemand
+    from gui.games import game_on
+    from gui.scene import seated
 
     from sim.game.storage import saves
-    from sim.gui.map import minimap
-    from sim.gui.map import view as map_view
     from sim.gui.save_slots import save_folder
 
-    minimap.Worker = map_view.Worker = OnDemand  # as in all tests of screens
-    stage = stage_on("1999-01-02", seat="KGZ", pause_on=())
-    view = stage.app.top.view
+    stage, screen = seated(game_on("1999-01-02", "KGZ"))
+    view = screen.view
+    view.stops_monthly = True
     autosaved(stage, view, 1)
     (first,) = saves.listing(save_folder())
     assert first.fault is None, first

@@ -71,7 +71,7 @@ from sim.gui.screens.flow.game_screen import GameScreen
 app = App((800, 600), headless=True)
 app.push(GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})))
 app.settle()
-app.top.view.go(app.top.view.game.day + 2)
+app.top.view.game.advance(app.top.view.game.day + 2)
 threading.Timer(0.3, os.kill, (os.getpid(), signal.SIGTERM)).start()
 app.run()
 print("left")
@@ -92,9 +92,9 @@ def test_without_a_loop_a_signal_ends_the_program_as_any_other():
 
 
 def test_sounds_are_short_and_quiet_begin_and_end_softly_and_are_the_same_each_time():
-    from sim.gui.sound import RATE, SAME, SOUNDS, Sounds, waves
+    from sim.gui.sound import RATE, SOUNDS, Sounds, waves
 
-    assert len(SOUNDS) == 14 and set(SAME.values()) <= SOUNDS.keys()
+    assert len(SOUNDS) == 8
     for name in SOUNDS:
         samples = waves(name)
         assert 0 < len(samples) < 1.6 * RATE and 8000 < abs(samples).max() < 9000, name

@@ -95,18 +95,6 @@ def test_with_the_clock_set_back_the_latest_save_is_still_the_latest(tmp_path, m
     assert saves.load(last).digest() == game.digest()
 
 
-def test_the_clock_of_the_day_moves_nothing_in_play(tmp_path, monkeypatch):
-    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
-    stage = stage_on("2015-01-01")
-    view = stage.app.top.view
-    monkeypatch.setattr("time.time", lambda: 0.0)
-    stage.key("3")
-    before = view.game.day
-    stage.step(count=30, seconds=0.05)
-    assert 8 <= view.game.day - before <= 14 or view.paused
-    stage.app.close()
-
-
 @pytest.mark.parametrize("panel", ["", *sorted(PANELS), "council"])
 @pytest.mark.extended
 def test_in_the_smallest_window_every_panel_can_be_read_and_closed(panel, tmp_path, monkeypatch):
@@ -122,6 +110,6 @@ def test_in_the_smallest_window_every_panel_can_be_read_and_closed(panel, tmp_pa
     boxes = [note for note in stage.ui.notes if note.kind == "text" and note.box.w > 0]
     outside = [note.text for note in boxes if note.box.x < -1 or note.box.y < -1]
     assert boxes and not outside, outside
-    close = stage.ui.place_of("panel.close") if panel else stage.ui.place_of("top.menu")
+    close = stage.ui.place_of("panel.close") if panel else stage.ui.place_of("header.menu")
     assert close is not None and close.right <= wide + 1 and close.bottom <= high + 1, re.sub(r"\n.*", "", stage.ui.dump())
     stage.app.close()

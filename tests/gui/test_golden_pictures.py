@@ -29,7 +29,7 @@ SCREENS = {
 
 
 def drawn(name: str) -> np.ndarray:
-    """A screen, small, without the watched forecasts (they grow while the picture is taken)."""
+    """A screen, small."""
     from gui.stage import Stage
 
     from sim.game.session import Game
@@ -41,7 +41,6 @@ def drawn(name: str) -> np.ndarray:
     game.advance(date.fromisoformat(day), answers=False)
     stage = Stage(lambda app: GameScreen(app, game), size=(1920, 1080), scale=1.0, reduced_motion=True)
     screen = stage.app.top
-    stage.ui.memory["folded.forecasts"] = True
     panel, _, about = place.partition(":")
     screenshot.open_place(screen, panel, about)
     stage.step(count=4)

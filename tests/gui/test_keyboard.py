@@ -92,7 +92,7 @@ def test_nothing_of_one_player_is_on_the_screen_that_is_handed_over():
     allowed = {"Hand over to", "Costerra", "I am ready", "Enter", "No decisions are waiting", "One decision is waiting"}
     assert set(stage.ui.texts()) <= allowed
     stage.key("space")
-    assert view.paused and view.handing == "COS"
+    assert not view.stops_monthly and view.handing == "COS"
     stage.key("return")
     assert view.handing is None and view.seat == "COS" and view.panel == "" and not stage.has("Valden has a secret.")
     assert "votes.words" not in stage.ui.memory
@@ -104,7 +104,7 @@ def test_the_keys_are_found_in_the_settings_by_keyboard():
     stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900))
     stage.key("escape")
     press(stage, "menu.settings")
-    press(stage, "settings.tab.3")
+    press(stage, "settings.tab.2")
     walk_to(stage, "settings.key.pause")
     stage.key("escape")
     assert stage.app.top.view.dialog == ("menu", None)

@@ -47,11 +47,13 @@ def field(player: Player) -> str:
 
 @pytest.mark.extended
 def test_shortcuts_work_and_are_shown_and_every_letter_is_written(player):
-    player.wait("#top.pause [")
+    player.wait("#time.day [")
     for layout, (letter, label, beside) in LAYOUTS.items():
         use(player, layout)
         player.key(str(L), until="LEDGER")
-        assert re.search(rf"^\[[^]]*\] {re.escape(label)}$", player.screen(), re.M), f"{layout}: {label} stands on no button"
+        player.tool("mousemove", *player.centre_of("open.ledger", PATIENCE))
+        player.wait(f"] {label}\n", 60)
+        player.tool("mousemove", 1, 1)
         player.key("Escape")
         player.key(str(F), until="#log.search [")
         player.key(str(L))
@@ -63,7 +65,7 @@ def test_shortcuts_work_and_are_shown_and_every_letter_is_written(player):
 
 @pytest.mark.extended
 def test_held_keys_repeat_in_full_screen_and_the_option_does_not_stay(player, tmp_path):
-    player.wait("#top.pause [")
+    player.wait("#time.day [")
     player.key(str(F), until="#log.search [")
     player.tool("type", "--delay", "60", "collective")
     player.wait("] collective (field)")

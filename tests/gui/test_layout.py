@@ -20,7 +20,7 @@ SIZES = {
     "1280x720": ((1280, 720), 0.0),
     "2x": ((3840, 2160), 2.0),
 }
-PARTS = ("panel", "outliner", "top", "log", "legend", "decision", "menu", "settings", "save", "load", "amend")
+PARTS = ("panel", "matters", "header", "buttons", "log", "legend", "decision", "menu", "settings", "save", "load", "amend")
 NEAR = 2.0
 """Logical pixels by which the boxes of two lines may meet: letters do not fill their box."""
 

@@ -2,11 +2,8 @@
 
 import pytest
 from gui.games import stage_on
-from gui.stage import Stage
 
-from sim.game.session import Game
 from sim.gui.screens.common.panel import headline
-from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
 
 
@@ -22,29 +19,14 @@ def stage():
     made.app.close()
 
 
-def test_units_are_named_in_whole_and_bars_of_members_say_what_they_measure(stage):
-    words = [word for word in stage.ui.texts() if not word.startswith("#")]
-    assert "37th air assault brigade, Taldykorgan" in words
-    assert any(word.startswith("Marine battalion, with interior") for word in words), "capital letter, and no ellipsis"
-    assert not any(word.startswith("Marine battalion") and word.endswith("…") for word in words)
-    for section in ("forecasts", "units"):
-        stage.ui.memory[f"folded.{section}"] = True
-    stage.step(count=3)
-    stage.hover("outliner.members.KAZ", "Opinion of the alliance", "Resentment", "to pin")
-    assert not stage.has("underlined words"), "nothing is underlined there"
-
-
 def test_what_opens_from_the_edge_shows_its_key(stage):
     view = stage.app.top.view
     view.leave()
     stage.step(count=3)
     for panel, _, action, _ in OPENINGS:
-        place = stage.ui.place_of(f"open.{panel}")
-        if panel == "agenda":  # it leads to the cards, and this game has none
-            assert place is None
-            continue
-        inside = [note.text for note in stage.ui.notes if note.kind == "text" and place.contains(note.box.centre)]
-        assert stage.ui.hint(action) in inside
+        stage.point(*stage.ui.place_of(f"open.{panel}").centre)
+        assert stage.ui.hint(action) in stage.ui.texts()
+        assert not stage.has("underlined words"), "nothing is underlined there"
 
 
 def test_a_long_headline_is_smaller_or_in_two_lines_but_whole(stage):
@@ -54,15 +36,6 @@ def test_a_long_headline_is_smaller_or_in_two_lines_but_whole(stage):
     headline(stage.ui, Box(0, 0, 360, 60), "Fighters of the Islamic Movement of Uzbekistan enter Batken and take hostages")
     said = [note.text for note in stage.ui.notes]
     assert len(said) == 2 and not any(text.endswith("…") for text in said)
-
-
-def test_on_the_first_day_the_date_covers_no_button():
-    game = Game.start("real-timeline", 7, {"KAZ": "person"})
-    stage = Stage(lambda app: GameScreen(app, game), size=(1920, 1080), reduced_motion=True)
-    flag = next(note.box for note in stage.ui.notes if note.text == "15 May 1992")
-    for name in ("start", "back", "on", "newest"):
-        assert flag.common(stage.ui.place_of(f"timeline.{name}")).w <= 0, name
-    stage.app.close()
 
 
 def test_larger_text_keeps_its_middle():

@@ -78,7 +78,7 @@ def test_orders_are_told_in_the_words_of_their_buttons():
 
 def test_what_is_opened_is_not_covered_by_the_tooltip_of_what_was_pointed_at():
     stage = stage_on("2022-01-06", size=(1600, 1000), reduced_motion=True)
-    (x, y, w, h), told = stage.ui.place_of("alert.decisions"), "Click to open, right-click to snooze."
+    (x, y, w, h), told = stage.ui.place_of("play.gauge.money"), "What is left in your treasury."
     stage.point(x + w / 2, y + h / 2)
     assert stage.has(told)
     stage.key("u")
@@ -128,7 +128,7 @@ def test_the_slider_of_troops_reaches_what_is_asked_and_a_bound_member_is_told_w
     view, seen = stage.app.top.view, {}
     while len(seen) < 2 and not game.is_over:
         leave_questions(view)
-        view.go(game.day + 400)
+        view.schedule.pass_time(game.day + 400)
         for one in view.waiting():
             if one.kind == "contribute":
                 view.dialog = ("contingents", one.subject)
@@ -158,7 +158,7 @@ def test_an_appeal_that_the_law_rules_out_does_not_promise_what_it_asks_for():
     view = stage.app.top.view
     view.game.space.world.charters["contestable"] = 0  # no ruling can open what the law rules out
     while not (waiting := [one for one in view.waiting() if one.kind == "appeal"]):
-        view.go(view.game.day + 30)
+        view.schedule.pass_time(view.game.day + 30)
     one = waiting[0]
     captions = decision_brief(view.game, one).captions
     found = {option: view.seen.council.appeal_prospect(one, option).result() for option in one.options}

@@ -15,8 +15,8 @@ from random_play import RandomPlayer, random_table
 
 from sim.game.storage import saves
 from sim.game.turns.questions import CARD, DECISION, FIGHT, VOTE
+from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.routes import game_screen
-from sim.gui.screens.flow.watching import FullMap
 from sim.scenario.reader.discovery import shipped
 
 SEED = int(os.environ.get("RANDOM_PLAY_SEED", "1"))
@@ -60,7 +60,7 @@ def test_random_input_breaks_no_screen_of_any_scenario(scenario, tmp_path, monke
             if chance.random() < 0.03:
                 resize(stage, chance)
             stage.step(random_input(stage, chance), seconds=chance.choice((0.02, 0.25, 0.6)))
-            away += stage.app.top is not screen and not isinstance(stage.app.top, FullMap)
+            away += stage.app.top is not screen and not isinstance(stage.app.top, GameScreen)
             if away > AWAY:
                 break
         while stage.app.stack:

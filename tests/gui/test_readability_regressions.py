@@ -8,8 +8,6 @@ from sim.game.session import Game
 from sim.game.storage.saves import save
 from sim.gui import screenshot
 from sim.gui.screens.flow.ending import Ending
-from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.hud.timeline import coming
 from sim.gui.screens.inspectors.action_dialogs import lost_words
 from sim.gui.screens.inspectors.organisation import clause_sentence, clause_value
 from sim.orders.order import Order
@@ -66,11 +64,6 @@ def test_keys_stand_beside_what_they_do(stage):
     assert {"L", "G", "H", "Esc"} <= set(texts)
 
 
-def test_the_timeline_names_what_is_planned(stage):
-    names = [name for _, name in coming(stage.app.top.view)]
-    assert sorted(names) == ["Council session", "End of the treaty's term"] and stage.has("Council session")
-
-
 def test_a_force_whose_day_of_arrival_is_open_counts_no_days():
     made = stage_on("2022-01-07")
     assert made.has("mobilising · ") and not any("D−" in text for text in made.ui.texts())
@@ -99,13 +92,6 @@ def test_the_alternate_histories_are_compared_with_the_record():
     made.app.top.wait()
     made.step(count=3)
     assert made.has("As recorded") and any("Karabakh" in change.topic for change in made.app.top.changes)
-    made.app.close()
-
-
-def test_a_world_without_rates_says_what_its_forecasts_leave_out():
-    made = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), size=(1920, 1080))
-    made.until(lambda: made.app.top.view.watched() != [])
-    assert made.has("assumes no new crises: no rates known") and not made.has("A new crisis at home")
     made.app.close()
 
 
@@ -145,7 +131,7 @@ def test_the_ring_of_tab_goes_round_even_where_the_map_is_drawn_twice(stage):
     for _ in range(40):
         stage.key("tab")
         seen.add(stage.ui.focus)
-    assert len(seen) > 20 and any(id.startswith("log.") for id in seen)
+    assert len(seen) > 20 and any(id.startswith("open.") for id in seen)
     stage.app.top.view.leave()
     stage.step(count=2)
 
@@ -154,12 +140,3 @@ def test_what_the_scenario_has_no_name_for_is_no_news(stage):
     events = stage.app.top.view.game.events
     assert [one for one in events if one.text == "Something happens"], "the record changes numbers without a title"
     assert not [one for one in events if one.text == "Something happens" and not one.is_quiet]
-
-
-def test_a_forecast_row_opens_the_charts():
-    made = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), size=(1920, 1080))
-    made.until(lambda: made.app.top.view.watched() != [])
-    made.step(count=2)
-    made.click("outliner.forecasts.0")
-    assert made.app.top.view.panel == "charts" and made.has("Side by side")
-    made.app.close()

@@ -1,4 +1,4 @@
-"""A world of sixty states on the screen: the map shows them, outliner and ledger reach every one."""
+"""A world of sixty states on the screen: the map shows them, and the ledger reaches every one."""
 
 from datetime import date
 
@@ -36,14 +36,10 @@ def stage(tmp_path_factory):
 
 
 @pytest.mark.extended
-def test_map_outliner_and_ledger_hold_sixty_states(stage):
+def test_map_and_ledger_hold_sixty_states(stage):
     screen, ui = stage.app.top, stage.ui
     owners = set(screen.ground.map.drawn.picture.ground.owners)
     assert {f"S{number:03d}" for number in range(STATES)} <= owners
-    members = screen.view.snapshot.members()
-    assert len(members) > 8
-    for code in members:
-        assert any(target.id == f"outliner.members.{code}" for target in ui.targets), code
     assert sum(note.text.startswith("STATE ") for note in ui.notes) >= 20, "names on the map"
     stage.key("l")
     seen = set()
@@ -62,6 +58,3 @@ def test_a_pointed_and_a_clicked_land_of_sixty(stage):
     label = next(note for note in ui.notes if note.text == screen.view.state_name(code).upper())
     stage.click_at(*label.box.centre)
     assert screen.view.panel == "state"
-    stage.key("space")
-    stage.step(count=30)
-    assert screen.view.game.day > date(2003, 6, 1).toordinal() or screen.view.paused

@@ -93,7 +93,7 @@ def test_an_error_in_a_frame_saves_the_game_beside_the_autosave_and_play_goes_on
     game.pass_time(game.day + 2, answers=False)
     stage = stage_with(game)
     with monkeypatch.context() as patch:
-        patch.setattr(game_screen, "draw_messages", fail)
+        patch.setattr(game_screen, "draw_dialogs", fail)
         run_until_reported(stage, monkeypatch)
     save, report = save_folder() / "recovery 1.article4", tmp_path / "last-error.txt"
     assert saves.load(save).digest() == game.digest() and autosave.read_bytes() == before
@@ -107,7 +107,7 @@ def test_an_error_in_a_frame_saves_the_game_beside_the_autosave_and_play_goes_on
 
 def test_a_save_that_would_not_open_is_not_kept(monkeypatch):
     stage = stage_with(begin())
-    monkeypatch.setattr(game_screen, "draw_messages", fail)
+    monkeypatch.setattr(game_screen, "draw_dialogs", fail)
     monkeypatch.setattr(recovery.saves, "restore", fail)
     run_until_reported(stage, monkeypatch)
     assert list_saves() == [] and stage.has("could not be saved") and stage.ui.place_of("error.continue") is None
@@ -118,7 +118,7 @@ def test_a_save_that_would_not_open_is_not_kept(monkeypatch):
 
 def test_an_error_in_a_thread_is_reported_instead_of_being_waited_for(monkeypatch):
     stage = stage_with(begin())
-    monkeypatch.setattr(game_screen, "draw_messages", lambda *_: start_background_thread(fail, "failing").join())
+    monkeypatch.setattr(game_screen, "draw_dialogs", lambda *_: start_background_thread(fail, "failing").join())
     run_until_reported(stage, monkeypatch)
     assert stage.has("seeded bug") and len(list_saves()) == 1
     stage.app.close()

@@ -19,8 +19,8 @@ sys.path.insert(0, str(Path(__file__).parents[1]))
 
 from gui.window import Player
 
-LAYOUT_SCALE = 0.85
-"""The scale of the interface in a window of `gui.window.SIZE` points."""
+LAYOUT_SCALE = 1.0
+"""The scale of the council scene in a window of `gui.window.SIZE` points."""
 
 
 def drive(player: Player, folder: Path, density: float) -> None:

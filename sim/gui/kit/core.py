@@ -213,7 +213,7 @@ class Ui(Input):
     def forget(self) -> None:
         """Discard the previous screen's widgets when switching screens."""
         self.targets, self.focus, self.held = [], None, None
-        self.layers.forget(at_once=False)
+        self.layers.forget()
 
     def hit(
         self, id: str, box: Box, focusable: bool = True, keeps: str = "", text: str = "", state: str = "", group: str = "",
@@ -270,10 +270,6 @@ class Ui(Input):
                 self.letters = ""
                 return True
         return False
-
-    def ignore_keys(self, *but: str) -> None:
-        """Discard this frame's key presses, except those named."""
-        self.pressed_keys = [key for key in self.pressed_keys if key.name in but]
 
     def action(self, name: str) -> bool:
         """Consume the key bound to an action and return whether it was pressed. While a text field has focus, only Esc counts."""

@@ -73,16 +73,6 @@ class Painter:
         """The current clip box."""
         return self.clips[-1] if self.clips else self.whole
 
-    @contextmanager
-    def without_foot(self, high: float) -> Iterator[Box]:
-        """Make `screen` end above a strip at the bottom within this context, and yield that strip."""
-        whole = self.whole
-        self.whole = whole._replace(h=whole.h - high)
-        try:
-            yield whole._replace(y=self.whole.bottom, h=high)
-        finally:
-            self.whole = whole
-
     def px(self, length: float) -> int:
         """A logical length in device pixels."""
         return round(length * self.theme.scale)

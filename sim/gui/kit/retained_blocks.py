@@ -78,7 +78,6 @@ class Block:
         self.id = id
         self.turn = turn
         self.key: Hashable = None
-        self.tick: Hashable = None
         self.look: Hashable = None
         self.box = Box(0.0, 0.0, 0.0, 0.0)
         self.sheet = Sheet([])
@@ -96,14 +95,12 @@ class Block:
         self.until = -math.inf
         self.since = -math.inf
         self.again = 0
-        self.is_late = False
-        """Whether the block is out of date and waiting for its turn to be redrawn."""
         self.focus: tuple[str | None, bool] = (None, False)
         self.top_level = 0
 
     def opened(self, ui: LayerHost) -> None:
         """Reset the recorded dependencies before the block is redrawn."""
-        self.offers, self.asked, self.unfolded, self.is_late = {}, set(), {}, False
+        self.offers, self.asked, self.unfolded = {}, set(), {}
         self.memory, self.mouse = ui.memory.version, None
         self.until, self.since = math.inf, ui.instant
         self.focus, self.top_level = (ui.focus, ui.focus_shown), ui.top_level
@@ -115,15 +112,9 @@ class Layers:
     def __init__(self, ui: LayerHost) -> None:
         self.ui = ui
         self.blocks: dict[str, Block] = {}
-        self.next: Block | None = None
-        """The out-of-date block to redraw in this frame. Patient blocks are redrawn one per frame, oldest first."""
         self.shown: list[Block] = []
-        self.has_new = False
-        """Whether a block first appeared in this frame, in which case new patient blocks wait."""
         self.is_coming = False
         """Whether part of the screen is deferred to a later frame."""
-        self.is_whole = False
-        """Whether all blocks must appear in this frame, including patient ones."""
         self.sheets: Sheets = {}
         self.before: Sheets = {}
         self.painted: list[pygame.Rect] = []
@@ -133,8 +124,7 @@ class Layers:
     def begin(self) -> None:
         """Start a frame."""
         self.blocks = {block.id: block for block in self.shown}
-        self.next = min((block for block in self.shown if block.is_late), key=lambda block: block.since, default=None)
-        self.shown, self.sheets, self.has_new, self.is_coming = [], {}, False, False
+        self.shown, self.sheets, self.is_coming = [], {}, False
         self._go_on("")
         self.ui.fill(self.ui.screen, EMPTY)
 
@@ -144,25 +134,19 @@ class Layers:
         self.painted = changed(self.before, self.sheets, surface.get_size())
         for area in self.painted:
             paint(surface, [*self.sheets.values()], area)
-        self.before, self.is_whole = self.sheets, False
+        self.before = self.sheets
 
-    def forget(self, at_once: bool = True) -> None:
-        """Discard all recordings. With `at_once`, redraw everything in the next frame, as needed after a resize."""
-        self.shown, self.blocks, self.before, self.is_whole = [], {}, {}, at_once
+    def forget(self) -> None:
+        """Discard all recordings."""
+        self.shown, self.blocks, self.before = [], {}, {}
 
     def _go_on(self, name: str) -> None:
         """Start a new sheet above the named block for the strokes that follow."""
         self.ui.strokes = []
         self.sheets[f"above {name}"] = Sheet(self.ui.strokes)
 
-    def take_turn(self) -> None:
-        """Postpone redrawing out-of-date patient blocks, because this frame has other expensive work."""
-        self.next = None
-
     # -- blocks --
-    def retain(
-        self, id: str, box: Box, key: Hashable, draw: Callable[[], None], tick: Hashable = None, patient: bool = False
-    ) -> None:  # fmt: skip
+    def retain(self, id: str, box: Box, key: Hashable, draw: Callable[[], None]) -> None:
         """Show a block, redrawing it only if it has changed.
 
         Args:
@@ -170,21 +154,14 @@ class Layers:
             box: Its area, without the shadow.
             key: A value that covers everything the block displays.
             draw: Draws the block.
-            tick: The simulation time that the block displays.
-            patient: Wait for a turn if only `tick`, widget state or the open dialogs changed, and first appear in a frame in
-                which no other block does.
         """
         ui = self.ui
         if ui.recording is not None:
             draw()
             return
-        if id not in self.blocks and patient and self.has_new and not self.is_whole:
-            self.is_coming = True
-            return
-        self.has_new = self.has_new or id not in self.blocks
         block = self.blocks.get(id) or Block(id, len(self.shown))
-        if self._stale(block, box, key, tick, patient):
-            block.key, block.tick, block.box, block.look = key, tick, box, self._look()
+        if self._stale(block, box, key):
+            block.key, block.box, block.look = key, box, self._look()
             self._record(block, draw)
         else:
             self._repeat(block)
@@ -199,7 +176,7 @@ class Layers:
             self.ui.surface.get_size(), theme.scale, theme.text_factor, theme.palette_name, theme.reduced_motion, id(keymap)
         )  # fmt: skip
 
-    def _stale(self, block: Block, box: Box, key: Hashable, tick: Hashable, patient: bool) -> bool:
+    def _stale(self, block: Block, box: Box, key: Hashable) -> bool:
         """Return whether a block must be redrawn."""
         ui = self.ui
         if block.box != box or block.key != key or block.look != self._look() or ui.instant >= block.until:
@@ -214,9 +191,8 @@ class Layers:
             return True
         if block.mouse is not None and block.mouse != ui.place:
             return True
-        if (block.tick, block.top_level) != (tick, ui.top_level) or ui.memory.has_changed(block.remembered, block.memory):
-            block.is_late = True
-            return block is self.next or not patient
+        if block.top_level != ui.top_level or ui.memory.has_changed(block.remembered, block.memory):
+            return True
         return ui.instant - block.since > OLDEST + 0.11 * block.turn
 
     def _touched(self, block: Block) -> bool:

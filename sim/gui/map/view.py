@@ -93,8 +93,6 @@ class MapView(Steering):
         """The last image for each recent colour scheme, so that the map reappears at once after a battle."""
         self.backdrops: list[Picture] = []
         """Recent coarse images of the whole map, one per base layer. Used by the worker thread."""
-        self.painted_as = (0, False)
-        """The picture that was last shown, and whether the map moved."""
         self.layer = overlay.Overlay(self)
         self.shown_marks = Marks()
         self.written: tuple[CoveredArea, ...] = ()
@@ -133,9 +131,6 @@ class MapView(Steering):
         if self.shown_marks != marks:
             self.shown_marks = marks
         is_moving = self.flight is not None or ui.instant - self.moved_at < REST
-        if self.flight is not None or (id(self.drawn), is_moving) != self.painted_as:
-            self.painted_as = (id(self.drawn), is_moving)
-            ui.layers.take_turn()  # the whole map is repainted in this frame
         self.layer.find_covered(ui)
         key = (self.camera, id(self.drawn), id(self.shown_marks), self.written, self.layer.covered, is_moving)
         self.layer.clicked = False

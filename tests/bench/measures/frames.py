@@ -1,30 +1,19 @@
-"""Frame times of the window, measured by `bench_frames.py`."""
+"""Frame times of the council scene, measured by `bench_playing.py`."""
 
-from statistics import median
-
-from bench.bench_frames import FRAMES, SIZES, WAYS, measured, opened
+import numpy as np
+from bench.bench_playing import GAMES, measure
 from bench.measures.figure import Figure, scaled, table
 
-COLUMNS = {
-    "Idle": "at rest", "Lists": "lists", "Dragging": "drag", "Zooming": "wheel", "Dialog": "dialog", "Speed 3": "speed 3",
-    "Speed 5": "speed 5",
-}  # fmt: skip
-"""The ways of playing in `WAYS`, by heading."""
+ROUNDS = 30
 
 
 def measure_frames(scale: float) -> dict[str, Figure]:
-    """Time the frames of each way of playing, at each size of the window."""
-    frames, rows = scaled(FRAMES, scale), []
-    for (width, height), zoom in SIZES:
-        stage = opened((width, height), zoom)
-        times = {way: measured(stage, WAYS[way], frames)[1] for way in COLUMNS.values()}
-        stage.app.close()
-        running = sorted(times["speed 3"] + times["speed 5"])
-        size = f"{width}\N{MULTIPLICATION SIGN}{height} at {100 * zoom:.0f} %"
-        rows.append((size, *(f"{median(one):.0f}" for one in times.values()), f"{running[int(0.99 * len(running))]:.0f}"))
-    head = ("Window", *COLUMNS, "99th percentile while time runs")
-    return {
-        "frames": Figure(
-            table(head, rows), f"Median CPU milliseconds of the drawing thread in {frames} frames, without a display."
-        )
-    }
+    """Time the frames of each game, and the waits after its answers."""
+    rounds, rows = scaled(ROUNDS, scale), []
+    for game in GAMES:
+        frames, waits = measure(*game, rounds)
+        figures = (np.median(frames), np.percentile(frames, 99), 1000 * np.median(waits))
+        rows.append((f"`{game[0]}`", *(f"{figure:.0f}" for figure in figures)))
+    head = ("Game", "Median frame", "99th percentile", "Median wait after an answer")
+    method = f"Milliseconds in up to {rounds} questions at 1920\N{MULTIPLICATION SIGN}1080, without a display."
+    return {"frames": Figure(table(head, rows), method)}

@@ -48,9 +48,9 @@ def beneath(stage) -> tuple:
     screen, view, ui = stage.app.top, stage.app.top.view, stage.ui
     ground = screen.ground
     return (
-        view.game.day, len(view.game.course.entries), view.panel, view.shown, view.speed, view.paused, view.hidden, view.handing,
-        screen.outliner_open, ground.map.camera, ground.mode, ground.little, ground.timeline.years, screen.log.searching,
-        ui.memory.get("outliner.list.scroll"), ui.memory.get("log.list.scroll"),
+        view.game.day, len(view.game.course.entries), view.panel, view.shown, view.stops_monthly, view.hidden, view.handing,
+        ground.map.camera, ground.mode, screen.log.searching,
+        ui.memory.get("matters.list.scroll"), ui.memory.get("log.list.scroll"),
     )  # fmt: skip
 
 
@@ -58,7 +58,6 @@ def beneath(stage) -> tuple:
 def test_below_a_dialog_nothing_hears_anything(council, name):
     stage, view = council, council.app.top.view
     open_over(stage, name)
-    view.paused = True
     stage.step(count=2)
     assert stage.ui.top_level > 0, "it is no dialog"
     before = beneath(stage)
@@ -140,10 +139,7 @@ def test_enter_that_is_held_presses_once():
     assert stage.app.top.below == 2, "it is let go, and pressed again"
 
 
-STANDING = [
-    *(one for one in OPENINGS if one[0] != "council"),
-    *((panel, "", panel, "") for panel in ("ledger", "charts", "handbook")),
-]
+STANDING = [one for one in OPENINGS if one.panel != "council"]
 
 
 @pytest.mark.parametrize(("panel", "action"), [(panel, action) for panel, _, action, _ in STANDING])
@@ -185,4 +181,4 @@ def test_what_was_ordered_is_gone_from_the_purse_at_once(council):
     assert view.give(Order("VAL", "lobby", "do", view.motions()[0], 6.0, "COS"))
     council.step(count=2)
     assert view.free() == (before[0] - 6.0, before[1])
-    assert council.note("top.influence").text == f"Influence {before[0] - 6.0:.0f}"
+    assert council.note("play.gauge.influence").text == f"Influence: {before[0] - 6.0:.0f}"

@@ -18,8 +18,6 @@ class Parts:
 
     def __init__(self):
         self.key = 0
-        self.tick = 0
-        self.patient = False
         self.drawn = {"ground": 0, "left": 0, "right": 0}
         self.pressed = 0
         self.says = "word"
@@ -30,8 +28,8 @@ class Parts:
 
     def draw(self, ui):
         ui.layers.retain("ground", ui.screen, self.key, lambda: self.ground(ui))
-        ui.layers.retain("left", LEFT, self.key, lambda: self.left(ui), self.tick, self.patient)
-        ui.layers.retain("right", RIGHT, self.key, lambda: self.right(ui), self.tick, self.patient)
+        ui.layers.retain("left", LEFT, self.key, lambda: self.left(ui))
+        ui.layers.retain("right", RIGHT, self.key, lambda: self.right(ui))
 
     def ground(self, ui):
         self.drawn["ground"] += 1
@@ -127,51 +125,6 @@ def test_a_list_scrolls_and_a_key_reaches_its_part(stage):
     assert stage.has("council 0")
 
 
-def test_patient_parts_follow_the_days_in_turn(stage):
-    screen = stage.app.top
-    screen.patient = True
-    stage.step(count=2)
-
-    def day():
-        screen.tick += 1
-        stage.step()
-
-    drawn = [counted(stage, day) for _ in range(12)]
-    assert all(one["left"] + one["right"] <= 1 for one in drawn), "one a frame"
-    assert abs(sum(one["left"] for one in drawn) - sum(one["right"] for one in drawn)) <= 1
-    screen.patient = False
-    stage.step(count=2)
-    screen.tick += 1
-    assert counted(stage, stage.step) == {"ground": 0, "left": 1, "right": 1}
-
-
-def test_parts_that_may_wait_come_up_one_a_frame(stage):
-    stage.app.top.patient = True
-    stage.ui.layers.forget(at_once=False)
-    drawn = [counted(stage, lambda: stage.app.frame([], stage.now)) for _ in range(3)]
-    assert [one["ground"] + one["left"] for one in drawn] == [1, 1, 0], "what may not wait is there at once"
-    stage.step(count=2)
-    assert stage.has("word 0") and stage.has("row 3")
-
-
-def test_a_heavy_frame_lets_what_follows_the_days_wait(stage):
-    screen, layers = stage.app.top, stage.ui.layers
-    screen.patient = True
-    stage.step(count=2)
-    screen.tick += 1
-    stage.step()
-    begin = layers.begin
-
-    def busy():
-        begin()
-        layers.take_turn()
-
-    layers.begin = busy
-    assert counted(stage, stage.step) == {"ground": 0, "left": 0, "right": 0}
-    layers.begin = begin
-    assert sum(counted(stage, stage.step).values()) == 1
-
-
 def test_what_is_remembered_draws_only_the_part_that_has_looked_at_it(stage):
     stage.ui.memory["list.scroll"] = 200.0
     assert counted(stage, lambda: stage.step(count=3)) == {"ground": 0, "left": 0, "right": 1}
@@ -235,22 +188,22 @@ def test_the_game_put_together_is_as_the_game_drawn_anew(tmp_path, monkeypatch):
     screen, ui = stage.app.top, stage.ui
     screen.ground.wait()
     steps = [
-        lambda: stage.point(*ui.place_of("outliner.members.KGZ").centre),
-        lambda: stage.click("outliner.members"),
+        lambda: stage.point(*ui.place_of("log.list.2").centre),
+        lambda: stage.click("time.monthly"),
         lambda: stage.click("log.filter.2"),
         lambda: stage.key("c"),
-        lambda: stage.point(*ui.place_of("top.cohesion").centre),
+        lambda: stage.point(*ui.place_of("play.gauge.influence").centre),
         lambda: stage.key("left shift"),
         lambda: stage.step([pygame.event.Event(pygame.MOUSEWHEEL, x=0, y=1, precise_y=1.0, flipped=False)]),
         lambda: stage.key("f3"),
         lambda: stage.key("l"),
         lambda: stage.key("tab"),
-        lambda: stage.key("."),
+        lambda: stage.key("["),
         lambda: stage.key("u"),
         lambda: stage.key("h"),
         lambda: setattr(screen.view, "dialog", ("menu", None)),
         lambda: setattr(screen.view, "dialog", None),
-        lambda: stage.key("o"),
+        lambda: stage.key("h"),
     ]
     for number, step in enumerate(steps):
         step()

@@ -16,8 +16,8 @@ from sim.game.turns.questions import DECISION, FIGHT, HAND, PASS, RESERVES, VOTE
 from sim.game.turns.table import Table
 from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.featured_starts import featured_starts, tutorial_start
+from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.tutorial import begin
-from sim.gui.screens.flow.watching import FullMap
 from sim.gui.screens.play.motion import StillScreen
 from sim.orders.order import Order
 from sim.orders.prices import open_crisis_index
@@ -207,17 +207,19 @@ def test_players_at_one_screen_see_neither_the_cards_nor_the_ballot_of_the_other
     stage.app.close()
 
 
-def test_the_map_runs_until_a_question_and_a_motion_on_it_opens_in_the_scene():
+def test_no_time_passes_on_a_players_map_and_a_motion_on_it_opens_in_the_scene():
     game = under_consensus(game_on("2003-03-03", "RUS"))
     stage, screen = seated(game)
     day, turn = game.day, screen.round.prompt.question.turn
+    to_the_question(stage, screen)
     stage.key("m")
-    assert isinstance(stage.app.top, FullMap)
-    stage.key("space")
+    assert isinstance(stage.app.top, GameScreen)
+    for key in ".]nm":
+        stage.key(key)
     assert stage.app.top is screen and (game.day, screen.round.prompt.question.turn) == (day, turn)
     assert game.give(Order("RUS", "propose", "exercise")) is None
     stage.key("m")
-    stage.app.top.inner.view.show_motion(serial := max(game.motions()))
+    stage.app.top.view.show_motion(serial := max(game.motions()))
     stage.step(count=3)
     assert stage.app.top is screen and screen.round.prompt.question.turn == ("RUS", VOTE, serial) and game.day == day
     stage.app.close()
@@ -238,7 +240,7 @@ def test_a_player_takes_command_from_a_question_of_its_war():
     screen.view.schedule.routine_until = NEVER  # so that it is asked, whatever an answer would gain
     crisis = to_the_kind(stage, screen, RESERVES).question.turn.subject
     stage.key("o")
-    assert isinstance(stage.app.top, FullMap) and (stage.app.top.inner.view.panel, stage.app.top.inner.view.shown) == (
+    assert isinstance(stage.app.top, GameScreen) and (stage.app.top.view.panel, stage.app.top.view.shown) == (
         "operations",
         crisis,
     )

@@ -1,23 +1,16 @@
-"""What the month's box lists beside a level adds up to the change that it shows: in words, however little room there is."""
-
-import re
+"""What a meter's tooltip lists adds up to its reading, and to its change."""
 
 import pytest
-from gui.stage import Stage
 
 from sim.game.turns.baselines import RandomPlayer
 from sim.game.turns.table import Table
-from sim.game.view.meters import METER_NAMES
 from sim.game.view.situation import (
     Situation,
 )
-from sim.gui.screens.common.cause_text import fit_causes
-from sim.gui.screens.common.icons import signed
+from sim.gui.screens.common.cause_text import change_tip
+from sim.gui.screens.play.header import header_of
 
-SHARE = re.compile(r"([+−]\d+)(?=,|$)")
 MONTHS = 12
-INNER = 346.0
-"""The width of the month's box at 1280 x 800, within its edges."""
 
 
 @pytest.mark.parametrize(
@@ -25,22 +18,19 @@ INNER = 346.0
 )
 @pytest.mark.essential
 def test_what_is_listed_beside_a_level_adds_up_to_its_change(bookmark, seat):
-    table, ui = Table.start("real-timeline", seat, bookmark, 7, ask=("hand", "card")), Stage(size=(1280, 800)).ui
+    table = Table.start("real-timeline", seat, bookmark, 7, ask=("hand", "card"))
     player, seen, months = RandomPlayer(7), 0, set()
     while (question := table.question) is not None and len(months) < MONTHS:
         month = question.day.replace(day=1)
         changes = [] if month in months else Situation(table.game, seat).meter_changes()
+        tips = [change_tip(moved, "") for moved in changes]
+        tips += [gauge.causes for gauge in header_of(table.game, seat).gauges[:3]] if changes else []
         months.add(month)
         table.play(player(table))
         if table.question is None and table.game.cabinet.follow() is None:  # random answers may cost the office
             table.refresh()
-        for moved in changes:
-            beside = INNER - 34 - ui.text_width(f"{METER_NAMES[moved.level]} {signed(moved.by, 0)}", 14, "medium")
-            for most in (1, 2, 3):
-                lines = fit_causes(ui, moved, beside, 14, most)
-                shares = [int(one.replace("−", "-")) for one in SHARE.findall(" ".join(lines))]
-                assert sum(shares) == moved.by, f"{moved.level} {moved.by}: {lines}"
-                for line in lines:
-                    assert ui.text_width(line, ui.fitting(line, 14, beside, least=12)) <= beside, f"no room for {line}"
-                seen += 1
+        for tip in tips:
+            *shares, total = (int(value.replace("−", "-") or 0) for value in (*(row.value for row in tip.rows), tip.total[1]))
+            assert sum(shares) == total, tip
+            seen += 1
     assert seen > 30

@@ -14,7 +14,7 @@ from sim.game.diplomacy.agenda import ASKED
 from sim.game.session import Game
 from sim.game.view.calendar import DECISIONS
 from sim.gui.app import App
-from sim.gui.screens.flow.dialogs import DIALOGS, draw_dialog
+from sim.gui.screens.flow.dialogs import DIALOGS, draw_dialogs
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
 from sim.orders.dispatch import ANSWERS
@@ -47,7 +47,7 @@ class Read:
         ui = self.app.ui
         for _ in range(2):
             ui.begin([], 10.0)
-            draw_dialog(ui, self.view)
+            draw_dialogs(ui, self.view)
             ui.end()
         assert self.view.dialog is not None, f"{dialog} about {about} closed by itself"
         return ui.texts()

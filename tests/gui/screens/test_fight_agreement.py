@@ -44,7 +44,7 @@ def test_both_show_the_same_strengths_and_outlook(open_window):
     game, _, _ = before_the_vote(("KAZ",))
     matter = Table(copy_of(game), ask=(FIGHT,)).question.matter
     stage, fight = open_window(game, (FIGHT,)), matter.facts["fight"]
-    stage.app.top.view.open("operations", stage.app.top.view.turn.subject)
+    stage.app.top.view.open("operations", stage.app.top.view.schedule.next().subject)
     stage.until(lambda: stage.has("Further deaths expected") and stage.has("men ·"), 60)
     texts, front = stage.ui.texts(), stage.app.top.operations.front
     ends = {note.id.rpartition(".")[2]: note.text for note in stage.ui.notes if note.id.startswith("operations.end.")}

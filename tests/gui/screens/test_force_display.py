@@ -3,9 +3,6 @@
 from gui.games import stage_on
 
 from sim.game.session import Game
-from sim.gui.kit.boxes import Box
-from sim.gui.kit.charts import Span
-from sim.gui.screens.hud.missions import MissionSpan, grouped, placed
 from sim.vocab import kinds
 
 
@@ -26,15 +23,6 @@ def test_units_of_a_contingent_are_with_the_force_until_it_is_home():
         if seen and not away:
             return
     raise AssertionError("no force came home")
-
-
-def test_forces_of_the_same_time_stand_one_below_the_other():
-    days = [(0, 100), (50, 150), (90, 95), (120, 130), (200, 210)]
-    row, across = Box(0, 0, 300, 20), Span(0.0, 300.0)
-    bars = [placed(MissionSpan(n, first, last, "", None, last, False), row, across) for n, (first, last) in enumerate(days)]
-    groups = grouped(bars)
-    assert [[bar.track for bar in group] for group in groups] == [[0, 1, 2, 0], [0]]
-    assert [group[0].tracks for group in groups] == [3, 1]
 
 
 def test_the_counter_of_units_covers_no_crisis(tmp_path, monkeypatch):

@@ -1,14 +1,10 @@
 """From the page of free play into a game."""
 
-from datetime import date
-
 import pytest
 from gui.scene import to_the_question
 from gui.stage import Stage
 
-from sim.game.session import Game
 from sim.gui import screenshot
-from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.play.screen import PlayScreen
 
@@ -71,15 +67,3 @@ def test_the_cards_of_another_world_are_reached_from_the_list_of_worlds():
     stage.key("return")
     stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     assert stage.app.top.view.game.setup.scenario == "ecowas"
-
-
-def test_what_happens_without_a_question_is_notified():
-    game = Game.start("real-timeline", 3, {"KAZ": "person"}, bookmark="bloody-january")
-    game.pass_time(date(2022, 10, 1), answers=False)
-    stage = Stage(lambda app: GameScreen(app, game), size=(1280, 800))
-    view = stage.app.top.view
-    view.messages.clear()
-    view.note([event for event in game.events if event.date == date(2022, 2, 24)], False)
-    told = " ".join(message.text for message in view.messages)
-    assert "Russia invades Ukraine" in told and "ends" not in told, "a smaller fight that goes on in a larger one has not ended"
-    stage.app.close()

@@ -1,4 +1,4 @@
-"""The panels of the map by their words: legend, modes, minimap, timeline, ledger, charts."""
+"""The panels of the map by their words: legend, modes, timeline, ledger, charts."""
 
 from datetime import date
 
@@ -51,30 +51,14 @@ def test_the_legend_tells_statuses_apart_without_colour(stage):
     assert len({look.pattern for look in same}) == len(same)
 
 
-def test_m_hides_the_minimap(stage):
-    assert "#minimap" in words(stage)
-    stage.key("m")
-    assert "#minimap" not in words(stage)
-    stage.key("m")
-
-
-def test_the_minimap_moves_the_map(stage):
-    before = stage.app.top.ground.map.camera
-    box = stage.ui.place_of("minimap")
-    stage.click_at(box.x + box.w * 0.75, box.y + box.h * 0.35)
-    stage.step(count=3)
-    assert stage.app.top.ground.map.camera != before
-    stage.key("home")
-
-
 def test_the_timeline_goes_back_and_forth(stage):
     game = stage.app.top.view.game
     today = game.day
-    stage.click("timeline.back")
-    assert game.today == date(2021, 12, 9)
-    stage.click("timeline.newest")
+    stage.click("time.back")
+    assert game.today == date(2022, 1, 1)
+    stage.click("time.latest")
     assert game.day == today
-    assert date.fromordinal(today).strftime("%d %b %Y").lstrip("0") in stage.ui.texts()
+    assert date.fromordinal(today).strftime("%d %B %Y").lstrip("0") in stage.ui.texts()
 
 
 def test_the_ledger_sorts_and_opens_a_state(stage):

@@ -38,9 +38,9 @@ def fight():
 def test_no_time_passes_on_the_battle_map(fight):
     stage, view = fight
     day = view.game.day
-    view.paused = False
+    stage.key("]")
     stage.step(count=5, seconds=1.0)
-    assert view.game.day == day and not view.running
+    assert view.game.day == day
     assert stage.has("Start the night") and stage.has("Possible outcomes".upper()) and stage.has("Almaty airport")
 
 
@@ -98,7 +98,7 @@ def test_two_people_lead_their_sides_of_the_same_turn():
     stage, screen = seated(game, nightly_orders=True)
     while to_the_kind(stage, screen, FIGHT) and game.day == day:
         stage.key("o")
-        asked.append(stage.app.top.inner.operations.front.state)
+        asked.append(stage.app.top.operations.front.state)
         stage.click("operations.begin")
     assert sorted(asked) == ["ARM", "AZE"]
     stage.app.close()
@@ -137,7 +137,7 @@ def test_the_scene_tells_each_turn_then_the_vote_and_the_end():
             assert_readable(stage)
             text = screen.round.prompt.pages[0].stage.card.text
             stage.key("o")
-            front, view = stage.app.top.inner.operations.front, stage.app.top.inner.view
+            front, view = stage.app.top.operations.front, stage.app.top.view
             dead[game.day] = round(front.dead)
             if game.day - 1 in dead:
                 assert f"last turn: {dead[game.day] - dead[game.day - 1]}." in front.report

@@ -50,7 +50,7 @@ def test_cards_and_names_use_the_further_language_and_bases_their_coordinates():
     assert "Okrągły stół" in [page.stage.card.title for page in stage.app.top.round.prompt.pages]
     stage.key("m")
     assert translated(game.names).words("states", "POL") == "Polska"
-    ground = stage.app.top.inner.ground
+    ground = stage.app.top.ground
     marks = adapter.marks(ground.view.snapshot, ground.territory, ground.seen(stage.ui)[0], ground.capitals, sites=ground.sites)
     assert [base.at for base in marks.bases] == [(16.16, 51.21), (13.47, 52.17)]
     stage.app.close()

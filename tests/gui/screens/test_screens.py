@@ -65,7 +65,7 @@ def test_start_screen_offers_worlds_states_and_begins(tmp_path):
 
 def test_watching_is_a_game_without_people():
     stage = stage_on(seat=None)
-    assert stage.has("watching")
+    assert stage.has("A simulated history")
     view_of(stage).open("actions")
     stage.step(count=2)
     assert stage.has("You are only watching.")
@@ -103,12 +103,11 @@ def test_standing_panels_open_by_their_keys(calm, panel, action):
 def appeal(stage, option="peacekeepers"):
     """Go on to the appeal and choose an instrument."""
     for _ in range(3):
-        if view_of(stage).asked:
+        if view_of(stage).schedule.next():
             break
         next_day(stage)
     view = view_of(stage)
-    assert view.give(answer_order(view.schedule.decision_of(view.asked), option))
-    view.asked = None
+    assert view.give(answer_order(view.schedule.decision_of(view.schedule.next()), option))
 
 
 def test_refused_orders_change_nothing(stage):
@@ -175,7 +174,7 @@ def test_save_load_and_the_same_digest(stage, tmp_path):
     stage.click("save.do")
     stage.until(lambda: view.saving is None)
     assert view.dialog is None and (tmp_path / "saves" / "Before-the-storm.article4").exists()
-    stage.key(".")
+    next_day(stage)
     stage.key("escape")
     stage.click("menu.load")
     mine = next(row for row in range(3) if "Before the storm" in stage.note(f"load.rows.{row}").text)  # beside autosaves
@@ -190,7 +189,7 @@ def test_closing_the_window_keeps_what_was_played_and_nothing_else(stage, tmp_pa
     stage.step([pygame.event.Event(pygame.QUIT)])
     assert not stage.app.running and not kept.exists()
     stage.app.running = True
-    stage.key(".")
+    next_day(stage)
     stage.step([pygame.event.Event(pygame.QUIT)])
     assert not stage.app.running and kept.exists()
 
@@ -212,7 +211,6 @@ def test_rewind_and_a_new_branch(stage):
         next_day(stage)
         leave_questions(view)
     later = view.game.today
-    stage.step(seconds=0.6)  # a key right after something has opened by itself was meant for what was there before
     stage.key("b")
     stage.click("tree.typed")
     stage.write("2022-01-05")
@@ -226,33 +224,18 @@ def test_rewind_and_a_new_branch(stage):
     assert view.game.today == later
 
 
-def test_time_passes_stops_and_speeds(stage):
-    view = view_of(stage)
-    start = view.game.day
-    stage.key("3")
-    assert view.speed == 3 and not view.paused
-    stage.step(count=40, seconds=0.1)
-    assert view.game.day > start and view.paused, "it stops at the player's own decision"
-    view.dialog = None
-    while view.turn is not None:  # each would stop the clock again
-        view.schedule.close(view.turn)
-    stage.key("space")
-    assert not view.paused
-    stage.key("space")
-    assert view.paused
-
-
 def test_keys_are_remapped_and_conflicts_shown(stage):
+    stage.app.settings.keys = {"speed_1": "z"}  # an action of earlier releases
     view_of(stage).dialog = ("settings", None)
     stage.step(count=2)
-    stage.click("settings.tab.3")
+    stage.click("settings.tab.2")
     stage.click("settings.key.pause")
     stage.key("z")
-    assert stage.app.settings.keys == {"pause": "z"}
-    stage.click("settings.key.speed_1")
+    assert stage.app.settings.keys == {"pause": "z", "speed_1": "z"} and not stage.ui.keymap.conflicts()
+    stage.click("settings.key.step_day")
     stage.key("z")
     assert stage.note("settings.key.pause").state == "conflict"
-    assert stage.has("Conflict: Z is bound to Pause or resume, Speed 1.")
+    assert stage.has("Conflict: Z is bound to Pause or resume, Next day.")
     stage.click("settings.reset")
     assert stage.app.settings.keys == {}
 
@@ -265,7 +248,15 @@ def test_everything_can_be_reached_by_keyboard(calm):
         if calm.ui.focus in seen:
             break
         seen.add(calm.ui.focus)
-    for id in ("top.pause", "top.speed.3", "top.menu", "outliner.members", "log.filter.1", "open.council", "open.actions"):
+    for id in (
+        "time.back",
+        "time.monthly",
+        "header.menu",
+        "play.gauge.influence",
+        "log.filter.1",
+        "open.council",
+        "open.actions",
+    ):
         assert id in seen, id
     assert view.panel == ""
 

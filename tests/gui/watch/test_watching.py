@@ -13,7 +13,7 @@ from sim import lab
 from sim.game.core.setup import Setup
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
-from sim.gui.screens.flow.watching import FullMap, WatchExits, load_history
+from sim.gui.screens.flow.watching import WatchExits, load_history
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.scene import backdrop
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
@@ -138,8 +138,8 @@ def test_the_keyboard_alone_watches_asks_what_if_and_takes_a_seat():
     stage.key("r")
     assert screen.history is first
     stage.key("m")
-    stage.until(lambda: isinstance(stage.app.top, FullMap))
-    assert stage.app.top.inner.view.game.today.isoformat().startswith("2022-09")
+    stage.until(lambda: isinstance(stage.app.top, GameScreen))
+    assert stage.app.top.view.game.today.isoformat().startswith("2022-09")
     stage.key("m")
     assert stage.app.top is screen
     stage.key("t")

@@ -1,7 +1,7 @@
 """Layout of the battle screen: locations on the left, outlook on the right, orders at the bottom, the map between."""
 
 from sim.gui.kit.boxes import Box
-from sim.gui.screens.hud.topbar import HEIGHT
+from sim.gui.screens.scene.drawing import HEADER
 
 GAP = 12.0
 ROOMY = (1500.0, 800.0)
@@ -15,16 +15,16 @@ def battle_layout(screen: Box, count: int, guests: int, ends: int) -> dict[str, 
     low = 180.0 if roomy else 148.0 if high >= 640 else 118.0
     left = 304.0 if roomy else max(176.0, min(290.0, wide * 0.225))
     right = 416.0 if roomy else max(264.0, min(380.0, wide * 0.3))
-    top = HEIGHT + GAP
+    top = HEADER + GAP
     foot = Box(GAP, high - GAP - low, wide - 2 * GAP, low)
     middle = foot.y - GAP - top
     allies = min(46.0 + 62.0 * max(1, guests), middle * 0.42) if middle >= 420 else 0.0
     places = Box(GAP, top, left, min(middle - (allies + GAP if allies else 0.0), 108.0 + 56.0 * count))
     room = {
         "screen": screen,
-        "map": Box(0, HEIGHT, wide, high - HEIGHT),
+        "map": Box(0, HEADER, wide, high - HEADER),
         "operations": screen,
-        "header": screen._replace(h=HEIGHT),
+        "header": screen._replace(h=HEADER),
         "places": places,
         "coming": Box(wide - GAP - right, top, right, min(middle, (390.0 + 74.0 * ends) if roomy else (340.0 + 74.0 * ends))),
         "orders": foot,

@@ -63,7 +63,6 @@ class Operations:
         elif view.game.is_past or not can_lead(view, view.shown):
             view.leave()
         else:
-            view.paused = True
             self.face(int(view.shown), str(view.seat))
 
     def face(self, serial: int, state: str) -> None:
@@ -206,9 +205,7 @@ class Operations:
         }
         for name, (key, draw) in panels.items():
             if name in places:
-                id = f"operations.{name}"
-                is_new = id not in ui.layers.blocks  # new panels appear one per frame, to avoid a stall
-                ui.layers.retain(id, places[name], key, draw, view.tick(), is_new)
+                ui.layers.retain(f"operations.{name}", places[name], key, draw)
 
 
 def battle_header(ui: Ui, operations: Operations, front: BattleView, box: Box) -> None:

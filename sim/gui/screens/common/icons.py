@@ -72,12 +72,6 @@ def triangle(ui: Ui, x: float, y: float, radius: float, colour: Tint, mark: str 
     ui.text(x, y - r * 0.72, mark, max(13, r * 1.05), (30, 8, 6), "bold", "middle")
 
 
-def hexagon(ui: Ui, x: float, y: float, radius: float, colour: Tint) -> None:
-    """A hexagon standing on its point."""
-    h, w = radius, radius * 0.87
-    ui.polygon([(x, y - h), (x + w, y - h / 2), (x + w, y + h / 2), (x, y + h), (x - w, y + h / 2), (x - w, y - h / 2)], colour)
-
-
 def severity(ui: Ui, share: float) -> Colour:
     """The colour of a danger of 0 to 1."""
     c = ui.colours

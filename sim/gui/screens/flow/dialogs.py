@@ -5,6 +5,7 @@ from typing import Any
 
 from sim.gui.kit.core import Ui
 from sim.gui.screens.flow.game_menu import menu_dialog
+from sim.gui.screens.flow.messages import draw_messages
 from sim.gui.screens.flow.rules_dialog import rules_dialog
 from sim.gui.screens.flow.save_dialogs import load_dialog, save_dialog
 from sim.gui.screens.flow.settings_dialog import settings_dialog
@@ -25,7 +26,14 @@ DIALOGS: dict[str, Callable[[Ui, View, Any], None]] = {
 }
 
 
-def draw_dialog(ui: Ui, view: View) -> None:
-    """Draw the dialog that is open."""
-    name, about = view.dialog
-    DIALOGS[name](ui, view, about)
+def draw_dialogs(ui: Ui, view: View) -> None:
+    """Draw the open dialog, or else follow the keys that save and load. Then draw the notifications."""
+    view.wait_for_autosave(patient=False)
+    if view.dialog is not None:
+        name, about = view.dialog
+        DIALOGS[name](ui, view, about)
+    elif ui.action("quick_save"):
+        view.quick_save()
+    elif ui.action("quick_load"):
+        view.dialog = ("load", None)
+    draw_messages(ui, view)

@@ -13,7 +13,6 @@ from sim.gui.view_state import View
 
 def menu_dialog(ui: Ui, view: View, _about: object) -> None:
     """Draw the menu."""
-    view.paused = True
     entries = (
         ("go", translate("Continue"), "play"), ("save", translate("Save"), "save"), ("load", translate("Load"), "folder-open"),
         ("settings", translate("Settings"), "settings"), ("handbook", translate("Handbook"), "book-open"),

@@ -1,71 +1,76 @@
-"""A game's full map: map below, bar on top, outliner at the left, panel at the right, timeline and log at the foot."""
+"""A game's full map, on which to look around and give orders. For a player, new days pass only in the council scene."""
 
 from collections.abc import Callable, Hashable
-from typing import TYPE_CHECKING, Any
+from functools import partial
+from typing import TYPE_CHECKING
 
 from sim.game.session import Game
-from sim.game.turns.questions import HAND, VOTE, Turn
+from sim.game.turns.questions import VOTE
 from sim.gui.i18n import chosen, translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.widgets import tips_of
+from sim.gui.kit.widgets import button, tips_of
 from sim.gui.place_names import translated
+from sim.gui.screens.battle.screen import PANEL as BATTLE
 from sim.gui.screens.battle.screen import Operations
-from sim.gui.screens.flow.dialogs import draw_dialog
+from sim.gui.screens.flow.dialogs import draw_dialogs
 from sim.gui.screens.flow.ending import ending_of
-from sim.gui.screens.flow.game_layout import lay_out
-from sim.gui.screens.flow.game_shortcuts import OPENINGS, clock_keys, draw_shortcuts
-from sim.gui.screens.flow.messages import draw_messages
+from sim.gui.screens.flow.game_layout import GAP, lay_out
+from sim.gui.screens.flow.game_shortcuts import draw_shortcuts, panel_shortcuts, time_shortcuts
 from sim.gui.screens.hud.event_log import Log, event_log
 from sim.gui.screens.hud.handover import handover
-from sim.gui.screens.hud.indicators import indicator_strip
 from sim.gui.screens.hud.map_layer import WIDE, MapLayer
-from sim.gui.screens.hud.outliner import outliner
-from sim.gui.screens.hud.sound_cues import SoundTriggers
-from sim.gui.screens.hud.topbar import HEIGHT, top_bar
+from sim.gui.screens.hud.open_matters import draw_matters
+from sim.gui.screens.hud.timeline import Timeline
 from sim.gui.screens.inspectors.ledger import widened
 from sim.gui.screens.inspectors.registry import PANELS
+from sim.gui.screens.play.header import Header, draw_player, header_of
 from sim.gui.screens.play.motion import motion_screen
+from sim.gui.screens.scene.controls import Control, draw_corner
 from sim.gui.view_state import View
 
 if TYPE_CHECKING:
     from sim.gui.app import App
 
-STARTLED = 0.5
-"""Seconds for which input is ignored after something opens automatically, because it was meant for the previous view."""
-
 
 class GameScreen:
-    """The map of a game, on which time can pass until a player is asked something. The council scene puts the question."""
+    """The map of a game, with the scene's header and timeline, and a panel or else the event log."""
 
-    def __init__(self, app: "App", game: Game, tutorial: object = None) -> None:
-        """Show a game. `tutorial` is ignored."""
-        self.app = app
-        self.view = View(app, game)
-        self.log = Log()
-        self.ground = MapLayer(self.view)
-        self.hearing = SoundTriggers(self.view)
+    def __init__(
+        self, app: "App", game: Game, tutorial: object = None, *, is_over_scene: bool = False, view: View | None = None
+    ) -> None:
+        """Show a game. `tutorial` is ignored.
+
+        Args:
+            is_over_scene: It was opened from the council scene, and leads back there.
+            view: That of a player's scene, which the map then shares.
+        """
+        self.app, self.is_over_scene = app, is_over_scene
+        self.view, self._owns_view = view or View(app, game), view is None
+        self.game = None if is_over_scene else game
+        """The game to save on leaving. A player's scene saves its own, and a watched history needs no save."""
+        self.log, self.timeline, self.ground = Log(), Timeline(self.view), MapLayer(self.view)
         self.operations = Operations(self.view, self.ground)
-        self.last = app.now
-        self.outliner_open: bool | None = None
         self.view.follow_settings()
-        self.was_over = game.is_over and (game.failure is None or bool(game.seats.people))  # a saved failure is shown again
-        self.opened: tuple[Any, ...] = ()
-        self.surprised_at = -STARTLED
-        """When something last opened without the player's request."""
-        self.clock = (True, 0)
-        """The clock state shown in the top bar. An automatic pause appears one frame after its cause."""
+        self._was_over = game.is_over and game.failure is None  # a saved failure is shown again
+        self._opened: object = None
 
     @property
-    def game(self) -> Game:
-        """The game, which the app saves when it is left."""
-        return self.view.game
+    def fills_window(self) -> bool:
+        """Whether it shows the battle map for the council scene, whose scale that has."""
+        return self.is_over_scene and self.view.panel == BATTLE
 
     def close(self) -> None:
-        """Stop the map and forecast threads."""
+        """Stop the threads."""
         self.operations.close()
-        self.view.quit()
+        self.timeline.close()
         self.ground.close()
+        if self._owns_view:
+            self.view.quit()
+        else:
+            self.view.leave()
+            self.view.asked, self.view.hidden = None, False
+            self.view.game.close()
 
     def speak(self) -> None:
         """Rebuild all names after a change of interface language."""
@@ -75,168 +80,107 @@ class GameScreen:
         self.operations.look_on(self.ground)
         self.view.version += 1
 
-    # -- a frame ------------------------------------------------------------------------------------------------------
     def draw(self, ui: Ui) -> None:
-        """Advance time, handle keys, and draw the map, panels and dialogs."""
+        """Draw one frame."""
         view = self.view
         view.background.collect()
         view.follow_settings()
         if view.game.names.language != chosen["language"]:
             self.speak()
-        seconds, self.last = self.app.now - self.last, self.app.now
-        was_running, sight = view.running, self.sight()
-        self.operations.tend()
-        view.pass_time(max(0.0, seconds))
-        if was_running and not view.running:
-            ui.layers.take_turn()  # draw the reason for the pause first
-        else:
-            self.clock = (view.paused, view.speed)
-        if view.game.is_over and not self.was_over:
-            self.end()
-        self.was_over = view.game.is_over
-        if view.game.is_over:
-            view.paused = True  # no days are left
-        if ui.action("hide"):
-            view.hidden = not view.hidden
         if view.handing is not None:
             handover(ui, view, view.handing)
             return
-        if self.sight() != sight:
-            self.surprised_at = self.app.now
-            ui.deaf_until = ui.instant + STARTLED
-        if self.app.now - self.surprised_at < STARTLED:
-            ui.ignore_keys("escape")
+        if ui.action("hide"):
+            view.hidden = not view.hidden
+        self.operations.tend()
         self.operations.keys(ui)
-        self.keys(ui)
-        opened = (view.panel, view.dialog is None)
-        if self.opened != opened:
-            self.opened = opened
+        if self._opened != (opened := (view.panel, view.dialog is None)):
+            self._opened = opened
             tips_of(ui).hush(ui)
         places = self.layout(ui)
-        self.ground.draw(ui, places)
+        self.ground.draw(ui, places | {"map": ui.screen} if view.hidden else places)
         if not view.hidden:
-            self.panels(ui, places)
-        if view.dialog is not None:
-            draw_dialog(ui, view)
-        self.hearing.listen(ui)
-        draw_messages(ui, view)
-        self.wishes()
-
-    def sight(self) -> tuple[Any, ...]:
-        """Return a key for what is open and would receive key presses."""
-        view = self.view
-        return view.panel, view.shown, view.dialog is None, view.handing
-
-    def end(self) -> None:
-        """Show the ending. That of a game with players follows in the council scene."""
-        if self.game.seats.people:
-            self.view.asked = Turn(str(self.view.seat), HAND)
-        else:
-            self.app.push(ending_of(self.app, self.game))
+            (self.operations.draw if "operations" in places else self._draw_parts)(ui, places)
+        draw_dialogs(ui, view)
+        if view.dialog is None and self.app.top is self:
+            self._follow_exits(ui)
 
     def layout(self, ui: Ui) -> dict[str, Box]:
-        """Return the boxes of the screen's parts by name, omitting those that do not fit the window."""
-        return lay_out(ui.screen, self.view, self.operations, self.outliner_open)
+        """Return the boxes of the screen's parts by name."""
+        return self.operations.room(ui.screen) if self.operations.is_open else lay_out(ui.screen)
 
-    def panels(self, ui: Ui, places: dict[str, Box]) -> None:
-        """Draw everything above the map."""
+    def _draw_parts(self, ui: Ui, places: dict[str, Box]) -> None:
+        view, side = self.view, places["panel"]
+
+        def retain(id: str, box: Box, draw: Callable[[Ui, Box], None], shown: Hashable = None) -> None:
+            ui.layers.retain(id, box, (view.stamp(), shown), partial(draw, ui, box))
+
+        if (panel := PANELS.get(view.panel)) is not None:
+            retain(f"panel.{view.panel}", widened(ui, side) if view.panel in WIDE else side, lambda ui, _: panel(ui, view, side))
+        else:
+            retain("log", side, self._draw_lists)
+        self.timeline.follow(self.ground.waiting)
+        retain("timeline", places["timeline"], self.timeline.draw, self.timeline.stops)
+        retain("header", places["header"], self._draw_header)
+        retain("buttons", places["buttons"], self._draw_buttons)
+
+    def _draw_lists(self, ui: Ui, box: Box) -> None:
+        used = draw_matters(ui, self.view, box._replace(h=0.6 * box.h))
+        event_log(ui, self.view, self.log, box._replace(y=box.y + used, h=box.h - used))
+
+    def _draw_header(self, ui: Ui, box: Box) -> None:
         view = self.view
-        if "operations" in places:
-            self.operations.draw(ui, places)
-            return
-        if "outliner" in places:
-            self.stay(ui, "outliner", places["outliner"], lambda: outliner(ui, view, places["outliner"]))
-        if "log" in places:
-            self.stay(ui, "log", places["log"], lambda: event_log(ui, view, self.log, places["log"]))
-        if "panel" in places and view.panel:
-            draw = PANELS.get(view.panel)
-            if draw is not None:
-                box = widened(ui, places["panel"]) if view.panel in WIDE else places["panel"]
-                self.stay(ui, f"panel.{view.panel}", box, lambda: draw(ui, view, places["panel"]), view.shown, at_once=True)
-        elif not view.panel:
-            edge = Box(places["screen"].w - 54, places["map"].y + 16, 42, 48 * len(OPENINGS))
-            self.stay(ui, "openings", edge, lambda: draw_shortcuts(ui, view, edge, self.show))
-        if "indicators" in places:
-            self.stay(ui, "indicators", places["indicators"], lambda: indicator_strip(ui, view, places["indicators"]))
-        bar = Box(0, 0, places["screen"].w, HEIGHT + 10)
-        self.stay(ui, "top", bar, lambda: top_bar(ui, view), self.clock)
+        ui.block("header", box)
+        if view.seat:
+            header = view.read("header", partial(header_of, view.game, view.seat))
+        else:
+            header = Header(translate("A simulated history"), "", ())
+        draw_player(ui, header, view.game.day, is_focusable=True)
+        open_menu = partial(setattr, view, "dialog", ("menu", None))
+        draw_corner(ui, "header", [Control("menu", "", "list", open_menu, "", translate("Menu"))])
 
-    def stay(
-        self, ui: Ui, id: str, box: Box, draw: Callable[[], None], shown: Hashable = None, at_once: bool = False
-    ) -> None:  # fmt: skip
-        """Show a retained block that is redrawn only when the game, the view or input changes it.
-
-        A change to `shown` redraws it without delay. With `at_once`, it appears in the frame in which it was opened.
-        """
-        view = self.view
-        block = ui.layers.blocks.get(id)
-        patient = not at_once if block is None else view.settles  # new blocks appear one per frame
-        ui.layers.retain(id, box, (view.past(), shown), draw, view.tick(), patient)
-
-    # -- keys ---------------------------------------------------------------------------------------------------------
-    def keys(self, ui: Ui) -> None:
-        """Handle the keys that belong to no widget."""
-        view = self.view
-        if view.dialog is not None or view.handing is not None:
-            return
-        if not self.operations.is_open:
-            clock_keys(ui, view)
-        if ui.action("next_decision"):
-            view.open_next_decision()
-        if ui.action("outliner"):
-            self.outliner_open = "outliner" not in self.layout(ui)
-        for panel, _, action, _ in OPENINGS:
-            if ui.action(action):
-                self.show(panel)
-        for panel in ("ledger", "charts", "handbook"):
-            if ui.action(panel):
-                self.show(panel)
-        if view.seen.convoys.sender and ui.action("convoys"):
+    def _draw_buttons(self, ui: Ui, box: Box) -> None:
+        ui.fill(box, ui.colours.bar)
+        ui.block("buttons", box)
+        row = box.inset(GAP, 7.0)
+        if self.is_over_scene:
+            label = translate("Back to the council ({key})", key=ui.hint("minimap"))
+            wide = ui.text_width(label, 15, "bold") + 50.0
+            if button(ui, "watch.council", row._replace(x=row.right - wide, w=wide), label, "landmark", primary=True):
+                ui.later(self.app.pop)
+            row = row._replace(w=row.w - wide - GAP)
+        draw_shortcuts(ui, row, panel_shortcuts(self.view, self.show), time_shortcuts(self.view))
+        if ui.action("diplomacy"):
+            self.show("diplomacy")
+        if self.view.seen.convoys.sender and ui.action("convoys"):
             self.show("convoys")
-        if ui.action("quick_save"):
-            view.quick_save()
-        if ui.action("quick_load"):
-            view.dialog = ("load", None)
-
-    def escape(self, ui: Ui) -> None:
-        """Handle Esc: close the panel, or else open the menu. Called after other handlers."""
-        pinned = any(tip.pinned for tip in tips_of(ui).stack)
-        if not pinned and ui.action("menu"):
-            if self.view.panel:
-                self.view.leave()
-            else:
-                self.view.dialog = ("menu", None)
 
     def show(self, panel: str) -> None:
-        """Toggle a main panel for the player's own state or organisation.
-
-        The panel closes only if the player opened it and its content is unchanged. If it opened automatically or shows another
-        subject, the request shows it instead.
-        """
+        """Open a main panel for the player's own state or organisation, or close it if that is what it shows."""
         view = self.view
-        if panel == "council":
-            if pending := view.motions():
-                view.show_motion(pending[0])
-            else:
-                view.tell(translate("No motion is before the council."))
-            return
-        about: Any = {"state": view.seat or view.game.names.states[0], "organisation": view.focus}.get(panel)
-        if (view.panel, view.shown) == (panel, about) == view.asked_for:
+        about = {"state": view.seat or view.game.names.states[0], "organisation": view.focus}.get(panel)
+        if panel == "council" and view.motions():
+            view.show_motion(view.motions()[0])
+        elif panel == "council":
+            view.tell(translate("No motion is before the council."))
+        elif (view.panel, view.shown) == (panel, about):
             view.leave()
         else:
             view.open(panel, about)
-            view.asked_for = (panel, about)
 
-    def wishes(self) -> None:
-        """Handle the requests made by the top bar's buttons."""
-        view = self.view
-        wish, view.wish = view.wish, ""
-        if wish == "menu":
+    def _follow_exits(self, ui: Ui) -> None:
+        """Go where this frame leads. Esc closes the panel, then the map; without a scene to return to, it opens the menu."""
+        view, game, turn = self.view, self.view.game, self.view.asked
+        is_escape = not any(tip.pinned for tip in tips_of(ui).stack) and ui.action("menu")
+        has_ended, self._was_over = game.is_over and not self._was_over, game.is_over
+        if has_ended and not view.seat:
+            self.app.push(ending_of(self.app, game))
+        elif turn and turn.kind == VOTE and (game.is_past or not turn.seat or view.schedule.decision_of(turn) is None):
+            view.asked = view.schedule.early = None
+            self.app.push(motion_screen(self.app, game, view.seat, int(turn.subject)))
+        elif is_escape and view.panel:
+            view.leave()
+        elif self.is_over_scene and (turn or is_escape or ui.action("minimap")):
+            self.app.pop()
+        elif is_escape:
             view.dialog = ("menu", None)
-        elif wish:
-            self.show(wish)
-        if view.dialog is None and view.handing is None:
-            self.escape(self.app.ui)
-        if (turn := view.asked) is not None and turn.kind == VOTE and (not turn.seat or view.schedule.decision_of(turn) is None):
-            view.asked = None
-            self.app.push(motion_screen(self.app, self.game, view.seat, int(turn.subject)))

@@ -1,8 +1,11 @@
-"""The game screen's shortcuts: the keys of the clock, and the buttons that open the main panels."""
+"""The buttons of the full map, with their keys: the panels at the left, and the steps through time at the right."""
 
 from collections.abc import Callable
+from datetime import date
 from functools import partial
+from typing import NamedTuple
 
+from sim.game.core.position import next_month
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -10,55 +13,85 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button
 from sim.gui.view_state import View
 
-SPEEDS = 5
+GAP, ICON_ONLY = 6.0, 42.0
+
+
+class Opening(NamedTuple):
+    """A main panel with its icon, the action of its key, and its name."""
+
+    panel: str
+    icon: str
+    action: str
+    title: str
+
+
 OPENINGS = (
-    ("council", "gavel", "council", "Council"),
-    ("diplomacy", "handshake", "diplomacy", "Diplomacy"),
-    ("state", "flag", "state", "State"),
-    ("actions", "scroll-text", "actions", "Orders"),
-    ("organisation", "shield", "organisation_panel", "Organisation"),
-    ("votes", "vote", "votes", "Voting history"),
-    ("tree", "git-branch", "timeline_tree", "Timeline branches"),
+    Opening("actions", "scroll-text", "actions", "Orders"),
+    Opening("council", "gavel", "council", "Council"),
+    Opening("state", "flag", "state", "State"),
+    Opening("organisation", "shield", "organisation_panel", "Organisation"),
+    Opening("votes", "vote", "votes", "Voting history"),
+    Opening("ledger", "table-2", "ledger", "Ledger"),
+    Opening("charts", "chart-line", "charts", "Charts"),
+    Opening("tree", "git-branch", "timeline_tree", "Timeline branches"),
+    Opening("handbook", "book-open", "handbook", "Handbook"),
 )
-"""Each main panel with its icon, the action of its key, and its name."""
 
 
-def draw_shortcuts(ui: Ui, view: View, edge: Box, show: Callable[[str], None]) -> None:
-    """Draw the buttons of the main panels in a column, and call `show` with the panel of one that is pressed."""
-    for place, (panel, icon, action, name) in enumerate(OPENINGS):
-        if panel in ("actions", "diplomacy") and view.seat is None:
-            continue
-        box = Box(edge.x, edge.y + place * 48, 42, 42)
-        ui.panel(box, 8, 225)
-        if button(ui, f"open.{panel}", box, quiet=True, tell=partial(Tip, translate(name), ui.hint(action))):
-            show(panel)
-        ui.icon(icon, box.x + 21, box.y + 15, 17, ui.colours.text, centre=True)
-        ui.text(box.x + 21, box.y + 24, ui.hint(action), 13, ui.colours.third, align="middle")
+class Shortcut(NamedTuple):
+    """A button with the `action` of its key. Its label is in its tooltip too, in case the row has no room for it."""
+
+    id: str
+    label: str
+    icon: str
+    act: Callable[[], object]
+    action: str = ""
+    is_on: bool = False
 
 
-def clock_keys(ui: Ui, view: View) -> None:
-    """Handle the keys that pause, set the speed or take a step."""
-    if ui.action("pause"):
-        view.paused = not view.paused
-    for number in range(1, SPEEDS + 1):
-        if ui.action(f"speed_{number}"):
-            view.speed, view.paused = number, False
-    if ui.action("slower"):
-        view.speed = max(1, view.speed - 1)
-    if ui.action("faster"):
-        view.speed = min(SPEEDS, view.speed + 1)
-    if ui.action("step_day"):
-        view.paused = True
-        view.go(view.game.day + 1)
-    if ui.action("step_event"):
-        view.paused = True
-        go_to_next_event(view)
+def panel_shortcuts(view: View, show: Callable[[str], None]) -> list[Shortcut]:
+    """Return the buttons that call `show` with a main panel."""
+    return [
+        Shortcut(f"open.{panel}", translate(title), icon, partial(show, panel), action, view.panel == panel)
+        for panel, icon, action, title in OPENINGS
+        if view.seat or panel != "actions"
+    ]
 
 
-def go_to_next_event(view: View) -> None:
-    """Advance to the next day with a non-routine event."""
-    for _ in range(400):
-        before = len(view.game.events)
-        why = view.go(view.game.day + 1, stop=False)
-        if why != "day" or any(not event.is_quiet for event in view.game.events[before:]):
-            return
+def time_shortcuts(view: View) -> list[Shortcut]:
+    """Return the steps through time. Those of a player end at the present, because only the scene lets new days pass."""
+    game = view.game
+    # Months that were played under older rules can be visited only on their first day.
+    earlier = max(game.first_day, date.fromordinal(game.day - 1).replace(day=1).toordinal())
+    steps = [Shortcut("time.back", translate("Back one month"), "step-back", partial(view.visit, earlier), "slower")]
+    if game.is_past or not view.seat:
+        day, month = partial(view.step, game.day + 1), partial(view.step, next_month(game.day))
+        crisis = partial(view.step, game.last_day + 1, ("crisis opened",))
+        latest = partial(game.switch, game.branch.number)
+        steps += [
+            Shortcut("time.day", translate("Next day"), "chevron-right", day, "step_day"),
+            Shortcut("time.month", translate("Next month"), "step-forward", month, "faster"),
+            Shortcut("time.crisis", translate("Next crisis"), "flame", crisis, "step_event"),
+            Shortcut("time.latest", translate("Latest day"), "skip-forward", latest),
+        ]
+    elif not game.cabinets and not game.is_over:
+        toggle = partial(setattr, view, "stops_monthly", not view.stops_monthly)
+        steps.append(Shortcut("time.monthly", translate("Stop every month"), "pause", toggle, "pause", view.stops_monthly))
+    return steps
+
+
+def draw_shortcuts(ui: Ui, row: Box, left: list[Shortcut], right: list[Shortcut]) -> None:
+    """Draw buttons at both ends of a row. The labels that do not fit are left out, from the middle outwards."""
+    widths = {one.id: ui.text_width(one.label, 15, "bold") + ICON_ONLY for one in (*left, *right)}
+    for one in (*reversed(left[1:]), *right):
+        if sum(widths.values()) + GAP * (len(widths) + 2) > row.w:
+            widths[one.id] = ICON_ONLY
+    start_of_right = row.right + GAP - sum(widths[one.id] + GAP for one in right)
+    for x, shortcuts in ((row.x, left), (start_of_right, right)):
+        for one in shortcuts:
+            box, tell = row._replace(x=x, w=widths[one.id]), partial(Tip, one.label, ui.hint(one.action))
+            if button(
+                ui, one.id, box, one.label if box.w > ICON_ONLY else "", one.icon, action=one.action, on=one.is_on, tell=tell
+            ):
+                one.act()
+            x = box.right + GAP

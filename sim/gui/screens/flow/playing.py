@@ -4,12 +4,13 @@ from typing import TYPE_CHECKING
 
 from sim.game.session import Game
 from sim.gui.kit.core import Ui
-from sim.gui.screens.flow.dialogs import draw_dialog
+from sim.gui.screens.flow.dialogs import draw_dialogs
 from sim.gui.screens.flow.ending import Ending, ending_of
-from sim.gui.screens.flow.messages import draw_messages
+from sim.gui.screens.flow.game_layout import lay_out
+from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.records import remember
 from sim.gui.screens.flow.routes import game_screen
-from sim.gui.screens.flow.watching import FullMap
+from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.view_state import View
 
@@ -26,29 +27,23 @@ class PlayExits:
         """The losses of office that have been shown, as (branch, state, day)."""
 
     def open_map(self, view: View, panel: str = "", shown: object = None) -> None:
-        """Show the full map, with one of its panels if that is named. It closes when the player is asked something."""
-        screen = FullMap(self.app, view.game)
-        inner = screen.inner.view
-        inner.schedule, inner.commands_fights, inner.seat = view.schedule, view.commands_fights, view.seat
+        """Show the full map, with one of its panels if that is named."""
         if panel:
-            inner.open(panel, shown)
-        self.app.push(screen)
+            view.open(panel, shown)
+        self.app.push(GameScreen(self.app, view.game, is_over_scene=True, view=view))
 
     def draw_dialogs(self, ui: Ui, view: View) -> None:
-        """Draw the open dialog and the notifications. A panel that the menu has asked for opens on the map."""
-        view.wait_for_autosave(patient=False)
-        if view.dialog is not None:
-            draw_dialog(ui, view)
-        elif ui.action("quick_save"):
-            view.quick_save()
-        elif ui.action("quick_load"):
-            view.dialog = ("load", None)
+        """Draw the open dialog, or the handbook. That needs no map, which might give away what the scene has yet to tell."""
+        if view.panel:
+            with ui.modal():
+                box = lay_out(ui.screen)["panel"]
+                ui.fill(box.inset(3.0), ui.colours.panel)
+                PANELS[view.panel](ui, view, box)
+                if ui.action("menu") or ui.action("handbook"):
+                    view.leave()
         elif ui.action("handbook"):
             view.open("handbook")
-        draw_messages(ui, view)
-        if view.panel:
-            self.open_map(view, view.panel, view.shown)
-            view.leave()
+        draw_dialogs(ui, view)
 
     def show_fall(self, game: Game) -> bool:
         """Show the downfall, once, of a player who has lost office while others play on. Return whether there was one."""

@@ -21,9 +21,9 @@ class RunningGameScreen(Screen, Protocol):
     view: View
 
 
-def map_screen(app: App, game: Game) -> RunningGameScreen:
+def map_screen(app: App, game: Game, is_over_scene: bool = False) -> RunningGameScreen:
     """Create the full map of a game. The caller puts it on the screen stack."""
-    screen: RunningGameScreen = pkgutil.resolve_name(MAP_SCREEN)(app, game)
+    screen: RunningGameScreen = pkgutil.resolve_name(MAP_SCREEN)(app, game, is_over_scene=is_over_scene)
     return screen
 
 

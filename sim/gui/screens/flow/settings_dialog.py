@@ -1,4 +1,4 @@
-"""The settings dialog for display, sound, notifications and keys. Changes are applied and saved at once."""
+"""The settings dialog for display, sound and keys. Changes are applied and saved at once."""
 
 from collections.abc import Callable
 from typing import TYPE_CHECKING
@@ -11,7 +11,6 @@ from sim.gui.kit.lists import scroll
 from sim.gui.kit.modal import dialog
 from sim.gui.kit.theme import PALETTES, SCALES, TEXT_SIZES
 from sim.gui.kit.widgets import button, drop_down, slider, tabs, toggle
-from sim.gui.notification_rules import GROUPS, POLICIES, policy_of
 from sim.gui.view_state import View
 from sim.utils.translation import languages
 from sim.vocab.number_format import percent
@@ -37,12 +36,12 @@ def draw_settings(ui: Ui, app: "App") -> bool:
             ui,
             "settings.tab",
             Box(inner.x, inner.y - 4, inner.w, 32),
-            [translate("Display"), translate("Game and sound"), translate("Messages"), translate("Keys")],
+            [translate("Display"), translate("Game and sound"), translate("Keys")],
             known if isinstance(known, int) else 0,
         )
         ui.memory["settings.tab"] = tab
         area = Box(inner.x, inner.y + 40, inner.w, inner.h - 40)
-        (picture, play, messages, keys)[tab](ui, app, area)
+        (picture, play, keys)[tab](ui, app, area)
         closing = opened
     return closing.closed and ui.memory.get("settings.listening") is None
 
@@ -114,7 +113,7 @@ def switched(app: "App", name: str, value: bool) -> None:
 
 
 def play(ui: Ui, app: "App", area: Box) -> None:
-    """Draw the settings of sound, tooltips, alerts and fights."""
+    """Draw the settings of sound, tooltips and fights."""
     s = app.settings
     place = row(ui, area, 0, translate("Sound"))
     if app.sounds.lacking:
@@ -140,44 +139,8 @@ def play(ui: Ui, app: "App", area: Box) -> None:
     if abs(delay - s.tooltip_delay) > 1e-9:
         s.tooltip_delay = delay
         app.apply()
-    none = "" if s.snoozed else translate("no alert is snoozed")
-    box = row(ui, area, 2, translate("Alerts"))
-    if button(ui, "settings.snoozed", box, translate("Show snoozed alerts again"), "bell", size=14, reason=none):
-        s.snoozed = []
-        app.apply()
-    box, label = row(ui, area, 3, translate("Fights")), translate("Give the orders of each turn myself")
+    box, label = row(ui, area, 2, translate("Fights")), translate("Give the orders of each turn myself")
     switched(app, "nightly_orders", toggle(ui, "settings.nightly", box, label, s.nightly_orders))
-
-
-MESSAGE_WORDS = {
-    "message": "A message from the scenario's author", "crisis": "A crisis begins",
-    "story": "An event of the scenario, or another government's choice",
-    "escalation": "Fighting escalates, pauses or ends", "vote": "A motion is tabled",
-    "ruling": "A council or an arbiter has decided",
-    "force": "A force moves, arrives or goes",
-    "membership": "A member joins, freezes, loses its vote or leaves", "base": "Foreign bases",
-    "history": "History takes another course",
-    "office": "Chair, secretary, leaders",
-    "home": "Protests and polls at home", "exercise": "Exercises",
-}  # fmt: skip
-POLICY_WORDS = {"log": "log only", "note": "notify", "pause": "notify and pause"}
-
-
-def messages(ui: Ui, app: "App", area: Box) -> None:
-    """Draw the notification policy of each event group: log only, notify, or notify and pause."""
-    s = app.settings
-    words = translate("What happens when … (your own decisions always pause the game)")
-    ui.text(area.x, area.y, words, 13, ui.colours.third, most=area.w)
-    for place, group in enumerate(GROUPS):
-        y = area.y + 28 + place * 36
-        name = translate(MESSAGE_WORDS[group.name])
-        ui.text(area.x, y + 7, name, 14, ui.colours.second, "medium", most=area.w - 260)
-        at = POLICIES.index(policy_of(group, s.policies))
-        box = Box(area.right - 240, y, 240, 34)
-        new = drop_down(ui, f"settings.policy.{group.name}", box, [translate(POLICY_WORDS[one]) for one in POLICIES], at)
-        if new != at:
-            s.policies = {**s.policies, group.name: POLICIES[new]}
-            app.apply()
 
 
 def keys(ui: Ui, app: "App", area: Box) -> None:
@@ -252,7 +215,8 @@ def listen(ui: Ui, app: "App", name: str) -> None:
     if key.name != "escape" or name == "menu":
         changed = KeyMap(app.settings.keys)
         changed.keys[name] = key.name
-        app.settings.keys = changed.changed()
+        of_other_releases = {action: bound for action, bound in app.settings.keys.items() if action not in BY_NAME}
+        app.settings.keys = of_other_releases | changed.changed()
         app.apply()
 
 

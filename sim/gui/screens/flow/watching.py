@@ -7,13 +7,8 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from sim.game.core.setup import Setup, start_of
-from sim.game.session import Game
 from sim.game.watch.history import History
-from sim.gui.i18n import translate
-from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.widgets import button
-from sim.gui.screens.battle.screen import PANEL as BATTLE
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.routes import game_screen, map_screen
 from sim.gui.screens.flow.settings_dialog import draw_settings
@@ -21,9 +16,6 @@ from sim.gui.screens.watch.screen import WatchScreen
 
 if TYPE_CHECKING:
     from sim.gui.app import App
-
-STRIP = 52.0
-"""The height of the way back below the full map."""
 
 
 def load_history(setup: Setup, has_seed: bool) -> History:
@@ -58,38 +50,6 @@ def watching(app: "App", setup: Setup, has_seed: bool = True, since: date = date
     return Loading(app, partial(load_history, setup, has_seed), show)
 
 
-class FullMap:
-    """A game in the map's screen, above the way back to the council. It has no `game`, so leaving saves nothing."""
-
-    def __init__(self, app: "App", game: Game) -> None:
-        self.app, self.inner = app, map_screen(app, game)
-
-    @property
-    def fills_window(self) -> bool:
-        """Whether the battle map is shown. It has the scale of the council scene, and its own way back."""
-        return self.inner.view.panel == BATTLE
-
-    def close(self) -> None:
-        """Stop the game's threads."""
-        self.inner.close()
-
-    def draw(self, ui: Ui) -> None:
-        """Draw one frame. The key that opened the map closes it, and so does a question for a player."""
-        view = self.inner.view
-        is_left = ui.action("minimap") or (not view.panel and view.dialog is None and ui.take("escape"))
-        if self.fills_window:
-            self.inner.draw(ui)
-        else:
-            with ui.without_foot(STRIP) as strip:
-                self.inner.draw(ui)
-            ui.fill(strip, ui.colours.bar)
-            label = translate("Back to the council ({key})", key=ui.hint("minimap"))
-            box = Box(strip.centre[0] - 190.0, strip.y + 6.0, 380.0, STRIP - 12.0)
-            is_left |= button(ui, "watch.council", box, label, "landmark", primary=True, size=19)
-        if (is_left or view.asked) and self.app.top is self:
-            self.app.pop()
-
-
 class WatchExits:
     """Opens the screens to which a `WatchScreen` leads."""
 
@@ -98,7 +58,7 @@ class WatchExits:
 
     def open_map(self, history: History, day: int) -> None:
         """Show the full map on a day."""
-        self.app.push(Loading(self.app, partial(history.game_on, day), partial(FullMap, self.app)))
+        self.app.push(Loading(self.app, partial(history.game_on, day), partial(map_screen, self.app, is_over_scene=True)))
 
     def take_seat(self, history: History, day: int, state: str) -> None:
         """Let the spectator play a state from a day on."""

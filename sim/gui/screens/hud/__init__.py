@@ -1,1 +1,1 @@
-"""What is always visible during a game: the top bar, alerts, timeline, event log and map."""
+"""The parts of the full map: the map itself, its timeline, the open matters and the event log."""

@@ -1,4 +1,4 @@
-"""The layer below the panels: the map with its legend, mode bar, minimap and timeline."""
+"""The layer below the panels: the map with its legend and mode bar."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -17,7 +17,6 @@ from sim.gui.map.blocs import united_in, with_background, with_union, with_waste
 from sim.gui.map.framing import framing_of
 from sim.gui.map.garrison_markers import garrison_markers
 from sim.gui.map.marker_data import CoveredArea, Marks, Place
-from sim.gui.map.minimap import Minimap
 from sim.gui.map.modes import MODES, ModeResult
 from sim.gui.map.sea_lanes import with_sea_lanes
 from sim.gui.map.territory import Territory
@@ -26,22 +25,18 @@ from sim.gui.map.view import MapView, PointerTarget
 from sim.gui.place_names import capitals_on, localised_name, translate_place
 from sim.gui.screens.common.legend import legend, mode_bar
 from sim.gui.screens.common.quantity_labels import quantity_name
-from sim.gui.screens.hud.timeline import Timeline
-from sim.gui.screens.inspectors.finance_orders import Selection, open_ledger
 from sim.gui.screens.inspectors.ledger import widened
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
 from sim.vocab import kinds
 from sim.vocab.number_format import percent
 
-MINIMAP = (244.0, 128.0)
+LEGEND = (290.0, 156.0)
 NO_MARKS = Marks()
 NAMELESS = {"RUS": "Russia"}
 """Countries that have no piece of their own name in the atlas, only regions."""
-SELDOM = 0.2
-"""Minimum seconds between map updates while the clock is running."""
 WIDE = ("ledger", "charts")
-"""Panels that cover the map as far as the outliner."""
+"""Panels that cover most of the map."""
 
 
 class MapLayer:
@@ -53,10 +48,7 @@ class MapLayer:
         self.territory = Territory(scenario.map, names.states)
         self.map = MapView(*framing_of(scenario))
         self.map.invented = frozenset((*scenario.map.borders, *scenario.map.lands)) - {*scenario.map.wastelands}
-        self.minimap = Minimap(self.map.kind)
-        self.timeline = Timeline()
         self.mode = 0
-        self.little = True
         self.placed = adapter.with_places(scenario)
         self.sites = {name: base.at for name, base in scenario.bases.items() if base.at is not None}
         self.landless = frozenset(code for code, entry in scenario.states.items() if not entry.territory)
@@ -69,14 +61,9 @@ class MapLayer:
         self.main = frozenset(names.states)
         self.there: tuple[frozenset[str], dict[str, str]] = (frozenset(), self.names)
         """The states that do not exist yet, and the map names without them."""
-        """Serial of the motion whose location the camera last moved to."""
-        self.lanes_shown: object = None
-        """The sea lanes and the free area for which the camera last moved."""
         self.waiting = False
-        self.known: tuple[object, tuple[ModeResult, Land, Marks]] | None = None
         self.written: list[CoveredArea] = []
         """Areas that other parts have drawn over the map since its last frame."""
-        self.read_at = 0.0
         self.rests: tuple[str, tuple[float, float], float] | None = None
         """The hovered country, the pointer position, and when the pointer stopped there."""
 
@@ -87,9 +74,8 @@ class MapLayer:
         return view.read(("capitals", i18n.chosen["language"]), lambda: capitals_on(view.game.scenario, view.game.today))
 
     def close(self) -> None:
-        """Stop the workers."""
+        """Stop the worker."""
         self.map.close()
-        self.minimap.close()
 
     def wait(self) -> None:
         """Make later frames wait for the full-quality map image."""
@@ -104,13 +90,7 @@ class MapLayer:
         """Draw the map and handle pointer input on it."""
         view, box = self.view, places["map"]
         reading, land, marks = self.seen(ui)
-        if view.panel == "convoys":
-            marks = self.ocean(ui, places, marks)
-        else:
-            self.lanes_shown = None
         self.wished(ui)
-        if self.waiting:
-            self.minimap.wait()
         is_fight = "operations" in places  # a battle has its own markers and handles its own clicks
         if is_fight:
             land, marks = self.of_fight(ui, land), NO_MARKS
@@ -120,8 +100,8 @@ class MapLayer:
             return
         if view.dialog is None:
             self.act(ui, pointed)
-        if not view.hidden and view.panel != "convoys":
-            self.panels(ui, places, reading, land)
+        if not view.hidden:
+            self.panels(ui, places, reading)
 
     def of_fight(self, ui: Ui, land: Land) -> Land:
         """Return a base layer that colours only the two sides of the displayed battle, the player's as a member."""
@@ -139,44 +119,29 @@ class MapLayer:
         found: Land = view.read(("land of a fight", view.shown, view.seat, palette, id(land)), make)
         return found
 
-    def ocean(self, ui: Ui, places: dict[str, Box], marks: Marks) -> Marks:
-        """Bring the sea lanes into view above the convoy board, and return the markers without those that would crowd them."""
-        wanted = (marks.lanes, places["free"])
-        if self.lanes_shown != wanted and self.map.camera is not None:
-            self.lanes_shown = wanted
-            points = [point for lane in marks.lanes for point in lane.course]
-            self.map.show(ui, points, places["map"], places["free"].inset(60, 24))
-        found: Marks = self.view.read(("ocean", id(marks)), lambda: replace(marks, bases=(), forces=()))
-        return found
-
     def seen(self, ui: Ui) -> tuple[ModeResult, Land, Marks]:
-        """Return the mode result, base layer and markers.
-
-        While the clock runs, they are refreshed only every `SELDOM` seconds.
-        """
-        view, palette = self.view, ui.theme.palette_name
+        """Return today's mode result, base layer and markers."""
+        view, palette, reading = self.view, ui.theme.palette_name, self.reading(ui)
         chosen = view.shown if view.panel == "state" and view.shown in self.capitals else ""
-        language = i18n.chosen["language"]
-        key = (self.mode, palette, chosen, language, view.past(), view.panel)  # an opening council needs today's crisis
-        if self.known is None or self.known[0] != key or not view.settles or ui.instant - self.read_at > SELDOM:
-            if view.settles:
-                ui.layers.take_turn()
-            reading = self.reading(ui)
-            land = view.read(("ground", self.mode, palette),
-                             lambda: adapter.base_layer_of(view.snapshot, self.territory, reading, palette))  # fmt: skip
-            marks = view.read(
-                ("marks", self.mode, palette, chosen, language),
-                lambda: adapter.marks(
-                    view.snapshot, self.territory, reading, self.capitals, chosen, self.placed, self.sites, self.landless,
-                    view.snapshot.crisis_countries(view.game.setting),
-                ),
-            )  # fmt: skip
-            marks = view.read(("sea lanes", id(marks)), partial(with_sea_lanes, marks, view.seen.convoys))
-            if MODES[self.mode].key == "forces":
-                marks = replace(marks, garrisons=tuple(garrison_markers(view.seen.finances, self.capitals)))
-            self.name_who_exists()
-            self.known, self.read_at = (key, (reading, land, marks)), ui.instant
-        return self.known[1]
+        land = view.read(
+            ("ground", self.mode, palette), partial(adapter.base_layer_of, view.snapshot, self.territory, reading, palette)
+        )
+        self.name_who_exists()
+        return (
+            reading,
+            land,
+            view.read(("marks", self.mode, palette, chosen, i18n.chosen["language"]), partial(self._marks, reading, chosen)),
+        )
+
+    def _marks(self, reading: ModeResult, chosen: str) -> Marks:
+        view = self.view
+        countries = view.snapshot.crisis_countries(view.game.setting)
+        marks = adapter.marks(
+            view.snapshot, self.territory, reading, self.capitals, chosen, self.placed, self.sites, self.landless, countries
+        )
+        if MODES[self.mode].key == "forces":
+            marks = replace(marks, garrisons=tuple(garrison_markers(view.seen.finances, self.capitals)))
+        return with_sea_lanes(marks, view.seen.convoys)
 
     def name_who_exists(self) -> None:
         """Update the map names: renamed states get their present name, and those that do not exist today get none."""
@@ -219,11 +184,11 @@ class MapLayer:
         if pointed.clicked and kind == "crisis":
             view.open("crisis", int(about))
         elif pointed.clicked and kind in ("convoy", "passage") and view.seen.convoys.sender:
-            view.open("convoys")
+            view.open("actions", "convoys")
+        elif pointed.clicked and kind == "garrison":
+            view.open("actions", f"garrisons.{about}")
         elif pointed.clicked and kind == "force":
             view.open("state", about)
-        elif pointed.clicked and kind == "garrison":
-            open_ledger(ui, view, Selection("garrison", int(about)))
         elif pointed.clicked and kind == "deployment":
             serial, _, state = about.partition("-")
             view.open("force", int(serial)) if int(serial) else view.open("state", state)
@@ -273,38 +238,17 @@ class MapLayer:
             rows.append(TipRow(quantity_name("opinion"), percent(snapshot.seat("opinion", state))))
         return Tip(name, translate("click for more"), rows, flag=view.flag(state))
 
-    def panels(self, ui: Ui, places: dict[str, Box], reading: ModeResult, land: Land) -> None:
-        """Draw the legend, mode bar, minimap and timeline."""
+    def panels(self, ui: Ui, places: dict[str, Box], reading: ModeResult) -> None:
+        """Draw the legend and the mode bar, unless a panel leaves no room."""
         free = places["free"]
-        if self.view.panel in WIDE and "panel" in places:
-            free = free._replace(w=max(0.0, widened(ui, places["panel"]).x - 10 - free.x))
-        view, layers = self.view, ui.layers
-        if "legend" in places:
-            mode, at = MODES[self.mode], places["legend"]
-            layers.retain("legend", at, (self.mode, id(reading)), lambda: legend(ui, at, mode, reading))
-        if ui.action("minimap"):
-            self.little = not self.little
-        right = free.right
-        if self.little and "stakes" not in places and free.w > 380 and free.h > 300:
-            wide, high = MINIMAP
-            little = Box(right - wide, free.bottom - high, wide, high)
-            self.minimap.prepare(ui, little, land)
-            key = (self.map.camera, id(self.minimap.image))
-            layers.retain("minimap", little, key, lambda: self.show_little(ui, little, land))
-            right = little.x - 10
-        bar = Box(free.x, free.bottom - 36, min(870.0, right - free.x), 36)
-        if bar.w > 200:
-            layers.retain("modes", bar, self.mode, lambda: self.choose_mode(ui, bar))
-        if "timeline" in places:
-            strip = places["timeline"]
-            layers.retain("timeline", strip, view.past(), lambda: self.timeline.draw(ui, view, strip),
-                          view.tick(), view.settles)  # fmt: skip
-
-    def show_little(self, ui: Ui, box: Box, land: Land) -> None:
-        """Draw the minimap, and fly to where it was pressed."""
-        goal = self.minimap.draw(ui, box, land, self.map.kind, self.map.camera)
-        if goal is not None:
-            self.map.fly_to(ui, goal)
+        if self.view.panel in WIDE:
+            free = free._replace(w=widened(ui, places["panel"]).x - 10 - free.x)
+        if free.w < LEGEND[0]:
+            return
+        bar = Box(free.x, free.bottom - 36, min(870.0, free.w), 36)
+        box = Box(free.x, bar.y - 8 - LEGEND[1], *LEGEND)
+        ui.layers.retain("legend", box, (self.mode, id(reading)), partial(legend, ui, box, MODES[self.mode], reading))
+        ui.layers.retain("modes", bar, self.mode, partial(self.choose_mode, ui, bar))
 
     def choose_mode(self, ui: Ui, box: Box) -> None:
         """Draw the buttons of the modes, and take the one that was pressed."""

@@ -1,6 +1,7 @@
 """The header of the player's screen: its state, the date, and the few gauges that its answers move."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
@@ -28,8 +29,11 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.flags import flag_code
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
+from sim.gui.screens.common.icons import dollars
+from sim.gui.screens.common.meter_tooltips import meter_tip
 from sim.gui.screens.play.meter_news import Shift
 from sim.gui.screens.scene.drawing import EDGE, draw_header
+from sim.orders.prices import free_influence, free_money
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
 
@@ -65,6 +69,8 @@ class Gauge(NamedTuple):
     """Icons with their tones, in the place of a value."""
     trend: tuple[str, str] | None = None
     """An arrow with its tone, if it has moved since the last question."""
+    causes: Tip | None = None
+    """What a meter is made of."""
 
 
 class Header(NamedTuple):
@@ -88,20 +94,24 @@ def header_of(game: Game, seat: str, shifts: Sequence[Shift] = ()) -> Header:
     elif seat in game.cabinets:
         means, unit = seen.situation.resources(), game.cabinets[seat].cash_unit
         moved = {shift.level: shift for shift in shifts}
-        gauges = [_meter_gauge(id, level, moved.get(id)) for id, level in seen.situation.shown_meters().items()]
+        gauges = [
+            _meter_gauge(id, level, moved.get(id), meter_tip(seen.situation, id))
+            for id, level in seen.situation.shown_meters().items()
+        ]
         gauges.append(Gauge("influence", translate("Influence"), format_points(means.shown_influence, names.language)))
         gauges.append(Gauge("money", translate("Money"), format_money(means.money, unit, names.language)))
         if goals := seen.situation.goals():
             gauges.append(_goals_gauge(game, goals))
     else:
-        influence = game.space.world.states["influence"][names.state(seat)]
+        influence, money = (free(game.space, game.setting, names.state(seat)) for free in (free_influence, free_money))
         gauges.append(Gauge("influence", translate("Influence"), f"{influence:.0f}"))
+        gauges.append(Gauge("money", translate("Money"), dollars(money)))
     name = sentence_case(names.text("states", names.state(seat)))
     return Header(name, flag_code(seat, names.words("flags", seat), game.today), tuple(gauges), tuple(course))
 
 
-def _meter_gauge(id: str, level: float, shift: Shift | None) -> Gauge:
-    gauge = Gauge(id, translate(METER_NAMES[id]), f"{level:.0f}", level)
+def _meter_gauge(id: str, level: float, shift: Shift | None, causes: Tip) -> Gauge:
+    gauge = Gauge(id, translate(METER_NAMES[id]), f"{level:.0f}", level, causes=causes)
     if shift is None:
         return gauge
     arrow = "↑" if shift.after > shift.before else "↓"
@@ -155,8 +165,8 @@ def _draw_course(ui: Ui, course: Sequence[Chapter], day: int, box: Box) -> None:
             ui.text(x, 33.0, chapter.label, 14, tone if index >= present else c.second, align="middle")
 
 
-def draw_player(ui: Ui, header: Header, day: int) -> None:
-    """Draw the header, without its buttons."""
+def draw_player(ui: Ui, header: Header, day: int, is_focusable: bool = False) -> None:
+    """Draw the header, without its buttons. With `is_focusable`, Tab stops at the gauges."""
     draw_header(ui, header.name, format_day(day), TITLE - 50.0, header.flag)
     room = ui.screen.w - 2 * EDGE - TITLE - CORNER - (COURSE - 50.0) * bool(header.course)
     c, wide = ui.colours, min(WIDEST * len(header.gauges), room)
@@ -179,15 +189,11 @@ def draw_player(ui: Ui, header: Header, day: int) -> None:
                 ui.text(box.right, box.y + 22.0, gauge.trend[0], 15, getattr(c, gauge.trend[1]), "bold", "right")
             ui.box(bar, c.raised, 3)
             ui.box(bar._replace(w=max(4.0, bar.w * gauge.level / 100.0)), getattr(c, TONES[gauge.id]), 3)
-        ui.hit(id := f"play.gauge.{gauge.id}", box, focusable=False, text=f"{gauge.label}: {gauge.value}")
-        explain(
-            ui,
-            id,
-            box,
-            partial(
-                Tip,
-                gauge.label,
-                gauge.value,
-                note=f"{translate(GAUGES[gauge.id]) if gauge.id in GAUGES else ''}\n{gauge.note}".strip(),
-            ),
-        )
+        ui.hit(id := f"play.gauge.{gauge.id}", box, focusable=is_focusable, text=f"{gauge.label}: {gauge.value}")
+        ui.focus_ring(id, box)
+        explain(ui, id, box, partial(_tip_of, gauge))
+
+
+def _tip_of(gauge: Gauge) -> Tip:
+    tip = gauge.causes or Tip(gauge.label, gauge.value, note=translate(GAUGES[gauge.id]) if gauge.id in GAUGES else "")
+    return replace(tip, note=f"{tip.note}\n{gauge.note}".strip())

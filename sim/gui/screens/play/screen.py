@@ -5,10 +5,10 @@ from functools import partial
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from sim.game.briefs.records import Brief
+from sim.game.core.position import next_month
 from sim.game.session import Game
 from sim.game.turns.briefing import bargain_captions
-from sim.game.turns.questions import FIGHT, HAND, PASS, WAR_KINDS, IllegalMove
-from sim.game.turns.table import Table
+from sim.game.turns.questions import FIGHT, HAND, PASS, WAR_KINDS, IllegalMove, Question
 from sim.gui.date_format import format_day
 from sim.gui.i18n import text_languages, translate
 from sim.gui.kit.boxes import Box
@@ -22,12 +22,13 @@ from sim.gui.screens.hud.handover import handover
 from sim.gui.screens.play.answers import GAP, Tile, count_words, draw_tiles, tile_in_view, words_drawn
 from sim.gui.screens.play.header import Header, draw_player, header_of
 from sim.gui.screens.play.narration import NEWS, Narration, answer_block
+from sim.gui.screens.play.pausing_table import PausingTable
 from sim.gui.screens.play.prompts import Page, Prompt, bargains_with, prompt_of, stage_of, tiles_of
 from sim.gui.screens.scene.controls import Control, draw_corner, draw_row
 from sim.gui.screens.scene.drawing import EDGE, JOURNEY_SECONDS, CouncilScene, Moment, ballot_seconds
 from sim.gui.screens.scene.panels import draw_block
 from sim.gui.screens.scene.stage import Block, Stage
-from sim.gui.screens.watch.beats import BRIDGE, DEPLOYMENT, OUTCOME, Beat
+from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_timeline, stops_of
 from sim.gui.view_state import View
 
@@ -40,6 +41,7 @@ MOST_TILES, MOST_BARGAINS, HASTE = 4, 3, 1.5
 """The answers and the bargains that are shown at a time, and how much faster than for a spectator a beat plays."""
 STARTLED = 0.35
 """Seconds for which a new round or question ignores input, which was meant for what came before."""
+BEAT_SOUNDS = {APPEAL: "drum", DEPLOYMENT: "engines"}
 
 
 class Exits(Protocol):
@@ -54,7 +56,7 @@ class Exits(Protocol):
 class Round(NamedTuple):
     """What has happened, the crises so far, the next question, and who is asked.
 
-    There is no question once the game is over, nor while it stands in its own past.
+    There is no question once the game is over, while it stands in its own past, or at a monthly stop.
     """
 
     beats: tuple[Beat, ...]
@@ -63,6 +65,8 @@ class Round(NamedTuple):
     header: Header
     current: int = 0
     """The index of the first beat for which the header's gauges are true."""
+    pause: Stage | None = None
+    """The stage of a monthly stop."""
 
 
 def foot_of(ui: Ui) -> tuple[Box, Box]:
@@ -85,7 +89,7 @@ class PlayScreen:
     fills_window = True
 
     def __init__(self, app: "App", game: Game, exits: Exits) -> None:
-        self.app, self.exits, self.view, self.table = app, exits, View(app, game), Table(game)
+        self.app, self.exits, self.view, self.table = app, exits, View(app, game), PausingTable(game)
         self.table.schedule, self.view.schedule.routine_until = self.view.schedule, 0
         self.scene, self._worker = CouncilScene(app.waits_for_queries), Worker("queries: play")
         self.round: Round | None = None
@@ -104,6 +108,9 @@ class PlayScreen:
         self._prepared_for: object = None
         self._has_ended = False
         """Whether the ending has been shown for this round."""
+        self._stop_on = 0
+        """The day of the present or the next monthly stop."""
+        self._heard: Beat | None = None
 
     @property
     def game(self) -> Game:
@@ -143,7 +150,7 @@ class PlayScreen:
             return Round((), (), None, header_of(game, seat))
         self.table.refresh()
         beats = narration.opening(palette) if is_new else narration.answered(palette)
-        if (question := self.table.advance()) is not None:
+        if (question := self._advance()) is not None:
             narration.note(question)
         report, prompt = narration.catch_up(question, self._answer, palette), None
         if question is not None:
@@ -153,7 +160,19 @@ class PlayScreen:
             prompt = prompt._replace(pages=(first, *others))
         header = header_of(game, question.seat if question else seat, report.shifts)
         current = len(beats) + report.current if report.beats else 0
-        return Round((*beats, *report.beats), stops_of(narration.story), prompt, header, current)
+        pause = None
+        if question is None and not game.is_over:
+            text = translate("No decision is waiting for you.")
+            brief = Brief(translate("A new month"), format_day(game.day), text, "", {}, narration.headlines(seat))
+            pause = stage_of(game, seat, brief, palette)
+        return Round((*beats, *report.beats), stops_of(narration.story), prompt, header, current, pause)
+
+    def _advance(self) -> Question | None:
+        if not self.view.stops_monthly:
+            return self.table.advance()
+        if self._stop_on != self.table.game.day:
+            self._stop_on = next_month(self.table.game.day)
+        return self.table.advance_until(self._stop_on)
 
     def _begin_round(self, ui: Ui) -> None:
         game = self.table.game
@@ -173,7 +192,6 @@ class PlayScreen:
             self._header, self._has_ended, self._words = found.header, False, 0
             if not found.header.course:  # its beats have the answer, and the next question may be settled on the map
                 self._answer = ""
-            self.view.asked = None
             asked = self.view.seat if found.prompt is None else found.prompt.question.seat
             self.view.handing = None if asked == self.view.seat else asked
             self.view.autosave_monthly()
@@ -225,6 +243,8 @@ class PlayScreen:
             self._draw_beat(ui, shown, shown.beats[self.beat])
         elif shown.prompt is not None:
             self._draw_question(ui, shown.prompt, shown.prompt.pages[self.page])
+        elif shown.pause is not None:
+            self._draw_pause(ui, shown.pause)
         elif self.table.game.is_past:
             self._draw_past(ui)
         else:
@@ -244,10 +264,18 @@ class PlayScreen:
             is_early = shown.beats[self.beat].name != NEWS and not stage.aftermath
         draw_player(ui, self._header._replace(gauges=()) if is_early else self._header, day)
         if shown is not None:
-            open_map, key = lambda: (self.game, self.exits.open_map(self.view)), ui.keymap.key("minimap")
+            is_counting = bool(stage.call_order) and moment.called <= len(stage.call_order)
+            open_map, key = partial(self._open_map, shown, is_counting), ui.keymap.key("minimap")
             menu = Control("menu", "", "list", self._escape, "escape", translate("Menu"))
             draw_corner(ui, "play", (Control("map", "", "map", open_map, key, translate("The full map")), menu))
         return pressed
+
+    def _open_map(self, shown: Round, is_counting: bool) -> None:
+        self._collect(is_patient=True)
+        if any(beat.name in (ROLL_CALL, OUTCOME) for beat in shown.beats[self.beat + 1 :]) or is_counting:
+            self.view.tell(translate("The map opens once you have seen what happened."))
+        else:
+            self.exits.open_map(self.view)
 
     def _escape(self) -> None:
         if self.selected:
@@ -275,6 +303,9 @@ class PlayScreen:
 
     def _draw_beat(self, ui: Ui, shown: Round, beat: Beat) -> None:
         stage, played = beat.stage, 1e9 if ui.theme.reduced_motion else HASTE * (self.app.now - self._since)
+        if beat is not self._heard and beat.name in BEAT_SOUNDS:
+            ui.sounds.append(BEAT_SOUNDS[beat.name])
+        self._heard = beat
         steps = len(stage.call_order) + 1
         moment = Moment(min(steps, int(played / ballot_seconds(stage))), min(1.0, played / JOURNEY_SECONDS))
         day = round(beat.day + moment.progress * (beat.last_day - beat.day))
@@ -307,6 +338,18 @@ class PlayScreen:
         self.beat, self._since = self.beat + 1, self.app.now
         if self.round is not None and self.beat == len(self.round.beats):
             self.app.ui.deaf_until = self.app.ui.instant + STARTLED
+
+    def _draw_pause(self, ui: Ui, stage: Stage) -> None:
+        self._draw_stage(ui, stage, self._stop_on)
+        orders = Control(
+            "orders", translate("Give orders"), "scroll-text", partial(self.exits.open_map, self.view, "actions"), "o"
+        )
+        onward = Control("run", translate("Stop only for questions"), "fast-forward", partial(self._resume, False), "")
+        self._draw_onward(ui, Control("month", translate("Next month"), "step-forward", partial(self._resume, True), "space"))
+        draw_row(ui, "play", Box(EDGE, ui.screen.h - 58.0, ui.screen.w - 2 * EDGE, 44.0), [orders], [onward])
+
+    def _resume(self, stops_monthly: bool) -> None:
+        self.round, self._stop_on, self.view.stops_monthly = None, 0, stops_monthly
 
     def _draw_past(self, ui: Ui) -> None:
         game = self.table.game

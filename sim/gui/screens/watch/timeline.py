@@ -37,13 +37,14 @@ MOST_CRISES = 25
 
 
 class Stop(NamedTuple):
-    """A crisis on the timeline: its town or "", the name and id of its state, its day, and the council's answer."""
+    """A crisis on the timeline: its town or "", the name and id of its state, its day, the council's answer, and its serial."""
 
     town: str
     state: str
     code: str
     day: int
     answer: Answer
+    serial: int
 
 
 def stops_of(history: Story) -> tuple[Stop, ...]:
@@ -52,7 +53,8 @@ def stops_of(history: Story) -> tuple[Stop, ...]:
     for episode in history.episodes:
         dated, world = names.on(episode.day), history.morning(episode.day + 1).space.world
         site, state = site_of(history.scenario, dated, world, episode.serial), sentence_case(dated.text("states", episode.target))
-        stops.append(Stop("" if site is None else site.town, state, names.states[episode.target], episode.day, episode.answer))
+        town = "" if site is None else site.town
+        stops.append(Stop(town, state, names.states[episode.target], episode.day, episode.answer, episode.serial))
     return tuple(stops)
 
 

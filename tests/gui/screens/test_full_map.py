@@ -1,0 +1,106 @@
+"""The full map is for looking and for orders: who may step through time on it, and what it leads to."""
+
+from datetime import date
+from types import SimpleNamespace
+
+import pytest
+from gui.games import game_on
+from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_kind, to_the_question  # noqa: F401
+from gui.stage import Stage
+from gui.test_keyboard import press
+
+from sim.game.core.position import next_month
+from sim.game.session import Game
+from sim.game.turns.questions import VOTE
+from sim.gui.screens.flow.ending import Ending
+from sim.gui.screens.flow.playing import open_replay
+from sim.gui.screens.play.motion import StillScreen
+from sim.gui.screens.watch.beats import ROLL_CALL
+from sim.gui.view_state import View
+from sim.orders.order import Order
+from sim.vocab import kinds
+
+
+def test_a_spectator_steps_by_day_crisis_and_month_and_returns_to_a_crisis():
+    stage, screen = seated(game := Game.start("tutorial", 1, {}))
+    stage.key(".")
+    assert game.day == game.first_day + 1
+    stage.key("n")
+    assert [event.day for event in game.events if event.kind == "crisis opened"] == [game.day - 1]
+    month = next_month(game.day)
+    stage.key("]")
+    assert game.day == month
+    while not game.is_over:
+        stage.key("n")
+    assert isinstance(stage.app.top, Ending)
+    stage.app.pop()
+    screen.timeline.follow(is_patient=True)
+    stage.step(count=2)
+    stage.click("watch.crisis.0")
+    stop = screen.timeline.stops[0]
+    assert (game.day, screen.view.panel, screen.view.shown) == (stop.day + 1, "crisis", stop.serial)
+    stage.app.close()
+
+
+def test_a_replay_ends_at_the_present_with_its_orders():
+    game, stage = Game.start("tutorial", 1, {"VAL": "person"}), Stage()
+    game.advance(game.day + 40, answers=False)
+    assert game.give(Order("VAL", "propose", "exercise")) is None
+    present = game.day, game.digest()
+    open_replay(stage.app, game)
+    stage.step(count=2)
+    for key in ".]nnn]":
+        stage.key(key)
+    assert (game.day, game.digest()) == present and not game.is_past and len(game.branches) == 1
+    stage.app.close()
+
+
+def test_the_keyboard_reaches_motions_crises_and_forces():
+    stage, screen = seated(game_on("2022-01-06", None))
+    press(stage, f"matters.motion.{screen.view.motions()[0]}")
+    assert isinstance(stage.app.top, StillScreen)
+    for key in ("escape", "."):
+        stage.key(key)
+    for panel in ("crisis", "force"):
+        press(stage, next(note.id for note in stage.ui.notes if note.id.startswith(f"matters.{panel}.")))
+        assert screen.view.panel == panel
+        stage.key("escape")
+    stage.app.close()
+
+
+def test_the_map_gives_no_vote_away_and_a_player_without_cards_can_stop_every_month():
+    stage, screen = seated(game := game_on("2022-01-05", "RUS"))
+    heard = []
+    stage.app.sounds.play = heard.extend
+    to_the_kind(stage, screen, VOTE)
+    stage.key("m")
+    stage.click("time.monthly")
+    stage.click("watch.council")
+    stage.key("1")
+    assert screen.round.beats[0].name == ROLL_CALL
+    for key in "mh":
+        stage.key(key)
+    assert stage.app.top is screen and stage.has("The map opens once") and stage.has("Glossary")
+    screen.view.messages.clear()
+    stage.key("escape")
+    for month in (2, 3):
+        next(prompt for prompt in prompts(stage, screen) if prompt is None)
+        assert_readable(stage)
+        stage.key("o")
+        assert screen.view.panel == "actions" and screen.view.give(game.actions("RUS")[0].order)
+        stage.key("m")
+        next(prompt for prompt in prompts(stage, screen) if prompt is None)
+        assert game.today == date(2022, month, 1)
+        stage.click("play.month" if month == 2 else "play.run")
+    assert screen.round.pause is None and "engines" in heard
+    stage.app.close()
+
+
+@pytest.mark.parametrize(
+    ("kind", "title"), [(kinds.AGGRESSION, "Russia attacks Moldova"), (kinds.BORDER_CLASH, "Russia and Moldova clash")]
+)
+def test_a_generated_attack_is_titled_with_both_states(kind, title):
+    crisis = {"event": -1, "kind": kind, "aggressor": 0, "target": 1}
+    snapshot = SimpleNamespace(world=SimpleNamespace(crises=[crisis]))
+    reader = SimpleNamespace(snapshot=snapshot, code=("Russia", "Moldova").__getitem__, state_name=str)
+    assert View.crisis_title(reader, 0) == title
