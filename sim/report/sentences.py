@@ -262,9 +262,9 @@ def format_event(context: EventContext) -> str:
     return sentence_case(describe_event(context))
 
 
-def line(event: np.record, names: Names, asked: Asked = NOTHING_KNOWN) -> str:
+def line(event: np.record, names: Names) -> str:
     """Format one event as a dated line of the chronicle."""
-    return f"{date_text(event.day)}  {sentence(event, names, asked)}"
+    return f"{date_text(event.day)}  {sentence(event, names)}"
 
 
 def as_values(event: np.record, names: Names, asked: Asked = NOTHING_KNOWN) -> dict[str, object]:

@@ -83,7 +83,7 @@ class SweepPlan:
     agents: tuple[Record, ...] = ()
     """The record of the user's agents."""
 
-    def seeds(self, point: int = 0) -> np.ndarray:
+    def seeds(self) -> np.ndarray:
         """Return the seeds of a point. All points have the same, so a parameter without effect changes no run."""
         return np.arange(self.runs, dtype=np.uint64) + np.uint64(self.first_seed)
 

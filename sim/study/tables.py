@@ -62,19 +62,11 @@ def story_blocks(first: str, second: str, told: Iterable[DivergenceExample]) -> 
 
 def effects_block(names: Sequence[str], found: Iterable[FactorialEffect]) -> Block:
     """Return the table of two changes' main effects and their interaction."""
-    return effects_of(names, as_data([*found]))
-
-
-def effects_of(names: Sequence[str], found: Iterable[dict[str, Any]], titles: Mapping[str, str] | None = None) -> Block:
-    """Like `effects_block`, from JSON data. The scenarios' measures come first, under their `titles`."""
-    titles = titles or {}
     kinds = ("first", "second", "interaction")
-    clear = [effect for effect in found if any(is_clear(effect[kind]) for kind in kinds)]
-    clear.sort(key=lambda effect: effect["name"] not in titles)
+    clear = [effect for effect in as_data([*found]) if any(is_clear(effect[kind]) for kind in kinds)]
     rows = []
     for effect in clear:
-        name = titles.get(effect["name"], humanise(effect["name"]))
-        rows.append((name, *(number(effect[kind]) for kind in kinds), effect["unit"]))
+        rows.append((humanise(effect["name"]), *(number(effect[kind]) for kind in kinds), effect["unit"]))
     note = (
         "With common random numbers: the main effect of each change (its mean effect with and without the other), "
         "and their interaction (the joint effect minus the sum of the separate effects). Outcomes with no clear "

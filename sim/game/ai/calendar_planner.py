@@ -1,7 +1,5 @@
 """A Monte Carlo planner for a calendar's decisions. It sees neither the script nor the game's random numbers."""
 
-from typing import NamedTuple
-
 import numpy as np
 
 from sim.engine import calendar_forecasts as columns
@@ -15,30 +13,14 @@ PROBE = 0.3
 """The further share of defenders whose absence is rehearsed, to price a bill in troops."""
 
 
-class Aim(NamedTuple):
-    """The weights of the three outcomes."""
-
-    security: float = 1.0
-    office: float = 1.0
-    independence: float = 1.0
-
-    @property
-    def resolve(self) -> float:
-        """The factor on `calendar_resolve`: troops save security and office, and bills cost office and independence."""
-        return (self.security + self.office) / max(self.office + self.independence, 0.01)
-
-
-EVEN = Aim()
-
-
 class CalendarPlanner:
     """Values the answers to the open decision of one position, in points of score."""
 
-    def __init__(self, space: StateBuffer, setting: Setting, aim: Aim = EVEN, futures: int = FUTURES, sample: int = 0) -> None:
-        """Rehearse the crisis in a copy of a world whose calendar is open. `sample` selects the futures."""
-        self.masked, self.aim, self.futures = fork_without_script(space, setting), aim, futures
+    def __init__(self, space: StateBuffer, setting: Setting) -> None:
+        """Rehearse the crisis in a copy of a world whose calendar is open."""
+        self.masked = fork_without_script(space, setting)
         world = self.masked.space.world
-        self.seed = FIRST_SEED + (sample * 4096 + int(world.calendar["next_step"][0])) * 1024
+        self.seed = FIRST_SEED + int(world.calendar["next_step"][0]) * 1024
         self.stakes, self.scratch = forecast_crisis(self.masked, REHEARSALS), self.masked.space.fork()
         state = world.calendar["state"][0]
         self.away = float(world.outcomes["troops_away"][state])
@@ -52,11 +34,9 @@ class CalendarPlanner:
     def value(self, option: int, whom: int = -1) -> float:
         """Return the expected score after an answer, if the rule of thumb plays the rest of the calendar."""
         origin, setting = self.masked
-        words, results = (
-            (self.scratch.buffer.view(np.int64), origin.buffer.view(np.int64)),
-            np.zeros((self.futures, columns.COLUMNS)),
-        )
-        resolve = self.aim.resolve * float(setting.parameters["calendar_resolve"][0])
+        words = self.scratch.buffer.view(np.int64), origin.buffer.view(np.int64)
+        results = np.zeros((FUTURES, columns.COLUMNS))
+        resolve = float(setting.parameters["calendar_resolve"][0])
         columns.try_futures(self.scratch.world, setting, *words, self.seed, option, whom, resolve, results)
         return self._score(results)
 
@@ -67,4 +47,4 @@ class CalendarPlanner:
         security -= slope * (results[:, columns.TROOPS_AWAY] - self.away)
         office = results[:, columns.OFFICE] - alone.office_lost - chance * (helped.office_lost - alone.office_lost)
         outcomes = (security.mean(), np.maximum(office, 0.0).mean(), results[:, columns.INDEPENDENCE].mean())
-        return float(np.average(outcomes, weights=self.aim))
+        return float(np.mean(outcomes))

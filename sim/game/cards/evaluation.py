@@ -4,7 +4,7 @@ Acting on the cards is in `sim.game.cards.cabinet`.
 """
 
 import math
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from sim.game.cards.card_orders import CardOrder, decision_for, fitting_requests, option_of, order_of
@@ -100,10 +100,6 @@ class Advisers(Government):
         decided = [one.order for one in card.answers.values() if one.order is not None and one.order.kind not in INITIATIVES]
         needed = [order for order in decided if not order.declines]
         return "decision" if needed and not card.is_by_itself and not any(decision_for(self, one) for one in needed) else ""
-
-    def compile_ahead(self) -> Iterator[bool]:
-        """Compile one dealable card for one of its likely subjects per step, so that dealing seldom has to."""
-        return (self.script.suits(name, whom) for name in self.dealable for whom in possible_subjects(self, name))
 
     def ministers_act(self, name: str, whom: str) -> Act:
         """Return what ministers do about an unanswered card. An engine decision is left to the government's own judgement."""

@@ -1,4 +1,4 @@
-"""The layout of the row of quantities sampled monthly in each rollout (`branches.note`)."""
+"""The layout of the row of quantities sampled monthly in each rollout (`branches.write_measures`)."""
 
 from functools import lru_cache
 from typing import NamedTuple

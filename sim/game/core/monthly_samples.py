@@ -42,7 +42,6 @@ def read_world_columns(world: World) -> dict[str, float]:
         "tension": float(world.disputes["tension"].max()),
         "crises": float((world.crises["stage"] == kinds.CRISIS_OPEN).sum()),
         "members": float(count),
-        "member_stability": mean(world.states["stability"]),
         "member_readiness": mean(world.states["readiness"]),
         "member_opinion": mean(world.seats["opinion"][focus]),
     }

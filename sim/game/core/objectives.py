@@ -5,10 +5,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine.branches import RESERVE
 from sim.scenario.models.schema import Scenario
 from sim.utils.alphabet import ALPHABET
-from sim.utils.messages import Message
 from sim.utils.translation import get_language, names_in
 
 
@@ -16,59 +14,22 @@ class Objective(NamedTuple):
     """An objective. `is_general` marks those that apply to any government."""
 
     name: str
-    title: str
-    text: str
     weight: float
     is_general: bool
 
 
-GENERAL: tuple[Objective, ...] = (
-    Objective("hold", Message("Hold the country together"), Message("mean stability of the state, month by month"), 1.0, True),
-    Objective(
-        "support",
-        Message("Keep the public behind the alliance"),
-        Message("mean support at home for the organisation in focus"),
-        1.0,
-        True,
-    ),
-    Objective(
-        "standing",
-        Message("Be valued among the members"),
-        Message("reputation, affinity of the members, means to spare"),
-        1.0,
-        True,
-    ),
-    Objective(
-        "credible", Message("Keep the alliance credible"), Message("mean credibility of the organisation in focus"), 1.0, True
-    ),
-    Objective("safe", Message("Keep the territory safe"), Message("no crisis on its territory, or only a small one"), 1.0, True),
-)
-"""The objectives of a state for which the scenario names none."""
-FREE_HAND = Objective(
-    "free_hand",
-    Message("Keep a free hand"),
-    Message("spare influence (full score from {:g} points) and money for three months", RESERVE),
-    2.0,
-    True,
-)
+GENERAL = tuple(Objective(name, 1.0, True) for name in ("hold", "support", "standing", "credible", "safe"))
+"""The objectives of a state for which the scenario names none. `general` scores them."""
+FREE_HAND = Objective("free_hand", 2.0, True)
 """Added to every state's scenario objectives, so that spending everything on each vote has a cost."""
 
 
-def objectives_of(scenario: Scenario, state: str, language: str = "en") -> tuple[Objective, ...]:
-    """Return a state's scenario objectives plus `FREE_HAND`, or `GENERAL` if it has none. Texts prefer `language`."""
+def objectives_of(scenario: Scenario, state: str) -> tuple[Objective, ...]:
+    """Return a state's scenario objectives plus `FREE_HAND`, or `GENERAL` if it has none."""
     own = scenario.states[state].objectives
     if not own:
         return GENERAL
-    named = (
-        Objective(
-            name,
-            localised_text(entry.title, name, language),
-            localised_text(entry.text, "", language),
-            float(entry.weight),
-            False,
-        )
-        for name, entry in own.items()
-    )
+    named = (Objective(name, float(entry.weight), False) for name, entry in own.items())
     return *named, FREE_HAND
 
 

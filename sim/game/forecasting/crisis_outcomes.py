@@ -128,9 +128,9 @@ class Fight(NamedTuple):
             troops["place"] = np.where(troops["side"] == 1 - side, troops["stood"], troops["place"])
         return cls(space, setting, serial, side, first, standing_offers(game, serial))
 
-    def rollouts(self, lives: int = LIVES, fresh: int = 0, votes: Votes | None = None) -> np.ndarray:
+    def rollouts(self, lives: int = LIVES, fresh: int = 0) -> np.ndarray:
         """Return the `Rollouts.seen` of `simulate`."""
-        return self.simulate(lives, fresh, votes).seen
+        return self.simulate(lives, fresh).seen
 
     def simulate(self, lives: int = LIVES, fresh: int = 0, votes: Votes | None = None, verdict: int = FREE) -> Rollouts:
         """Let the council answer and the fight run, without changing the world.

@@ -5,7 +5,6 @@ depend only on the day, so a blind copy of the game has exactly the same stakes.
 """
 
 import math
-from datetime import date
 from typing import NamedTuple
 
 import numpy as np
@@ -63,12 +62,10 @@ class VoteStakes(NamedTuple):
     Attributes:
         consequences: Up to `MOST` of them: crisis outcomes, the attacker's reactions, then the most affected events.
         deaths: The further deaths expected in the motion's crisis if it (passes, is blocked); None if it has no theatre.
-        until: The end of the forecast of events.
     """
 
     consequences: tuple[Consequence, ...]
     deaths: tuple[float, float] | None
-    until: date
 
     @property
     def matters(self) -> bool:
@@ -78,10 +75,10 @@ class VoteStakes(NamedTuple):
 
 def forecast_stakes(position: Played, serial: int, state: str | None, aims: Aims) -> VoteStakes:
     """Simulate an open motion passing and being blocked, as `state` sees its fight. Raises ValueError if it is not open."""
-    events, until = compare_events(position, serial, aims)
+    events = compare_events(position, serial, aims)
     fights = forecast_fight(position, position.space, serial, state, aims)
     if fights is None:
-        return VoteStakes(tuple(events[:MOST]), None, until)
+        return VoteStakes(tuple(events[:MOST]), None)
     blocked, passed = fights
     outcomes = [Consequence(end, passed.chance(end), blocked.chance(end)) for end in words.OUTCOMES]
     outcomes = [one for one in outcomes if max(one.passed.value, one.blocked.value) >= SEEN]
@@ -90,15 +87,15 @@ def forecast_stakes(position: Played, serial: int, state: str | None, aims: Aims
     outcomes = [one for one in outcomes if one.matters] or outcomes[:1]
     reactions = map(Consequence, REACTIONS, passed.reactions or (), blocked.reactions or ())
     reactions = [one for one in reactions if max(one.passed.value, one.blocked.value) >= WORTH]
-    return VoteStakes((*outcomes[: MOST - len(reactions)], *reactions, *events)[:MOST], (passed.dead, blocked.dead), until)
+    return VoteStakes((*outcomes[: MOST - len(reactions)], *reactions, *events)[:MOST], (passed.dead, blocked.dead))
 
 
-def compare_events(position: Played, serial: int, aims: Aims) -> tuple[list[Consequence], date]:
-    """Return the `EVENTS` whose probability a vote changes materially, most affected first, and the end of the forecast."""
+def compare_events(position: Played, serial: int, aims: Aims) -> list[Consequence]:
+    """Return the `EVENTS` whose probability a vote changes materially, most affected first."""
     rollouts, motions = Rollouts.of(position)._replace(key=key_of_day(position)), position.space.world.proposals
     votes = (draw_votes(*rollouts.masked, serial, passes, aims) for passes in (True, False))
     tickets = [rollouts.ticket(YEARS, ROLLOUTS, prepare, every=12) for prepare in votes]
-    target, until = int(motions["target"][motions["serial"] == serial][0]), date.fromordinal(int(tickets[0].days[-1]))
+    target = int(motions["target"][motions["serial"] == serial][0])
     states = {kind: [target] if kind == NEW_CRISIS else slice(None) for kind in EVENTS if kind != NEW_CRISIS or target >= 0}
     events = []
     for count in (*range(BATCH, ROLLOUTS, BATCH), ROLLOUTS):
@@ -112,7 +109,7 @@ def compare_events(position: Played, serial: int, aims: Aims) -> tuple[list[Cons
             may_matter = may_matter or abs(events[-1].gap) + 2 * error >= WORTH
         if not may_matter:
             break
-    return sorted((one for one in events if one.matters), key=lambda one: -abs(one.gap)), until
+    return sorted((one for one in events if one.matters), key=lambda one: -abs(one.gap))
 
 
 def forecast_fight(

@@ -75,12 +75,12 @@ def _save_in_ring(captured: Capture, folder: Path, ring: int, name: str, title: 
     return path
 
 
-def dealt_lately(folder: str | Path, games: int = LATELY) -> tuple[str, ...]:
-    """Return the ids of the cards dealt in the latest `games` games saved in a folder. Damaged saves are ignored."""
+def dealt_lately(folder: str | Path) -> tuple[str, ...]:
+    """Return the ids of the cards dealt in the latest `LATELY` games saved in a folder. Damaged saves are ignored."""
     seen: list[Header] = []
     found: set[str] = set()
     for one in listing(folder):
-        if one.fault is not None or len(seen) == games:
+        if one.fault is not None or len(seen) == LATELY:
             break
         header = read_header(one.path)
         if header.get("bookmark") and not any(same_game(header, other) for other in seen):

@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 
 from sim.engine import calendar_forecasts
-from sim.game.ai.calendar_planner import EVEN, FUTURES, Aim, CalendarPlanner
+from sim.game.ai.calendar_planner import CalendarPlanner
 from sim.game.core.story_readings import Indicator
 from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.forecasting.crisis_rehearsals import CrisisStakes, Rehearsed, forecast_crisis
@@ -252,20 +252,20 @@ class Calendar(Subject):
         rulings = crises["ruling"][crises["serial"] == serial].tolist() if serial > 0 else []
         return rulings[0] == law.UPHELD if rulings and rulings[0] != law.UNRULED else None
 
-    def advice(self, resolve: float = 1.0) -> str:
-        """Return the move id that the rule of thumb chooses, or "" without a decision. `resolve` scales `calendar_resolve`."""
-        resolve *= float(self.game.setting.parameters["calendar_resolve"][0])
+    def advice(self) -> str:
+        """Return the move id that the rule of thumb chooses, or "" without a decision."""
+        resolve = float(self.game.setting.parameters["calendar_resolve"][0])
         advised = tuple(calendar_forecasts.read_advice(self.game.space.fork().world, self.game.setting, resolve))
         return next((id for id, (order, _) in self.orders().items() if self._choice(order) == advised), "")
 
     @slow_query
-    def plan(self, aim: Aim = EVEN, futures: int = FUTURES, sample: int = 0) -> Callable[[], dict[str, float]]:
+    def plan(self) -> Callable[[], dict[str, float]]:
         """Return the planner's expected score after each answer to the open decision, by move id."""
         space, setting = self.game.space.fork(), self.game.setting
         choices = {id: self._choice(order) for id, (order, _) in self.orders().items()}
 
         def compute() -> dict[str, float]:
-            planner = CalendarPlanner(space, setting, aim, futures, sample) if choices else None
+            planner = CalendarPlanner(space, setting) if choices else None
             return {id: planner.value(*choice) for id, choice in choices.items()} if planner else {}
 
         return compute
