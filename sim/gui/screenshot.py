@@ -1,133 +1,246 @@
-"""Render any screen without a window: advance a game to a day, draw a few frames, and return or save the result."""
+"""Render any screen without a window. `SHOTS` has the function that opens each name of `article4 shot --panel`."""
 
+from collections.abc import Callable
+from datetime import date
 from pathlib import Path
 
-from sim.game.core.bookmarks import FIRST_DAY
-from sim.game.core.setup import start_of
-from sim.game.turns.schedule import Schedule, turn_of
+from sim.game.battles.battle import led_by
+from sim.game.battles.battle_summary import aftermath, ended_fights
+from sim.game.cards.generic_cards import generic_cards
+from sim.game.core.setup import Setup, start_of
+from sim.game.session import Game
+from sim.game.turns.questions import CARD, PASS, Turn
+from sim.game.turns.schedule import Schedule
+from sim.game.view.calendar import Calendar
+from sim.game.watch.episodes import has_stands
+from sim.game.watch.played import PlayedStory
 from sim.gui.app import App
+from sim.gui.date_format import format_day
 from sim.gui.picture_file import save_picture
-from sim.gui.screens.flow.briefing import Briefing
-from sim.gui.screens.flow.featured_starts import featured_starts
+from sim.gui.screens.flow.ending import Ending, ending_of
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
-from sim.gui.screenshot_cards import with_a_fight, with_cards, with_ending
-from sim.gui.screenshot_games import ScreenshotRequest, bookmark_in, game_of, with_watching
-from sim.gui.screenshot_scene import tutorial_step, with_count, with_question
-from sim.gui.screenshot_subjects import check_subject
+from sim.gui.screens.flow.playing import play_screen
+from sim.gui.screens.flow.tutorial import begin
+from sim.gui.screens.flow.watching import WatchExits, load_history
+from sim.gui.screens.play.motion import StillScreen
+from sim.gui.screens.play.narration import roll_call_of
+from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL, EpisodeBeats
+from sim.gui.screens.watch.screen import WatchScreen
+from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in, card_game, date_in, game_of
+from sim.gui.screenshot_subjects import DIALOGS, PANELS, open_place
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
 from sim.utils.translation import require_language
 
-PANELS = (
-    "council",
-    "diplomacy",
-    "state",
-    "crisis",
-    "force",
-    "organisation",
-    "actions",
-    "votes",
-    "vote",
-    "handbook",
-    "agenda",
-    "verdict",
-    "comparison",
-    "tree",
-    "convoys",
-    "ledger",
-    "charts",
-)
-DIALOGS = ("menu", "settings", "save", "load", "decision", "amend", "count", "handover", "rules")
-SCREENS = ("featured", "opening", "start", "briefing", "tutorial", "watch")
-"""Full screens: the start page, free play, the list of scenarios, a briefing, a tutorial step, and the spectator's scene.
-
-The briefing of a scenario that is not a featured start is free play with its first day selected. The scene is also the
-default for a day of a grave crisis in a new game without a player. `watch:BEAT` selects a beat of the latest crisis.
-"""
-CARDS = ("table", "card", "ending", "downfall", "operations", "aftermath", "calendar")
-"""Screens of a card game, whose bookmark is named after a colon.
-
-`table`, `card` and `calendar` are the next question in the council scene (`card:NAME` a named card), and `ending` the result.
-`downfall` is the loss of office after leaving everything to ministers, `operations` the state's battle with the most promising
-order drafted, and `aftermath` the result of its first battle.
-"""
 PATIENCE = 900.0
 """Timeout in seconds for a forecast, generous enough for a busy machine."""
-PLACES = ("none", *SCREENS, *PANELS, *DIALOGS)
-"""Values for `--panel`. A subject can follow after a colon, as in `state:KGZ`."""
+BEATS = {"appeal": APPEAL, "vote": ROLL_CALL, "deployment": DEPLOYMENT, "outcome": OUTCOME}
+RECENT = 7
+"""The days after a beat for which it is the spectator's screen."""
+LESSONS = {
+    "stakes": 1, "answer": 1, "two": 1, "month": 1, "veto": 2, "visit": 3, "deal": 3, "rival": 4, "bill": 5, "promise": 5,
+    "word": 5, "summit": 6, "crisis": 7, "call": 7, "fight": 7, "ruling": 8, "council": 8, "contingent": 8, "refusal": 8,
+}  # fmt: skip
+"""The screen of the tutorial for each lesson of earlier releases."""
 
 
-def render_screen(wanted: ScreenshotRequest) -> App:
-    """Return a headless app that shows the requested screen.
+def show_picker(app: App, wanted: ScreenshotRequest, bookmark: str) -> OpeningScreen:
+    """Show the picker with the scenario selected."""
+    chosen = bookmark_in(start_of(wanted.scenario, (), "scripted", False).scenario, bookmark)
+    app.push(screen := OpeningScreen(app, bookmark and chosen, wanted.seat or "", wanted.scenario))
+    app.settle(1)
+    while screen.worlds.thread is not None:
+        screen.worlds.thread.join()
+        app.settle(1)
+    return screen
+
+
+def show_briefing(app: App, wanted: ScreenshotRequest, bookmark: str) -> None:
+    """Show the briefing to which the picker leads."""
+    picker = show_picker(app, wanted, bookmark)
+    if picker.scenario is not None:
+        picker.play(picker.scenario)
+
+
+def show_tutorial(app: App, _wanted: ScreenshotRequest, step: str) -> None:
+    """Show the tutorial's screen with a number from 1, or its last, giving the first answer to each question before it."""
+    if step and step not in LESSONS and not (step.isdecimal() and int(step) >= 1):
+        raise ValueError(f"the tutorial has no screen {step!r}; give a number from 1, as in tutorial:2")
+    app.push(screen := play_screen(app, begin()))
+    screen.view.schedule.routine_until = 0
+    for _ in range((LESSONS.get(step) or int(step or 1)) - 1):
+        app.settle(2)
+        if screen.round is None or app.top is not screen:
+            break
+        if screen.beat < len(screen.round.beats):
+            screen.beat += 1
+        elif screen.round.prompt is not None:
+            screen.answer(next((tile.id for tile in screen.round.prompt.pages[0].tiles), PASS))
+
+
+def show_watching(app: App, wanted: ScreenshotRequest, beat: str) -> None:
+    """Show the latest beat before the requested day, or the named `beat` of its crisis; before any crisis, the opening.
+
+    If no panel is requested, only a recent beat is shown.
 
     Raises:
-        ScenarioError: If the scenario cannot be loaded.
-        ValueError: If the day, state, language, panel or the panel's subject does not exist.
+        ValueError: If the day or the beat does not exist.
     """
-    name, _, about = wanted.panel.partition(":")
-    if name and name not in (*PLACES, *CARDS):
-        raise ValueError(f"there is no panel {name!r}; there are {', '.join((*PLACES, *CARDS))}")
-    require_language(wanted.language)
-    settings = Settings(
-        palette=wanted.palette, scale=wanted.scale, reduced_motion=True, tooltip_delay=0.0, language=wanted.language,  # type: ignore[arg-type]
-    )  # fmt: skip
-    app = App(wanted.size, headless=True, settings=settings)
-    app.now = 10.0
-    start = next((one for one in featured_starts() if one.world.id == wanted.scenario), None) if name == "briefing" else None
-    if name == "featured" or start is not None:
-        app.push(OpeningScreen(app) if start is None else Briefing(app, start))
-        app.settle(3)
-        return app
-    if name in ("opening", "start", "briefing"):
-        return opening_screen(app, wanted, FIRST_DAY if name == "briefing" else about, name == "start")
-    app.settings.nightly_orders = name == "operations"
-    if name == "operations" and not about:
-        screen = GameScreen(app, game_of(wanted))
-        app.push(screen)
-        return with_a_fight(app, screen)
-    if name in CARDS:
-        return with_cards(app, wanted, name, about)
-    if name == "tutorial":
-        return tutorial_step(app, about or "1")
-    if name == "watch" or (not name and wanted.seat is None and wanted.save is None and wanted.day is not None):
-        if with_watching(app, wanted, about, is_asked_for=bool(name)):
-            return app
+    if beat and beat not in BEATS:
+        raise ValueError(f"there is no beat {beat!r}; there are {', '.join(BEATS)}")
+    history = load_history(Setup(wanted.scenario, wanted.seed), has_seed=True)
+    day = history.first_day if wanted.day is None else date_in(history, wanted.day).toordinal()
+    moments = []
+    for act, episode in enumerate(history.episodes):
+        moments.append((episode.day, 0, act, APPEAL))
+        moments += [(int(episode.ending["day"]), 1, act, OUTCOME)] if episode.ending is not None else []
+        moments += [(int(force["day"]) + 1, 2, act, DEPLOYMENT) for force in episode.forces[:1]]
+        moments += [(int(episode.roll_call.ruling.day), 3, act, ROLL_CALL)] if episode.roll_call is not None else []
+    latest = max((moment for moment in moments if moment[0] < day), default=None)
+    if wanted.day is None:  # as `article4 watch` opens
+        latest = next((moment for moment in moments if history.episodes[moment[2]].serial in history.added), None)
+    if latest is None and beat and moments:
+        latest = moments[0]
+    if not wanted.panel and (latest is None or day - latest[0] > RECENT):
+        return
+    screen = WatchScreen(app, history, WatchExits(app))
+    screen.is_paused = True
+    if latest is not None:
+        screen.go_to(latest[2], BEATS.get(beat, latest[3]))
+    app.push(screen)
+
+
+def with_question(app: App, game: Game, early: Turn | None = None, card: str = "") -> None:
+    """Show a game's next question, or an `early` one, at the page of a `card` if it has one."""
+    screen = play_screen(app, game)
+    screen.view.schedule.early, screen.view.schedule.routine_until = early, game.day
+    app.push(screen)
+    app.settle(2)
+    if screen.view.handing is not None:
+        screen.view.take_seat(screen.view.handing)
+    if screen.round is not None and screen.round.prompt is not None:
+        cards = [brief.card for brief in screen.round.prompt.question.briefs]
+        screen.beat, screen.page = len(screen.round.beats), cards.index(card) if card in cards else 0
+
+
+def show_question(app: App, wanted: ScreenshotRequest, about: str) -> None:
+    """Show the next question of a game from a bookmark. `card:NAME` deals that card first."""
+    game, cabinet = card_game(wanted, about)
+    early = None
+    if wanted.name == "calendar" and not Calendar(game, cabinet.state).exists:
+        raise ValueError(f"{cabinet.state} follows no calendar in this start of {game.scenario.id}")
+    if wanted.name == "card" and (about in game.scenario.cards or about in generic_cards()):
+        cabinet.deal_cards()  # before the first frame, which would start a month that has no cards
+        cabinet.put(about)
+        if about not in cabinet.ledger.hand:
+            raise ValueError(f"{about} has no state to be about for {cabinet.state} on {game.today}; try --day or --as")
+        if cabinet.cards[about].is_called or not cabinet.is_open:
+            early = Turn(cabinet.state, CARD, about)
+    with_question(app, game, early, about)
+
+
+def show_ending(app: App, wanted: ScreenshotRequest, about: str) -> None:
+    """Show a game's result once its alternative histories are ready. `ending` leaves the rest of the game to ministers."""
+    if wanted.name == "ending":
+        game, _ = card_game(wanted._replace(day=None), about)
+        advance_to(game, date.fromordinal(game.last_day + 1))
+    else:
+        game = game_of(wanted)
+    if game.failure is not None:
+        raise ValueError(game.failure.text)
+    app.push(ending := Ending(app, game, page="changes" if wanted.name == "comparison" else "score"))
+    ending.wait()
+
+
+def show_downfall(app: App, wanted: ScreenshotRequest, about: str) -> None:
+    """Show the loss of office after leaving everything to ministers."""
+    game, _ = card_game(wanted._replace(day=None), about)
+    while not game.is_over:
+        game.pass_time(answers=False)
+    app.push(ending_of(app, game))
+
+
+def show_battle(app: App, wanted: ScreenshotRequest, about: str) -> None:
+    """Show the first battle that the state leads, with the most promising order drafted."""
+    app.settings.nightly_orders = True
+    game = card_game(wanted, about)[0] if about else game_of(wanted)
+    app.push(screen := GameScreen(app, game))
+    if screen.view.seat is None:
+        raise ValueError("this panel shows a player's battle, but no state is played: name one with --as")
+    mine = led_by(game, screen.view.seat)
+    if not mine:
+        raise ValueError(f"{screen.view.seat} leads no fight on {game.today}")
+    if game.cabinet is not None and game.cabinet.is_open:
+        game.cabinet.deal()
+        game.cabinet.close()
+    screen.view.open("operations", mine[0])
+    app.settle(2)
+    if (front := screen.operations.front) is not None:
+        front.weighing.wait()
+        best = front.weighing.best
+        order = front.battle.answer_to(front.target) or (best[0] if best is not None else None)
+        if order is not None:
+            front.draw_up(order)
+            front.unit = int(order.value) // 10 if front.place >= 0 else front.unit
+        for _ in range(3):
+            app.settle(2)
+            front.weighing.wait()
+    screen.ground.wait()
+
+
+def show_aftermath(app: App, wanted: ScreenshotRequest, about: str) -> None:
+    """Show the outcome of the first battle that the state leads. Raises ValueError if none ends during the game."""
+    game, cabinet = card_game(wanted, about)
+    story, state = PlayedStory(game, game.day), cabinet.state
+    while game.day <= game.last_day and game.failure is None:
+        heard = game.seen_events
+        advance_to(game, date.fromordinal(game.day + 1))
+        ended = {int(row["subject"]) for row in ended_fights(game, heard) if aftermath(game, row, state) is not None}
+        if not ended:
+            continue
+        story.involved |= ended
+        story = story.today()
+        for episode in story.episodes:
+            if episode.serial in ended and (beat := EpisodeBeats(story, episode, app.ui.theme.palette_name).beat(OUTCOME)):
+                app.push(StillScreen(app, beat.stage, format_day(beat.day), ""))
+                return
+    raise ValueError(f"no fight of {state} ends before {game.today}")
+
+
+def show_game(app: App, wanted: ScreenshotRequest, about: str) -> None:
+    """Show a place on a game's map, or the scene to which it leads. Without a name, show what a player or spectator sees."""
+    if not wanted.name and wanted.seat is None and wanted.save is None and wanted.day is not None:
+        show_watching(app, wanted, about)
+        if app.top is not None:
+            return
     game = game_of(wanted)
-    if name in ("verdict", "comparison"):
-        return with_ending(app, game, "score" if name == "verdict" else "changes")
-    if name == "count" and with_count(app, game):
-        return app
-    if not name and Schedule(game).next() is not None:
-        return with_question(app, game)
+    if wanted.name == "count" and with_count(app, game):
+        return
+    if not wanted.name and Schedule(game).next() is not None:
+        with_question(app, game)
+        return
     screen = GameScreen(app, game)
-    open_place(screen, "actions" if name == "agenda" else name, about)
+    open_place(screen, wanted.name, about)
     if (turn := screen.view.asked) is not None and turn.seat and screen.view.schedule.decision_of(turn) is not None:
         screen.close()
-        return with_question(app, game, turn)
+        with_question(app, game, turn)
+        return
     app.push(screen)
     app.settle(4)
     settle_forecasts(app, screen.view)
     screen.ground.wait()
+
+
+def with_count(app: App, game: Game) -> bool:
+    """Show a game's latest roll call. Return whether there has been one."""
+    story = PlayedStory(game, game.day)
+    if (vote := next(filter(has_stands, reversed(story.rulings)), None)) is None:
+        return False
+    beat = roll_call_of(story, vote, app.ui.theme.palette_name)
+    app.push(StillScreen(app, beat.stage, format_day(beat.day), ""))
     app.settle(4)
-    return app
-
-
-def opening_screen(app: App, wanted: ScreenshotRequest, bookmark: str, is_listing: bool = False) -> App:
-    """Show the opening screen with a scenario's starts, or the list of all scenarios. Raises ValueError for a wrong bookmark."""
-    chosen = bookmark_in(start_of(wanted.scenario, (), "scripted", False).scenario, bookmark)
-    screen = OpeningScreen(app, bookmark and chosen, wanted.seat or "", wanted.scenario)
-    screen.is_listing = is_listing
-    app.push(screen)
-    app.settle(1)
-    if screen.thread is not None:
-        screen.thread.join()
-    if screen.listed is not None:
-        screen.listed.wait()
-    app.settle(3)
-    screen.previews.wait()
-    app.settle(3)
-    return app
+    return True
 
 
 def settle_forecasts(app: App, view: View) -> None:
@@ -142,39 +255,52 @@ def settle_forecasts(app: App, view: View) -> None:
         ticket.result(PATIENCE)
 
 
-def open_place(screen: GameScreen, name: str, about: str) -> None:
-    """Open a panel, a dialog or a screen. Raises ValueError if `about` names a subject that does not exist."""
-    view = screen.view
-    check_subject(view, name, about)
-    if name in ("", "none", "count"):
-        return
-    if name == "council":
-        focus = [s for s in view.motions() if view.motion(s).organisation == view.focus] or view.motions()
-        if about and int(about) not in view.motions():
-            view.open("vote", int(about))
-        elif about or focus:
-            view.show_motion(int(about) if about else focus[0])
-    elif name == "crisis":
-        rows = view.snapshot.world.crises
-        places = sorted(view.snapshot.open_rows("crises"), key=lambda place: -float(rows["intensity"][place]))
-        view.open("crisis", int(about) if about else int(rows["serial"][places[0]]) if places else None)
-    elif name == "force":
-        rows = view.snapshot.world.deployments
-        places = [place for place in view.snapshot.open_rows("deployments") if int(rows["stage"][place]) in (1, 2, 3, 4)]
-        view.open("force", int(about) if about else int(rows["serial"][places[-1]]) if places else None)
-    elif name == "state":
-        view.open("state", about or view.seat or view.game.names.states[0])
-    elif name == "vote":
-        view.open("vote", int(about) if about else view.game.rulings[-1].serial if view.game.rulings else None)
-    elif name == "handover":
-        view.handing = about or view.seat or view.game.names.states[0]
-    elif name == "decision":
-        for decision in [one for one in view.waiting() if not about or one.serial == int(about)][:1]:
-            view.present(turn_of(decision))
-    elif name in DIALOGS:
-        view.dialog = (name, about or (view.focus if name == "amend" else None))
-    else:
-        view.open(name, about or None)
+Shot = Callable[[App, ScreenshotRequest, str], object]
+"""Opens a screen for the subject after the colon, as in `state:KGZ`. Raises ValueError if there is nothing to show."""
+SCREENS: dict[str, Shot] = {
+    "featured": lambda app, _wanted, _about: app.push(OpeningScreen(app)),
+    "opening": show_picker,
+    "start": show_picker,
+    "briefing": show_briefing,
+    "tutorial": show_tutorial,
+    "watch": show_watching,
+}
+PLACES: dict[str, Shot] = {
+    **SCREENS,
+    **dict.fromkeys(("none", *PANELS, *DIALOGS, "council", "vote", "count", "decision", "handover"), show_game),
+    "verdict": show_ending,
+    "comparison": show_ending,
+}
+CARDS: dict[str, Shot] = {
+    **dict.fromkeys(("table", "card", "calendar"), show_question),
+    "ending": show_ending,
+    "downfall": show_downfall,
+    "operations": show_battle,
+    "aftermath": show_aftermath,
+}
+"""The screens whose subject is a bookmark or a card."""
+SHOTS = PLACES | CARDS
+
+
+def render_screen(wanted: ScreenshotRequest) -> App:
+    """Return a headless app that shows the requested screen.
+
+    Raises:
+        ScenarioError: If the scenario cannot be loaded.
+        ValueError: If the day, state, language, panel or the panel's subject does not exist.
+    """
+    name, _, about = wanted.panel.partition(":")
+    if name and name not in SHOTS:
+        raise ValueError(f"there is no panel {name!r}; there are {', '.join(SHOTS)}")
+    require_language(wanted.language)
+    settings = Settings(
+        palette=wanted.palette, scale=wanted.scale, reduced_motion=True, tooltip_delay=0.0, language=wanted.language,  # type: ignore[arg-type]
+    )  # fmt: skip
+    app = App(wanted.size, headless=True, settings=settings)
+    app.now = 10.0
+    SHOTS[name or "none"](app, wanted, about)
+    app.settle(6)
+    return app
 
 
 def write(app: App, path: Path) -> None:

@@ -1,24 +1,20 @@
-"""The request for a screenshot, and the game or watched history that it asks for, on the requested day."""
+"""The request for a screenshot, and the game that it asks for, on the requested day."""
 
 from datetime import date
 from pathlib import Path
 from typing import NamedTuple
 
+from sim.game.cards.cabinet import Cabinet
+from sim.game.cards.generic_cards import generic_cards
 from sim.game.core.bookmarks import bookmarks_of
-from sim.game.core.setup import Setup
+from sim.game.core.setup import start_of
 from sim.game.session import THE_END, Game
 from sim.game.storage.saves import load
 from sim.game.watch.history import History
-from sim.gui.app import App
-from sim.gui.screens.flow.watching import WatchExits, load_history
-from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
-from sim.gui.screens.watch.screen import WatchScreen
+from sim.gui.screens.flow.scenario_loader import states_to_play
 from sim.scenario.load import outlines
+from sim.scenario.models.cards import first_deal
 from sim.scenario.models.schema import Scenario
-
-BEATS = {"appeal": APPEAL, "vote": ROLL_CALL, "deployment": DEPLOYMENT, "outcome": OUTCOME}
-RECENT = 7
-"""The days after a beat for which it is the spectator's screen."""
 
 
 class ScreenshotRequest(NamedTuple):
@@ -36,6 +32,11 @@ class ScreenshotRequest(NamedTuple):
     """A saved game to show, instead of a new game with no orders."""
     language: str = "en"
 
+    @property
+    def name(self) -> str:
+        """The panel without its subject."""
+        return self.panel.partition(":")[0]
+
 
 def load_save(save: Path, scenario: str) -> Game:
     """Open a save of the scenario with this id or path. Raises ValueError for another's save, SaveError for an unusable one."""
@@ -49,12 +50,11 @@ def game_of(wanted: ScreenshotRequest) -> Game:
     """Return the game on the requested day. Raises ValueError for another scenario's save, SaveError for an unusable one."""
     if wanted.save is None:
         game = Game.start(wanted.scenario, wanted.seed, {wanted.seat: "person"} if wanted.seat else {})
-        go_to_day(game, wanted.day)
-        return game
-    game = load_save(wanted.save, wanted.scenario)
+    else:
+        game = load_save(wanted.save, wanted.scenario)
     if wanted.day is not None:
         day = date_in(game, wanted.day).toordinal()
-        game.rewind(day) if day <= game.branch.tip.day else go_to_day(game, wanted.day)
+        game.rewind(day) if wanted.save and day <= game.branch.tip.day else game.advance(day, answers=False)
     return game
 
 
@@ -74,12 +74,6 @@ def advance_to(game: Game, day: date) -> None:
         game.out_of_office.follow()
 
 
-def go_to_day(game: Game, day: str | None) -> None:
-    """Advance to the start of a day, leaving all decisions to the model."""
-    if day is not None:
-        game.advance(date_in(game, day), answers=False)
-
-
 def date_in(game: Game | History, day: str) -> date:
     """Parse an ISO date. Raises ValueError if it is invalid or outside the game's span."""
     try:
@@ -91,36 +85,34 @@ def date_in(game: Game | History, day: str) -> date:
     return found
 
 
-def with_watching(app: App, wanted: ScreenshotRequest, beat: str, is_asked_for: bool) -> bool:
-    """Show the latest beat before the requested day, or the named `beat` of its crisis; before any crisis, the opening.
-
-    Returns:
-        Whether it is shown. Unless it `is_asked_for`, it must be recent.
+def card_game(wanted: ScreenshotRequest, about: str) -> tuple[Game, Cabinet]:
+    """Return the game from a bookmark, or on the first day of a card, and its cabinet.
 
     Raises:
-        ValueError: If the day or the beat does not exist.
+        ValueError: If there is no such bookmark or card, or the card does not apply to the state or day.
     """
-    if beat and beat not in BEATS:
-        raise ValueError(f"there is no beat {beat!r}; there are {', '.join(BEATS)}")
-    history = load_history(Setup(wanted.scenario, wanted.seed), has_seed=True)
-    day = history.first_day if wanted.day is None else date_in(history, wanted.day).toordinal()
-    moments = []
-    for act, episode in enumerate(history.episodes):
-        moments.append((episode.day, 0, act, APPEAL))
-        moments += [(int(episode.ending["day"]), 1, act, OUTCOME)] if episode.ending is not None else []
-        moments += [(int(force["day"]) + 1, 2, act, DEPLOYMENT) for force in episode.forces[:1]]
-        moments += [(int(episode.roll_call.ruling.day), 3, act, ROLL_CALL)] if episode.roll_call is not None else []
-    latest = max((moment for moment in moments if moment[0] < day), default=None)
-    if wanted.day is None:  # as `article4 watch` opens
-        latest = next((moment for moment in moments if history.episodes[moment[2]].serial in history.added), None)
-    if latest is None and beat and moments:
-        latest = moments[0]
-    if not is_asked_for and (latest is None or day - latest[0] > RECENT):
-        return False
-    screen = WatchScreen(app, history, WatchExits(app))
-    screen.is_paused = True
-    if latest is not None:
-        screen.go_to(latest[2], BEATS.get(beat, latest[3]))
-    app.push(screen)
-    app.settle(3)
-    return True
+    saved = load_save(wanted.save, wanted.scenario) if wanted.save else None
+    scenario = (saved.beginning.start if saved else start_of(wanted.scenario, (), "scripted", False)).scenario
+    is_general = about in generic_cards()  # generic cards apply to any state and day
+    chosen, card = bookmark_in(scenario, "" if is_general else about), scenario.cards.get(about)
+    if is_general and wanted.seat is not None:
+        chosen = next((name for name, mark in scenario.bookmarks.items() if wanted.seat in mark.seats), chosen)
+    seats = card.seats if card is not None else states_to_play(scenario, chosen)
+    if card is not None and wanted.seat is not None and wanted.seat not in seats:
+        raise ValueError(f"{about or chosen} is for {' or '.join(seats)}, not for {wanted.seat}")
+    people = {wanted.seat or seats[0]: "person"}
+    game = saved or Game.start(wanted.scenario, wanted.seed, people, bookmark=chosen)
+    if wanted.day is not None:
+        advance_to(game, date_in(game, wanted.day))
+    elif card is not None and not wanted.save:
+        day = first_deal(card, scenario.bookmarks[chosen], scenario.span.last)
+        if day is None:
+            raise ValueError(f"{about} is never dealt: between its `since` and `until` lies no first of a month")
+        if day > game.today:
+            advance_to(game, day)
+        if game.is_over:  # the state does not last until then with this seed, so its card is shown at the start
+            game.rewind(scenario.bookmarks[chosen].day)
+            game.branch_here()
+    if game.cabinet is None:
+        raise ValueError(f"{wanted.save} is no game with cards")
+    return game, game.cabinet

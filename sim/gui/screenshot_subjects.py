@@ -1,14 +1,63 @@
-"""Validate the subject that follows the colon in `article4 shot --panel NAME:SUBJECT`."""
+"""Open a place on the map at the subject that follows the colon in `article4 shot --panel NAME:SUBJECT`."""
 
 from collections.abc import Sequence
 
 from sim.charter.articles import ARTICLES
+from sim.game.turns.schedule import turn_of
 from sim.gui.game_reader import GameQueries
+from sim.gui.screens.flow.game_screen import GameScreen
 
+PANELS = {
+    **{name: name for name in ("state", "crisis", "force", "organisation", "votes", "handbook", "tree", "charts", "actions")},
+    "agenda": "actions",
+    "diplomacy": "diplomacy",
+    "convoys": "convoys",
+    "ledger": "ledger",
+}
+"""The panel of the map that each name opens."""
+DIALOGS = ("menu", "settings", "save", "load", "amend", "rules")
 NUMBERED = {"council": "motion", "vote": "ruling", "crisis": "crisis", "force": "force", "decision": "open decision"}
 """The panels whose subject is a serial number, with what it identifies."""
 MOST_LISTED = 10
 """The number of serial numbers that an error message offers. A long game has hundreds."""
+
+
+def open_place(screen: GameScreen, name: str, about: str) -> None:
+    """Open a panel, a dialog or a scene. Raises ValueError if `about` names a subject that does not exist."""
+    view = screen.view
+    check_subject(view, name, about)
+    subject = _usual_subject(view, name) if not about else int(about) if name in NUMBERED else about
+    if name in PANELS:
+        view.open(PANELS[name], subject)
+    elif name in DIALOGS:
+        view.dialog = (name, subject)
+    elif name == "handover":
+        view.handing = str(subject)
+    elif subject is None:
+        return
+    elif name == "decision":
+        view.present(next(turn_of(one) for one in view.waiting() if one.serial == subject))
+    elif name == "council" and subject in view.motions():
+        view.show_motion(int(subject))
+    elif name in ("council", "vote"):
+        view.open("vote", subject)
+
+
+def _usual_subject(view: GameQueries, panel: str) -> int | str | None:
+    """Return what a panel shows if no subject is named, or None if there is nothing."""
+    world, open_rows = view.snapshot.world, view.snapshot.open_rows
+    states = [view.seat or view.game.names.states[0]]
+    candidates: dict[str, Sequence[int | str]] = {
+        "state": states,
+        "handover": states,
+        "amend": [view.focus],
+        "council": sorted(view.motions(), key=lambda serial: view.motion(serial).organisation != view.focus),
+        "crisis": [int(row["serial"]) for row in sorted(world.crises[open_rows("crises")], key=lambda row: -row["intensity"])],
+        "force": [int(row["serial"]) for row in world.deployments[open_rows("deployments")][::-1] if 1 <= row["stage"] <= 4],
+        "vote": [ruling.serial for ruling in view.game.rulings[-1:]],
+        "decision": [decision.serial for decision in view.waiting()],
+    }
+    return next(iter(candidates.get(panel, ())), None)
 
 
 def check_subject(view: GameQueries, panel: str, subject: str) -> None:

@@ -30,7 +30,7 @@ from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PAS
 from sim.game.turns.table import Table
 from sim.game.view.calendar import DECISIONS, Calendar
 from sim.gui import app
-from sim.gui.screens.flow import dialogs, game_screen, scenario_loader
+from sim.gui.screens.flow import dialogs, game_screen
 from sim.gui.screens.inspectors import registry
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.watch.screen import WatchScreen
@@ -210,7 +210,6 @@ def give_campaign_orders() -> None:
 
 def draw_screens() -> None:
     """Render whatever else `article4 shot` can show."""
-    scenario_loader.shipped = lambda: ("tutorial",)  # reading all scenarios for their list takes seconds, and simulates nothing
     for name in sorted({*PLACES, *CARDS} - USED["opened"]):
         day = None if name in CARDS and name != "operations" else DAY_OF_A_FIGHT
         render_screen(ScreenshotRequest("tutorial", 1, day, STATE, name, (800, 600))).close()

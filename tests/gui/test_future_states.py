@@ -36,6 +36,7 @@ def test_before_a_game_it_is_said_when_the_state_comes():
     made.until(lambda: made.ui.place_of("opening.seat.GAM") is not None)
     assert made.has(f"{TOLD}.")
     made.click("opening.begin")
+    made.click("briefing.begin")
     made.until(lambda: isinstance(made.app.top, PlayScreen))
     assert made.app.top.game.today > made.app.top.game.scenario.span.first, "it asks nothing before the state exists"
     made.app.close()

@@ -60,6 +60,7 @@ def test_enter_begins_the_game_after_a_state_was_clicked():
     start = stage.app.top
     stage.key("return")
     assert stage.app.top is not start, "the button says Enter"
+    stage.key("return")
     stage.until(lambda: not isinstance(stage.app.top, Loading))  # a thread that builds a world does not outlive the test
     stage.app.close()
 

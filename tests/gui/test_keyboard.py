@@ -60,6 +60,7 @@ def test_a_world_a_state_and_a_length_are_chosen_with_the_keys():
     press(stage, "opening.mark.first-day")
     press(stage, "opening.seat.VAL")
     press(stage, "opening.begin")
+    press(stage, "briefing.begin")
     stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     assert [*stage.app.top.view.game.cabinets] == ["VAL"]
     stage.app.close()

@@ -72,7 +72,7 @@ def explained(stage, cut: Note) -> bool:
     return False
 
 
-PLACES = (*(name for name in screenshot.PANELS if name != "council"), "menu", "settings", "save", "load", "amend")
+PLACES = (*screenshot.PANELS, "menu", "settings", "save", "load", "amend")
 
 
 @pytest.mark.parametrize("place", PLACES)

@@ -16,7 +16,7 @@ from sim.gui.settings import Settings
 from sim.gui.view_state import View
 
 WORDS = {
-    "start": "Choose your country", "briefing": "Begin as Valden", "tutorial": "Almaty is burning", "handover": "Hand over to",
+    "start": "Choose your country", "briefing": "Your goals", "tutorial": "Almaty is burning", "handover": "Hand over to",
     "settings": "UI scale", "load": "There are no saved games yet.", "save": "Name of the save", "menu": "Continue",
     "council": "play.answer.vote:yes", "verdict": "Without you", "count": "Roll call", "decision": "Do you", "ledger": "LEDGER",
     "charts": "CHARTS",

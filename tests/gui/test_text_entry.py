@@ -131,6 +131,7 @@ def test_the_seed_takes_digits_alone():
     assert stage.app.top.seed == "347"
     stage.click("options.done")
     stage.click("opening.begin")
+    stage.click("briefing.begin")
     stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     assert stage.app.top.view.game.setup.seed == 347
     stage.app.close()

@@ -115,7 +115,7 @@ def test_going_back_to_an_unsaved_game_cancels_the_loading_of_another(stage, obs
 def test_the_start_screen_continues_the_game_that_was_just_left(stage):
     screen = play(stage.app)
     stage.app.home(OpeningScreen(stage.app, world="tutorial"))
-    assert stage.app.top.last.day == screen.game.today
+    assert stage.app.top.page.last.day == screen.game.today
 
 
 @pytest.mark.usefixtures("default_hang_up")

@@ -15,7 +15,6 @@ from sim.gui.map.modes import MODES
 from sim.gui.map.render import land_colours
 from sim.gui.map.territory import Territory
 from sim.gui.map.territory_styles import ALLIED_UNION, UNION, WASTELAND
-from sim.gui.screens.common.map_preview import land_of
 from sim.lint.check import report_text
 from sim.scenario.load import load
 
@@ -84,12 +83,6 @@ def test_the_legend_has_room_for_every_style_in_use(game):
     assert {look.key for look in reading.looks.values()} <= {look.key for look in reading.legend}
 
 
-def test_the_preview_agrees_with_the_first_day(game):
-    preview, ground = land_of(game.scenario, game.names.states), drawn(game)[1]
-    assert preview.united == ground.united == {"POL", "CZE", "SVK"}
-    assert preview.looks("standard") == dict(ground.looks)
-
-
 def test_the_name_of_a_union_spans_its_members_and_an_invented_country_is_named():
     pieces = np.zeros((900, 400), np.int16)
     pieces[450:], pieces[:40, 340:] = 1, 2
@@ -112,8 +105,8 @@ def test_mistakes_are_reported(right, wrong, said):
 
 
 def test_the_campaigns_look_like_their_worlds():
-    union, siberia = load("preserved-ussr").scenario, load("siberia").scenario
-    united = land_of(union, tuple(union.states)).united
+    union, siberia = Game.start("preserved-ussr"), load("siberia").scenario
+    united = drawn(union)[1].united
     assert {"RUS", "KAZ", "AZE"} <= united and "UKR" not in united
-    owners = set(land_of(siberia, tuple(siberia.states)).owners)
+    owners = set(Territory(siberia.map, tuple(siberia.states)).on(siberia.span.first.toordinal())[0])
     assert owners.isdisjoint({"USA", "CAN", "RUS", "CHN", "DEU", "FRA", "GBR", "UKR"}) and {"PUS", "NORDIC", "IMC"} <= owners

@@ -5,7 +5,7 @@ from gui.stage import Stage
 
 from sim.gui.kit.painter import CUT
 from sim.gui.place_names import localised_name
-from sim.gui.screens.flow import main_menu, start_page
+from sim.gui.screens.flow import scenario_loader, start_page
 from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.featured_starts import featured_starts
 from sim.gui.screens.flow.loading import Loading
@@ -25,7 +25,7 @@ def cut_texts(stage: Stage) -> list[str]:
 
 def test_play_opens_the_first_briefing_and_then_its_game():
     stage = Stage(OpeningScreen, size=(1280, 720))
-    assert stage.app.top.thread is None and stage.note("opening.start.armenia-2021").state == "on"
+    assert stage.app.top.worlds.thread is None and stage.note("opening.start.armenia-2021").state == "on"
     stage.click("opening.play.real-timeline")
     assert isinstance(stage.app.top, Briefing) and stage.has("3 appeals")
     assert "On record, only Kazakhstan got CSTO troops" in " ".join(stage.ui.texts())
@@ -60,11 +60,11 @@ def test_free_play_stays_within_reach_of_a_damaged_start(monkeypatch):
         raise ValueError("calendar.yaml is damaged")
 
     monkeypatch.setattr(start_page, "featured_starts", damaged)
-    monkeypatch.setattr(main_menu.OpeningScreen, "_load", lambda _: None)
+    monkeypatch.setattr(scenario_loader.ScenarioList, "load_next", lambda *_: None)
     stage = Stage(OpeningScreen, size=(1280, 720))
     assert stage.has("calendar.yaml is damaged")
     stage.click("opening.free")
-    assert stage.has("The real timeline")
+    assert stage.has("The Collective Security Treaty")
     stage.click("opening.featured")
     assert stage.has("Other scenarios")
 

@@ -20,11 +20,12 @@ def test_the_opening_begins_a_game_at_its_first_cards():
     stage.click("opening.free")
     stage.until(lambda: stage.app.top.scenario is not None)
     stage.app.top.seed = "3"
-    for title in ("Six Signatures", "Bloody January", "An Ocean Away"):
+    for title in ("Six Signatures", "Bloody January", "The alliance of Krasnoyarsk"):
         assert stage.has(title)
     stage.click("opening.mark.six-signatures")
     assert stage.has("Begin as Armenia")
     stage.key("return")
+    stage.click("briefing.begin")
     stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     to_the_question(stage, stage.app.top)
     assert stage.app.top.round.prompt.question.turn[:2] == ("ARM", "hand") and stage.has("What do you do?")
@@ -35,10 +36,9 @@ def test_other_worlds_are_one_step_away_and_so_is_the_way_back():
     stage = Stage(OpeningScreen)
     stage.click("opening.free")
     stage.until(lambda: stage.app.top.scenario is not None)
-    stage.until(lambda: "siberia" in stage.app.top.read)
     stage.click("opening.world.siberia")
+    stage.until(lambda: stage.app.top.scenario is not None)
     assert stage.has("Begin as Nicaragua")
-    stage.click("opening.worlds")
     assert stage.has("Choose a scenario")
     stage.click("opening.world.real-timeline")
     assert stage.has("Begin as Kazakhstan")
@@ -58,12 +58,10 @@ def test_the_screens_are_drawn_without_a_window():
 def test_the_cards_of_another_world_are_reached_from_the_list_of_worlds():
     stage = Stage(OpeningScreen)
     stage.click("opening.free")
-    stage.click("opening.worlds")
-    stage.until(lambda: "ecowas" in stage.app.top.listed.loaded)
-    stage.step(count=2)
-    stage.click("opening.all.ecowas")
+    stage.click("opening.world.ecowas")
     stage.until(lambda: stage.ui.place_of("opening.begin") is not None)
     assert stage.has("A Telephone in Conakry") and stage.has("Begin as Sierra Leone")
     stage.key("return")
+    stage.click("briefing.begin")
     stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     assert stage.app.top.view.game.setup.scenario == "ecowas"

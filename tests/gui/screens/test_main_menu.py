@@ -5,6 +5,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from gui.scene import assert_readable
 from gui.stage import Stage
 
 from sim.gui import i18n, screenshot
@@ -25,8 +26,7 @@ def test_the_days_of_a_world_are_there_although_no_rule_is_compiled(monkeypatch)
     def compiles(*_):
         raise AssertionError("the opening has rules compiled")
 
-    monkeypatch.setattr(opening, "is_compiled", lambda: False)
-    monkeypatch.setattr(opening, "begun_at", compiles)
+    monkeypatch.setattr("sim.game.core.bookmarks.as_recorded", compiles)
     stage = Stage(lambda app: OpeningScreen(app, world="fourteen-votes"))
     stage.until(lambda: stage.app.top.scenario is not None)
     marks = [*load("fourteen-votes").scenario.bookmarks, "first-day"]
@@ -35,24 +35,19 @@ def test_the_days_of_a_world_are_there_although_no_rule_is_compiled(monkeypatch)
 
 
 def test_the_world_that_was_named_is_loaded_first():
-    worlds = ScenarioList(("siberia",))
-    while not worlds.loaded and worlds.thread.is_alive():
-        worlds.thread.join(0.02)
-    worlds.close()
-    worlds.wait()
-    assert next(iter(worlds.loaded)) == worlds.ids[0] == "siberia" and worlds.ids.count("siberia") == 1
+    worlds = ScenarioList("siberia")
+    worlds.load_next("siberia")
+    worlds.thread.join()
+    assert [*worlds.loaded] == ["siberia"] and worlds.ids.count("siberia") == 1
 
 
 def test_a_world_that_cannot_be_shown_hides_no_other(monkeypatch):
-    def shown(id, _):
-        return {"tutorial": "there"}[id]
-
-    monkeypatch.setattr("sim.gui.screens.flow.scenario_loader.world_of", shown)
-    monkeypatch.setattr("sim.gui.screens.flow.scenario_loader._known", {})
-    monkeypatch.setattr("sim.gui.screens.flow.scenario_loader.shipped", lambda: ["tutorial"])
-    worlds = ScenarioList(("siberia",))
-    worlds.wait()
-    assert "siberia" in worlds.faults and worlds.loaded == {"tutorial": "there"}
+    monkeypatch.setattr("sim.gui.screens.flow.scenario_loader.load", lambda id: {}[id])
+    worlds = ScenarioList("mine")
+    for id in ("mine", "tutorial"):
+        worlds.load_next(id)
+        worlds.thread.join()
+    assert [*worlds.errors] == ["mine"] and [*worlds.loaded] == ["tutorial"]
 
 
 def test_the_program_waits_for_what_is_done_beside_the_screen():
@@ -74,13 +69,14 @@ def test_an_author_looks_at_a_card_of_his_own():
     shown.close()
 
 
-def test_how_the_others_play_is_kept_from_game_to_game(monkeypatch):
-    monkeypatch.setattr(opening, "is_compiled", lambda: False)
+def test_how_the_others_play_is_kept_from_game_to_game():
     stage = Stage(lambda app: OpeningScreen(app, world="fourteen-votes"))
     stage.until(lambda: stage.app.top.scenario is not None)
+    stage.click("opening.options")
     stage.click("opening.rivals.keen")
     stage.app.home(OpeningScreen(stage.app, world="fourteen-votes"))
     stage.until(lambda: stage.app.top.scenario is not None)
+    stage.click("opening.options")
     assert stage.note("opening.rivals.keen").state == "on"
     stage.app.close()
 
@@ -96,3 +92,15 @@ def test_every_start_shows_the_scenarios_credit(start, language, opening_words):
     finally:
         stage.app.close()
         i18n.choose("en")
+
+
+@pytest.mark.parametrize("language", ["ru", "en"])
+def test_the_picker_and_its_briefing_are_readable(monkeypatch, language):
+    monkeypatch.setattr("sim.gui.screens.flow.loading.Loading._work", lambda _: None)
+    monkeypatch.setattr("sim.gui.screens.flow.scenario_loader.own_folder", lambda create: Path("scenarios"))
+    stage = Stage(lambda app: OpeningScreen(app, world="real-timeline"), (1280, 720), language=language)
+    stage.until(lambda: stage.app.top.scenario is not None)
+    assert_readable(stage)
+    stage.click("opening.begin")
+    assert_readable(stage)
+    stage.app.close()

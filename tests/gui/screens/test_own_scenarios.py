@@ -23,24 +23,24 @@ def own_folder(tmp_path, monkeypatch):
     i18n.choose("en")
 
 
-def test_own_scenarios_head_the_list_and_a_broken_one_says_why(own_folder, monkeypatch):
-    monkeypatch.setattr("sim.gui.screens.flow.scenario_loader.shipped", lambda: ())
+def test_own_scenarios_head_the_list_and_a_broken_one_says_why(own_folder):
     pact = copytree(EXAMPLE, own_folder / "pact")
     (own_folder / "broken.yaml").write_text("format: 3\nid: [")
     (own_folder / "notes.txt").write_text("not a scenario")
-    stage = Stage(lambda app: OpeningScreen(app, world="tutorial"))
-    stage.click("opening.worlds")
-    stage.step()
-    stage.app.top.listed.wait()
-    stage.step()
-    assert stage.app.top.listed.ids == (str(own_folder / "broken.yaml"), str(pact), "tutorial") and stage.has("broken.yaml:2")
-    stage.click(f"opening.all.{pact}")
+    stage = Stage(lambda app: OpeningScreen(app, world="real-timeline"))
+    assert stage.app.top.worlds.ids[:3] == (str(own_folder / "broken.yaml"), str(pact), "real-timeline")
+    stage.click(f"opening.world.{own_folder / 'broken.yaml'}")
+    stage.until(lambda: "broken.yaml:2" in "".join(stage.ui.texts()), 60)
+    stage.click(f"opening.world.{pact}")
     stage.until(lambda: stage.has("The hot summer"), 60)
     stage.click("opening.language")
     stage.step()
     stage.click("opening.language.1")
     stage.step(count=2)
-    assert stage.has("Gorące lato") and stage.has("Polska") and stage.has("No general strike")
+    assert stage.has("Gorące lato") and stage.has("Polska")
+    stage.click("opening.begin")
+    assert stage.has("No general strike")
+    stage.app.top.thread.join()
     stage.app.close()
 
 

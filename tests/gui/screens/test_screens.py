@@ -44,11 +44,11 @@ def test_start_screen_offers_worlds_states_and_begins(tmp_path):
     stage = Stage(OpeningScreen, size=(1600, 900))
     stage.click("opening.free")
     opening = stage.app.top
-    stage.click("opening.worlds")
-    stage.until(lambda: opening.scenario is not None and "ballot-2010" in opening.listed.loaded)
-    stage.step(count=2)
+    stage.click("opening.world.ballot-2010")
+    stage.until(lambda: opening.scenario is not None)
     assert stage.has("The law of December 2010 comes in May"), "a card says what is changed in its world"
-    stage.click("opening.all.real-timeline")
+    stage.click("opening.world.real-timeline")
+    stage.until(lambda: opening.scenario is not None)
     stage.click("opening.seat.RUS")
     stage.click("opening.seat.KAZ")
     assert (opening.seat, opening.beside) == ("KAZ", set()), "who presses a state governs that one, not one more"
@@ -58,6 +58,7 @@ def test_start_screen_offers_worlds_states_and_begins(tmp_path):
     stage.click("opening.shared")
     assert opening.beside == set()
     stage.click("opening.begin")
+    stage.click("briefing.begin")
     stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     assert stage.app.top.view.seat == "KAZ"
     stage.app.close()

@@ -1,6 +1,7 @@
-"""The briefing of a featured start: its question, its crisis and the rules. The game is built while the player reads."""
+"""The briefing of a start: its story, and its rules or goals. The game is built while the player reads."""
 
 import secrets
+from collections.abc import Callable
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -9,7 +10,7 @@ from sim.game.session import Game
 from sim.game.view.calendar_records import ENOUGH
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
-from sim.gui.kit.boxes import Box
+from sim.gui.kit.boxes import Box, centred
 from sim.gui.kit.core import Ui
 from sim.gui.kit.flags import flag_code
 from sim.gui.kit.scenes import NIGHT, draw_night, draw_scene
@@ -17,12 +18,12 @@ from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button
 from sim.gui.place_names import localised_name
 from sim.gui.screens.common.card_text import story_text
-from sim.gui.screens.flow.featured_starts import TUTORIAL, FeaturedStart, world_title
-from sim.gui.screens.flow.fitted_text import draw_fitted
+from sim.gui.screens.common.panel import body
+from sim.gui.screens.flow.featured_starts import TUTORIAL, FeaturedStart
 from sim.gui.screens.flow.loading import Loading
-from sim.gui.screens.flow.page_zoom import zoom_of
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.flow.tutorial import begin as begin_tutorial
+from sim.gui.screens.scene.text import draw_text, size_within
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -44,78 +45,94 @@ def rules_of(start: FeaturedStart) -> list[tuple[str, str, str]]:
 
 
 class Briefing(Loading[Game]):
-    """Shows a featured start until the player begins it, and then the progress of whatever is left to load."""
+    """Shows a start until the player begins it, and then the progress of whatever is left to load."""
 
-    def __init__(self, app: "App", start: FeaturedStart) -> None:
-        """Begin to build the tutorial, or a game with a random seed. The other governments play as the start was balanced for."""
-        if start.world.id == TUTORIAL:
-            super().__init__(app, begin_tutorial, partial(game_screen, app), start.mark)
-        else:
-            make = partial(Game.start, start.world.id, secrets.randbelow(10**9), {start.state: PERSON}, bookmark=start.bookmark)
-            super().__init__(app, make, partial(game_screen, app), start.mark)
+    fills_window = True
+
+    def __init__(self, app: "App", start: FeaturedStart, make: Callable[[], Game] | None = None) -> None:
+        """Begin to `make` the game: by default the tutorial, or the start as it was balanced, with a random seed."""
+        usual = partial(Game.start, start.world.id, secrets.randbelow(10**9), {start.state: PERSON}, bookmark=start.bookmark)
+        make = make or (begin_tutorial if start.world.id == TUTORIAL else usual)
+        super().__init__(app, make, partial(game_screen, app))
         self.start, self.is_accepted = start, False
 
     def draw(self, ui: Ui) -> None:
         """Draw one frame."""
+        c, start, page = ui.colours, self.start, centred(ui.screen, 1180, 676)
+        draw_night(ui)
+        draw_scene(ui, start.mark.scene, Box(0, 0, ui.screen.w, page.y + 326), 0, 0.6, NIGHT, 0.5)
+        x = page.x + ui.flag(flag_code(start.state, start.flag, start.mark.day), page.x, page.y + 6, 18) + 12
+        title, name, day = localised_name(start.world.title), localised_name(start.mark.title), format_day(start.mark.day)
+        ui.text(x, page.y + 2, day if name == title else f"{name} · {day}", 18, c.gold, "medium")
+        ui.text(page.x, page.y + 28, title, ui.fitting(title, 46, page.w, "bold"), c.text, "bold", most=page.w)
         if self.is_accepted or self.fault:
             super().draw(ui)
             return
-        screen, k = ui.screen, zoom_of(ui)
-        wide, high = min(screen.w - 48 * k, 1180 * k), min(screen.h - 44 * k, 676 * k)
-        page = Box((screen.w - wide) / 2, (screen.h - high) / 2, wide, high)
-        rules = Box(page.x, page.bottom - 350 * k, wide, 116 * k)
-        draw_night(ui)
-        draw_scene(ui, self.start.mark.scene, Box(0, 0, screen.w, rules.y), 0, 0.6, NIGHT, 0.5)
-        self.draw_story(ui, page._replace(h=rules.y - page.y - 18 * k))
-        for rule, part in zip(shown := rules_of(self.start), rules.columns(len(shown), GAP), strict=True):
-            self.draw_rule(ui, *rule, part)
-        self.draw_score(ui, Box(page.x, rules.bottom + 12 * k, wide, 84 * k))
-        departures = Box(page.x, rules.bottom + 106 * k, wide, 70 * k)
-        draw_fitted(ui, departures, localised_name(self.start.departures), 16 * k, ui.colours.second)
-        back, *_, begin = Box(page.x, page.bottom - 50 * k, wide, 50 * k).columns(4, GAP)
-        credit = localised_name(world_title(self.start.campaign).credit) if self.start.campaign else ""
-        note = credit or translate("This start departs from the record. Its scenes and all that is said in them are invented.")
-        draw_fitted(ui, Box(back.right + GAP, back.y, begin.x - back.right - 2 * GAP, back.h), note, 13 * k, ui.colours.second)
-        if button(ui, "briefing.back", back, translate("Back"), "arrow-left", size=17 * k) or ui.take("escape"):
+        if start.crisis is not None and start.rival is not None and len(start.mark.seats[start.state].aims) == 3:
+            self.draw_calendar(ui, page, localised_name(start.crisis.title), localised_name(start.rival.name))
+        else:
+            self.draw_goals(ui, page)
+        back, *_, begin = Box(page.x, page.bottom - 50, page.w, 50).columns(4, GAP)
+        note = translate("This start departs from the record. Its scenes and all that is said in them are invented.")
+        between = Box(back.right + GAP, back.y, begin.x - back.right - 2 * GAP, 70)
+        draw_text(ui, between, localised_name(start.world.credit) or (note if start.acts else ""), 14, c.second)
+        if button(ui, "briefing.back", back, translate("Back"), "arrow-left", size=17) or ui.take("escape"):
             self.app.pop()
-        if button(ui, "briefing.begin", begin, translate("Begin"), "play", primary=True, default=True, size=19 * k) or ui.take(
+        if button(ui, "briefing.begin", begin, translate("Begin"), "play", primary=True, default=True, size=19) or ui.take(
             "space"
         ):
             self.is_accepted = True
 
-    def draw_story(self, ui: Ui, box: Box) -> None:
-        """Draw the question, the situation and the announced crisis."""
-        c, k, start = ui.colours, zoom_of(ui), self.start
-        x = box.x + ui.flag(flag_code(start.state, start.flag, start.mark.day), box.x, box.y + 6 * k, 18 * k) + 12 * k
-        ui.text(x, box.y + 2 * k, f"{localised_name(start.mark.title)} · {format_day(start.mark.day)}", 18 * k, c.gold, "medium")
-        title, line = localised_name(start.world.title), localised_name(start.mark.line)
-        ui.text(box.x, box.y + 28 * k, title, ui.fitting(title, 46 * k, box.w, "bold"), c.text, "bold", most=box.w)
-        ui.text(box.x, box.y + 90 * k, line, ui.fitting(line, 23 * k, box.w, "medium"), c.gold, "medium", most=box.w)
-        ui.paragraph(Box(box.x, box.y + 134 * k, box.w * 0.84, 100 * k), story_text(start.mark), 19 * k, c.text)
-        alarm = Box(box.x, box.bottom - 54 * k, box.w, 54 * k)
+    def draw_goals(self, ui: Ui, page: Box) -> None:
+        """Draw the story and the player's part in it. They scroll, because those of a first day have no limit of length."""
+        c, seat = ui.colours, self.start.mark.seats[self.start.state]
+        ui.panel(panel := Box(page.x, page.y + 300, page.w, page.h - 370), 10)
+        story, part = panel.inset(10).columns(2, GAP)
+        with body(ui, "briefing.story", story, story.y + 10, story.bottom) as flow:
+            flow.words(translate("The situation"), 23, c.gold)
+            flow.words(story_text(self.start.mark), 20, c.text)
+        with body(ui, "briefing.goals", part, part.y + 10, part.bottom) as flow:
+            flow.words(translate("Your goals") if seat.aims else translate("Your country"), 23, c.gold)
+            flow.words(localised_name(seat.line), 20, c.text)
+            for aim in seat.aims.values():
+                row, title = flow.take(40), localised_name(aim.title)
+                ui.icon("target", row.x, row.y + 14, 18, c.gold)
+                ui.text(row.x + 28, row.y + 10, title, ui.fitting(title, 20, row.w - 28), c.text, most=row.w - 28)
+
+    def draw_calendar(self, ui: Ui, page: Box, crisis: str, rival: str) -> None:
+        """Draw the story, the announced crisis, the rules and the score of a calendar of appeals."""
+        c, start = ui.colours, self.start
+        line, departures = localised_name(start.mark.line), localised_name(start.departures)
+        ui.text(page.x, page.y + 90, line, ui.fitting(line, 23, page.w, "medium"), c.gold, "medium", most=page.w)
+        ui.paragraph(Box(page.x, page.y + 134, page.w * 0.84, 100), story_text(start.mark), 19, c.text)
+        alarm = page._replace(y=page.y + 254, h=54)
         ui.box(alarm, mix_colours(c.panel, c.danger, 0.16), 8, c.danger)
-        ui.icon("siren", alarm.x + 16 * k, alarm.y + 14 * k, 26 * k, c.bad)
-        rival = translate("Your rival: {name}", name=localised_name(start.rival.name))
-        room = alarm.w - 90 * k - ui.text(alarm.right - 18 * k, alarm.y + 15 * k, rival, 18 * k, c.text, align="right")
-        ui.text(alarm.x + 54 * k, alarm.y + 12 * k, localised_name(start.crisis.title), 22 * k, c.bad, "bold", most=room)
+        ui.icon("siren", alarm.x + 16, alarm.y + 14, 26, c.bad)
+        taken = ui.text(alarm.right - 18, alarm.y + 15, translate("Your rival: {name}", name=rival), 18, c.text, align="right")
+        ui.text(alarm.x + 54, alarm.y + 12, crisis, 22, c.bad, "bold", most=alarm.w - 90 - taken)
+        rules = page._replace(y=alarm.bottom + 18, h=116)
+        for rule, part in zip(shown := rules_of(start), rules.columns(len(shown), GAP), strict=True):
+            self.draw_rule(ui, *rule, part)
+        self.draw_score(ui, page._replace(y=rules.bottom + 12, h=84))
+        draw_text(ui, page._replace(y=rules.bottom + 106, h=70), departures, size_within(ui, departures, page.w, 3, 16), c.second)
 
     def draw_rule(self, ui: Ui, icon: str, title: str, text: str, box: Box) -> None:
         """Draw one rule."""
-        c, k = ui.colours, zoom_of(ui)
-        inner = box.inset(16 * k, 12 * k)
+        c = ui.colours
+        inner = box.inset(16, 12)
         ui.panel(box, 8)
-        ui.icon(icon, inner.x, inner.y + 2 * k, 22 * k, c.gold)
-        room = inner.w - 32 * k
-        ui.text(inner.x + 32 * k, inner.y, title, ui.fitting(title, 20 * k, room, "bold"), c.text, "bold", most=room)
-        draw_fitted(ui, inner._replace(y=inner.y + 36 * k, h=inner.h - 30 * k), text, 17 * k, c.second)
+        ui.icon(icon, inner.x, inner.y + 2, 22, c.gold)
+        room = inner.w - 32
+        ui.text(inner.x + 32, inner.y, title, ui.fitting(title, 20, room, "bold"), c.text, "bold", most=room)
+        draw_text(ui, inner._replace(y=inner.y + 34, h=inner.h - 26), text, size_within(ui, text, inner.w, 3, 17), c.second)
 
     def draw_score(self, ui: Ui, box: Box) -> None:
         """Draw what the score is made of."""
-        c, k, aims = ui.colours, zoom_of(ui), self.start.mark.seats[self.start.state].aims.values()
-        first, *parts = (part.inset(16 * k, 10 * k) for part in box.columns(len(aims) + 1, GAP))
+        c, aims = ui.colours, self.start.mark.seats[self.start.state].aims.values()
+        first, *parts = (part.inset(16, 10) for part in box.columns(len(aims) + 1, GAP))
         ui.panel(box, 8)
         words = translate("Your score is the mean of these three. Aim to keep each above {n}.", n=f"{ENOUGH:g}")
-        ui.paragraph(first, words, 18 * k, c.gold, "medium")
+        ui.paragraph(first, words, 18, c.gold, "medium")
         for aim, part in zip(aims, parts, strict=True):
-            ui.text(part.x, part.y, localised_name(aim.title), 19 * k, c.text, "bold", most=part.w)
-            ui.paragraph(part._replace(y=part.y + 28 * k), localised_name(aim.text), 16 * k, c.second)
+            ui.text(part.x, part.y, localised_name(aim.title), 19, c.text, "bold", most=part.w)
+            ui.paragraph(part._replace(y=part.y + 28), localised_name(aim.text), 16, c.second)

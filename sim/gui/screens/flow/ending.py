@@ -292,8 +292,7 @@ class Ending:
     def _play(self, seed: int) -> None:
         app, game = self.app, self.game
         self._go_home()
-        mark = game.scenario.bookmarks.get(game.setup.bookmark)
-        app.push(Loading(app, partial(restarted, game, seed), partial(game_screen, app), mark))
+        app.push(Loading(app, partial(restarted, game, seed), partial(game_screen, app)))
 
 
 def ending_of(app: "App", game: Game) -> Ending | FailureScreen:

@@ -4,10 +4,12 @@ import re
 from functools import cache
 from typing import Any, NamedTuple
 
+from sim.game.core.bookmarks import with_seats
 from sim.scenario.merging.extends import Layer, translate_texts
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.calendars import ActEntry, AnnouncedCrisis, RivalEntry
 from sim.scenario.models.flags import FlagEntry, svg_of
+from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.catalogues import catalogues_of
 from sim.scenario.reader.discovery import MAIN_FILE, find, shipped
 from sim.scenario.reader.merged_source import read_scenario
@@ -20,7 +22,7 @@ SECTIONS = ("title", "summary", "briefing", "bookmarks", "calendar", "endings", 
 
 
 class WorldTitle(NamedTuple):
-    """A shipped scenario's id, with its title, summary and credit as written and translated."""
+    """A scenario's id, with its title, summary and credit as written and translated."""
 
     id: str
     title: Any
@@ -29,7 +31,7 @@ class WorldTitle(NamedTuple):
 
 
 class FeaturedStart(NamedTuple):
-    """A shipped scenario with a calendar of appeals, and the bookmark at which the calendar's state is played.
+    """A scenario, a bookmark and the state that is played. Only a calendar of appeals gives it a rival, a crisis and acts.
 
     Attributes:
         campaign: The one of `CAMPAIGNS` that it extends, or "" for a start in the real timeline.
@@ -41,13 +43,13 @@ class FeaturedStart(NamedTuple):
     state: str
     bookmark: str
     mark: BookmarkEntry
-    rival: RivalEntry
-    crisis: AnnouncedCrisis
-    acts: tuple[ActEntry, ...]
-    endings: tuple[str, ...]
-    departures: Any
-    campaign: str
-    flag: str
+    rival: RivalEntry | None = None
+    crisis: AnnouncedCrisis | None = None
+    acts: tuple[ActEntry, ...] = ()
+    endings: tuple[str, ...] = ()
+    departures: Any = ""
+    campaign: str = ""
+    flag: str = ""
 
 
 def _read(id: str, sections: tuple[str, ...]) -> dict[str, Any]:
@@ -61,13 +63,6 @@ def _read(id: str, sections: tuple[str, ...]) -> dict[str, Any]:
 def _has_calendar(id: str) -> bool:
     file = find(id)
     return any(CALENDAR.search(one.read_bytes()) for one in (file.parent.glob("*.yaml") if file.name == MAIN_FILE else [file]))
-
-
-@cache
-def world_title(id: str) -> WorldTitle:
-    """Return the title, summary and credit of a shipped scenario. Raises ScenarioError if its file cannot be read."""
-    data = _read(id, ("title", "summary", "credit"))
-    return WorldTitle(id, data.get("title", id), data.get("summary"), data.get("credit", ""))
 
 
 def _campaign_of(id: str) -> str:
@@ -85,12 +80,13 @@ def _start_of(id: str) -> FeaturedStart | None:
     for name, mark in data.get("bookmarks", {}).items():
         if calendar.get("state") in mark.get("seats", ()) and any("appeal" in act for act in calendar.get("acts", ())):
             flag = data.get("states", {}).get(calendar["state"], {}).get("flag")
+            campaign = _campaign_of(id)
+            credit = _read(campaign, ("credit",)).get("credit", "") if campaign else ""
             return FeaturedStart(
-                WorldTitle(id, data.get("title", id), data.get("summary")), calendar["state"], name,
+                WorldTitle(id, data.get("title", id), data.get("summary"), credit), calendar["state"], name,
                 BookmarkEntry.model_validate(mark), RivalEntry.model_validate(calendar.get("rival")),
                 AnnouncedCrisis.model_validate(calendar.get("crisis")), tuple(map(ActEntry.model_validate, calendar["acts"])),
-                tuple(data.get("endings", ())), data.get("briefing", ""),
-                _campaign_of(id),
+                tuple(data.get("endings", ())), data.get("briefing", ""), campaign,
                 svg_of(FlagEntry.model_validate(flag)) if flag else "",
             )  # fmt: skip
     return None
@@ -109,3 +105,13 @@ def tutorial_start() -> FeaturedStart:
     if start is None:
         raise ValueError(f"{TUTORIAL} has no bookmark for the state of its calendar")
     return start
+
+
+def start_in(scenario: Scenario, bookmark: str, state: str) -> FeaturedStart:
+    """Return any start of a loaded scenario."""
+    world = WorldTitle(scenario.id, scenario.title, scenario.summary, scenario.credit)
+    mark, calendar = with_seats(scenario, bookmark, [state]).bookmarks[bookmark], scenario.calendar
+    start = FeaturedStart(world, state, bookmark, mark, flag=svg_of(scenario.states[state].flag))
+    if calendar is None or calendar.state != state or not any(act.appeal for act in calendar.acts):
+        return start
+    return start._replace(rival=calendar.rival, crisis=calendar.crisis, acts=tuple(calendar.acts), departures=scenario.briefing)

@@ -13,39 +13,21 @@ from sim.game.storage import saves
 from sim.game.storage.save_file import SaveError
 from sim.game.watch.history import History
 from sim.gui.background import start_background_thread
-from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box, centred
 from sim.gui.kit.core import Ui
-from sim.gui.kit.scenes import NIGHT, draw_night, draw_scene
 from sim.gui.kit.widgets import button
 from sim.gui.map.framing import framing_of
 from sim.gui.map.render import scene_of
 from sim.gui.memory_tuning import freeze_gc, release_memory
-from sim.gui.screens.common.card_text import scenario_text, story_text
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.routes import game_screen
 from sim.history.recorded_decisions import RecordError
 from sim.scenario.errors import ScenarioError
-from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.result_cache import forget
 
 if TYPE_CHECKING:
     from sim.gui.app import App
-
-
-def story(ui: Ui, mark: BookmarkEntry) -> None:
-    """Draw a bookmark's picture, title and story."""
-    c, screen = ui.colours, ui.screen
-    draw_night(ui)
-    head = Box(0, 0, screen.w, screen.h * 0.62)
-    draw_scene(ui, mark.scene, head, 0, 0.6, NIGHT, 0.3)
-    wide = min(820.0, screen.w - 120)
-    x, y = (screen.w - wide) / 2, screen.h * 0.3
-    ui.text(x, y, format_day(mark.day), 19, c.gold, "medium")
-    title = scenario_text(mark.title)
-    ui.text(x, y + 26, title, ui.fitting(title, 48, wide, "bold"), (250, 250, 244), "bold", most=wide)
-    ui.paragraph(Box(x, y + 96, wide, 200), story_text(mark), 19, c.text)
 
 
 def compile_progress(seconds: float, ready: float) -> float:
@@ -63,11 +45,8 @@ Loaded = TypeVar("Loaded", Game, History)
 class Loading(Generic[Loaded]):
     """Creates a game or a history in a background thread, then shows the next screen."""
 
-    def __init__(
-        self, app: "App", make: Callable[[], Loaded], show: Callable[[Loaded], Any], mark: BookmarkEntry | None = None
-    ) -> None:
-        """Start `make` in the background; `show` builds the next screen. The bookmark `mark` is displayed meanwhile."""
-        self.mark = mark
+    def __init__(self, app: "App", make: Callable[[], Loaded], show: Callable[[Loaded], Any]) -> None:
+        """Start `make` in the background; `show` builds the next screen."""
         self.app, self.make, self.show = app, make, show
         self.loaded: Loaded | None = None
         self.fault = ""
@@ -123,11 +102,7 @@ class Loading(Generic[Loaded]):
             self.app.replace(self.show(self.loaded))
             freeze_gc()
             return
-        if self.mark is not None:
-            story(ui, self.mark)
         box = centred(ui.screen, 560, 240)
-        if self.mark is not None:
-            box = box._replace(y=ui.screen.bottom - box.h - 40)
         ui.panel(box, 10)
         emblem(ui, box.x + box.w / 2, box.y + 54, 1.6)
         if self.fault:

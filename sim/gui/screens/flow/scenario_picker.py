@@ -1,177 +1,293 @@
-"""The choice of a world on the opening screen: a row of featured scenarios, the list of all, and a scenario's map."""
+"""The choice of any scenario, starting date and states, to play or to watch."""
 
 import re
-from pathlib import Path
+import secrets
+from collections.abc import Collection, Sequence
+from functools import partial
+from typing import NamedTuple
 
-from sim.gui.i18n import choose, chosen, language_name, translate, translate_plural
-from sim.gui.kit.boxes import Box
+from sim.game.core.bookmarks import LENGTHS, bookmarks_of, last_day
+from sim.game.core.players import DIFFICULTIES, seats_for
+from sim.game.core.setup import Setup
+from sim.game.session import Game
+from sim.gui.app import App
+from sim.gui.date_format import format_month
+from sim.gui.game_reader import to_come
+from sim.gui.i18n import chosen, language_name, translate
+from sim.gui.kit.boxes import Box, centred
 from sim.gui.kit.core import Ui
+from sim.gui.kit.flags import flag_code
+from sim.gui.kit.graphemes import digits
 from sim.gui.kit.lists import scroll
-from sim.gui.kit.scenes import draw_scene
+from sim.gui.kit.modal import dialog
+from sim.gui.kit.scenes import draw_night, draw_scene
+from sim.gui.kit.textfield import text_field
+from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
-from sim.gui.kit.widgets import button, drop_down, explain
+from sim.gui.kit.widgets import button, drop_down, explain, toggle
 from sim.gui.place_names import localised_name
-from sim.gui.screens.common.card_text import scenario_text
-from sim.gui.screens.common.map_preview import Previews, draw_legend
-from sim.gui.screens.flow.protocols import MenuState
-from sim.gui.screens.flow.scenario_loader import ScenarioList, ScenarioSummary, scene_of
-from sim.gui.settings import save_settings
-from sim.report.names import sentence_case
+from sim.gui.save_slots import cards_seen
+from sim.gui.screens.flow.briefing import Briefing
+from sim.gui.screens.flow.featured_starts import start_in
+from sim.gui.screens.flow.scenario_loader import ScenarioList, states_to_play
+from sim.gui.screens.flow.start_page import EDGE, GAP, LARGEST
+from sim.gui.screens.flow.watching import watching
+from sim.gui.screens.scene.text import draw_text, size_within, text_height
+from sim.gui.settings import won_on
+from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
+from sim.scenario.models.start_dates import day_of_beginning
 from sim.utils.alphabet import ALPHABET
-from sim.utils.translation import languages
+from sim.utils.translation import languages, list_names
+from sim.vocab.kinds import CRISES_MODES
 
-WORLD = "real-timeline"
-"""The default scenario of free play."""
-FEATURED = {
-    WORLD: ("pass", "The real timeline"),
-    "siberia": ("bay", "An Ocean Away"),
-    "preserved-ussr": ("square", "The Union That Stayed"),
-    "ukraine-intervention": ("steppe", "Behind the War"),
+USUAL_START = "bloody-january"
+YEARS = re.compile(r",? \d{4}\D+\d{4}.*")
+"""The span at the end of a title, which the list leaves out."""
+LENGTH_WORDS = {"hour": "An hour", "evening": "An evening", "campaign": "A campaign"}
+CRISES_WORDS = {"scripted": "as it happened", "drawn": "random crises", "both": "both"}
+RIVAL_WORDS = {"calm": "Relaxed", "even": "Normal", "keen": "Competitive"}
+RIVAL_MEANINGS = {
+    "calm": "Other governments vote and help as their history makes likely.",
+    "even": "They pursue their own goals and vote against you when you are in their way.",
+    "keen": "They plan ahead, lobby for votes and exploit your mistakes.",
 }
-"""The picture and title of the scenarios that are always offered. Another selected scenario takes the last place."""
-CARD, PICTURE, GAP, TILE_WIDE = 246.0, 108.0, 14.0, 250.0
-"""Height of a scenario tile, height of its picture, the gap between tiles, and their least width."""
 
 
-def featured_worlds(ui: Ui, opening: MenuState, box: Box) -> None:
-    """Draw the way back to the featured starts, the row of main worlds, and the button that lists all of them."""
-    ids = [id for id in FEATURED if id in opening.worlds]
-    if opening.world not in ids:
-        ids = [*ids[: len(FEATURED) - 1], opening.world]
-    back = box._replace(w=40)
-    if button(ui, "opening.featured", back, icon="arrow-left", tell=lambda: Tip(translate("Back to the start screen"))):
-        opening.is_featuring = True
-    *parts, last = box._replace(x=back.right + 10, w=box.w - back.w - 10).columns(len(ids) + 1, 10)
-    for id, part in zip(ids, parts, strict=True):
-        featured_tile(ui, opening, id, part)
-    words = translate("All {n}", n=len(opening.worlds))
-    if button(ui, "opening.worlds", last, words, "globe", on=opening.is_listing, size=15):
-        opening.is_listing = not opening.is_listing
+class Row(NamedTuple):
+    """An entry of a list. Its `note` is its tooltip, and its `icons` stand at the right."""
+
+    id: str
+    title: str
+    note: str = ""
+    icons: Sequence[str] = ()
+    flag: str = ""
 
 
-def featured_tile(ui: Ui, opening: MenuState, id: str, box: Box) -> None:
-    """Draw one scenario of the row."""
-    c, scenario, on = ui.colours, opening.read.get(id), id == opening.world and not opening.is_listing
-    if id in FEATURED:
-        scene, title = FEATURED[id]
-        if id == WORLD:
-            title = translate("The real timeline")
-        elif scenario is not None and scenario.bookmarks:
-            title = scenario_text(next(iter(scenario.bookmarks.values())).title, title)
-    else:
-        scene, title = (
-            (scene_of(id, scenario), localised_name(scenario.title)) if scenario is not None else ("night", Path(id).stem)
-        )
-    hit = ui.hit(f"opening.world.{id}", box, text=title, state="on" if on else "", group="opening.featured")
-    ui.box(box, c.panel, 7, c.gold if on else c.edge if hit.hovered else c.line, 2.4 if on else 1.0)
-    draw_scene(ui, scene, box.inset(2), 6, 0.0, c.panel, 0.66 if on or hit.hovered else 0.74)
-    size = 18 if box.w > 170 else 14
-    lines = ui.lines_within(2, title, box.w - 20, size, "bold")
-    for place, line in enumerate(lines):
-        y = box.bottom - 8 - (size + 4) * (len(lines) - place)
-        ui.text(box.x + 12, y, line, size, c.text, "bold", most=box.w - 18)
-    ui.focus_ring(f"opening.world.{id}", box)
-    if hit.clicked:
-        opening.choose_world(id)
+def draw_rows(ui: Ui, id: str, box: Box, rows: Sequence[Row], selected: Collection[str], high: float = 42.0) -> str:
+    """Draw a list, which is scrolled to its selection at first. Return the id of the row that was pressed, or ""."""
+    c, pressed = ui.colours, ""
+    first = next(index for index, row in enumerate(rows) if row.id in selected)
+    area = f"list.{id}.{rows[0].id}"
+    ui.memory.setdefault(f"{area}.scroll", high * (first + 1.5) - box.h)
+    with scroll(ui, area, box, high * len(rows)) as top:
+        for index, row in enumerate(rows):
+            key, is_on = f"{id}.{row.id}", row.id in selected
+            line = Box(box.x, top + high * index, box.w - 12.0, high - 2.0)
+            hit = ui.hit(key, line, text=row.title, state="on" if is_on else "", group=id)
+            if line.bottom < box.y or line.y > box.bottom:
+                continue
+            if is_on or hit.hovered:
+                ui.box(line, mix_colours(c.panel, c.gold, 0.16) if is_on else c.raised, 8, c.gold if is_on else None)
+            if row.flag:
+                ui.flag(row.flag, line.x + 12.0, line.centre[1] - 7.0, 14)
+            for number, icon in enumerate(row.icons):
+                ui.icon(
+                    icon,
+                    line.right - 24.0 - 16.0 * number,
+                    line.centre[1] - 7.0,
+                    14,
+                    c.gold if icon in ("star", "target") else c.bad,
+                )
+            x = line.x + (50.0 if row.flag else 12.0)
+            wide = line.right - x - 10.0 - 16.0 * len(row.icons)
+            size = size_within(ui, row.title, wide, 1, 17, least=15)
+            needed = min(line.h, text_height(ui, row.title, wide, size))
+            draw_text(ui, Box(x, line.centre[1] - needed / 2, wide, needed), row.title, size, c.text)
+            ui.focus_ring(key, line, 8)
+            if row.note:
+                explain(ui, key, line, partial(Tip, row.title, note=row.note))
+            if hit.clicked:
+                pressed = row.id
+    return pressed
 
 
-def language_choice(ui: Ui, opening: MenuState, scenario: Scenario, row: Box) -> float:
-    """Offer the further languages of a scenario's title at the right of a row, and return the width that is left."""
-    codes = [
-        "",
-        *(code for code, title in scenario.title.items() if code not in languages() and not ALPHABET.find_missing(title)),
-    ]
-    if len(codes) == 1:
-        return row.w
-    settings = opening.app.settings
-    current = codes.index(settings.scenario_language) if settings.scenario_language in codes else 0
-    names = [language_name(code or chosen["language"]) for code in codes]
-    picked = drop_down(ui, "opening.language", row._replace(x=row.right - 140, w=140), names, current)
-    if picked != current:
-        settings.scenario_language = codes[picked]
-        choose(settings.language, settings.scenario_language)
-        if not opening.app.headless:
-            save_settings(settings)
-    return row.w - 150
+class ScenarioPicker:
+    """The choices for a game, and the page on which they are made."""
 
+    fills_window = True
 
-def world_map(ui: Ui, previews: Previews, world: ScenarioSummary, box: Box) -> None:
-    """Draw a scenario's map on its first day, with the legend below."""
-    previews.draw(ui, box._replace(h=box.h - 46), world.id, world.land)
-    draw_legend(ui, Box(box.x, box.bottom - 40, box.w, 40), world.land)
+    def __init__(self, app: App, world: str, bookmark: str, seat: str) -> None:
+        self.app, self.worlds = app, ScenarioList(world)
+        self.world, self.chosen, self.seat = world, bookmark, seat
+        """The selected scenario, bookmark and state. If the scenario lacks one, its default is selected."""
+        self.is_shared = False
+        self.beside: set[str] = set()
+        """The states of the other hot-seat players."""
+        self.length, self.crises, self.uncertain = LENGTHS[0], 0, False
+        self.seed = ""
+        """If empty, each game gets a random one."""
+        self.has_options_open = False
 
+    @property
+    def scenario(self) -> Scenario | None:
+        """The selected scenario, or None until it is loaded."""
+        return self.worlds.loaded.get(self.world)
 
-def all_worlds(ui: Ui, opening: MenuState, worlds: ScenarioList, box: Box, folder: Path | None = None) -> None:
-    """Draw a scrolling list of every scenario, and below it the folder for the user's own."""
-    ui.text(box.x, box.y, translate("Choose a scenario"), 25, ui.colours.text, "medium", most=box.w)
-    if folder is not None:
-        words = translate("Your own scenarios are listed first. Put them in {folder}", folder=folder)
-        ui.text(box.x, box.bottom - 20, words, 14, ui.colours.second, most=box.w)
-        explain(ui, "opening.folder", Box(box.x, box.bottom - 22, box.w, 22), lambda: Tip(str(folder)))
-    area, columns = Box(box.x, box.y + 42, box.w, box.h - 72), max(1, int(box.w // TILE_WIDE))
-    wide = (area.w - 12 - GAP * (columns - 1)) / columns
-    high, rows = CARD, -(-len(worlds.ids) // columns)
-    with scroll(ui, "opening.all", area, (high + GAP) * rows) as top:
-        for place, id in enumerate(worlds.ids):
-            row, column = divmod(place, columns)
-            spot = Box(area.x + column * (wide + GAP), top + row * (high + GAP), wide, high)
-            if spot.bottom > area.y and spot.y < area.bottom:
-                world_tile(ui, opening, worlds, id, spot)
-            else:  # still reachable by keyboard
-                ui.hit(f"opening.all.{id}", spot, group="opening.all")
+    @property
+    def people(self) -> tuple[str, ...]:
+        """The states that are played."""
+        return (self.seat, *sorted(self.beside))
 
+    @property
+    def difficulty(self) -> str:
+        """How the other governments play."""
+        return self.app.settings.rivals if self.app.settings.rivals in DIFFICULTIES else DIFFICULTIES[0]
 
-def world_tile(ui: Ui, opening: MenuState, worlds: ScenarioList, id: str, box: Box) -> None:
-    """Draw one scenario tile."""
-    c, world = ui.colours, worlds.loaded.get(id)
-    on = id == opening.world
-    title = world.title if world else worlds.titles.get(id) or sentence_case(Path(id).stem.replace("-", " "))
-    hit = ui.hit(f"opening.all.{id}", box, text=title, state="on" if on else "", group="opening.all")
-    ui.box(box, c.panel, 9, c.gold if on else c.edge if hit.hovered else c.line, 2.4 if on else 1.0)
-    scene = Box(box.x + 2, box.y + 2, box.w - 4, PICTURE)
-    y = scene.bottom + 6
-    if world is None:
-        fault = worlds.faults.get(id)
-        ui.text(box.x + 16, y, title, ui.fitting(title, 17, box.w - 28, "bold", 13), c.second, "bold", most=box.w - 28)
-        told = fault or translate("loading …")
-        told = told.replace(id, Path(id).name, 1)  # the whole path would leave no room for the cause
-        for place, line in enumerate(ui.lines_within(5, told, box.w - 28, 13)):
-            ui.text(box.x + 16, y + 28 + 18 * place, line, 13, c.bad if fault else c.third, most=box.w - 26)
-        return
-    draw_scene(ui, world.scene, scene, 8, 0.5)
-    years = f"{world.first.year}" if world.first.year == world.last.year else f"{world.first.year}–{world.last.year}"
-    size = 30 if box.w >= 240 else 24
-    ui.text(box.x + 17, scene.bottom - size * 1.2, years, size, (10, 16, 24), "bold")
-    ui.text(box.x + 16, scene.bottom - size * 1.24, years, size, c.gold if on else (250, 250, 244), "bold")
-    named = world.title.rsplit(", ", 1)[0] if str(world.last.year) in world.title.rsplit(", ", 1)[-1] else world.title
-    for line in ui.lines_within(2, named, box.w - 28, 16, "bold"):
-        ui.text(box.x + 16, y, line, 16, c.text, "bold", most=box.w - 26)
-        y += 21
-    summary_line(ui, world, Box(box.x + 16, y + 2, box.w - 28, box.bottom - y - 30))
-    x = box.x + 16
-    for code in world.meant:
-        if x > box.right - 34:
-            break
-        x += ui.flag(world.flags[code], x, box.bottom - 23, 12) + 8
-    if on:
-        ui.circle(box.right - 20, box.y + 21, 12, c.gold)
-        ui.icon("check", box.right - 20, box.y + 21, 15, c.dark, centre=True)
-    ui.focus_ring(f"opening.all.{id}", box, 9)
-    if hit.clicked:
-        opening.choose_world(id)
+    def close(self) -> None:
+        """Leave the loading thread to finish its scenario."""
 
+    def draw_picker(self, ui: Ui) -> bool:
+        """Draw the page. Return True when the player leaves it."""
+        c, page = ui.colours, centred(ui.screen, *LARGEST).inset(EDGE, 20.0)
+        self.worlds.load_next(self.world)
+        draw_night(ui)
+        is_left = button(ui, "opening.featured", Box(page.x, page.y, 120.0, 44.0), translate("Back"), "arrow-left", size=17)
+        ui.text(page.x + 140.0, page.y + 2.0, translate("Choose a scenario"), 30, c.text, "bold")
+        listing = Box(page.x, page.y + 60.0, 360.0, page.h - 88.0)
+        card = listing._replace(x=listing.right + GAP, w=page.w - listing.w - GAP)
+        ui.box(listing, c.panel, 10, c.line)
+        ui.box(card, c.panel, 10, c.line)
+        self._draw_worlds(ui, listing.inset(10.0))
+        folder = translate("Your own scenarios are listed first. Put them in {folder}", folder=self.worlds.folder)
+        ui.text(page.x, page.bottom - 16.0, folder, 14, c.second, most=page.w)
+        if (scenario := self.scenario) is not None:
+            self._draw_language(ui, scenario, Box(page.right - 160.0, page.y + 4.0, 160.0, 36.0))
+            self._draw_scenario(ui, scenario, card)
+        elif self.world in self.worlds.errors:
+            draw_text(ui, card.inset(GAP), self.worlds.errors[self.world], 16, c.bad)
+        else:
+            ui.middle_text(card, translate("Loading …"), 17, c.second)
+        if self.has_options_open:
+            self._draw_options(ui)
+        return is_left or ui.take("escape")
 
-def summary_line(ui: Ui, world: ScenarioSummary, box: Box) -> None:
-    """Draw the first sentence of a scenario's summary, as far as it fits."""
-    question = world.story.split(". ")[0].rstrip(".") + "." if world.story else lasting(world)
-    question = re.split("(?<=[\u3002\u0964])", question)[0]  # the Chinese and Indic full stops
-    for place, line in enumerate(ui.lines_within(max(1, int(box.h // 18)), question, box.w, 13)):
-        ui.text(box.x, box.y + 18 * place, line, 13, ui.colours.second, most=box.w + 2)
+    def _draw_worlds(self, ui: Ui, box: Box) -> None:
+        rows = [
+            Row(id, YEARS.sub("", self.worlds.title(id)), icons=["triangle-alert"] if id in self.worlds.errors else [])
+            for id in self.worlds.ids
+        ]
+        if (pressed := draw_rows(ui, "opening.world", box, rows, [self.world], 54.0)) and pressed != self.world:
+            self.world, self.chosen, self.seat, self.beside = pressed, "", "", set()
 
+    def _draw_language(self, ui: Ui, scenario: Scenario, box: Box) -> None:
+        """Offer the further languages of a scenario's title, if it has any."""
+        further = [code for code, title in scenario.title.items() if code not in languages() and not ALPHABET.find_missing(title)]
+        if not further:
+            return
+        codes, settings = ["", *further], self.app.settings
+        current = codes.index(settings.scenario_language) if settings.scenario_language in codes else 0
+        picked = drop_down(ui, "opening.language", box, [language_name(code or chosen["language"]) for code in codes], current)
+        if picked != current:
+            settings.scenario_language = codes[picked]
+            self.app.apply()
 
-def lasting(world: ScenarioSummary) -> str:
-    """Format a scenario's duration."""
-    if world.years >= 1.75:
-        return translate_plural("{n} year", "{n} years", round(world.years))
-    return translate_plural("{n} month", "{n} months", round(12 * world.years))
+    def _draw_scenario(self, ui: Ui, scenario: Scenario, card: Box) -> None:
+        c, inner, marks = ui.colours, card.inset(GAP, 16.0), bookmarks_of(scenario)
+        self.chosen = next(id for id in (self.chosen, USUAL_START, *marks) if id in marks)
+        draw_scene(ui, marks[self.chosen].scene, card.inset(1.0)._replace(h=160.0), 9, 0.6, c.panel, 0.74)
+        title, summary, credit = map(localised_name, (scenario.title, scenario.summary, scenario.credit))
+        ui.text(inner.x, inner.y, title, ui.fitting(title, 30, inner.w, "bold"), c.text, "bold", most=inner.w)
+        about = inner._replace(y=inner.y + 50.0, h=90.0)
+        draw_text(ui, about, summary, size_within(ui, summary, about.w, 4, 17), c.text)
+        foot = inner._replace(y=inner.bottom - 50.0, h=50.0)
+        needed = min(90.0, text_height(ui, credit, inner.w, 14))
+        source = foot._replace(y=foot.y - 10.0 - needed, h=needed)
+        draw_text(ui, source, credit, 14, c.second)
+        dates, states = inner._replace(y=about.bottom + 40.0, h=source.y - about.bottom - 48.0).columns(2, GAP)
+        for box, heading in ((dates, translate("Where do you start?")), (states, translate("Choose your country"))):
+            ui.text(box.x, box.y - 30.0, heading, 17, c.gold, "bold")
+        self._draw_dates(ui, scenario, dates)
+        self._draw_states(ui, scenario, states)
+        self._draw_foot(ui, scenario, foot)
+
+    def _draw_dates(self, ui: Ui, scenario: Scenario, box: Box) -> None:
+        rows = [
+            Row(id, f"{mark.day.year} · {localised_name(mark.title)}", localised_name(mark.line), ["flame"] * mark.heat)
+            if mark.seats
+            else Row(id, translate("From the first day, {day}", day=str(mark.day.year)))
+            for id, mark in bookmarks_of(scenario).items()
+        ]
+        if (pressed := draw_rows(ui, "opening.mark", box, rows, [self.chosen])) and pressed != self.chosen:
+            self.chosen, self.seat, self.beside = pressed, "", set()
+
+    def _draw_states(self, ui: Ui, scenario: Scenario, box: Box) -> None:
+        mark, codes, rows = bookmarks_of(scenario)[self.chosen], states_to_play(scenario, self.chosen), []
+        self.seat = next(code for code in (self.seat, scenario.play or "", *codes) if code in codes)
+        wide = 60.0 + ui.text_width(label := translate("Hot seat"), 14)
+        self.is_shared = toggle(ui, "opening.shared", Box(box.right - wide, box.y - 32.0, wide, 26.0), label, self.is_shared)
+        if not self.is_shared:
+            self.beside.clear()
+        for code in codes:
+            state = scenario.states[code]
+            title = localised_name(state.name)
+            if state.appears is not None and state.appears > mark.day:
+                title = f"{to_come(title, day_of_beginning(scenario, code))}."
+            note = localised_name(mark.seats[code].line) if code in mark.seats else ""
+            stars = ["star"] * self.app.settings.won.get(won_on(scenario.id, self.chosen, code), 0)
+            rows.append(
+                Row(code, title, note, stars or (["target"] if note else []), flag_code(code, svg_of(state.flag), mark.day))
+            )
+        if (pressed := draw_rows(ui, "opening.seat", box, rows, self.people)) and self.is_shared:
+            self.beside ^= {pressed} - {self.seat}
+        elif pressed:
+            self.seat = pressed
+
+    def _draw_foot(self, ui: Ui, scenario: Scenario, row: Box) -> None:
+        length = row._replace(w=250.0)
+        options = row._replace(x=length.right + 10.0, w=50.0)
+        watch = row._replace(x=row.right - 150.0, w=150.0)
+        play = row._replace(x=options.right + 10.0, w=watch.x - options.right - 20.0)
+        self._draw_length(ui, scenario, length)
+        if button(ui, "opening.options", options, icon="settings", tell=lambda: Tip(translate("Difficulty, crises and seed"))):
+            self.has_options_open = True
+        names = list_names([localised_name(scenario.states[code].name) for code in self.people], chosen["language"])
+        label = translate("Begin as {state}", state=re.sub("^The ", "the ", names))
+        if button(ui, "opening.begin", play, label, "play", primary=True, default=True, size=19):
+            self.play(scenario)
+        if button(ui, "opening.watch", watch, translate("Watch"), "eye", size=19):
+            setup = Setup(self.world, int(self.seed or 0), crises=CRISES_MODES[self.crises], uncertain=self.uncertain)
+            self.app.push(watching(self.app, setup, bool(self.seed), bookmarks_of(scenario)[self.chosen].day))
+
+    def _draw_length(self, ui: Ui, scenario: Scenario, box: Box) -> None:
+        if scenario.calendar is not None and scenario.calendar.state in self.people:
+            self.length = LENGTHS[0]
+            draw_text(ui, box.inset(0.0, 6.0), translate("The game ends with its announced crisis."), 15, ui.colours.second)
+            return
+        ends = [last_day(scenario, bookmarks_of(scenario)[self.chosen], length) for length in LENGTHS]
+        lengths = {end: LENGTHS[ends.index(end)] for end in ends}  # the scenario's end may make some identical
+        labels = [
+            " · ".join((translate(LENGTH_WORDS[length]), translate("until {month}", month=format_month(end, True))))
+            for end, length in lengths.items()
+        ]
+        current = [*lengths].index(ends[LENGTHS.index(self.length)])
+        self.length = [*lengths.values()][drop_down(ui, "opening.length", box, labels, current)]
+
+    def _draw_options(self, ui: Ui) -> None:
+        with dialog(ui, "options", translate("Difficulty, crises and seed"), 520, 380, "settings") as opened:
+            levels, meaning, crises, seed, uncertain, done = (
+                opened.inner._replace(y=opened.inner.y + 50.0 * index, h=40.0) for index in range(6)
+            )
+            for level, box in zip(DIFFICULTIES, levels.columns(len(DIFFICULTIES), 8.0), strict=True):
+                if button(ui, f"opening.rivals.{level}", box, translate(RIVAL_WORDS[level]), on=level == self.difficulty):
+                    self.app.settings.rivals = level
+                    self.app.apply()
+            draw_text(ui, meaning, translate(RIVAL_MEANINGS[self.difficulty]), 15, ui.colours.second)
+            for box, label in ((crises, translate("Crises")), (seed, translate("Seed"))):
+                ui.text(box.x, box.y + 10.0, label, 15, ui.colours.text)
+            modes = [translate(CRISES_WORDS[mode]) for mode in CRISES_MODES]
+            self.crises = drop_down(ui, "opening.crises", crises.columns(2, 0.0)[1], modes, self.crises)
+            self.seed = digits(text_field(ui, "opening.seed", seed.columns(2, 0.0)[1], self.seed, translate("random"), most=19))
+            self.uncertain = toggle(
+                ui, "opening.uncertain", uncertain, translate("Vary the uncertain parameters"), self.uncertain
+            )
+            is_done = button(ui, "options.done", done, translate("Done"), "check", primary=True)
+        self.has_options_open = not (is_done or opened.closed)
+
+    def play(self, scenario: Scenario) -> None:
+        """Open the briefing of the chosen game."""
+        states, seed = tuple(scenario.states), int(self.seed) if self.seed else secrets.randbelow(10**9)
+        governors = seats_for(states, self.people, self.difficulty, states).governors
+        make = partial(Game.start, self.world, seed, governors, CRISES_MODES[self.crises], self.uncertain, length=self.length)
+        start = start_in(scenario, self.chosen, self.seat)
+        self.app.push(Briefing(self.app, start, lambda: make(bookmark=start.bookmark, known=cards_seen())))

@@ -1,11 +1,14 @@
 """The first page of the opening screen: three worlds, each to watch or to play, and the ways to everything else."""
 
-from functools import cache
+from collections.abc import Callable
+from functools import cache, cached_property
 from typing import NamedTuple
 
 import pygame
 
 from sim.game.core.setup import Setup
+from sim.game.storage.saves import SaveInfo
+from sim.gui.app import App
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.kit import shapes
@@ -22,8 +25,9 @@ from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.featured_starts import FeaturedStart, featured_starts, tutorial_start
 from sim.gui.screens.flow.loading import Loading
-from sim.gui.screens.flow.protocols import MenuState
-from sim.gui.screens.flow.scenario_picker import WORLD
+from sim.gui.screens.flow.save_dialogs import draw_load, list_saves
+from sim.gui.screens.flow.scenario_loader import WORLD
+from sim.gui.screens.flow.settings_dialog import draw_settings
 from sim.gui.screens.flow.watching import watching
 from sim.gui.screens.scene.text import draw_text, size_within
 from sim.gui.settings import won_on
@@ -61,7 +65,22 @@ WORLDS = (
 )  # fmt: skip
 
 
-def draw_start_page(ui: Ui, opening: MenuState) -> None:
+class StartPage:
+    """What the page remembers between frames."""
+
+    def __init__(self, app: App, open_picker: Callable[[], None]) -> None:
+        self.app, self.open_picker = app, open_picker
+        self.seats: dict[str, str] = {}
+        """The id of the featured start that is chosen in each world."""
+        self.dialog: Callable[[Ui, App], bool] | None = None
+
+    @cached_property
+    def last(self) -> SaveInfo | None:
+        """The latest loadable save. It is looked up late, because a game that is left is saved after this page is created."""
+        return next((save for save in list_saves() if save.fault is None), None)
+
+
+def draw_start_page(ui: Ui, opening: StartPage) -> None:
     """Draw the page. Enter watches the first world."""
     c, page = ui.colours, centred(ui.screen, *LARGEST).inset(EDGE, 0.0)
     draw_night(ui)
@@ -78,9 +97,11 @@ def draw_start_page(ui: Ui, opening: MenuState) -> None:
     for world, box in zip(WORLDS, cards.columns(len(WORLDS), GAP), strict=True):
         _draw_world(ui, opening, world, [start for start in starts if (start.campaign or WORLD) == world.id], box)
     _draw_foot(ui, opening, Box(page.x, page.bottom - 62.0, page.w, 44.0))
+    if opening.dialog is not None and opening.dialog(ui, opening.app):
+        opening.dialog = None
 
 
-def _draw_continue(ui: Ui, opening: MenuState, room: Box) -> None:
+def _draw_continue(ui: Ui, opening: StartPage, room: Box) -> None:
     if (last := opening.last) is None:
         return
     label = translate("Continue")
@@ -108,7 +129,7 @@ def _paint_map(ui: Ui, world: str, surface: pygame.Surface) -> None:
     surface.premul_alpha_ip()
 
 
-def _draw_world(ui: Ui, opening: MenuState, world: World, starts: list[FeaturedStart], box: Box) -> None:
+def _draw_world(ui: Ui, opening: StartPage, world: World, starts: list[FeaturedStart], box: Box) -> None:
     c, app = ui.colours, opening.app
     ui.box(box, c.panel, 10, c.line)
     scene = Box(box.x + 1.0, box.y + 1.0, box.w - 2.0, box.h - WORDS + 6.0)
@@ -141,7 +162,7 @@ def _draw_world(ui: Ui, opening: MenuState, world: World, starts: list[FeaturedS
             ui.middle_text(label, f"{best} · {endings}", 14, c.gold, "medium")
 
 
-def _draw_seats(ui: Ui, opening: MenuState, world: World, starts: list[FeaturedStart], row: Box) -> FeaturedStart:
+def _draw_seats(ui: Ui, opening: StartPage, world: World, starts: list[FeaturedStart], row: Box) -> FeaturedStart:
     """Draw a chip for each start of a world, and return the chosen one."""
     c, chosen = ui.colours, next((start for start in starts if start.world.id == opening.seats.get(world.id)), starts[0])
     labels = [localised_name(start.world.title).partition(":")[0] for start in starts]
@@ -166,14 +187,14 @@ def _draw_seats(ui: Ui, opening: MenuState, world: World, starts: list[FeaturedS
     return chosen
 
 
-def _draw_foot(ui: Ui, opening: MenuState, row: Box) -> None:
+def _draw_foot(ui: Ui, opening: StartPage, row: Box) -> None:
     app, x = opening.app, row.x - 10.0
     entries = (
         ("tutorial", translate("Learn to play"), "graduation-cap", lambda: app.push(Briefing(app, tutorial_start()))),
-        ("free", translate("Other scenarios"), "globe", lambda: opening.choose_world(WORLD)),
-        ("load", translate("Load"), "folder-open", lambda: setattr(opening, "dialog", "load")),
-        ("settings", translate("Settings"), "settings", lambda: setattr(opening, "dialog", "settings")),
-        ("quit", translate("Back") if opening.is_aside else translate("Quit"), "log-out", opening.leave),
+        ("free", translate("Other scenarios"), "globe", opening.open_picker),
+        ("load", translate("Load"), "folder-open", lambda: setattr(opening, "dialog", draw_load)),
+        ("settings", translate("Settings"), "settings", lambda: setattr(opening, "dialog", draw_settings)),
+        ("quit", translate("Quit"), "log-out", app.leave),
     )
     for id, label, icon, act in entries:
         box = row._replace(x=x, w=ui.text_width(label, 17, "bold") + 48.0)
