@@ -8,11 +8,9 @@ from sim.gui.game_reader import GameQueries
 from sim.gui.screens.flow.game_screen import GameScreen
 
 PANELS = {
-    **{name: name for name in ("state", "crisis", "force", "organisation", "votes", "handbook", "tree", "charts", "actions")},
+    **{name: name for name in ("state", "crisis", "force", "organisation", "votes", "handbook", "tree", "charts")},
+    **{name: name for name in ("actions", "diplomacy", "convoys", "ledger")},
     "agenda": "actions",
-    "diplomacy": "diplomacy",
-    "convoys": "convoys",
-    "ledger": "ledger",
 }
 """The panel of the map that each name opens."""
 DIALOGS = ("menu", "settings", "save", "load", "amend", "rules")

@@ -84,16 +84,13 @@ def test_the_ledger_has_organisations(stage):
     view.leave()
 
 
-def test_charts_show_states_over_time_and_side_by_side(stage):
+def test_charts_show_states_over_time(stage):
     view = stage.app.top.view
     view.open("charts")
-    stage.ui.memory["charts.what"], stage.ui.memory["charts.tab"] = 6, 0
+    stage.ui.memory["charts.what"] = 6
     stage.step(count=3)
     assert any(text.startswith("Kazakhstan  ") for text in stage.ui.texts())
     stage.click("charts.KAZ")
     stage.step(count=2)
     assert not any(text.startswith("Kazakhstan  ") for text in stage.ui.texts())
-    stage.ui.memory["charts.tab"] = 1
-    stage.step(count=3)
-    assert "#charts.bar.KAZ" in words(stage)
     view.leave()

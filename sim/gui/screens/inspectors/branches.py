@@ -130,7 +130,8 @@ def compared(ui: Ui, view: View, flow: Flow) -> None:
     flow.title(translate("Compared with {name}", name=other.name))
     until = min(game.day, other.tip.day)
     found = view.read(
-        ("branches", other.number), lambda: changes([e for e in game.events if e.day < until], events_of(view, other, until))
+        ("branches", other.number),
+        lambda: changes([e for e in game.events if e.day < until], branch_events(other, game.names, until=until)),
     )
     if not found:
         flow.words(translate("So far, nothing has changed."), 13)
@@ -139,8 +140,3 @@ def compared(ui: Ui, view: View, flow: Flow) -> None:
         ui.icon("plus" if change.is_yours else "minus", row.x, row.y + 4, 13, c.good if change.is_yours else c.bad)
         ui.text(row.x + 20, row.y + 1, format_with_pattern(event.date, "d MMM yy"), 13, c.third)
         ui.text(row.x + 84, row.y + 1, event.text, 13, c.text if change.is_yours else c.second, most=row.w - 86)
-
-
-def events_of(view: View, course: GameBranch, until: int) -> list:
-    """What happened on another branch before a day."""
-    return branch_events(course, view.game.names, until=until)

@@ -1,4 +1,4 @@
-"""Charts: a quantity over time with its forecast as a fan, and all states side by side."""
+"""Charts: a quantity over time with its forecast as a fan."""
 
 from datetime import date
 from typing import NamedTuple
@@ -12,7 +12,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.charts import Span, axis, fan, line_chart, span_of
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
-from sim.gui.kit.widgets import choice_chip, drop_down, tabs
+from sim.gui.kit.widgets import choice_chip, drop_down
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.icons import empty
 from sim.gui.screens.common.quantity_labels import is_shown
@@ -60,18 +60,10 @@ def charts_panel(ui: Ui, view: View, box: Box) -> None:
     """Draw the charts."""
     box = widened(ui, box)
     y = wide_head(ui, view, box, "chart-line", translate("Charts"))
-    tab = tabs(
-        ui,
-        "charts.tab",
-        Box(box.x + 16, y, 300, 30),
-        [translate("Over time"), translate("Side by side")],
-        stored_selection(ui, "charts.tab"),
-    )
-    ui.memory["charts.tab"] = tab
     quantities = [quantity for quantity in QUANTITIES if quantity.of != "state" or is_shown(view, quantity.column)]
     choice = min(stored_selection(ui, "charts.what"), len(quantities) - 1)
     area = Box(box.x + 16, y + 44, box.w - 32, box.bottom - y - 56)
-    (over_time, side_by_side)[tab](ui, view, area, quantities[choice])
+    over_time(ui, view, area, quantities[choice])
     titles = [translate(quantity.title) for quantity in quantities]
     ui.memory["charts.what"] = drop_down(ui, "charts.what", Box(box.right - 276, y, 260, 30), titles, choice)
 
@@ -82,7 +74,6 @@ def stored_selection(ui: Ui, key: str) -> int:
     return found if isinstance(found, int) else 0
 
 
-# -- over time --------------------------------------------------------------------------------------------------------
 def over_time(ui: Ui, view: View, area: Box, what: ChartQuantity) -> None:
     """Draw the history so far as lines, and the forecast as a fan."""
     shown = subjects(ui, view, area, what)
@@ -189,32 +180,3 @@ def years(ui: Ui, chart: Box, across: Span) -> None:
         x = chart.x + across.share(date(year, 1, 1).toordinal()) * chart.w
         ui.line(x, chart.y, x, chart.bottom, (30, 43, 57))
         ui.text(x, chart.bottom + 5, str(year), 13, ui.colours.third, align="middle")
-
-
-# -- side by side -----------------------------------------------------------------------------------------------------
-def side_by_side(ui: Ui, view: View, area: Box, what: ChartQuantity) -> None:
-    """Draw a bar per state, largest first, or a hint if the quantity is not per state."""
-    if what.of != "state":
-        empty(ui, area, translate("This figure is not per state. Choose one that is."))
-        return
-    world, names = view.snapshot.world, view.game.names
-    source = world.states if what.column in STATE_COLUMNS else world.seats[view.snapshot.focus]
-    rows = [place for place in np.flatnonzero(world.states["present"])]
-    values = {int(place): float(source[what.column][place]) * what.factor for place in rows}
-    most = max([abs(value) for value in values.values()] + [1e-9])
-    high = min(30.0, area.h / max(1, len(values)))
-    for line, (place, value) in enumerate(sorted(values.items(), key=lambda item: -item[1])):
-        y, code = area.y + line * high, names.states[place]
-        row = Box(area.x, y, area.w, high)
-        hit = ui.hit(f"charts.bar.{code}", row, text=f"{names.text('states', place)} {format_number(value)}")
-        if hit.hovered:
-            ui.fill(row, ui.colours.bar)
-        ink = ui.colours.gold if code == view.seat else ui.colours.text
-        left = area.x + 8 + ui.flag(view.flag(code), area.x + 4, y + (high - 12) / 2, 12)
-        ui.text(left + 6, y + (high - ui.line_height(13)) / 2, names.text("states", place), 13, ink, most=150)
-        bar = Box(area.x + 200, y + high * 0.25, (area.w - 290) * abs(value) / most, high * 0.5)
-        ui.box(bar, LINES[0] if code != view.seat else ui.colours.gold, 2)
-        ui.text(bar.right + 8, y + (high - ui.line_height(13)) / 2, format_number(value), 13, ink, "medium")
-        ui.focus_ring(f"charts.bar.{code}", row, 3)
-        if hit.clicked:
-            view.open("state", code)

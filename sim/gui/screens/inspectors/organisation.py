@@ -6,21 +6,19 @@ from sim.game.view.law import AmendableClause, sort_clauses
 from sim.gui.game_reader import to_come
 from sim.gui.i18n import translate, translate_citation, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
-from sim.gui.kit.charts import spark
 from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import bar, button, drop_down, explain, tabs
 from sim.gui.office_holders import secretary_text
 from sim.gui.screens.common.panel import Flow, body, empty_panel, head
 from sim.gui.screens.inspectors.force import day_text
+from sim.gui.screens.inspectors.quantity_rows import share_row
 from sim.gui.view_state import View
 from sim.report.names import UNSET_VALUES, clause_title, describe_clause, sentence_case
 from sim.scenario.models.start_dates import day_of_beginning
 from sim.vocab import kinds
 from sim.vocab.number_format import percent
-from sim.world.tables.polity import ORGANISATIONS
 
-MEANINGS = {field.name: field.meaning for field in ORGANISATIONS.fields}
 SHARES = ("credibility", "cohesion", "interoperability", "budget_paid", "channel", "air_defence", "arms_discount")
 
 
@@ -61,22 +59,10 @@ def organisation_panel(ui: Ui, view: View, box: Box) -> None:
 
 def draw_status(ui: Ui, view: View, code: str, flow: Flow) -> None:
     """Draw the organisation's indicators, offices and dates."""
-    c, names = ui.colours, view.game.names
+    index = view.game.names.organisation(code)
     for column in SHARES:
-        row, value = flow.take(24), view.snapshot.organisation(column, code)
-        ui.text(row.x, row.y, sentence_case(translate_term(column)), 13, c.second)
-        bar(ui, Box(row.x + 140, row.y + 8, row.w - 140 - 110, 5), value, c.blue)
-        ui.text(row.right - 66, row.y, f"{100 * value:.0f}", 13, c.text, "bold", "right")
-        try:
-            past = [float(v) for v in view.game.history.organisation(column, names.organisation(code))[-24:]]
-        except KeyError:
-            past = []
-        if len(past) > 1:
-            spark(ui, Box(row.right - 56, row.y + 3, 52, 13), [*past, value], c.blue)
-        id = f"organisation.share.{column}"
-        ui.hit(id, row, focusable=False)
-        note = sentence_case(translate(MEANINGS[column])) + "."
-        explain(ui, id, row, partial(Tip, sentence_case(translate_term(column)), note=note))
+        value = view.snapshot.organisation(column, code)
+        share_row(flow, "organisation", column, value, lambda name: view.game.history.organisation(name, index))
     flow.rule()
     for name, column in (
         (translate("leading power"), "leading"),
@@ -111,7 +97,8 @@ def draw_members(ui: Ui, view: View, code: str, flow: Flow) -> None:
             ui.box(row, c.bar, 4)
         ui.flag(view.flag(name), row.x, row.y + 7, 11)
         ui.text(row.x + 24, row.y + 3, names.text("states", state), 13, c.text, most=120)
-        words = kinds.SEAT_STATUSES[status] + (translate(", no vote") if int(world.seats["vote_lost"][place, state]) else "")
+        words = translate_term(kinds.SEAT_STATUSES[status])
+        words += translate(", no vote") if int(world.seats["vote_lost"][place, state]) else ""
         ui.text(row.x + 150, row.y + 3, words, 13, c.second if status == kinds.MEMBER else c.gold, most=110)
         bar(ui, Box(row.right - 120, row.y + 11, 54, 4), float(world.seats["opinion"][place, state]), c.blue)
         bar(ui, Box(row.right - 58, row.y + 11, 54, 4), float(world.seats["grievance"][place, state]), c.bad)

@@ -2,29 +2,25 @@
 
 from functools import partial
 
+import numpy as np
+
 from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
-from sim.gui.kit.charts import spark
 from sim.gui.kit.core import Ui
-from sim.gui.kit.tooltips import Tip
-from sim.gui.kit.widgets import bar, button, chip, explain, tabs
+from sim.gui.kit.widgets import button, chip, tabs
 from sim.gui.office_holders import leader_text
 from sim.gui.screens.common.card_text import money_words
 from sim.gui.screens.common.icons import men, money, signed
 from sim.gui.screens.common.panel import Flow, body, head
 from sim.gui.screens.common.quantity_labels import is_shown, quantity_name
 from sim.gui.screens.inspectors.actions import action_rows
+from sim.gui.screens.inspectors.quantity_rows import point, share_row
 from sim.gui.view_state import View
-from sim.report.names import sentence_case
 from sim.vocab import kinds
 from sim.vocab.calendar import DAYS_IN_YEAR
 from sim.vocab.number_format import percent
-from sim.world.tables.polity import SEATS, STATES
 
-MEANINGS = {field.name: field.meaning for field in (*STATES.fields, *SEATS.fields)}
 SHARES = ("stability", "readiness", "legitimacy", "reputation", "engaged", "outside_patron", "protest", "democracy")
-BAD = ("engaged", "protest", "outside_patron", "grievance", "arrears", "boycott")
-"""Indicators for which a higher value is bad for the alliance."""
 
 
 def state_panel(ui: Ui, view: View, box: Box) -> None:
@@ -86,11 +82,15 @@ def badges(view: View, code: str) -> list[tuple[str, str]]:
 def facts(ui: Ui, view: View, code: str, flow: Flow) -> None:
     """Draw the state's and its membership's indicators, with tooltips and history."""
     c, snapshot = ui.colours, view.snapshot
+
+    def history(column: str) -> np.ndarray:
+        return view.game.history.state(column, view.game.names.state(code))
+
     if leader := leader_text(view.game, code):
         flow.fact(translate("led by"), leader)
     flow.title(translate("Government and forces"), translate("two years"))
     for column in filter(partial(is_shown, view), SHARES):
-        share_row(ui, view, code, column, snapshot.state(column, code), flow)
+        share_row(flow, "state", column, snapshot.state(column, code), history)
     flow.rule()
     influence, treasury = f"{snapshot.state('influence', code):.0f}", money(snapshot.state("treasury", code))
     cabinet = view.game.cabinets.get(code)
@@ -112,7 +112,7 @@ def facts(ui: Ui, view: View, code: str, flow: Flow) -> None:
     name = translate_term(view.focus)
     flow.title(translate("Attitude to {name}", name=name) if is_outside else translate("Membership of {name}", name=name))
     for column in ("opinion", "grievance", "boycott"):
-        share_row(ui, view, code, column, snapshot.seat(column, code), flow, seat=True)
+        share_row(flow, "state", column, snapshot.seat(column, code), history)
     if is_outside:
         return  # it makes no appeals and owes no dues
     asked, helped = int(snapshot.seat("asked", code)), int(snapshot.seat("helped", code))
@@ -123,31 +123,6 @@ def facts(ui: Ui, view: View, code: str, flow: Flow) -> None:
         translate("paid") if arrears <= 0 else translate("{n} years in arrears", n=f"{arrears:.1f}"),
         c.bad if arrears > 0 else None,
     )
-
-
-def point(ui: Ui, id: str, row: Box, column: str, shown: str) -> None:
-    """Give a row the tooltip of what its number means."""
-    ui.hit(id, row, focusable=False)
-    note = sentence_case(translate(MEANINGS.get(column, column))) + "."
-    explain(ui, id, row, lambda: Tip(quantity_name(column), shown, note=note))
-
-
-def share_row(ui: Ui, view: View, code: str, column: str, value: float, flow: Flow, seat: bool = False) -> None:
-    """Draw a 0-to-1 indicator with its name, bar, value and two-year sparkline."""
-    c = ui.colours
-    row = flow.take(22)
-    ui.text(row.x, row.y, quantity_name(column), 13, c.second, most=126)
-    colour = c.bad if column in BAD else c.good
-    bar(ui, Box(row.x + 130, row.y + 8, row.w - 130 - 110, 5), value, colour)
-    ui.text(row.right - 66, row.y, f"{100 * value:.0f}", 13, c.text, "bold", "right")
-    place = view.game.names.state(code)
-    try:
-        past = [float(v) for v in view.game.history.state(column, place)[-24:]]
-    except KeyError:
-        past = []
-    if len(past) > 1:
-        spark(ui, Box(row.right - 56, row.y + 3, 52, 13), [*past, value], colour)
-    point(ui, f"state.share.{column}", row, column, f"{100 * value:.0f}")
 
 
 def relations(ui: Ui, view: View, code: str, flow: Flow) -> None:
