@@ -69,13 +69,13 @@ def test_no_frame_shows_half_a_dialog():
     game = game_on("2022-01-05")
     stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
     view = stage.app.top.view
-    view.dialog = ("amount", next(one for one in view.seen.council.actions() if one.order.kind == "budget"))
+    view.dialog = ("sure", next(one for one in view.seen.council.actions() if one.order.kind == "budget"))
     stage.step(count=2)
-    scale, (x, y) = stage.ui.theme.scale, stage.ui.place_of("amount.do").centre
+    scale, (x, y) = stage.ui.theme.scale, stage.ui.place_of("sure.do").centre
     place = (int(x * scale), int(y * scale))
     stage.step([pygame.event.Event(pygame.MOUSEBUTTONDOWN, pos=place, button=1)])
     stage.step([pygame.event.Event(pygame.MOUSEBUTTONUP, pos=place, button=1)])
-    assert game.course.entries[-1]["kind"] == "budget" and stage.ui.place_of("amount.do") is not None
+    assert game.course.entries[-1]["kind"] == "budget" and stage.ui.place_of("sure.do") is not None
     stage.step()
-    assert stage.ui.place_of("amount.do") is None
+    assert stage.ui.place_of("sure.do") is None
     stage.app.close()

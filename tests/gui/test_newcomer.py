@@ -131,10 +131,13 @@ def test_the_slider_of_troops_reaches_what_is_asked_and_a_bound_member_is_told_w
         view.schedule.pass_time(game.day + 400)
         for one in view.waiting():
             if one.kind == "contribute":
-                view.dialog = ("contingents", one.subject)
+                view.dialog = None
+                view.open("actions", f"forces.{one.subject}.SIB")
                 stage.step(count=2)
-                assert stage.note("decision.troops").text == men(one.value)
-                seen["no" in one.options] = stage.has("so we cannot refuse")
+                refusal = stage.note(f"actions.contribute.no.{one.organisation}.{one.subject}.0")
+                seen["no" in one.options] = "binds you" in refusal.state
+                stage.click(f"actions.contribute.yes.{one.organisation}.{one.subject}")
+                assert stage.note("sure.amount").text == men(one.value)
             elif one.kind == "vote":
                 view.give(Order("SIB", "vote", "yes", one.subject, organisation=one.organisation))
         view.dialog = None

@@ -8,7 +8,6 @@ from sim.game.session import Game
 from sim.game.storage.saves import save
 from sim.gui import screenshot
 from sim.gui.screens.flow.ending import Ending
-from sim.gui.screens.inspectors.action_dialogs import lost_words
 from sim.gui.screens.inspectors.organisation import clause_sentence, clause_value
 from sim.orders.order import Order
 from sim.vocab import kinds
@@ -118,9 +117,7 @@ def test_only_a_hopeless_motion_gets_a_warning():
     under_consensus(view.game)
     one = next(one for one in view.waiting() if one.kind == "appeal")
     found = view.seen.council.appeal_prospect(one, "peacekeepers").result()
-    assert lost_words(view, found) == "", "nobody is warned of what may well pass"
-    lost = found._replace(chance=0.0, against="BLR")
-    assert lost_words(view, lost) == "Belarus is likeliest to say no. Calls and aid would not change that, but a deal might."
+    assert found.against == "", "nobody is warned of what may well pass"
     made.app.close()
 
 

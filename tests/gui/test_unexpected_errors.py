@@ -154,8 +154,7 @@ def test_the_same_order_for_two_units_has_two_buttons():
     view.take_seat("NIC")
     actions = view.seen.council.actions()
     guards = [action for action in actions if action.order.option == "guard"]
-    stage.ui.memory["actions.tab"] = len({action.group for action in actions}) - 1
-    view.open("actions")
+    view.open("actions", "forces.units")
     stage.step(count=2)
     assert len({target.id for target in stage.ui.targets if ".command.guard." in target.id}) == len(guards) > 1
     stage.app.close()

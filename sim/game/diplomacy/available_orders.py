@@ -56,6 +56,9 @@ class Price(NamedTuple):
     uses_visit: bool = False
 
 
+FREE = Price(0.0, 0.0, "")
+
+
 class Action(NamedTuple):
     """An initiative and its order. `value_span` is the allowed range of the order's value, or None if it takes none."""
 

@@ -1,10 +1,11 @@
 """The assignment of convoys as moves, and the fleet as text and data."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from datetime import date
 from functools import partial
 
 from sim.game.turns.questions import Description, Facts, Move
-from sim.game.view.convoy_text import describe_plan, describe_stock, describe_trend
+from sim.game.view.convoy_text import describe_change, describe_stock, describe_trend
 from sim.game.view.convoys import RESERVE, Convoys, Fleet, Line
 from sim.game.view.situation import format_points, localise
 from sim.utils.translation import translate
@@ -20,17 +21,32 @@ def convoy_moves(seen: Convoys) -> Iterator[Move]:
         yield Move(id, "decision", partial(seen.game.give, order), describe, order, estimate=numbers)
 
 
-def _describe_move(seen: Convoys, line: str, convoys: int | None, numbers: Facts) -> Description:
-    fleet, names = seen.fleet(), seen.game.names
-    name = localise(names, seen.game.scenario.supplies[line].name) if line != RESERVE else ""
-    if convoys is None:
-        return Description(translate("{line}: leave it to ministers", names.language, line=name), numbers)
+def assignment_label(seen: Convoys, line: str, convoys: int | None) -> str:
+    """Return the name of one of `Convoys.choices`."""
+    names = seen.game.names
     if line == RESERVE:
-        label = translate("convoys kept for troops: {n}", names.language, n=convoys)
-    else:
-        label = translate("{line}: hold its convoys at {n}", names.language, line=name, n=convoys)
-    after = seen.preview(plan := ((line, convoys),))
-    effects = [text for text, _ in describe_plan(fleet, after, plan, names)] if fleet and isinstance(after, Fleet) else []
+        return translate("convoys kept for troops: {n}", names.language, n=convoys)
+    name = localise(names, seen.game.scenario.supplies[line].name)
+    if convoys is None:
+        return translate("{line}: leave it to ministers", names.language, line=name)
+    return translate("{line}: hold its convoys at {n}", names.language, line=name, n=convoys)
+
+
+def assignment_effects(seen: Convoys, line: str, convoys: int) -> list[str]:
+    """Return what one of `Convoys.choices` would change."""
+    fleet, names = seen.fleet(), seen.game.names
+    assert fleet is not None
+    effects = describe_change(fleet, seen.preview(line, convoys), names)
+    if line != RESERVE and convoys != fleet.count(line):
+        effects.append(translate("days before it can be changed again: {n}", names.language, n=fleet.line(line).commitment))
+    return effects
+
+
+def _describe_move(seen: Convoys, line: str, convoys: int | None, numbers: Facts) -> Description:
+    label = assignment_label(seen, line, convoys)
+    if convoys is None:
+        return Description(label, numbers)
+    effects = assignment_effects(seen, line, convoys)
     return Description(f"{label} ({'; '.join(effects)})" if effects else label, {**numbers, "effects": effects}, label)
 
 
@@ -48,11 +64,12 @@ def describe_fleet(seen: Convoys, fleet: Fleet) -> Description:
         **{key: format_points(round(amount, 3), names.language) for key, amount in amounts.items()},
     )  # fmt: skip
     facts = {"state": fleet.state, **{key: round(amount, 2) for key, amount in amounts.items()}}
-    text = "\n".join([head, *(_describe_line(line, names.language) for line in fleet.lines)])
+    text = "\n".join([head, *(f"  {line.name}: {line_status(line, names.language)}." for line in fleet.lines)])
     return Description(text, {"convoys": facts | {"lines": [_line_facts(line) for line in fleet.lines]}})
 
 
-def _describe_line(line: Line, language: str) -> str:
+def line_status(line: Line, language: str, format_day: Callable[[date], str] | None = None) -> str:
+    """Describe a supply line's convoys, its stock and who assigns it."""
     counts = {key: format_points(getattr(line, key), language) for key in ("assigned", "sailing", "promised")}
     parts = [translate("{assigned} assigned, {sailing} sailing, {promised} promised", language, **counts)]
     if line.stock is not None and line.is_assignable:
@@ -60,10 +77,12 @@ def _describe_line(line: Line, language: str) -> str:
     if not line.is_assignable:
         parts.append(translate("cannot be reassigned", language))
     elif line.locked_until is not None:
-        parts.append(translate("at sea until {day}", language, day=line.locked_until))
+        parts.append(
+            translate("at sea until {day}", language, day=format_day(line.locked_until) if format_day else line.locked_until)
+        )
     elif not line.is_manual:
         parts.append(translate("left to ministers", language))
-    return f"  {line.name}: {'; '.join(parts)}."
+    return "; ".join(parts)
 
 
 def _line_facts(line: Line) -> Facts:

@@ -1,6 +1,6 @@
 """The ledger of budgets and garrisons for programs: as text and data, and its orders as moves."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 
 from sim.game.diplomacy.available_orders import refusal_of
@@ -95,21 +95,22 @@ def budget_lines(budget: BudgetReading, language: str) -> Iterator[str]:
     yield translate("Contribution/transfer/support: {shares}.", language, shares=", ".join(shares))
 
 
-def garrison_line(garrison: GarrisonReading, language: str) -> str:
-    """Return a line on a garrison. It mentions a payer, back pay and a change of sides only where there are any."""
+def garrison_status(garrison: GarrisonReading, language: str, name_of: Callable[[str], str] = str) -> str:
+    """Describe a garrison, with any other payer, back pay and change of sides. `name_of` words a state's id."""
     parts = [
         translate(
             "{troops} in {location}, obeys {commander}, pay {pay}", language, troops=format_number(garrison.troops, language),
-            location=garrison.location, commander=garrison.commander, pay=format_number(garrison.pay, language),
+            location=name_of(garrison.location), commander=name_of(garrison.commander), pay=format_number(garrison.pay, language),
         )
     ]  # fmt: skip
     if garrison.payer != garrison.commander:
-        parts.append(translate("paid by {state}", language, state=garrison.payer))
+        parts.append(translate("paid by {state}", language, state=name_of(garrison.payer)))
     if garrison.back_pay >= 0.05:
         parts.append(translate("months of back pay: {n}", language, n=format_number(garrison.back_pay, language, 1)))
     if garrison.turning is not None:
-        parts.append(translate("goes over to {to} in month {months}", language, **garrison.turning._asdict()))
-    return f"  {garrison.name}: {'; '.join(parts)}."
+        months, to = garrison.turning
+        parts.append(translate("goes over to {to} in month {months}", language, to=name_of(to), months=months))
+    return "; ".join(parts)
 
 
 def describe_ledger(seen: Finances) -> Description:
@@ -121,7 +122,7 @@ def describe_ledger(seen: Finances) -> Description:
         lines.append(translate("Clauses in force. {clauses}.", language, clauses=wordings))
     if garrisons:
         lines.append(translate("Garrisons in the order of pay, projected at today's payments:", language))
-        lines += [garrison_line(garrison, language) for garrison in garrisons]
+        lines += [f"  {garrison.name}: {garrison_status(garrison, language)}." for garrison in garrisons]
     facts = {
         "budgets": [*map(budget_facts, budgets)], "garrisons": [*map(garrison_facts, garrisons)],
         "clauses": [clause._asdict() for clause in clauses],

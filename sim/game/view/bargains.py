@@ -11,7 +11,7 @@ from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import cached_until_change
 from sim.orders.edits import Refusal
 from sim.orders.visits import check_no_calendar, read_visits
-from sim.vocab.deals import TERMS, TROOPS
+from sim.vocab.deals import TROOPS
 
 
 class Bargains(Motions):
@@ -30,10 +30,10 @@ class Bargains(Motions):
         return lambda: desk().on_motion(serial, SIDES[side], whom, aims())
 
     @slow_query
-    def membership_offers(self, whom: str, request: str) -> Callable[[], list[Offer]]:
-        """The offers for a state to "stay" in the focus organisation, to "leave" it or to "join" it, likeliest first."""
+    def membership_offers(self, whom: str) -> Callable[[], list[Offer]]:
+        """The offers for a member to stay in the focus organisation or to leave it, or for an outsider to apply."""
         desk = self._prepare_desk()
-        return lambda: desk().request(whom, TERMS.index(request))
+        return lambda: desk().on_membership(whom)
 
     @slow_query
     def troop_offers(self, whom: str, force: int) -> Callable[[], list[Offer]]:

@@ -1,6 +1,6 @@
 """Sentences on convoys, which the window and the text seat share."""
 
-from sim.game.view.convoys import RESERVE, Fleet, Line, Plan, Stock
+from sim.game.view.convoys import Fleet, Line, Stock
 from sim.game.view.situation import format_indicator, format_points, localise
 from sim.scenario.models.name_index import Names
 from sim.utils.translation import translate
@@ -36,21 +36,17 @@ def describe_resentment(line: Line, names: Names) -> str:
     return translate("{state} resents the cut: grievance +{n} a month", names.language, state=state, n=points)
 
 
-def describe_plan(before: Fleet, after: Fleet, plan: Plan, names: Names) -> list[tuple[str, int]]:
-    """Return what a plan changes, as phrases with 1 for a gain, -1 for a loss and 0 for neither."""
+def describe_change(before: Fleet, after: Fleet, names: Names) -> list[str]:
+    """Return what a new assignment changes for stocks, receivers, troops and indicators."""
     language, phrases = names.language, []
     for old, new in zip(before.lines, after.lines, strict=True):
         if old.stock is not None and new.stock is not None and abs(new.stock.flow - old.stock.flow) > NOTICEABLE:
-            phrases.append((f"{new.name}: {describe_trend(new.stock, language)}", 1 if new.stock.flow > old.stock.flow else -1))
+            phrases.append(f"{new.name}: {describe_trend(new.stock, language)}")
         if new.resentment > 0.0 and new.resentment != old.resentment:
-            phrases.append((describe_resentment(new, names), -1))
+            phrases.append(describe_resentment(new, names))
     if abs((free := after.idle + after.held) - before.idle - before.held) > TOLERANCE:
-        phrases.append((translate("convoys free for troops: {n}", language, n=format_points(free, language)), 0))
+        phrases.append(translate("convoys free for troops: {n}", language, n=format_points(free, language)))
     for was, now in zip(before.indicators, after.indicators, strict=True):
         if was.value != now.value:
-            phrases.append(
-                (f"{localise(names, now.entry.label)}: {format_indicator(names, was)} → {format_indicator(names, now)}", 0)
-            )
-    if days := [before.line(id).commitment for id, count in plan if id != RESERVE and count != before.count(id)]:
-        phrases.append((translate("days before it can be changed again: {n}", language, n=max(days)), 0))
+            phrases.append(f"{localise(names, now.entry.label)}: {format_indicator(names, was)} → {format_indicator(names, now)}")
     return phrases

@@ -14,7 +14,6 @@ from sim.game.view.subject import Subject, cached_until_change
 from sim.judgement.convoys import lift_awaited
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
-from sim.orders.order_log import OrderRefused
 from sim.vocab import contingents, kinds
 from sim.world.campaigns.assignments import TOLERANCE, days_committed, lift_needed
 from sim.world.journeys import origin_of
@@ -24,8 +23,6 @@ from sim.world.stocks import stock_flow
 
 RESERVE = ""
 """Stands for the convoys kept for troops, in the place of a supply line's id."""
-Plan = tuple[tuple[str, int], ...]
-"""New numbers of convoys, each with the id of its supply line or `RESERVE`."""
 
 
 class Stock(NamedTuple):
@@ -45,10 +42,6 @@ class Stock(NamedTuple):
     def months_until_empty(self) -> float | None:
         """The months until it runs out at the present flow, or None if it does not fall."""
         return self.amount / -self.flow if self.flow < -TOLERANCE else None
-
-    def after(self, months: float) -> float:
-        """Return what it holds after some months at the present flow."""
-        return min(self.capacity, max(0.0, self.amount + months * self.flow))
 
 
 class Line(NamedTuple):
@@ -91,7 +84,6 @@ class Fleet(NamedTuple):
         with_troops: The convoys that carry troops. `awaited` are those for which more troops wait.
         reserved: The convoys ordered to be kept for troops, of which `held` are empty.
         idle: The empty convoys outside the reserve.
-        missing: The convoys that supply lines have been assigned and do not get.
         indicators: The scenario's indicators that count assigned convoys, for the state's own seat.
     """
 
@@ -102,7 +94,6 @@ class Fleet(NamedTuple):
     reserved: float
     held: float
     idle: float
-    missing: float
     lines: tuple[Line, ...]
     indicators: tuple[Indicator, ...]
 
@@ -154,19 +145,10 @@ class Convoys(Subject):
         return self._fleet(self.game.space.world) if self.sender else None
 
     @cached_until_change
-    def preview(self, plan: Plan) -> Fleet | Refusal:
-        """Return the seat's fleet as it would be after a plan's orders, or the refusal of the first that cannot be given."""
+    def preview(self, line: str, convoys: int) -> Fleet:
+        """Return the seat's fleet as it would be after an `order`. Raises OrderRefused unless it is among the `choices`."""
         game = self.game
-        try:
-            return self._fleet(fork_with_orders(game.space, game.setting, game.names, self.orders(plan)).world)
-        except OrderRefused as error:
-            return error.refusal
-
-    def orders(self, plan: Plan) -> list[Order]:
-        """Return a plan's orders. Cuts come first, because they free the convoys for the rest."""
-        fleet = self.fleet()
-        present = {line.id: line.assigned for line in fleet.lines} | {RESERVE: fleet.reserved} if fleet else {}
-        return [self.order(*step) for step in sorted(plan, key=lambda step: step[1] > present.get(step[0], 0.0))]
+        return self._fleet(fork_with_orders(game.space, game.setting, game.names, [self.order(line, convoys)]).world)
 
     def order(self, line: str, convoys: int | None) -> Order:
         """Return the order that assigns convoys to a line or to `RESERVE`, or with None leaves the line to ministers."""
@@ -232,7 +214,7 @@ class Convoys(Subject):
         read = self._indicators().read(world) if self.is_own else ()
         return Fleet(
             self.sender, float(pool.lift), float(pool.lift_for_troops), awaited, float(pool.lift_reserved), float(pool.lift_held),
-            float(pool.lift_free - pool.lift_held), max(0.0, float(pool.lift_wanted - pool.lift_used) - awaited),
+            float(pool.lift_free - pool.lift_held),
             lines, tuple(one for one in read if "assigned(" in one.entry.expression or "shipped(" in one.entry.expression),
         )  # fmt: skip
 

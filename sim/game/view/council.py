@@ -3,18 +3,15 @@
 from collections.abc import Callable
 from functools import partial
 
-from sim.batch.intervals import Estimate
-from sim.game.ai.appeal_preview import Prospect, prospect, prospect_of_amendment
+from sim.game.ai.appeal_preview import Prospect, prospect
 from sim.game.cards.membership_feedback import Coming, prepare_who_comes
 from sim.game.diplomacy.actions import AmendableClause, actions
-from sim.game.diplomacy.available_orders import POSTPONED_BY as POSTPONED_BY
+from sim.game.diplomacy.available_orders import FREE as FREE
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, diplomatic_orders, on_motion
-from sim.game.diplomacy.levers import MOTIVES as MOTIVES
-from sim.game.diplomacy.motion_view import Voter as Voter
+from sim.game.diplomacy.available_orders import Price as Price
 from sim.game.diplomacy.tabling import Support, key_reforms, likely_support
-from sim.game.forecasting.forecast import Forecast, Ticket
+from sim.game.forecasting.forecast import Ticket
 from sim.game.forecasting.service import BRANCHES, YEARS
-from sim.game.forecasting.vote_stakes import MOST as MOST
 from sim.game.view.bargains import Bargains
 from sim.game.view.slow_query import slow_query
 from sim.game.view.stakes import Stakes
@@ -22,13 +19,6 @@ from sim.game.view.subject import cached_until_change
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.orders.prices import open_motion_index
-from sim.utils.messages import Message
-
-WATCHED = {
-    "crisis opened": Message("A new crisis at home"), "force mobilised": Message("A force sets out"),
-    "notice of withdrawal": Message("A member gives notice"), "froze participation": Message("A member freezes"),
-}  # fmt: skip
-"""The kinds of event whose chance is watched. A crisis counts only in the seat's own state."""
 
 
 class Council(Bargains, Stakes):
@@ -40,11 +30,6 @@ class Council(Bargains, Stakes):
         if decision.kind != "appeal" or option == "none":
             return lambda: None
         return partial(prospect, self.position(), self.game.levels, decision, option)
-
-    @slow_query
-    def amendment_prospect(self, order: Order) -> Callable[[], Prospect | None]:
-        """What the council would make of an amendment; None if no motion opens."""
-        return partial(prospect_of_amendment, self.position(), self.game.levels, order)
 
     @slow_query
     def support(self, order: Order) -> Callable[[], Support | None]:
@@ -72,6 +57,25 @@ class Council(Bargains, Stakes):
         """Return the `actions` of the groups `diplomacy` and `membership`."""
         return [*diplomatic_orders(self._catalogue())]
 
+    @cached_until_change
+    def with_amount(self, action: Action, value: float) -> Action:
+        """Return an action at another amount, with the price and any refusal for that amount."""
+        catalogue, order, price = self._catalogue(), action.order._replace(value=value), action.price
+        match order.kind:
+            case "pay":
+                price = catalogue.reward(self.game.names.state(order.whom), order.option, value).price
+            case "press":
+                price = catalogue.pressure(self.game.names.state(order.whom), order.option, value).price
+            case "budget":
+                price = catalogue.readiness(value).price
+            case "lobby":
+                price = price._replace(influence=value)
+        return action._replace(order=order, price=price, refusal=self.game.try_order(order))
+
+    def amendment(self, organisation: str, clause: int, value: float) -> Action:
+        """Return the proposal of a new value for a clause."""
+        return self._catalogue().amendment(self.game.names.organisation(organisation), clause, value)
+
     def _catalogue(self) -> OrderCatalogue:
         return OrderCatalogue(self.sealed_world(), self.game.setting, self.game.names, str(self.seat))
 
@@ -93,16 +97,3 @@ class Council(Bargains, Stakes):
     def watch(self) -> Ticket:
         """Return this month's forecast of the next `YEARS`, which runs in the background."""
         return self.game.foresight.watch(YEARS, BRANCHES, self.seat)
-
-    @property
-    def has_random_crises(self) -> bool:
-        """Whether the scenario generates random crises. If not, forecasts cover only existing ones."""
-        return bool((self.game.setting.hazards["rate"] > 0.0).any())
-
-    def watched_chances(self, forecast: Forecast) -> list[tuple[Message, Estimate]]:
-        """Return the titles and chances of the `WATCHED` events in the finished rollouts of `watch`."""
-        return [
-            (title, forecast.chance(kind, self.seat if kind == "crisis opened" else None))
-            for kind, title in WATCHED.items()
-            if kind != "crisis opened" or (self.seat and self.has_random_crises)
-        ]

@@ -2,13 +2,13 @@
 
 from collections.abc import Callable
 from datetime import date
-from typing import NamedTuple
 
 import numpy as np
 
 from sim.compiler import call
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy import contingents
+from sim.game.diplomacy.available_orders import FREE, Action, answer_order
 from sim.game.diplomacy.contingents import CAVEAT_TITLES as CAVEAT_TITLES
 from sim.game.diplomacy.contingents import Arrangement, Contingent
 from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
@@ -16,6 +16,7 @@ from sim.game.view.battlefield import Battlefield
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
 from sim.orders.contingent_orders import force_being_raised
+from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.report.standoffs import Relief, read_relief
 from sim.utils.messages import Message, join_messages
@@ -23,14 +24,6 @@ from sim.world.promises import pull_to_send
 
 AGREED = ("settled", "frozen_line")
 """The outcomes to which both sides agree."""
-
-
-class AvailableUnit(NamedTuple):
-    """A unit that a state could send to a force. `row` is its index among the scenario's units."""
-
-    row: int
-    personnel: float
-    readiness: float
 
 
 class Fights(Subject):
@@ -80,10 +73,17 @@ class Fights(Subject):
         return float(call(pull_to_send, self.game.space.world, self.game.setting, state, row)) > 0.0
 
     @cached_until_change
-    def available_units(self, force: int) -> list[AvailableUnit]:
-        """Return the units that the seat could send."""
-        units, rows = self.game.space.world.units, contingents.available_units(self.game, force, str(self.seat))
-        return [AvailableUnit(row, float(units["personnel"][row]), float(units["readiness"][row])) for row in rows]
+    def contingent_actions(self, force: int) -> list[Action]:
+        """Return the seat's answers to an open request for troops, and then the `arrangements` that it can make."""
+        actions = []
+        for request in self.game.waiting(str(self.seat)):
+            if (request.kind, request.subject) == ("contribute", force):
+                yes = answer_order(request, "yes")._replace(value=self.own_contingent(force).troops)
+                duty = None if "no" in request.options else Refusal(None, Message("The charter binds you to send them."))
+                actions.append(Action(yes, "forces", Message("Send troops"), FREE, self.game.try_order(yes), (0.0, yes.value)))
+                actions.append(Action(answer_order(request, "no"), "forces", Message("Send no troops"), FREE, duty, None))
+        possible = (one for one in self.arrangements(force) if not one.refusal)
+        return [*actions, *(Action(one.order, "forces", one.label, FREE, None, None) for one in possible)]
 
     @cached_until_change
     def arrangements(self, force: int) -> list[Arrangement]:

@@ -95,16 +95,6 @@ class BudgetReading(NamedTuple):
         return self.income - self.outlays
 
     @property
-    def unpaid(self) -> float:
-        """The contributions that are not withheld, but which the contributors' own budgets cannot pay."""
-        return self.revenue + sum(one.contribution * (1.0 - one.withheld) for one in self.shares) - self.income
-
-    @property
-    def other_outlays(self) -> float:
-        """The outlays beside garrisons and transfers: `spending`, and contributions to other budgets."""
-        return self.outlays - self.payroll - sum(one.transfer for one in self.shares)
-
-    @property
     def months_of_cash(self) -> int | None:
         """The months that can still be paid in full, or None if there is no deficit."""
         return int(self.cash / -self.balance) if self.balance <= -0.5 else None
@@ -163,10 +153,6 @@ class Finances(Subject):
         row, support = world.budget_shares[budget, state], float(call(support_of, world, self.game.setting, budget, state))
         amounts = float(row.contribution), float(row.withheld), float(row.transfer)
         return ShareReading(self.game.names.states[state], *amounts, 100.0 * support)
-
-    def own_budget(self) -> BudgetReading | None:
-        """Return the budget that the seat holds, or None."""
-        return next((budget for budget in self.budgets() if budget.holder == self.seat), None)
 
     @cached_until_change
     def garrisons(self) -> tuple[GarrisonReading, ...]:

@@ -32,11 +32,11 @@ NOT_COMPARED = {
     "price_list": "a calculator, whose prices are those of `offers`",
     "watch": "runs in the background, on the same blind rollouts as `stakes`",
     **dict.fromkeys(
-        ("watched_chances", "motion_given", "label_stakes", "case_titles", "summarise_stakes", "describe_journey"),
+        ("motion_given", "label_stakes", "case_titles", "summarise_stakes", "describe_journey"),
         "rewords the result of another query",
     ),
 }
-SLOWEST = ("stakes", "amendment_prospect", "support", "membership_offers", "help_as", "troop_offers", "rehearse")
+SLOWEST = ("stakes", "support", "membership_offers", "help_as", "troop_offers", "rehearse")
 
 
 def choices(game, seat):
@@ -48,10 +48,11 @@ def choices(game, seat):
     forces = [one.subject for one in waiting if one.kind == "contribute"]
     return {
         "serial": game.motions(), "motion": [view.council.motion(serial) for serial in game.motions()], "card": hand,
-        "state": other, "whom": other, "request": ["leave"], "level": ["threat", "home", "trust"],
+        "state": other, "whom": other, "level": ["threat", "home", "trust"],
         "organisation": [names.organisations[game.snapshot.focus]], "status": [kinds.LEFT], "matter": [kinds.USE_OF_FORCE],
         "decision": [one for one in waiting if one.kind == "appeal"], "option": ["peacekeepers"], "force": forces,
-        "topic": TOPICS, "plan": [(("cuba-oil", 1),)], "line": ["cuba-oil"], "convoys": [1],
+        "topic": TOPICS, "action": view.council.diplomatic_actions()[:1], "clause": [0], "value": [1.0],
+        "line": ["cuba-oil"], "convoys": [1], "measure": ["peacekeepers"],
         "text": [None], "stakes": [None], "ask": [ask.id for ask in view.calendar.asks()][:1] if view.calendar.exists else [],
         "order": [one.order for one in view.council.reforms() if one.refusal is None][:1], "day": [date.min],
     }  # fmt: skip
@@ -65,6 +66,8 @@ def arguments_of(name, method, game, seat, values, fights):
     if isinstance(seen := method.__self__, Finances) and needed:
         choices = [(one, 0) for one in game.waiting(seat) if one.kind == "choose"]
         return choices if name == "follow_ups" else [(one.order,) for one in seen.orders() if one.refusal is None][:1]
+    if name == "preview":
+        return [step for step in seen.choices() if step[1] is not None][:1]
     if needed == ["answer"]:
         return [(answer_order(one, "yes"),) for one in game.waiting(seat) if one.kind == "contribute"]
     return list(itertools.product(*(fights if one == "crisis" else values[one] for one in needed)))

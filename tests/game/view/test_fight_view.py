@@ -32,7 +32,7 @@ def read_fights(game: Game, seat: str) -> list[object]:
         records += [(field.unit_name(unit.row), field.mandate(unit)) for unit in field.units]
         records += [field.battle.outlook(lives=40), fights.relief(crisis)]
     for request in (one for one in game.waiting(seat) if one.kind == "contribute"):
-        records += [read(request.subject) for read in (fights.contingents, fights.available_units, fights.arrangements)]
+        records += [read(request.subject) for read in (fights.contingents, fights.contingent_actions, fights.arrangements)]
         records.append(fights.answer_forecast(answer_order(request, "yes")).result())
     return records
 

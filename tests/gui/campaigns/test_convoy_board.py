@@ -56,15 +56,16 @@ def test_the_board_previews_a_draft_and_gives_its_orders():
     game = siberia()
     stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), reduced_motion=True)
     stage.key("y")
-    stage.click("convoys.dominican-oil.plus")
-    assert stage.note("convoys.cuba-oil.plus").state.startswith("disabled: Convoys needed: 1, idle: 0")
-    stage.click("convoys.cuba-oil.minus")
-    stage.click("convoys.dominican-oil.plus")
-    assert stage.has("Cuba resents the cut") and stage.has("Oil convoys: 4 → 5")
-    assert Convoys(game, "SIB").fleet().count("cuba-oil") == 2, "a draft changes nothing"
-    stage.click("convoys.give")
+    cuba, dominica = (f"actions.assign.line.{game.names.supplies.index(line)}" for line in ("cuba-oil", "dominican-oil"))
+    stage.click("actions.convoys.cuba-oil")
+    assert stage.ui.place_of(f"{cuba}.4") is None, "only one convoy is idle"
+    assert "Oil convoys: 4 → 5" in stage.note(f"{cuba}.3").text and "Cuba resents the cut" in stage.note(f"{cuba}.1").text
+    stage.click(f"{cuba}.1")
+    assert Convoys(game, "SIB").fleet().count("cuba-oil") == 2, "a preview changes nothing"
+    for id in ("sure.do", "actions.tab.convoys", "actions.convoys.dominican-oil", f"{dominica}.3", "sure.do"):
+        stage.click(id)
     assert [*map(Convoys(game, "SIB").fleet().count, ("cuba-oil", "dominican-oil"))] == [1, 3]
-    assert stage.has("At sea until")
+    assert "at sea until" in stage.note("actions.convoys.dominican-oil").text
 
 
 def test_only_the_sender_has_orders_and_only_receivers_see_its_fleet():

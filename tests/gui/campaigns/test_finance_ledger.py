@@ -52,13 +52,15 @@ def test_a_program_is_told_that_it_does_not_command_a_garrison():
 
 def test_the_ledger_previews_an_order_and_gives_it():
     game = presidency()
-    stage = Stage(lambda app: GameScreen(app, game), size=(1280, 720), reduced_motion=True)
+    stage = Stage(lambda app: GameScreen(app, game), size=(1280, 1400), reduced_motion=True)
     army = next(one for one in Finances(game, "UNI").garrisons() if one.id == "baku-army")
-    stage.click("open.finances")
+    stage.key("l")
+    stage.click("ledger.budget")
     assert stage.has("The republics owe the Union fixed contributions")
-    stage.click(f"finances.garrison.{army.number}")
-    stage.click("finances.hand_over")
+    stage.click("actions.tab.garrisons")
+    stage.click(f"actions.garrisons.{army.number}")
+    stage.click(f"actions.garrison.hand_over.{army.number}.0")
     assert stage.has("Troops under your command \N{MINUS SIGN}25,000") and army in Finances(game, "UNI").garrisons()
-    stage.click("finances.confirm")
+    stage.click("sure.do")
     markers = garrison_markers(Finances(game, "UNI"), {"AZE": ("Baku", (49.9, 40.4))})
     assert [(one.name, one.commander) for one in markers] == [("4th Army", "AZE")]

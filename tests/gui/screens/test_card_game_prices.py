@@ -8,8 +8,9 @@ from gui.stage import Stage
 from sim.game.session import Game
 from sim.game.turns.table import Table
 from sim.gui.screens.common.card_text import format_budget
+from sim.gui.screens.common.measure_text import price_words
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.inspectors.action_dialogs import limits, price, price_words
+from sim.gui.screens.inspectors.action_dialogs import limits
 
 
 @pytest.fixture
@@ -31,9 +32,9 @@ def test_an_act_of_ones_own_is_priced_in_points_of_the_season(stage):
     view = stage.app.top.view
     view.game.pass_time(view.game.day + 1, answers=False)
     found = {action.order.kind: action for action in view.seen.council.actions()}
-    assert price_words(view, found["lobby"]) == "0.7 influence", "6 of the model's points, of which 9 make one in the top bar"
-    low, high, step, _ = limits(view, found["lobby"])
-    assert price(view, found["lobby"], low) == "1.0 influence"
+    assert price_words(view, found["lobby"]) == "costs 0.7 influence, and a favour owed; uses a visit", "6 of 9 points"
+    low, high, step = limits(view, found["lobby"])
+    assert price_words(view, view.seen.council.with_amount(found["lobby"], low)).startswith("costs 1 influence")
     assert high <= step * view.game.cabinet.ledger.left
     assert "of your money" in price_words(view, found["pay"])
 

@@ -5,7 +5,7 @@ import threading
 from datetime import date
 
 import pytest
-from game.forecasting.test_fight_forecast import after_the_vote, before_the_vote, request_of
+from game.forecasting.test_fight_forecast import after_the_vote, before_the_vote
 from gui.stage import Stage
 
 from sim.game.forecasting.crisis_outcomes import Fight
@@ -69,8 +69,8 @@ def test_both_show_the_same_contingents(open_window):
     game, _ = after_the_vote("yes", ("RUS",))
     matter = Table(copy_of(game), ask=(DECISION,)).question.matter
     stage = open_window(game, (DECISION,))
-    stage.app.top.view.dialog = ("contingents", request_of(game).subject)
-    stage.until(lambda: stage.has("if we send") and stage.has("if we do not"), 60)
+    stage.app.top.view.open("actions", "forces")
+    stage.step(count=2)
     shown = " ".join(stage.ui.texts())
     assert len(matter.facts["contingents"]) > 2
     for one in matter.facts["contingents"]:

@@ -6,7 +6,6 @@ from gui.games import stage_on
 
 from sim.engine.run import Ruling
 from sim.game.briefs.votes import vote_brief
-from sim.gui.screens.common import decision_text
 from sim.gui.screens.hud.open_matters import open_matters
 from sim.gui.screens.voting import vote_count
 from sim.report.motions import describe_motion, motion_descriptions
@@ -59,11 +58,9 @@ def test_a_motion_has_one_name_on_all_screens_and_in_the_chronicle(stage, title)
     row.matter, row.instrument, row.subject, row.target = matter, instrument, subject, names.state("RUS")
     row.value, row.crisis = 1.0, 0
     game._moved()
-    vote = next(one for one in view.waiting() if one.kind == "vote" and one.subject == serial)
     whole = sentence_case(view.motion(serial).words)
     assert whole.startswith(title) and vote_brief(view.seen.council, serial).title == whole
     assert next(open_matters(view)).text == whole
-    assert decision_text.subject_of(view, vote).endswith(whole)
 
     ruling = Ruling(np.zeros(1, record(RULINGS))[0], np.zeros(len(names.states), record(RULING_VOTES)))
     for field in ("serial", "organisation", "matter", "instrument", "target", "subject", "value"):

@@ -20,7 +20,7 @@ def stage():
 
 @pytest.mark.parametrize(
     ("option", "told"),
-    [("do", ("Price: 0.4 influence", "of such talks succeed", "end by agreement")),
+    [("do", ("Costs 0.4 influence", "of such talks succeed", "end by agreement")),
      ("give_notice", ("The notice period is 6 months", "allies would send troops in",
                       "Russia sells arms and gas to its allies"))],
 )  # fmt: skip

@@ -130,8 +130,7 @@ def test_disabled_actions_name_article_or_price(stage):
     view = view_of(stage)
     view.open("actions")
     stage.step(count=2)
-    stage.click("actions.tab.1")
-    stage.ui.memory["actions.membership.scroll"] = 1e9
+    stage.click("actions.council.CSTO")
     stage.step(count=2)
     disabled = [note.state for note in stage.ui.notes if note.state.startswith("disabled: ")]
     assert disabled and any("Charter" in state or "costs" in state or "change nothing" in state for state in disabled)
@@ -140,9 +139,9 @@ def test_disabled_actions_name_article_or_price(stage):
 def test_an_amount_is_chosen_and_paid(stage):
     view = view_of(stage)
     action = next(one for one in view.seen.council.actions() if one.order.kind == "budget")
-    view.dialog = ("amount", action)
+    view.dialog = ("sure", action)
     stage.step(count=2)
-    stage.click("amount.do")
+    stage.click("sure.do")
     assert view.game.course.entries[-1]["kind"] == "budget" and view.dialog is None
 
 

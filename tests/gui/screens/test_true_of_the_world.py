@@ -12,7 +12,6 @@ from sim.game.view.seat import SeatView
 from sim.gui.kit.painter import CUT
 from sim.gui.map.marker_anchors import land_at
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.inspectors.finance_orders import open_ledger
 
 Show = Callable[[Game], Stage]
 
@@ -54,18 +53,6 @@ def test_the_map_of_a_war_in_an_occupied_country(show: Show) -> None:
     assert not stage.has("EGYPT"), "it would read GYPT"
     stage.frame()
     assert stage.has("EGYPT")
-
-
-def test_the_columns_of_the_ledger_add_up_to_its_totals(show: Show) -> None:
-    stage = show(kazakhstan())
-    view = stage.app.top.view
-    open_ledger(stage.ui, view)
-    stage.step(count=3)
-    (budget,) = view.seen.finances.budgets()
-    for title, total in (("Pays", budget.income), ("Receives", budget.outlays)):
-        head = next(note.box for note in stage.ui.notes if note.text == title)
-        column = [note.text for note in stage.ui.notes if abs(note.box.right - head.right) < 2 and note.box.y > head.y]
-        assert sum(int(text) for text in column if text.isdigit()) == round(total)
 
 
 def test_a_long_title_of_a_fight_is_shown_whole(show: Show) -> None:

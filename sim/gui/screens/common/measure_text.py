@@ -1,10 +1,22 @@
-"""Previews of the chance and effect of actions that are ordered outside cards."""
+"""The price, the refusal and the likely effects of an order that is given outside a question."""
 
-from sim.game.cards.membership_feedback import feared_by, what_parts
+from collections.abc import Iterator
+
+from sim.game.cards.membership_feedback import feared_by
+from sim.game.turns.convoys import assignment_effects
+from sim.game.turns.council_descriptions import action_numbers, describe_action
+from sim.game.view.battlefield import end_title
+from sim.game.view.convoys import RESERVE
 from sim.game.view.council import Action
-from sim.gui.i18n import translate
-from sim.gui.screens.common.icons import points
+from sim.gui.date_format import short_day, translate_refusal
+from sim.gui.i18n import translate, translate_term
+from sim.gui.number_format import format_number
+from sim.gui.screens.common.card_text import format_budget
+from sim.gui.screens.common.icons import dollars, men, points
 from sim.gui.view_state import View
+from sim.orders.edits import Refusal
+from sim.orders.order import Order
+from sim.report.names import sentence_case
 from sim.vocab import kinds
 from sim.vocab.number_format import percent
 
@@ -16,41 +28,102 @@ MEANINGS = {
     "freeze": "You stay a member but take no part. Under some charters you lose your vote and your right to help.",
     "unfreeze": "You take part again, with full member rights.",
     "give_notice": "The notice period is {n} months. Your duties apply until then; afterwards you cannot appeal to this council.",
-    "ask_suspension": "The members vote on it. A suspended member has no vote and no right to help.",
+    "suspend": "The members vote on it. A suspended member has no vote and no right to help.",
     "stop_dues": "You save the money. Several years of arrears cost you your vote.",
     "pay_dues": "You pay your arrears, and regain your vote if you had lost it.",
     "boycott": "You stay away for a while. The others notice and stop counting on you.",
+    "no_caveat": "They do whatever the mandate allows. The strongest signal, and the greatest risk.",
+    "guard_only": "They defend the place where they stand and never attack. A weaker signal.",
+    "no_combat": "They bring relief and fight only in self-defence. They impress nobody, and earn little gratitude.",
 }
-"""Descriptions of the membership actions."""
+"""What the steps of membership and the caveats of a contingent mean."""
+SIGNS = {1: "↑ ", 0: "", -1: "↓ "}
+ENDS = 3
+"""How many outcomes of a fight are listed."""
 AFTERWARDS = {
-    "apply": kinds.MEMBER, "freeze": kinds.FROZEN, "give_notice": kinds.LEFT, "ask_suspension": kinds.SUSPENDED,
+    "apply": kinds.MEMBER, "freeze": kinds.FROZEN, "give_notice": kinds.LEFT, "suspend": kinds.SUSPENDED,
 }  # fmt: skip
 """The resulting membership status, for actions that can change who would send help."""
 
 
-def effect_preview(view: View, action: Action, value: float) -> str:
-    """Describe an order's likely effect at the amount `value`. Empty if the order is self-explanatory."""
-    order, parameters = action.order, view.game.setting.parameters[0]
-    if order.kind == "mediate":
-        return talks(view, order.subject)
-    if order.kind == "membership":
-        return membership(view, action)
-    if order.kind == "pay":
-        ties = points(float(parameters["reward_affinity"]) * value)
-        return translate(
-            "Ties with {state} improve ({ties}), and it owes you a favour.", state=view.state_name(order.whom), ties=ties
-        )
-    if order.kind == "press":
-        whom = view.state_name(order.whom)
-        return translate("It hurts {state} where it depends on you. It may give way, but will not forget.", state=whom)
-    if order.kind == "budget":
-        army = max(SMALLEST_ARMY, view.snapshot.state("active_military", order.state))
-        gain = value * MILLION / (float(parameters["readiness_cost"]) * army)
-        return translate("Your forces gain readiness: {gain}.", gain=points(min(1.0, gain)))
-    return ""
+def price_words(view: View, action: Action) -> str:
+    """Return an action's price as a program reads it, but with money in the unit of the header."""
+    price, cabinet = action.price, view.game.cabinets.get(action.order.state)
+    if action.order.kind == "offer":
+        cost = translate("{n} influence", n=format_number(action_numbers(view.game, action)["influence"], 1))
+        return translate("A visit, and {cost} if refused", cost=cost)
+    money = dollars(price.money) if price.money else ""
+    if money and cabinet is not None and not cabinet.cash_unit:
+        money = translate("{n} of your money ({dollars})", n=format_budget(price.money / cabinet.month_money), dollars=money)
+        action = action._replace(price=price._replace(text=money))
+    words = describe_action(view.game, action).facts["price"]
+    return f"{words}; {money}" if money and price.influence else words
 
 
-def talks(view: View, crisis: int) -> str:
+def refusal_words(view: View, refusal: Refusal | None) -> str:
+    """Return why an order is refused, without the points that a game with cards does not show; "" if it is not."""
+    if refusal is None:
+        return ""
+    if view.game.cabinet is not None and "influence points" in refusal.text:
+        return translate("You have too little influence.")
+    return sentence_case(translate_refusal(refusal.text))
+
+
+def effect_preview(view: View, order: Order) -> list[str]:
+    """Return the likely effects of an order that can be given. One that explains itself has none."""
+    parameters, whom = view.game.setting.parameters[0], view.state_name(order.whom)
+    if order.kind == "propose" or order.option == "table_amendment":
+        return [*_support(view, order)]
+    match order.kind:
+        case "mediate":
+            return [_talks(view, order.subject)]
+        case "membership":
+            return [*_membership(view, order)]
+        case "contribute":
+            return [*_contingent(view, order)]
+        case "garrison" | "finance":
+            effects = [SIGNS[sign] + sentence_case(translate_term(text)) for text, sign in view.seen.finances.preview(order)]
+            return effects or [translate("At today's payments this changes nothing.")]
+        case "assign" if order.option != "ministers":
+            line = view.game.names.supplies[order.subject] if order.option == "line" else RESERVE
+            return assignment_effects(view.seen.convoys, line, int(order.value))
+        case "offer":
+            return [translate("Two refusals end the talks.")]
+        case "pay":
+            ties = points(float(parameters["reward_affinity"]) * order.value)
+            return [translate("Ties with {state} improve ({ties}), and it owes you a favour.", state=whom, ties=ties)]
+        case "press":
+            return [translate("It hurts {state} where it depends on you. It may give way, but will not forget.", state=whom)]
+        case "budget":
+            army = max(SMALLEST_ARMY, view.snapshot.state("active_military", order.state))
+            gain = order.value * MILLION / (float(parameters["readiness_cost"]) * army)
+            return [translate("Your forces gain readiness: {gain}.", gain=points(min(1.0, gain)))]
+    return []
+
+
+def _support(view: View, order: Order) -> Iterator[str]:
+    if support := view.latest(view.seen.council.support(order)):
+        yield translate("Chance of passing: {chance}.", chance=percent(support.chance))
+        if support.doubters:
+            yield translate("To win: {states}.", states=", ".join(map(view.state_name, support.doubters)))
+
+
+def _contingent(view: View, order: Order) -> Iterator[str]:
+    fights, force = view.seen.fights, order.subject
+    if order.option in MEANINGS:
+        yield translate(MEANINGS[order.option])
+    if order.option == "yes":
+        yield translate_term(fights.describe_journey(fights.own_contingent(force, order.value), short_day))
+    if order.option == "no" and fights.has_promised_troops(force):
+        yield translate("You promised troops. If you send none, every member will trust you less.")
+    if order.option in ("yes", "no") and (forecast := view.latest(fights.answer_forecast(order))):
+        theatre = view.read(("theatre of", force), lambda: view.game.theatre(fights.crisis_of(force)))
+        for end in list(forecast.likeliest())[:ENDS]:
+            yield f"{end_title(theatre, end, False, (), view.game.names.language)}: {percent(forecast.chance(end).value)}"
+        yield f"{translate('Further deaths expected')}: {men(forecast.dead)}"
+
+
+def _talks(view: View, crisis: int) -> str:
     """Describe the chance that mediation succeeds and its effect on the battle's outcome."""
     parameters = view.game.setting.parameters[0]
     share, part = percent(float(parameters["mediation_success"])), percent(float(parameters["mediation_effect"]))
@@ -74,46 +147,26 @@ def talks(view: View, crisis: int) -> str:
     )  # fmt: skip
 
 
-def membership(view: View, action: Action) -> str:
-    """Describe a membership action and how it changes the chance of receiving help."""
-    game, order = view.game, action.order
-    place = game.names.organisations.index(str(order.organisation))
-    months = round(float(game.space.world.charters["exit_months"][place]))
-    told = translate(MEANINGS[order.option], n=months) if order.option in MEANINGS else ""
+def _membership(view: View, order: Order) -> Iterator[str]:
+    """Describe a step of membership, and how it changes the chance of receiving help."""
+    names, world = view.game.names, view.game.space.world
+    place, state = names.organisation(order.organisation), names.state(order.state)
+    yield translate(MEANINGS[order.option], n=round(float(world.charters["exit_months"][place])))
+    if order.option == "give_notice" and (leading := int(world.organisations["leading"][place])) not in (-1, state):
+        yield translate("{state} sells arms and gas to its allies at a discount.", state=names.text("states", leading))
     if order.option not in AFTERWARDS:
-        return told
-    today, status = int(game.space.world.seats["status"][place, game.names.state(order.state)]), AFTERWARDS[order.option]
-    now, then = (view.latest(view.seen.council.help_as(str(order.organisation), seat)) for seat in (today, status))
+        return
+    statuses = int(world.seats["status"][place, state]), AFTERWARDS[order.option]
+    now, then = (view.latest(view.seen.council.help_as(str(order.organisation), status)) for status in statuses)
     if now is None or then is None:
-        return f"{told} {translate('Your staff is estimating the outcomes …')}"
-    enemy = view.state_name(game.names.states[feared_by(game, game.names.state(order.state))])
-    parts, share = what_parts(now, then), f"{100 * now.attacked:.0f}"
-    words = {
-        "attacked": translate(
+        yield translate("Your staff is estimating the outcomes …")
+        return
+    if (enemy := feared_by(view.game, state)) >= 0:
+        yield translate(
             "If {state} attacked, allies would send troops in {war} of 100 cases (now {now}).",
-            state=enemy, war=f"{100 * then.attacked:.0f}", now=share,
-        ),
-        "rising": translate(
-            "In an uprising at home, allies would send troops in {rising} of 100 cases (now {quiet}).",
-            rising=f"{100 * then.rising:.0f}", quiet=f"{100 * now.rising:.0f}",
-        ),
-        "nobody": translate("Allies are unlikely to send troops if {state} attacks, whether or not you do this.", state=enemy),
-        "either": translate(
-            "If {state} attacked, allies would send troops in about {war} of 100 cases either way.",
-            state=enemy, war=share,
-        ),
-    }  # fmt: skip
-    price = leaving(view, action) if order.option == "give_notice" else ""
-    return " ".join(filter(None, (told, price, *(words[part] for part in parts))))
-
-
-def leaving(view: View, action: Action) -> str:
-    """Describe the cost of leaving an alliance with a leading power. Empty without one, or for that power itself."""
-    game, order = view.game, action.order
-    leading = int(game.space.world.organisations["leading"][game.names.organisations.index(str(order.organisation))])
-    if leading < 0 or game.names.states[leading] == order.state:
-        return ""
-    return translate(
-        "{state} sells arms and gas to its allies at a discount.",
-        state=view.state_name(game.names.states[leading]),
+            state=names.text("states", enemy), war=round(100 * then.attacked), now=round(100 * now.attacked),
+        )  # fmt: skip
+    yield translate(
+        "In an uprising at home, allies would send troops in {rising} of 100 cases (now {quiet}).",
+        rising=round(100 * then.rising), quiet=round(100 * now.rising),
     )  # fmt: skip

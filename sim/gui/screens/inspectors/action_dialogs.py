@@ -1,8 +1,6 @@
-"""Action dialogs: choose an amount, confirm an action, reduce a motion, or amend a charter clause."""
+"""The dialogs that give an order: its confirmation with any amount, and the editor of a charter's clauses."""
 
-from sim.game.cards.cabinet import Cabinet
-from sim.game.cards.ledger import season_price
-from sim.game.view.council import Action, AmendableClause, Prospect
+from sim.game.view.council import Action, AmendableClause
 from sim.game.view.law import sort_clauses
 from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
@@ -11,179 +9,84 @@ from sim.gui.kit.lists import virtual_list
 from sim.gui.kit.modal import dialog
 from sim.gui.kit.textfield import text_field
 from sim.gui.kit.widgets import button, drop_down, slider, toggle
-from sim.gui.number_format import format_number
-from sim.gui.screens.common.card_text import format_budget
-from sim.gui.screens.common.icons import dollars, money
-from sim.gui.screens.common.measure_text import effect_preview
+from sim.gui.screens.common.icons import men
+from sim.gui.screens.common.measure_text import effect_preview, price_words, refusal_words
+from sim.gui.screens.common.panel import Flow, body
 from sim.gui.screens.inspectors.organisation import choice_label, clause_sentence, clause_value
-from sim.gui.screens.voting.offer_rows import influence_words, visits_words
 from sim.gui.view_state import View
 from sim.orders.card_actions import POINT
+from sim.orders.edits import Refusal
 from sim.orders.order import Order
-from sim.orders.prices import price_of_reward
 from sim.report.names import clause_title, sentence_case
 from sim.vocab.number_format import percent
 
-WIDE = 560.0
+WIDE, HIGH = 600.0, 400.0
 LIST = 420.0
 """Width of the list of clauses."""
-TURN_WORDS = {
-    "lobby": "A call to {capital} would make that {chance}.", "pay": "Aid for {capital} would make that {chance}.",
-    "amend": "Asking for less would make that {chance}.",
-}  # fmt: skip
-"""Text for the lever that would rescue a lost motion, by order kind."""
-
-
-def amount_dialog(ui: Ui, view: View, action: Action) -> None:
-    """Draw a slider for an action's amount (influence, strength or money), with its cost."""
-    low, high, step, unit = limits(view, action)
-    key = f"amount.{action.order.kind}.{action.order.option}"
-    known = ui.memory.get(key, action.order.value)
-    value = min(high, max(low, float(known) if isinstance(known, (int, float)) else action.order.value))
-    with dialog(ui, "amount", sentence_case(translate_term(action.label)), 560, 320, "sliders-horizontal") as opened:
-        inner = opened.inner
-        ui.text(inner.x, inner.y, translate("How much?"), 14, ui.colours.second)
-        value = slider(ui, "amount.value", Box(inner.x, inner.y + 26, inner.w, 36), value, low, high, step, shown(value, unit))
-        ui.memory[key] = value
-        order = action.order._replace(value=round(value, 4))
-        reason = view.refusal(order)
-        if action.price.uses_visit:
-            ui.text(inner.right, inner.y, visits_words(view), 14, ui.colours.gold, align="right")
-        cost = with_visit(action, price(view, action, value))
-        ui.text(inner.x, inner.y + 74, translate("Price: {price}", price=cost), 14, ui.colours.text)
-        told = reason or effect_preview(view, action, value)
-        ui.paragraph(Box(inner.x, inner.y + 98, inner.w, 66), told, 14, ui.colours.bad if reason else ui.colours.second)
-        if confirm(ui, inner, "amount", translate("Order it"), reason) and view.give(order):
-            opened.closed = True
-            ordered(view, action)
-    if opened.closed:
-        view.dialog = None
-
-
-def ordered(view: View, action: Action) -> None:
-    """Confirm an order to the player. Its result is reported on later days."""
-    view.tell(translate("Ordered: {what}. The result will be reported.", what=translate_term(action.label)))
-
-
-def limits(view: View, action: Action) -> tuple[float, float, float, str]:
-    """Return the minimum, maximum, step and unit of an action's amount."""
-    low, high = action.value_span or (0.0, 1.0)
-    if action.order.kind == "budget":
-        free = max(1.0, view.snapshot.state("treasury", view.seat or ""))
-        return 1.0, max(2.0, free), max(1.0, round(free / 100)), "money"
-    if action.order.kind == "lobby":
-        cabinet = view.game.cabinets.get(action.order.state)
-        if cabinet is not None:  # whole season points, as shown in the top bar
-            return POINT, POINT * max(1, min(high // POINT, cabinet.ledger.left)), POINT, "season"
-        return 1.0, max(2.0, min(high, view.snapshot.state("influence", view.seat or ""))), 1.0, "points"
-    return max(low, 0.05), high, 0.05, "strength"
-
-
-def shown(value: float, unit: str) -> str:
-    """Format an amount in its unit."""
-    if unit == "money":
-        return money(value)
-    if unit in ("points", "season"):
-        if unit == "season":
-            return translate("{n} influence", n=format_number(season_price(value), 1))
-        return translate_plural("{n} point", "{n} points", round(value))
-    return percent(value)
-
-
-def price(view: View, action: Action, value: float) -> str:
-    """Format the cost of an action at the given amount."""
-    game, cabinet = view.game, view.game.cabinets.get(action.order.state)
-    if action.order.kind in ("pay", "budget"):
-        whom = game.names.state(action.order.whom) if action.order.kind == "pay" else -1
-        million = price_of_reward(game.space, game.setting, whom, value) if whom >= 0 else value
-        return money(million) if cabinet is None else money_price(cabinet, million)
-    if action.order.kind == "lobby" and cabinet is not None:
-        return translate("{n} influence", n=format_number(season_price(value), 1))
-    if action.order.kind == "lobby":
-        return translate_plural(
-            "{n} point of influence, and a favour owed", "{n} points of influence, and a favour owed", round(value)
-        )
-    if action.order.kind == "press":
-        wear = float(view.game.setting.parameters["pressure_affinity"][0]) * value
-        return translate("ties −{n}, and they resent it; trade is lost", n=f"{100 * wear:.1f}")
-    return action.price.text
-
-
-def with_visit(action: Action, cost: str) -> str:
-    """Add the visit that an action uses, if any, to the words for its cost."""
-    return translate("a visit and {cost}", cost=cost) if action.price.uses_visit else cost
-
-
-def price_words(view: View, action: Action) -> str:
-    """Format an action's cost, using the top bar's units in a card game."""
-    cabinet = view.game.cabinets.get(action.order.state)
-    if cabinet is None:
-        return translate_term(action.price.text)
-    points = cabinet.price_of(action.order._asdict())
-    if points:
-        return translate("{n} influence", n=format_number(points, 1))
-    if action.price.influence and not action.price.money:
-        return influence_words(view, action.price.influence)
-    return money_price(cabinet, action.price.money) if action.price.money else translate_term(action.price.text)
-
-
-def money_price(cabinet: Cabinet, million: float) -> str:
-    """Format million USD in the top bar's money unit, with the dollar amount."""
-    if cabinet.cash_unit:
-        return dollars(million)
-    return translate("{n} of your money ({dollars})", n=format_budget(million / cabinet.month_money), dollars=dollars(million))
-
-
-def confirm(ui: Ui, inner: Box, id: str, text: str, reason: str = "") -> bool:
-    """Draw a dialog's confirm button and return whether it was pressed."""
-    return button(
-        ui,
-        f"{id}.do",
-        Box(inner.right - 200, inner.bottom - 42, 200, 40),
-        text,
-        "check",
-        primary=True,
-        reason=reason,
-        default=True,
-    )
+ANSWER_WORDS = {"offered": "{capital} has not answered yet.", "refused": "{capital} refuses.", "agreed": "{capital} accepts."}
 
 
 def confirm_dialog(ui: Ui, view: View, action: Action) -> None:
-    """Draw the confirmation of an irreversible action, with its cost and likely effect."""
-    told = effect_preview(view, action, action.order.value)
-    high = ui.paragraph_height(WIDE - 40, told, 14) + 8 if told else 0.0
-    with dialog(ui, "sure", sentence_case(translate_term(action.label)), WIDE, 230 + high, "signature") as opened:
-        inner = opened.inner
-        ui.paragraph(
-            Box(inner.x, inner.y, inner.w, 60), translate("Price: {price}", price=price_words(view, action)), 14, ui.colours.text
-        )
-        ui.paragraph(Box(inner.x, inner.y + 28, inner.w, high), told, 14, ui.colours.text)
-        ui.paragraph(
-            Box(inner.x, inner.y + 28 + high, inner.w, 60),
-            translate("The order takes effect at the start of today. Rewinding to change it starts a new branch."),
-            13,
-            ui.colours.second,
-        )
-        if confirm(ui, inner, "sure", translate("Order it")) and view.give(action.order):
-            opened.closed = True
-            if action.order.kind == "propose" or action.order.option == "table_amendment":
-                tabled(view, action.order)
-            else:
-                ordered(view, action)
+    """Draw an action with its price, its likely effects and a slider for any amount, and give it when it is confirmed."""
+    with dialog(ui, "sure", translate("Give the order"), WIDE, HIGH, "signature") as opened:
+        flow = Flow(ui, opened.inner.x, opened.inner.y, opened.inner.w)
+        flow.words(sentence_case(translate_term(action.label)), 17, ui.colours.text)
+        if action.value_span is not None:
+            low, high, step = limits(view, action)
+            kept = ui.memory.get("sure.chosen")
+            value = min(high, max(low, kept[1] if isinstance(kept, tuple) and kept[0] == action.order else action.order.value))
+            value = slider(ui, "sure.amount", flow.take(36, 4), value, low, high, step, amount_words(action.order, value))
+            ui.memory["sure.chosen"] = (action.order, value)
+            action = view.seen.council.with_amount(action, value)
+        opened.closed = offer_order(ui, view, "sure", action, opened.inner._replace(y=flow.y, h=opened.inner.bottom - flow.y))
     if opened.closed:
         view.dialog = None
 
 
-def lost_words(view: View, found: Prospect) -> str:
-    """Say who would oppose a prospective motion and what would change that. Empty if the motion has a chance."""
-    if not found.against:
+def limits(view: View, action: Action) -> tuple[float, float, float]:
+    """Return the minimum, maximum and step of an action's amount."""
+    order, (low, high) = action.order, action.value_span or (0.0, 1.0)
+    if order.kind == "budget":
+        free = view.snapshot.state("treasury", order.state)
+        return 1.0, max(2.0, free), max(1.0, round(free / 100))
+    if order.kind == "lobby" and (cabinet := view.game.cabinets.get(order.state)):  # whole points, as in the header
+        return POINT, POINT * max(1, min(high // POINT, cabinet.ledger.left)), POINT
+    step = 0.05 if high <= 1.0 else max(1.0, round(high / 20)) if order.kind == "contribute" else 1.0
+    return max(low, step), high, step
+
+
+def amount_words(order: Order, value: float) -> str:
+    """Format an order's amount. Empty if the amount is its price."""
+    if order.kind in ("budget", "lobby"):
         return ""
-    lever = found.lever
-    blocks = translate("{state} is likeliest to say no.", state=view.state_name(found.against))
-    if lever is None or lever.gain is None:
-        return f"{blocks} {translate('Calls and aid would not change that, but a deal might.')}"
-    capital = view.capital(lever.order.whom or found.against)
-    return f"{blocks} {translate(TURN_WORDS[lever.order.kind], capital=capital, chance=percent(found.chance + lever.gain))}"
+    if order.option == "postpone":
+        return translate_plural("{n} day", "{n} days", round(value))
+    return men(value) if order.kind == "contribute" else percent(value)
+
+
+def offer_order(ui: Ui, view: View, id: str, action: Action, box: Box) -> bool:
+    """Draw an action's price, its effects or its refusal, and the button that gives it. Return whether it was given."""
+    order, reason = action.order, refusal_words(view, action.refusal)
+    with body(ui, f"{id}.effects", box.inset(-16, 0), box.y, box.bottom - 48) as flow:
+        flow.words(sentence_case(price_words(view, action)), 15, ui.colours.gold)
+        if reason:
+            flow.words(reason, 15, ui.colours.bad)
+        elif ui.held not in ("sure.amount", "amend.slider"):  # no forecasts for the values that a slider passes
+            for effect in effect_preview(view, order):
+                flow.words(sentence_case(effect), 15)
+    place = Box(box.right - 200, box.bottom - 42, 200, 40)
+    is_pressed = button(ui, f"{id}.do", place, translate("Order it"), "check", primary=True, reason=reason, default=True)
+    if not is_pressed or not view.give(order):
+        return False
+    if order.kind == "propose" or order.option == "table_amendment":
+        tabled(view, order)
+    elif order.kind == "offer":
+        stage = view.game.deals(order.state)[-1].stage
+        answer = translate(ANSWER_WORDS.get(stage, ANSWER_WORDS["agreed"]), capital=view.capital(str(order.whom)))
+        view.tell(answer, "refusal" if stage == "refused" else "info")
+    elif action.group in ("council", "diplomacy", "membership"):  # the panel shows the result of the others
+        view.tell(translate("Ordered: {what}. The result will be reported.", what=translate_term(action.label)))
+    return True
 
 
 def tabled(view: View, order: Order) -> None:
@@ -281,15 +184,6 @@ def chosen_parts(ui: Ui, clause: AmendableClause, value: int, box: Box) -> tuple
     return chosen, 26.0 * ((len(bits) + 1) // 2)
 
 
-def before_tabling(ui: Ui, view: View, order: Order, box: Box) -> None:
-    """Draw an amendment's chance of passing, or who would block it."""
-    found = view.latest(view.seen.council.amendment_prospect(order))
-    if found is None:
-        return
-    words = lost_words(view, found) or translate("Chance of passing: {chance}.", chance=percent(found.chance))
-    ui.paragraph(box, words, 14, ui.colours.bad if found.against else ui.colours.second)
-
-
 def clause_editor(ui: Ui, view: View, organisation: str, clause: AmendableClause, box: Box) -> bool:
     """Draw the editor for one clause. Return True if the amendment was proposed."""
     c = ui.colours
@@ -313,18 +207,10 @@ def clause_editor(ui: Ui, view: View, organisation: str, clause: AmendableClause
         proposed = translate("Proposed: {value}", value=clause_sentence(view, clause, value))
         y += ui.paragraph(Box(box.x, y + 48, box.w, 120), proposed, 14, c.gold) + 6
     ui.memory["amend.value"] = value
-    order = Order(view.seat or "", "amend", "table_amendment", clause.clause, value, None, organisation)
-    same = translate("this wording is already in force") if value == clause.value else ""
-    reason = same or view.refusal(order)
-    if reason:
-        ui.paragraph(Box(box.x, y + 48, box.w, 60), reason, 13, c.bad)
-    else:
-        cost = float(view.game.setting.parameters["lobby_cost"][0])
-        ui.text(box.x, y + 48, translate("Price: {price}", price=influence_words(view, cost)), 14, c.text)
-        if ui.memory.get("amend.tried") == value:  # skip while the slider is being dragged
-            before_tabling(ui, view, order, Box(box.x, y + 74, box.w, 60))
-    ui.memory["amend.tried"] = value
-    if confirm(ui, box, "amend", translate("Propose it"), reason) and view.give(order):
-        tabled(view, order)
-        return True
-    return False
+    action = view.seen.council.amendment(organisation, clause.clause, value)
+    if value == clause.value:
+        action = action._replace(refusal=clause.refusal or Refusal(None, "this wording is already in force"))
+    return offer_order(ui, view, "amend", action, Box(box.x, y + 48, box.w, box.bottom - y - 48))
+
+
+amount_dialog = confirm_dialog

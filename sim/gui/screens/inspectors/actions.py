@@ -1,151 +1,97 @@
-"""The orders panel: every action available today with its cost, or the article or cost that rules it out."""
+"""The orders panel: everything that a government can do unasked, each with its price or the reason why it is ruled out."""
+
+from collections.abc import Iterable, Sequence
+from itertools import takewhile
 
 from sim.game.view.council import Action
-from sim.gui.date_format import translate_refusal
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.tooltips import Tip, TipRow
-from sim.gui.kit.widgets import button, explain, tabs
-from sim.gui.number_format import format_number
+from sim.gui.kit.theme import Colour
+from sim.gui.kit.widgets import button
+from sim.gui.screens.common.measure_text import effect_preview, price_words, refusal_words
 from sim.gui.screens.common.panel import Flow, body, head
-from sim.gui.screens.inspectors.action_dialogs import price_words, with_visit
-from sim.gui.screens.inspectors.finance_orders import open_ledger
+from sim.gui.screens.inspectors.action_topics import CATEGORY_TITLES, Topic, categories_of
 from sim.gui.view_state import View
 from sim.report.names import sentence_case
 
-ICONS = {
-    "lobby": "mail", "amend": "file-pen-line", "pay": "hand-coins", "press": "zap", "mediate": "handshake",
-    "membership": "door-open", "budget": "wrench",
-}  # fmt: skip
-GROUP_TITLES = {"council": "Council", "diplomacy": "Diplomacy", "membership": "Membership", "forces": "Forces"}
-"""The action groups, one per tab."""
+COLUMNS = 3
+PREVIEWED = ("assign", "garrison", "finance", "propose", "amend")
+"""The kinds of order whose rows show their effects. Others show them when chosen, because they take an amount or rollouts."""
 
 
-def actions_panel(ui: Ui, view: View, box: Box) -> None:
-    """Draw the orders panel."""
-    y = head(ui, view, box, "scroll-text", translate("Orders"))
-    idle = translate("You are only watching.") if view.seat is None else view.absent(view.seat) + "."
+def actions_panel(ui: Ui, view: View, box: Box, usual: str = "council") -> None:
+    """Draw the panel. `view.shown` may name a category other than the `usual` one, and its open topic: `states.ARM`."""
+    ui.fill(box.inset(3), ui.colours.panel)
+    top = Flow(ui, box.x + 16, head(ui, view, box, "scroll-text", translate("Orders")), box.w - 32)
     if view.seat is None or view.absent(view.seat):
-        ui.paragraph(Box(box.x + 16, y + 8, box.w - 32, 200), idle, 14, ui.colours.second)
+        top.words(f"{view.absent(view.seat)}." if view.seat else translate("You are only watching."))
+    categories = categories_of(view)
+    if not categories:
         return
-    found = view.seen.council.actions()
-    groups = [group for group in GROUP_TITLES if any(action.group == group for action in found)]
-    chosen = ui.memory.get("actions.tab", 0)
-    place = tabs(
-        ui,
-        "actions.tab",
-        Box(box.x + 16, y, box.w - 32, 30),
-        [translate(GROUP_TITLES[group]) for group in groups],
-        chosen if isinstance(chosen, int) else 0,
-    )
-    ui.memory["actions.tab"] = place
-    group = groups[min(place, len(groups) - 1)]
-    with body(ui, f"actions.{group}", box, y + 38, box.bottom - 10) as flow:
-        if group == "council" and button(
-            ui, "actions.amend", flow.take(36, 6), translate("Propose a charter amendment"), "file-pen-line", size=14
-        ):
-            view.dialog = ("amend", view.focus)
-        if group in ("council", "membership") and button(
-            ui, "actions.bargain", flow.take(36, 6), translate("Motions, offers and promises"), "handshake", size=14
-        ):
-            ui.memory["diplomacy.tab"] = int(group == "membership")
-            view.open("diplomacy")
-        if group == "forces" and view.seen.finances.exists:
-            if button(ui, "actions.ledger", flow.take(36, 6), translate("Budget and garrisons"), "table-2", size=14):
-                open_ledger(ui, view)
-        mine = [action for action in found if action.group == group]
-        if group == "diplomacy":
-            with_whom(ui, view, mine, flow)
-        else:
-            action_rows(ui, view, mine, flow, f"actions.{group}")
+    chosen, _, opened = str(view.shown or usual).partition(".")
+    chosen = chosen if chosen in categories else next(iter(categories))
+    cells = [cell for _ in range(0, len(categories), COLUMNS) for cell in top.take(30, 4).columns(COLUMNS, 4)]
+    for name, cell in zip(categories, cells, strict=False):
+        if button(ui, f"actions.tab.{name}", cell, translate(CATEGORY_TITLES[name]), on=name == chosen, size=14):
+            view.shown = name
+    entries = [*categories[chosen](view)]
+    if topics := [one for one in entries if isinstance(one, Topic) and one.id == opened]:
+        entries = [*takewhile(lambda one: isinstance(one, str), entries), *topics]
+    with body(ui, f"actions.list.{chosen}.{opened}", box, top.y + 6, box.bottom - 10) as flow:
+        for entry in entries:
+            if isinstance(entry, str):
+                flow.words(entry)
+            elif isinstance(entry, Action):
+                action_rows(ui, view, [entry], flow, "actions")
+            else:
+                _draw_topic(ui, view, flow, chosen, entry, entry.id == opened)
 
 
-def with_whom(ui: Ui, view: View, found: list[Action], flow: Flow) -> None:
-    """Draw the diplomatic actions, grouped by target state with allies first."""
-    c, members = ui.colours, view.snapshot.members()
-    loose = [action for action in found if action.order.whom is None]
-    if loose:
-        action_rows(ui, view, loose, flow, "actions.diplomacy")
-    states = [str(state) for state in dict.fromkeys(action.order.whom for action in found) if state is not None]
-    chosen = ui.memory.get("actions.whom")
-    for state in sorted(states, key=lambda state: state not in members):
-        row, is_open = flow.take(36, 4), chosen == state
-        hit = ui.hit(
-            f"actions.whom.{state}", row, text=view.state_name(state), state="on" if is_open else "", group="actions.whom"
-        )
-        ui.box(row, c.pressed if hit.hovered else c.raised, 5, c.gold if is_open else c.edge)
-        ui.flag(view.flag(state), row.x + 12, row.y + 11, 14)
-        ui.text(row.x + 44, row.y + 7, view.state_name(state), 15, c.text, "medium", most=row.w - 150)
-        if state in members:
-            ui.text(row.right - 34, row.y + 9, translate("Ally"), 13, c.good, align="right")
-        ui.icon("chevron-down" if is_open else "chevron-right", row.right - 24, row.y + 10, 15, c.second)
-        ui.focus_ring(f"actions.whom.{state}", row, 5)
-        if hit.clicked:
-            ui.memory["actions.whom"] = None if is_open else state
-        if is_open:
-            action_rows(ui, view, [action for action in found if action.order.whom == state], flow, "actions.diplomacy")
+def _draw_topic(ui: Ui, view: View, flow: Flow, category: str, topic: Topic, is_open: bool) -> None:
+    c, top, place = ui.colours, flow.y, f"{category}.{topic.id}"
+    lines = [(topic.title, c.gold if is_open else c.text), (topic.status, c.bad if topic.is_urgent else c.second)]
+    if _draw_row(ui, flow, f"actions.{place}", lines, "on" if is_open else "", view.flag(topic.state)):
+        view.shown = category if is_open or topic.follow else place
+        if topic.follow:
+            topic.follow()
+    icon = "arrow-right" if topic.follow else "arrow-left" if is_open else "chevron-right"
+    ui.icon(icon, flow.right - 22, top + 9, 15, c.second)
+    if is_open:
+        action_rows(ui, view, topic.actions(), flow, "actions")
 
 
-def action_rows(ui: Ui, view: View, found: list[Action], flow: Flow, id: str) -> None:
-    """Draw a row for each action."""
-    if not found:
+def action_rows(ui: Ui, view: View, actions: Iterable[Action], flow: Flow, prefix: str) -> None:
+    """Draw a row for each action, the possible ones first. A click asks for its amount and for confirmation."""
+    c, listed = ui.colours, sorted(actions, key=lambda action: action.refusal is not None)
+    if not listed:
         flow.words(translate("No actions of this type are available today."))
-    for action in found:
-        o = action.order
-        key = f"{id}.{o.kind}.{o.option}.{o.whom or ''}.{o.subject}.{o.organisation or ''}"
-        if o.kind == "command":  # its value names the unit and the location
-            key += f".{o.value:g}"
-        action_row(ui, view, action, flow.take(42, 4), key)
+    for action in listed:
+        order, label, reason = action.order, translate_term(action.label), refusal_words(view, action.refusal)
+        amount = None if action.value_span else f"{order.value:g}"
+        parts = (prefix, order.kind, order.option, order.whom, order.organisation, str(order.subject), amount)
+        id = ".".join(filter(None, parts))
+        if reason:
+            if _draw_row(ui, flow, id, [(label, c.third), (reason, c.third)], f"disabled: {reason}"):
+                ui.sounds.append("refuse")
+            continue
+        effects = effect_preview(view, order) if order.kind in PREVIEWED else []
+        lines = [(label, c.text), (price_words(view, action), c.gold), *((effect, c.second) for effect in effects)]
+        if _draw_row(ui, flow, id, lines):
+            view.dialog = ("sure", action)
 
 
-def action_row(ui: Ui, view: View, action: Action, row: Box, id: str) -> None:
-    """Draw one action with its cost. A click opens a dialog for the amount or for confirmation."""
-    c = ui.colours
-    reason = translate_refusal(action.refusal.text) if action.refusal else ""
-    price = with_visit(action, price_words(view, action))
-    hit = ui.hit(
-        id,
-        row,
-        text=f"{translate_term(action.label)} · {price}",
-        state=f"disabled: {reason}" if reason else "",
-        group=id.split(".")[0] + ".rows",
-    )
-    ui.box(row, c.bar if reason else c.pressed if hit.hovered else c.raised, 5, c.line if reason else c.edge)
-    ui.icon(ICONS.get(action.order.kind, "circle"), row.x + 10, row.y + 12, 17, c.third if reason else c.gold)
-    ui.text(
-        row.x + 38,
-        row.y + 2,
-        sentence_case(translate_term(action.label)),
-        14,
-        c.third if reason else c.text,
-        "medium",
-        most=row.w - 50,
-    )
-    ui.text(row.x + 38, row.y + 20, reason or price, 13, c.bad if reason else c.second, most=row.w - 50)
+def _draw_row(ui: Ui, flow: Flow, id: str, lines: Sequence[tuple[str, Colour]], state: str = "", flag: str = "") -> bool:
+    """Draw some paragraphs as one button, and return whether it was clicked."""
+    c, indent = ui.colours, 42 if flag else 10
+    lines, wide = [(sentence_case(text), colour) for text, colour in lines if text], flow.w - indent - 24
+    row = flow.take(sum(ui.paragraph_height(wide, text, 14) for text, _ in lines) + 12, 4)
+    hit = ui.hit(id, row, text=" · ".join(text for text, _ in lines), state=state, group="actions.rows")
+    ui.box(row, c.bar if state else c.pressed if hit.hovered else c.raised, 5, c.gold if state == "on" else c.line)
+    if flag:
+        ui.flag(flag, row.x + 10, row.y + 10, 12)
+    y = row.y + 6
+    for text, colour in lines:
+        y += ui.paragraph(Box(row.x + indent, y, wide, row.h), text, 14, colour)
     ui.focus_ring(id, row, 5)
-    rows = [
-        TipRow(translate("influence"), f"{action.price.influence:g}"),
-        TipRow(translate("money, million USD"), format_number(action.price.money)),
-    ]
-    if view.game.cabinet is not None:  # a card game shows costs only in the units of the top bar
-        rows = [TipRow(translate("price"), price)]
-    explain(
-        ui,
-        id,
-        row,
-        lambda: Tip(
-            translate_term(action.label),
-            translate("cannot be done") if reason else translate_term(action.group),
-            rows,
-            reason or price,
-        ),
-    )
-    if not hit.clicked:
-        return
-    if reason:
-        ui.sounds.append("refuse")
-    elif action.value_span is not None:
-        view.dialog = ("amount", action)
-    else:
-        view.dialog = ("sure", action)
+    return hit.clicked

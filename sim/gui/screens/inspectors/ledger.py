@@ -1,4 +1,4 @@
-"""The ledger: a scenario's budgets and garrisons, and sortable tables of all states and organisations."""
+"""The ledger: sortable tables of all states and organisations."""
 
 from collections.abc import Callable
 
@@ -10,14 +10,13 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.lists import Column, table
 from sim.gui.kit.theme import Colour
-from sim.gui.kit.widgets import tabs
+from sim.gui.kit.widgets import button, tabs
 from sim.gui.map.modes import money as dollars
 from sim.gui.map.modes import people
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.icons import money
 from sim.gui.screens.common.panel import head
 from sim.gui.screens.common.quantity_labels import is_shown
-from sim.gui.screens.inspectors.finances import finances_page
 from sim.gui.view_state import View
 from sim.vocab import kinds
 
@@ -48,7 +47,10 @@ def ledger_panel(ui: Ui, view: View, box: Box) -> None:
     kept = ui.memory.get("ledger.tab", 0)
     pages = {translate("States"): states, translate("Organisations"): organisations}
     if view.seen.finances.exists:
-        pages = {translate("Budget and garrisons"): finances_page, **pages}
+        if button(
+            ui, "ledger.budget", Box(box.right - 256, y - 2, 240, 28), translate("Budget and garrisons"), "wallet", size=14
+        ):
+            view.open("actions", "budget" if view.seen.finances.budgets() else "garrisons")
     tab = min(kept if isinstance(kept, int) else 0, len(pages) - 1)
     tab = ui.memory["ledger.tab"] = tabs(ui, "ledger.tab", Box(box.x + 16, y, box.w - 32, 30), [*pages], tab)
     area = Box(box.x + 12, y + 40, box.w - 24, box.bottom - y - 50)
