@@ -15,8 +15,7 @@ from sim.vocab.events import EVENTS
 VOTE_RESULTS = (kinds.E_PASSED, kinds.E_UPHELD, kinds.E_FAILED, kinds.E_REJECTED)
 """The kinds of event that report the count on a motion, whose serial is their subject."""
 COUNTED = tuple(EVENTS[kind].name for kind in VOTE_RESULTS)
-CARRIED = COUNTED[:2]
-"""The names of those kinds, and of the ones that report a success."""
+"""The names of those kinds."""
 
 
 class ChronicleEvent(NamedTuple):

@@ -13,17 +13,6 @@ SAME = 1e-6
 _explained: WeakKeyDictionary[Sample, dict[str, tuple[Explanation, ...]]] = WeakKeyDictionary()
 
 
-def causes(cabinet: Government, month: int) -> list[Cause]:
-    """Return the causes of the changes between the start of month `month` of the game and of the previous one.
-
-    For each meter they add up to its change. The first month has none.
-    """
-    past = cabinet.ledger.past
-    if not 0 < month < len(past):
-        return []
-    return _between(past[month - 1][1], at_start_of(cabinet, month - 1), past[month][1], at_start_of(cabinet, month))
-
-
 def since(cabinet: Government) -> list[Cause]:
     """Return the causes of the changes since the start of last month, or of the game."""
     game, ledger = cabinet.game, cabinet.ledger

@@ -17,9 +17,7 @@ from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
 from sim.vocab.events import EVENTS
 
-CRISIS_OPENED, CRISIS_ENDED, DECIDED = (
-    EVENTS[kind].name for kind in (kinds.E_CRISIS_OPENED, kinds.E_CRISIS_ENDED, kinds.E_OUTCOME)
-)
+CRISIS_OPENED, CRISIS_ENDED = EVENTS[kinds.E_CRISIS_OPENED].name, EVENTS[kinds.E_CRISIS_ENDED].name
 
 
 def events_with_context(
@@ -42,11 +40,6 @@ def events_with_context(
         one = event_from_row(row, names, asked, motion, narrator)
         ends = row.kind in (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME)
         yield one._replace(is_quiet=True) if ends and one.whom is not None and fights_on(one, before) else one
-
-
-def is_swallowed(event: ChronicleEvent) -> bool:
-    """Return whether an event ends a fight that continues as a larger one, and so is not shown."""
-    return event.is_quiet and event.kind in (CRISIS_ENDED, DECIDED)
 
 
 def fights_on(ended: ChronicleEvent, before: Sequence[ChronicleEvent]) -> bool:

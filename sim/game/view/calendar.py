@@ -10,9 +10,7 @@ import numpy as np
 from sim.engine import calendar_forecasts
 from sim.game.ai.calendar_planner import CalendarPlanner
 from sim.game.core.story_readings import Indicator
-from sim.game.forecasting.crisis_outcomes import Fight
-from sim.game.forecasting.crisis_rehearsals import CrisisStakes, Rehearsed, forecast_crisis
-from sim.game.forecasting.fight_scores import scores_of
+from sim.game.forecasting.crisis_rehearsals import CrisisStakes, forecast_crisis
 from sim.game.forecasting.hidden_information import fork_without_script
 from sim.game.view.calendar_indicators import indicator_changes
 from sim.game.view.calendar_records import Ally, Answer, AskView, Chapter, Consequence, Odds, Outcomes, Outlook, Step
@@ -23,11 +21,10 @@ from sim.orders.calendar_orders import ask_of_member, can_be_dialled
 from sim.orders.dispatch import OpenDecision
 from sim.orders.initiatives import OPTIONS
 from sim.orders.order import Order
-from sim.orders.prices import open_crisis_index
 from sim.scenario.models.calendars import AllyEntry, BillEntry, CalendarEntry, PlotEntry
 from sim.utils.messages import Message
 from sim.utils.translation import translate
-from sim.vocab import calendars, kinds, law
+from sim.vocab import calendars, kinds
 from sim.vocab.events import EVENTS
 from sim.world.buffer import StateBuffer
 
@@ -213,12 +210,6 @@ class Calendar(Subject):
         """Return the answers to the open decision with what each would do; none if no decision is open."""
         return self._answers_in(self.game.space, self.orders())
 
-    @slow_query
-    def prospects(self) -> Callable[[], Outlook]:
-        """Return `outlook`, for a screen that must not compute it while it draws."""
-        space = self.game.space.fork()
-        return lambda: self._outlook_in(space.fork())
-
     def consequences(self) -> list[Consequence]:
         """Return what has followed from today's answers, in order. Once time has passed, it is in the chronicle instead."""
         world, states, followed = self.game.space.world, self.game.names.states, []
@@ -245,12 +236,6 @@ class Calendar(Subject):
     def crisis(self) -> int:
         """Return the serial of the announced crisis, or 0 before it has begun."""
         return int(self.game.space.world.events["crisis"][self.game.setting.calendar_plan["event"].item(0)])
-
-    def is_upheld(self) -> bool | None:
-        """Return whether the council has made or refused the ruling in the open crisis, or None if it has done neither."""
-        crises, serial = self.game.space.world.crises, self.crisis()
-        rulings = crises["ruling"][crises["serial"] == serial].tolist() if serial > 0 else []
-        return rulings[0] == law.UPHELD if rulings and rulings[0] != law.UNRULED else None
 
     def advice(self) -> str:
         """Return the move id that the rule of thumb chooses, or "" without a decision."""
@@ -291,20 +276,6 @@ class Calendar(Subject):
                 return None
             case = stakes.expected(chance)
             return Outcomes(case.security, max(0.0, standing.office - case.office_lost), standing.independence)
-
-        return compute
-
-    @slow_query
-    def crisis_forecast(self) -> Callable[[], Rehearsed | None]:
-        """Return what the crisis will cost if ministers and commanders take over today; None unless it is under way."""
-        is_under_way = self.stage == "crisis" and open_crisis_index(self.game.space, self.crisis()) >= 0
-        if not is_under_way:
-            return lambda: None
-        fight, office = Fight.of_crisis(self.game, self.crisis(), self.seat), self.outcomes().office
-
-        def compute() -> Rehearsed:
-            scores = scores_of(fight.simulate(), fight.setting)
-            return Rehearsed(float(scores.security.mean()), office - float(scores.office.mean()))
 
         return compute
 

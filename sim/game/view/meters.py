@@ -42,16 +42,11 @@ class MeterChange(NamedTuple):
         shares = [(describe_cause(names, cause), points) for cause, points in round_causes(own, by) if points]
         return cls(level, by, tuple(sorted(shares, key=lambda share: -abs(share[1]))))
 
-    def shares(self, count: int | None = None) -> list[tuple[Message, int]]:
-        """Return the first `count` causes and the remainder. They add up to the change."""
-        listed = list(self.causes[:count])
+    def shares(self) -> list[tuple[Message, int]]:
+        """Return the causes and the remainder. They add up to the change."""
+        listed = list(self.causes)
         remainder = self.by - sum(points for _, points in listed)
         return [*listed, (Message("the rest" if listed else "many small effects"), remainder)] if remainder else listed
-
-    @property
-    def is_good(self) -> bool:
-        """Whether the change is good for the player."""
-        return (self.by < 0) == (self.level == "threat")
 
 
 def describe_cause(names: Names, cause: Cause) -> Message:

@@ -10,7 +10,7 @@ from sim.game.core.objectives import localised_text
 from sim.game.core.story_readings import Indicator
 from sim.game.core.trust_ledger import TrustLedger
 from sim.game.diplomacy.deal_view import Deal
-from sim.game.forecasting.service import BRANCHES, YEARS
+from sim.game.forecasting.service import BRANCHES
 from sim.game.view.meters import METER_NAMES, MeterChange, round_causes
 from sim.game.view.subject import Subject, cached_until_change
 from sim.scenario.models.bookmarks import BookmarkEntry
@@ -18,8 +18,8 @@ from sim.scenario.models.name_index import Names
 from sim.utils.placeholders import fill_placeholders
 from sim.utils.translation import ENGLISH, format_number, translate, translate_plural
 
-FORECAST_YEARS, FORECAST_RUNS = YEARS, BRANCHES
-"""How far the standing forecast of the outliner and the charts looks, and its number of rollouts."""
+FORECAST_RUNS = BRANCHES
+"""The rollouts of the standing forecast that the charts show."""
 
 
 class Resources(NamedTuple):
@@ -74,18 +74,6 @@ class Situation(Subject):
     def trust_ledger(self) -> TrustLedger:
         """Return how each ally would vote on troops if the state were attacked, and why."""
         return self.game.trust_ledger(self.state)
-
-    @cached_until_change
-    def meter_changes(self, month: int | None = None) -> list[MeterChange]:
-        """Return the meters that changed during the month before month `month` of the game, by default the present one."""
-        cabinet = self.game.cabinets[self.state]
-        past = cabinet.ledger.past
-        month = len(past) - 1 if month is None else month
-        if not 0 < month < len(past):
-            return []
-        causes = meter_causes.causes(cabinet, month)
-        readings = zip(METER_NAMES, map(round, past[month - 1][1]), map(round, past[month][1]), strict=True)
-        return [MeterChange.of(self.game.names, level, new - old, causes) for level, old, new in readings if new != old]
 
     def recent_change(self, level: str) -> MeterChange:
         """Return a meter's change from the start of last month until today."""

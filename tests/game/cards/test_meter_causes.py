@@ -6,8 +6,9 @@ from datetime import date
 import numpy as np
 import pytest
 
-from sim.game.cards.meter_causes import UNEXPLAINED, causes, of_level, since
+from sim.game.cards.meter_causes import UNEXPLAINED, _between, at_start_of, of_level, since
 from sim.game.session import Game
+from sim.game.view.meters import MeterChange
 from sim.game.view.situation import (
     Situation,
 )
@@ -25,6 +26,12 @@ def game():
     return game
 
 
+def causes(cabinet, month):
+    """The causes of the changes during the month before month `month` of the game."""
+    past = cabinet.ledger.past
+    return _between(past[month - 1][1], at_start_of(cabinet, month - 1), past[month][1], at_start_of(cabinet, month))
+
+
 def sums(found):
     return [sum(cause.by for cause in of_level(found, level)) for level in LEVELS]
 
@@ -38,7 +45,7 @@ def test_the_causes_add_up_to_the_readings_of_every_state(game):
 
 def test_the_causes_of_every_month_add_up_to_its_change(game):
     past = game.cabinet.ledger.past
-    assert len(past) == 8 and causes(game.cabinet, 0) == []
+    assert len(past) == 8
     for month in range(1, len(past)):
         found = causes(game.cabinet, month)
         assert sums(found) == pytest.approx(np.array(past[month][1]) - np.array(past[month - 1][1]), abs=1e-6)
@@ -56,9 +63,11 @@ def test_since_last_month_is_what_the_bar_shows(game):
 
 
 def test_the_rounded_shares_add_up(game):
+    past = game.cabinet.ledger.past
     for month in range(1, 8):
-        for moved in Situation(game, "ARM").meter_changes(month):
-            assert sum(by for _, by in moved.shares()) == sum(by for _, by in moved.shares(1)) == moved.by
+        for level, old, new in zip(LEVELS, past[month - 1][1], past[month][1], strict=True):
+            moved = MeterChange.of(game.names, level, round(new) - round(old), causes(game.cabinet, month))
+            assert sum(by for _, by in moved.shares()) == moved.by
             assert not [words for words, _ in moved.shares() if "{" in words]
     for level, reading in zip(LEVELS, game.meters("ARM"), strict=True):
         tip = meter_tip(Situation(game, "ARM"), level)
@@ -83,6 +92,5 @@ def test_a_government_without_territory_has_causes_too():
         game.pass_time(date(1992, 2, 2), answers=False)
     for state in game.names.states:
         assert sums(game.meter_causes(state)) == pytest.approx(game.meters(state), abs=1e-6), state
-    assert not of_level(causes(game.cabinet, 1), "home") and all(
-        one.level != "home" for one in Situation(game, game.at_table).meter_changes()
-    )
+    assert not of_level(causes(game.cabinet, 1), "home")
+    assert Situation(game, game.at_table).recent_change("home").by == 0

@@ -1,6 +1,6 @@
 """What a screen is told of an event that its row does not hold: a fight that a larger one swallows has not ended for anybody."""
 
-from sim.game.core.event_details import CRISIS_ENDED, CRISIS_OPENED, fights_on, is_swallowed
+from sim.game.core.event_details import CRISIS_ENDED, CRISIS_OPENED, fights_on
 from sim.report.events import ChronicleEvent
 
 
@@ -15,5 +15,3 @@ def test_the_end_of_a_fight_is_told_unless_a_larger_one_between_the_same_two_goe
     shelling, war, ended = told(CRISIS_OPENED, 1), told(CRISIS_OPENED, 2, "RUS", "UKR"), told(CRISIS_ENDED, 1)
     assert fights_on(ended, [shelling, war])
     assert not fights_on(ended, [shelling]) and not fights_on(ended, [war, told(CRISIS_ENDED, 2), shelling])
-    assert is_swallowed(ended._replace(is_quiet=True)) and not is_swallowed(ended)
-    assert not is_swallowed(shelling._replace(is_quiet=True))

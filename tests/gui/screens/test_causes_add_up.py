@@ -9,6 +9,7 @@ from sim.game.view.situation import (
 )
 from sim.gui.screens.common.cause_text import change_tip
 from sim.gui.screens.play.header import header_of
+from sim.vocab.cards import LEVELS
 
 MONTHS = 12
 
@@ -22,9 +23,9 @@ def test_what_is_listed_beside_a_level_adds_up_to_its_change(bookmark, seat):
     player, seen, months = RandomPlayer(7), 0, set()
     while (question := table.question) is not None and len(months) < MONTHS:
         month = question.day.replace(day=1)
-        changes = [] if month in months else Situation(table.game, seat).meter_changes()
-        tips = [change_tip(moved, "") for moved in changes]
-        tips += [gauge.causes for gauge in header_of(table.game, seat).gauges[:3]] if changes else []
+        changes = [] if month in months else [Situation(table.game, seat).recent_change(level) for level in LEVELS]
+        tips = [change_tip(moved, "") for moved in changes if moved.by]
+        tips += [gauge.causes for gauge in header_of(table.game, seat).gauges[:3]] if tips else []
         months.add(month)
         table.play(player(table))
         if table.question is None and table.game.cabinet.follow() is None:  # random answers may cost the office
