@@ -16,11 +16,10 @@ from sim.gui.kit import scenes
 from sim.gui.kit.cache import shared_surface_caches
 from sim.gui.kit.core import Ui
 from sim.gui.map import render, view
-from sim.gui.screens.flow import loading
-from sim.gui.screens.hud import timeline
+from sim.gui.screens.flow import game_timeline, loading
 
 Ui.strict = True
-timeline.Worker = view.Worker = OnDemand
+game_timeline.Worker = view.Worker = OnDemand
 loading.freeze_gc = loading.forget = loading.release_memory = lambda: None
 
 shared_surface_caches()[0].usual = 64 << 20

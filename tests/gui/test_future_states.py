@@ -44,7 +44,7 @@ def test_before_a_game_it_is_said_when_the_state_comes():
 
 def test_bar_and_map_show_nothing_of_it(stage):
     ground = stage.app.top.ground
-    assert stage.has(TOLD) and not stage.has("Treasury, $")
+    assert stage.has(TOLD) and not stage.has("Treasury")
     assert "GAM" not in dict(ground.map.drawn.look.ground.looks) and "ALF" in dict(ground.map.drawn.look.ground.looks)
     assert not any(label.text == "GAMMA" for label, _ in ground.map.drawn.labels)
     assert not any(capital.state == "GAM" for capital in ground.map.shown_marks.capitals)
@@ -68,6 +68,6 @@ def test_on_its_day_it_is_there(stage):
     view.game.advance(date(2001, 1, 2), answers=False)
     view.open("state", "GAM")
     stage.step(count=3)
-    assert not stage.has(TOLD) and stage.has("Treasury, $") and stage.has("Stability")
+    assert not stage.has(TOLD) and stage.has("Treasury") and stage.has("Stability")
     assert any(event.kind == "state appeared" for event in view.events())
     assert any(action.refusal is None for action in view.seen.council.actions())

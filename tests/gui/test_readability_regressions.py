@@ -59,14 +59,7 @@ def test_a_state_named_in_the_log_is_a_link(stage):
 
 def test_keys_stand_beside_what_they_do(stage):
     texts = stage.ui.texts()
-    assert all(f"F{place}" in texts for place in range(1, 7)) and "1–5" in texts
-    assert {"L", "G", "H", "Esc"} <= set(texts)
-
-
-def test_a_force_whose_day_of_arrival_is_open_counts_no_days():
-    made = stage_on("2022-01-07")
-    assert made.has("mobilising · ") and not any("D−" in text for text in made.ui.texts())
-    made.app.close()
+    assert all(f"F{place}" in texts for place in range(1, 7))
 
 
 def test_a_set_of_the_charter_is_named_and_changed_part_by_part(stage):

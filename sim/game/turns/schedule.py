@@ -8,7 +8,7 @@ from sim.game.cards import dealing
 from sim.game.core.position import next_month
 from sim.game.core.standing_orders import is_commanded
 from sim.game.diplomacy.available_orders import answer_order
-from sim.game.session import AN_ANSWER, AT_THE_DAY, AdvanceResult, Game
+from sim.game.session import AN_ANSWER, AT_THE_DAY, Game
 from sim.game.turns.fights import Fights
 from sim.game.turns.positions import answer_by_position
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn
@@ -206,12 +206,6 @@ class Schedule:
         if self._is_lean and decision != next(one for one in self.game.waiting(turn.seat) if one.kind == decision.kind):
             return ""  # the card would answer the earlier decision, which was left to ministers
         return cabinet.ask(decision)
-
-    def advance(self, until: int, stop_for: Iterable[str] = ()) -> AdvanceResult:
-        """Like `pass_time`, and also return the new events and rulings."""
-        game = self.game
-        events, rulings = game.seen_events, game.seen_rulings
-        return AdvanceResult(self.pass_time(until, stop_for), game.events[events:], game.rulings[rulings:])
 
     def pass_time(self, until: int, stop_for: Iterable[str] = ()) -> str:
         """Leave today's open turns to ministers, and advance to `until` or to the next day on which a turn waits.

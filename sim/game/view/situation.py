@@ -121,7 +121,7 @@ def format_points(points: float, language: str) -> str:
 
 
 def format_money(months: float, cash_unit: float, language: str) -> str:
-    """Format months of funds as the top bar does: in dollars for the holder of a budget (`cash_unit`), otherwise as points."""
+    """Format months of funds as the header does: in dollars for the holder of a budget (`cash_unit`), otherwise as points."""
     if not cash_unit:
         return format_points(months, language)
     million = months * cash_unit

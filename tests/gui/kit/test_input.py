@@ -143,15 +143,15 @@ STANDING = [one for one in OPENINGS if one.panel != "council"]
 
 
 @pytest.mark.parametrize(("panel", "action"), [(panel, action) for panel, _, action, _ in STANDING])
-def test_the_key_of_a_panel_closes_it_only_for_who_has_opened_it_so(council, panel, action):
-    """Somebody reaches for a key to open a panel, and time has opened it a moment before."""
+def test_the_key_of_a_panel_opens_the_players_own_subject_and_then_closes_it(council, panel, action):
     view, key = council.app.top.view, council.ui.keymap.key(action)
-    others = {"state": "COS", "organisation": "COMPACT", "handbook": "Charter 12"}
+    others = {"state": "COS", "handbook": "Charter 12"}
     view.leave()
-    view.open(panel, others.get(panel))
+    if panel in others:
+        view.open(panel, others[panel])
     council.step(count=2)
     council.key(key)
-    assert view.panel == panel, "it came up by itself, or shows something else: it is what was asked for"
+    assert view.panel == panel
     assert (panel, view.shown) in (("state", "VAL"), ("organisation", "COMPACT"), (panel, None))
     council.key(key)
     assert view.panel == ""
@@ -162,6 +162,10 @@ def test_every_key_of_the_settings_is_heard_by_somebody(council, monkeypatch):
     monkeypatch.setattr(Ui, "take", lambda ui, *names, **how: heard.update(names) or take(ui, *names, **how))
     council.app.top.view.leave()
     council.ui.layers.forget()
+    council.step(count=2)
+    council.app.push(GameScreen(council.app, Game.start("tutorial", 1, {}), is_over_scene=True))
+    council.step(count=2)
+    council.app.pop()
     council.step(count=2)
     assert {action.key for action in ACTIONS} - {"y"} <= heard  # test_convoy_board.py presses the key of the convoys
 

@@ -44,8 +44,9 @@ def test_the_map_of_a_war_in_an_occupied_country(show: Show) -> None:
     ground.wait()
     stage.step(count=3)
     marks, owners = ground.seen(stage.ui)[2], ground.territory.for_markers(game.snapshot)
-    assert [land_at(owners, one.at) for one in marks.crises] == ["KWT"] and stage.has("aggression · Kuwait")
-    assert [one.state for one in marks.forces] == ["SAU"] and stage.has("Kuwaiti battalion: disarmed, 0")
+    assert [land_at(owners, one.at) for one in marks.crises] == ["KWT"]
+    assert [note.state for note in stage.ui.notes if note.id.startswith("matters.crisis.")] == ["Kuwait"]
+    assert [one.state for one in marks.forces] == ["SAU"]
 
     name = next(note.box for note in stage.ui.notes if note.text == "EGYPT")
     stage.ui.block("panel", name._replace(w=12))

@@ -29,7 +29,7 @@ def format_meter_changes(moves: tuple[float, float, float], influence: int = 0) 
 
 
 def format_budget(months: float, cash_unit: float = 0.0) -> str:
-    """Format money as the top bar does: in months of a government's funds, or in dollars if it has a `cash_unit`."""
+    """Format money as the header does: in months of a government's funds, or in dollars if it has a `cash_unit`."""
     return format_money(months, cash_unit, chosen["language"])
 
 

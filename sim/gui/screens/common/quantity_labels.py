@@ -11,7 +11,7 @@ from sim.report.names import sentence_case
 QUANTITY_WORDS = {"opinion": "Opinion of the alliance", "grievance": "Resentment", "gdp": "GDP"}
 """Display names that differ from the column name."""
 DOUBLED = ("influence", "reputation", "treasury")
-"""Quantities that a card game shows in its own form in the top bar."""
+"""Quantities that a card game shows in its own form in the header."""
 
 
 def quantity_name(column: str) -> str:

@@ -17,11 +17,11 @@ from sim.gui.screens.flow.dialogs import draw_dialogs
 from sim.gui.screens.flow.ending import ending_of
 from sim.gui.screens.flow.game_layout import GAP, lay_out
 from sim.gui.screens.flow.game_shortcuts import draw_shortcuts, panel_shortcuts, time_shortcuts
+from sim.gui.screens.flow.game_timeline import Timeline
 from sim.gui.screens.hud.event_log import Log, event_log
 from sim.gui.screens.hud.handover import handover
 from sim.gui.screens.hud.map_layer import WIDE, MapLayer
 from sim.gui.screens.hud.open_matters import draw_matters
-from sim.gui.screens.hud.timeline import Timeline
 from sim.gui.screens.inspectors.ledger import widened
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screens.play.header import Header, draw_player, header_of

@@ -1,1 +1,1 @@
-"""The parts of the full map: the map itself, its timeline, the open matters and the event log."""
+"""The parts of the full map: the map itself, the open matters and the event log."""
