@@ -17,22 +17,20 @@ if TYPE_CHECKING:
 class View(SavingState):
     """Extends `SavingState` with the open panels and dialogs and with the way through time."""
 
-    SHOWS = frozenset(("seat", "panel", "shown", "dialog", "hidden", "handing", "stops_monthly"))
+    SHOWS = frozenset(("seat", "panel", "shown", "dialog", "hidden", "handing"))
     """Attributes whose changes require a redraw."""
 
     def __setattr__(self, name: str, value: Any) -> None:
         """Set an attribute, incrementing `version` if a displayed one changes."""
         if name in self.SHOWS and (name not in self.__dict__ or self.__dict__[name] != value):
             self.__dict__["version"] = self.version + 1
-        self.__dict__[name] = value
+        super().__setattr__(name, value)
 
     def __init__(self, app: "App", game: Game) -> None:
         super().__init__(app, game)
         self.panel = ""
         self.shown: Any = None
         self.back: list[tuple[str, Any]] = []
-        self.stops_monthly = False
-        """Whether the scene stops on the first of each month, even if it has nothing to ask."""
         self.dialog: Any = None
         self.hidden = False
         self.handing: str | None = None
@@ -94,6 +92,15 @@ class View(SavingState):
 
     # -- time ---------------------------------------------------------------------------------------------------------
 
+    @property
+    def stops_monthly(self) -> bool:
+        """Whether the scene stops on the first of each month, even if it has nothing to ask. A save keeps it."""
+        return bool(self.game.notes.get("stops_monthly"))
+
+    @stops_monthly.setter
+    def stops_monthly(self, value: bool) -> None:
+        self.game.notes["stops_monthly"] = value
+
     def step(self, until: int, stop_for: tuple[str, ...] = ()) -> None:
         """Go forward to a day, or past an event of the kinds `stop_for`. A player gets no further than the present."""
         game = self.game
@@ -106,6 +113,7 @@ class View(SavingState):
 
     def visit(self, day: int) -> None:
         """Rewind to an earlier day of this branch."""
+        self.asked = None
         try:
             self.game.rewind(day)
         except ValueError as error:

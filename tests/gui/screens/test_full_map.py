@@ -11,6 +11,7 @@ from gui.test_keyboard import press
 
 from sim.game.core.position import next_month
 from sim.game.session import Game
+from sim.game.storage import saves
 from sim.game.turns.questions import VOTE
 from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.playing import open_replay
@@ -68,7 +69,7 @@ def test_the_keyboard_reaches_motions_crises_and_forces():
     stage.app.close()
 
 
-def test_the_map_gives_no_vote_away_and_a_player_without_cards_can_stop_every_month():
+def test_the_map_gives_no_vote_away_and_a_player_without_cards_can_stop_every_month(tmp_path):
     stage, screen = seated(game := game_on("2022-01-05", "RUS"))
     heard = []
     stage.app.sounds.play = heard.extend
@@ -91,8 +92,12 @@ def test_the_map_gives_no_vote_away_and_a_player_without_cards_can_stop_every_mo
         stage.key("m")
         next(prompt for prompt in prompts(stage, screen) if prompt is None)
         assert game.today == date(2022, month, 1)
+        saved = saves.save(game, tmp_path / "stop.article4")
         stage.click("play.month" if month == 2 else "play.run")
     assert screen.round.pause is None and "engines" in heard
+    stage.app.close()
+    stage, screen = seated(saves.load(saved), is_loaded=True)
+    assert screen.game.today == date(2022, 3, 1) and screen.view.stops_monthly
     stage.app.close()
 
 

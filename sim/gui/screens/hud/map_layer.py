@@ -246,7 +246,7 @@ class MapLayer:
         if free.w < LEGEND[0]:
             return
         bar = Box(free.x, free.bottom - 36, min(870.0, free.w), 36)
-        box = Box(free.x, bar.y - 8 - LEGEND[1], *LEGEND)
+        box = Box(free.right - LEGEND[0], free.y, *LEGEND)
         ui.layers.retain("legend", box, (self.mode, id(reading)), partial(legend, ui, box, MODES[self.mode], reading))
         ui.layers.retain("modes", bar, self.mode, partial(self.choose_mode, ui, bar))
 

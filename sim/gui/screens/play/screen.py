@@ -108,8 +108,8 @@ class PlayScreen:
         self._prepared_for: object = None
         self._has_ended = False
         """Whether the ending has been shown for this round."""
-        self._stop_on = 0
-        """The day of the present or the next monthly stop."""
+        self._stop_on = game.today.replace(day=1).toordinal()
+        """The day of the latest or the next monthly stop."""
         self._heard: Beat | None = None
 
     @property
