@@ -64,7 +64,7 @@ def weigh_pending_wars(world: WorldRows, setting: SettingRows) -> None:
 def weigh_recorded(world: WorldRows, setting: SettingRows) -> None:
     """Decide which of today's conditioned events do not happen. The script then skips them. `requires` stays a hard condition."""
     now = world.now[0]
-    for event in range(setting.script.shape[0] if now.events_moved > 0 else 0):
+    for event in range(setting.script.shape[0] if now.events_moved > 0 and now.events_due <= now.day else 0):
         if world.events[event].moved_by != 0 and world.due_days[event].day <= now.day:
             weigh_event(world, setting, event)
     if is_week_start(now.day) and week_of(now.day) % HALF_YEAR == 0:
