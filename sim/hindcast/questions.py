@@ -127,4 +127,9 @@ def _event_diagnostics(crises: tuple[Occasion, ...], scenario: Scenario, record:
                 yield one.source.at("requested_by").fault("bad-value", cause, remedy, "warning")
 
 
+def unknown_states(start: Start, questions: tuple[Question, ...]) -> list[str]:
+    """Return the states that have a recorded position but are not in the scenario, and so cannot be polled."""
+    return sorted({state for question in questions for state in question.occasion.stands} - {*start.names.states})
+
+
 __all__ = ["MAIN_FILE", "Question", "questions_of", "read_occasions", "record_of", "world_with"]

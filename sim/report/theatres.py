@@ -99,10 +99,13 @@ class TheatreView(NamedTuple):
     month: int = 1
 
 
-def place_names(scenario: Scenario) -> PlaceNames:
-    """Return the names of all locations that the scenario's crises may be fought over, by location number."""
+def place_names(scenario: Scenario, target: str | None = None) -> PlaceNames:
+    """Return the names of all locations that the scenario's crises may be fought over, by location number.
+
+    Given the `target` of one crisis, the generic locations of other states are left out, which is much quicker.
+    """
     found: dict[int, Mapping[Any, str]] = {}
-    for name in scenario.states:
+    for name in scenario.states if target is None else (target,):
         found |= {site.number: site.name for site in sites_anywhere(name, scenario.states[name])}
     for event in scenario.events.values():
         if event.crisis is not None:

@@ -30,13 +30,21 @@ def are_in(statuses: np.ndarray) -> np.ndarray:
 
 
 def read_world_columns(world: World) -> dict[str, float]:
-    """Return the world-level quantities. `members` counts those of the organisation in focus."""
+    """Return the world-level quantities. The means are over the members of the organisation in focus, and 0 if it has none."""
     focus = int(world.now["focus"][0])
     members = are_in(world.seats["status"][focus])
+    count = int(members.sum())
+
+    def mean(column: np.ndarray) -> float:
+        return float(column[members].sum()) / count if count else 0.0
+
     return {
         "tension": float(world.disputes["tension"].max()),
         "crises": float((world.crises["stage"] == kinds.CRISIS_OPEN).sum()),
-        "members": float(members.sum()),
+        "members": float(count),
+        "member_stability": mean(world.states["stability"]),
+        "member_readiness": mean(world.states["readiness"]),
+        "member_opinion": mean(world.seats["opinion"][focus]),
     }
 
 
@@ -86,6 +94,10 @@ class History:
     def __init__(self, samples: list[Sample]) -> None:
         """Wrap a list of samples without copying it, so it may grow."""
         self.samples = samples
+
+    def last(self, months: int) -> "History":
+        """Return the history of the last `months` months."""
+        return History(self.samples[-months:])
 
     @property
     def days(self) -> np.ndarray:

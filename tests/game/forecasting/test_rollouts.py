@@ -28,8 +28,7 @@ def test_orders_change_the_rollouts_but_not_the_game_or_the_starting_point(game,
     rollouts = Rollouts.of(game)
     before = game.digest(), rollouts.masked.space.digest()
     plain, ordered = (start.run(0.5, 2).result() for start in (rollouts, rollouts.with_orders([spending])))
-    readiness = plain.places["readiness", "CEL"]
-    assert ordered.values[:, -1, readiness].mean() > plain.values[:, -1, readiness].mean()
+    assert ordered.at_the_end("readiness", "CEL").value > plain.at_the_end("readiness", "CEL").value
     assert (game.digest(), rollouts.masked.space.digest()) == before
 
 

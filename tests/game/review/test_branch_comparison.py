@@ -30,10 +30,11 @@ def game() -> Game:
 
 
 def events_of(game: Game, number: int) -> list:
-    return branch_comparison.branch_events(game.branches[number], game.names)
+    return branch_comparison.branch_events(branch_comparison.simulated_branch(game, number), game.names)
 
 
 def test_two_branches_side_by_side(game):
+    assert branch_comparison.divergence_day(*game.branches) == date(2001, 5, 1).toordinal()
     found = changes(events_of(game, 1), events_of(game, 0))
     assert any(change.is_yours and change.event.kind in ("notice of withdrawal", "left") for change in found)
 
@@ -47,8 +48,13 @@ def test_branches_of_a_loaded_game_are_compared_alike_and_the_game_stays_where_i
     before = (loaded.digest(), loaded.course.number)
     assert [events_of(loaded, number) for number in (1, 0)] == [events_of(game, number) for number in (1, 0)]
     assert (loaded.digest(), loaded.course.number) == before
-    days = [[sample.day for sample in one.branches[0].samples] for one in (loaded, game)]
+    days = [[sample.day for sample in branch_comparison.simulated_branch(one, 0).samples] for one in (loaded, game)]
     assert days[0] == days[1] != []
+
+
+def test_an_unknown_branch_is_refused(game):
+    with pytest.raises(ValueError, match="there is no branch 9"):
+        branch_comparison.simulated_branch(game, 9)
 
 
 STATES = ("ARD", "BOR", "CEL", "DUN", "EST", "FEN")

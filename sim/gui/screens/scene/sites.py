@@ -36,7 +36,8 @@ def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site
     if not len(slots) or not len(rows):
         return None
     day = date.fromordinal(int(world.now["day"][0]))
-    called = dated_place_names(place_names(scenario), scenario.map, day)
+    state = names.states[int(rows["target"][0])]
+    called = dated_place_names(place_names(scenario, state), scenario.map, day)
     places = seen_theatre(world, int(slots[0]), names, called, chosen["language"]).places
     if not places:
         return None
@@ -44,7 +45,6 @@ def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site
     worst = max(places, key=lambda place: (place.status == "lost", place.status != "held", place.worth))
     towns = {place.name: place.at for place in places if place.kind in SETTLEMENTS and place.name}
     if rows["treaty_territory"][0]:
-        state = names.states[int(rows["target"][0])]
         capital = capital_on(scenario, state, day)
         own = [(town.name, town.at) for town in scenario.states[state].towns.values()]
         own += [(capital.name, (capital.longitude, capital.latitude))]
