@@ -130,8 +130,9 @@ def test_the_window_shows_them_as_written(played, monkeypatch):
         app.push(screen)
         view, shown = screen.view, []
         for panel in PANELS:
+            app.back_to(screen)
             open_place(screen, panel, "")
-            app.settle(2)
+            app.settle(3)
             shown += app.ui.texts()
         assert_intact("\n".join(shown), at_least=20)
         assert f"Game {MARK}" in "\n".join(shown)

@@ -5,11 +5,8 @@ from functools import lru_cache
 from hashlib import sha256
 from typing import Any, NamedTuple
 
-from sim.game.session import Game
 from sim.gui.kit.portrait_drawing import USUAL_AGE, portrait_asset
 from sim.report.invented_names import Name
-from sim.scenario.models.effects import unconditional
-from sim.scenario.models.effects.diplomacy import Leader
 from sim.scenario.models.portraits import PortraitEntry
 from sim.scenario.models.schema import Scenario
 from sim.utils.grammar import Person
@@ -24,24 +21,6 @@ class Incumbent(NamedTuple):
     age: int
     is_soldier: bool = False
     since: int = 0
-
-
-def scripted_incumbent(scenario: Scenario, state: str, day: date) -> Incumbent:
-    """Return who leads a `state` on a `day` if all the scenario's dated events happen, for screens that have no game yet."""
-    first = scenario.states[state].government
-    name, born, regime, since = first.leader, first.born, first.regime, scenario.span.first
-    dated = [(event.at, event) for event in scenario.events.values() if event.at is not None and event.at <= day]
-    for at, event in sorted(dated, key=lambda pair: pair[0]):
-        for body in (effect.body() for effect in unconditional(event.do)):
-            if isinstance(body, Leader) and body.state == state:
-                name, born, regime, since = body.name, body.born, body.regime or regime, at
-    age = day.year - (born or since.year - USUAL_AGE)
-    return Incumbent(name, age, regime == "military", (since - scenario.span.first).days)
-
-
-def incumbent(game: Game, state: str) -> Incumbent:
-    """Return who leads a `state` today in a `game`."""
-    return incumbent_in(game.space.world, game.scenario, game.names.state(state), game.leader_name(state))
 
 
 def incumbent_in(world: World, scenario: Scenario, state: int, name: Name | None) -> Incumbent:

@@ -1,12 +1,8 @@
 """The names of leaders and secretaries general, in the language of the screens."""
 
-from datetime import date
-
 from sim.game.session import Game
 from sim.gui.i18n import chosen
-from sim.gui.leader_portraits import scripted_incumbent
 from sim.report.invented_names import spell
-from sim.scenario.models.schema import Scenario
 
 
 def leader_text(game: Game, state: str) -> str:
@@ -20,8 +16,3 @@ def secretary_text(game: Game, organisation: str) -> str:
         return ""
     name = game.cached(("secretary's name", organisation), lambda: game.secretary_name(organisation))
     return spell(name, chosen["language"])
-
-
-def scripted_leader_text(scenario: Scenario, state: str, day: date) -> str:
-    """Return the name of the leader whom a scenario's dated events give a state on a `day`, or ""."""
-    return spell(scripted_incumbent(scenario, state, day).name, chosen["language"])

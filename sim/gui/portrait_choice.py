@@ -1,17 +1,15 @@
 """Choose portraits: from the sex, age and occupation in a card's caption, or from the speaker's office if it has none.
 
-A government is shown by its leader, in the same colour everywhere (`government_in`). Captions are short, such as `Woman at the
+A government is shown by its leader, in the same colour everywhere (`government_under`). Captions are short, such as `Woman at the
 bakery`. English rarely marks sex and other languages often do, so translations are checked too.
 """
 
 import re
-import weakref
 from functools import lru_cache
 
-from sim.game.session import Game
 from sim.gui.kit.portrait_drawing import Mood
 from sim.gui.kit.portraits import face_key, read_face
-from sim.gui.leader_portraits import Incumbent, derived_features, incumbent, leader_portrait, scripted_incumbent
+from sim.gui.leader_portraits import Incumbent, derived_features, leader_portrait
 from sim.scenario.models.cards import SpeakerEntry
 from sim.scenario.models.schema import Scenario
 from sim.utils.recognised_words import recognised
@@ -49,30 +47,11 @@ HEADED = re.compile(r"\b(secretary general|attorney general|chief of|head of|gov
 
 HUES = ("blue", "good", "gold", "violet", "bad", "danger")
 """Government colours, assigned by state index."""
-_SCRIPTED: dict[tuple[int, str, str], tuple[str, str]] = {}
-"""The results of `government_of`, which reads every event, for as long as their scenario lives. A scenario is not hashable."""
 
 
 def government_under(scenario: Scenario, state: str, leader: Incumbent, mood: Mood) -> tuple[str, str]:
     """Return the face of a state's `leader` in a `mood`, and the name of the state's colour."""
     return face_key(leader_portrait(scenario, state, leader), mood), HUES[[*scenario.states].index(state) % len(HUES)]
-
-
-def government_in(game: Game, state: str, mood: Mood = "neutral") -> tuple[str, str]:
-    """Return the face of a state's present leader in a `mood`, and the name of the state's colour."""
-    return game.cached(
-        ("leader's face", state, mood), lambda: government_under(game.scenario, state, incumbent(game, state), mood)
-    )
-
-
-def government_of(scenario: Scenario, state: str, bookmark: str = "") -> tuple[str, str]:
-    """Return the same as `government_in` for the scripted leader on the day of a `bookmark`, or on the first day."""
-    key = id(scenario), state, bookmark
-    if key not in _SCRIPTED:
-        day = scenario.bookmarks[bookmark].day if bookmark in scenario.bookmarks else scenario.first_day
-        _SCRIPTED[key] = government_under(scenario, state, scripted_incumbent(scenario, state, day), "neutral")
-        weakref.finalize(scenario, _SCRIPTED.pop, key)
-    return _SCRIPTED[key]
 
 
 def local_face(scenario: Scenario, speaker: str, state: str) -> str:

@@ -12,7 +12,6 @@ from sim.game.session import Game
 from sim.game.turns.questions import CARD, PASS, Turn
 from sim.game.turns.schedule import Schedule
 from sim.game.view.calendar import Calendar
-from sim.game.watch.episodes import has_stands
 from sim.game.watch.played import PlayedStory
 from sim.gui.app import App
 from sim.gui.date_format import format_day
@@ -24,7 +23,6 @@ from sim.gui.screens.flow.playing import play_screen
 from sim.gui.screens.flow.tutorial import begin
 from sim.gui.screens.flow.watching import WatchExits, load_history
 from sim.gui.screens.play.motion import StillScreen
-from sim.gui.screens.play.narration import roll_call_of
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL, EpisodeBeats
 from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in, card_game, date_in, game_of
@@ -215,8 +213,6 @@ def show_game(app: App, wanted: ScreenshotRequest, about: str) -> None:
         if app.top is not None:
             return
     game = game_of(wanted)
-    if wanted.name == "count" and with_count(app, game):
-        return
     if not wanted.name and Schedule(game).next() is not None:
         with_question(app, game)
         return
@@ -230,17 +226,6 @@ def show_game(app: App, wanted: ScreenshotRequest, about: str) -> None:
     app.settle(4)
     settle_forecasts(app, screen.view)
     screen.ground.wait()
-
-
-def with_count(app: App, game: Game) -> bool:
-    """Show a game's latest roll call. Return whether there has been one."""
-    story = PlayedStory(game, game.day)
-    if (vote := next(filter(has_stands, reversed(story.rulings)), None)) is None:
-        return False
-    beat = roll_call_of(story, vote, app.ui.theme.palette_name)
-    app.push(StillScreen(app, beat.stage, format_day(beat.day), ""))
-    app.settle(4)
-    return True
 
 
 def settle_forecasts(app: App, view: View) -> None:

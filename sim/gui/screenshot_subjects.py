@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from sim.charter.articles import ARTICLES
 from sim.game.turns.schedule import turn_of
+from sim.game.watch.episodes import has_stands
 from sim.gui.game_reader import GameQueries
 from sim.gui.screens.flow.game_screen import GameScreen
 
@@ -24,7 +25,7 @@ def open_place(screen: GameScreen, name: str, about: str) -> None:
     """Open a panel, a dialog or a scene. Raises ValueError if `about` names a subject that does not exist."""
     view = screen.view
     check_subject(view, name, about)
-    subject = _usual_subject(view, name) if not about else int(about) if name in NUMBERED else about
+    subject = _usual_subject(view, name) if not about or name == "count" else int(about) if name in NUMBERED else about
     if name in PANELS:
         view.open(PANELS[name], subject)
     elif name in DIALOGS:
@@ -37,7 +38,7 @@ def open_place(screen: GameScreen, name: str, about: str) -> None:
         view.present(next(turn_of(one) for one in view.waiting() if one.serial == subject))
     elif name == "council" and subject in view.motions():
         view.show_motion(int(subject))
-    elif name in ("council", "vote"):
+    elif name in ("council", "vote", "count"):
         view.open("vote", subject)
 
 
@@ -53,6 +54,7 @@ def _usual_subject(view: GameQueries, panel: str) -> int | str | None:
         "crisis": [int(row["serial"]) for row in sorted(world.crises[open_rows("crises")], key=lambda row: -row["intensity"])],
         "force": [int(row["serial"]) for row in world.deployments[open_rows("deployments")][::-1] if 1 <= row["stage"] <= 4],
         "vote": [ruling.serial for ruling in view.game.rulings[-1:]],
+        "count": [int(one.ruling.serial) for one in view.game.branch.rulings[: view.game.seen_rulings][::-1] if has_stands(one)],
         "decision": [decision.serial for decision in view.waiting()],
     }
     return next(iter(candidates.get(panel, ())), None)

@@ -114,7 +114,6 @@ def subjects_today(game: Game) -> dict[str, object]:
     return {
         "state": STATE, "crisis": serial(world.crises), "force": raised, "contingents": raised,
         "amend": game.names.organisations[0],
-        "vote": game.rulings[-1].serial if game.rulings else None,
         "amount": next((one for one in actions if one.value_span is not None), None),
         "sure": next((one for one in actions if one.value_span is None), None),
     }  # fmt: skip

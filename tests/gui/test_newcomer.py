@@ -17,7 +17,7 @@ from sim.gui.scaling import usual_scale
 from sim.gui.screens.common.decision_text import order_words
 from sim.gui.screens.common.icons import men
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.voting.vote_count import vote_tip
+from sim.gui.screens.voting.vote_count import ballot_tip
 from sim.orders.order import Order
 from sim.vocab import kinds
 
@@ -48,9 +48,11 @@ def test_a_member_that_stays_away_moves_no_forecast_and_has_no_chance_of_an_aye(
     ruling = next(one for one in game.rulings if one.serial == serial)
     view.open("vote", serial)
     stage.step(count=3)
-    assert stage.has("–")
+    assert stage.has("Stays away")
+    stage.key("escape")
+    assert stage.app.top.view is view and not view.panel
     away = next(vote for vote in ruling.votes if vote.state == "DUN")
-    assert away.choice == "absent" and vote_tip(view, away).note.startswith("It did not vote")
+    assert away.choice == "absent" and ballot_tip("Dunmark", "DUN", away).note.startswith("It did not vote")
     stage.app.close()
 
 

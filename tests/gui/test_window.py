@@ -48,7 +48,8 @@ def test_the_first_month_in_a_real_window(player):
     player.click("opening.seed")
     player.key("5")  # with this seed the council votes
     player.click("options.done")
-    player.click("opening.begin", until="#play.on [")
+    player.click("opening.begin", until="#briefing.begin [")
+    player.click("briefing.begin", until="#play.on [")
     until = time.monotonic() + PATIENCE
     while not LATER_MONTH.search(said := player.screen()):
         assert time.monotonic() < until, said[:4000]

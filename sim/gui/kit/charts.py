@@ -98,32 +98,3 @@ def axis(ui: Ui, box: Box, up: Span, unit: str = "", about: int = 4) -> None:
         y = box.bottom - up.share(value) * box.h
         ui.line(box.x, y, box.right, y, (30, 43, 57))
         ui.text(box.x - 6, y - ui.line_height(13) / 2, f"{value:g}{unit}", 13, c.third, align="right")
-
-
-class Segment(NamedTuple):
-    """A part of a diverging bar: its weight (positive to the right), an icon, its name."""
-
-    weight: float
-    icon: str
-    name: str
-
-
-def diverging(
-    ui: Ui, middle: float, y: float, segments: Sequence[Segment], scale: float, high: float = 16, most: float = 1e9
-) -> None:
-    """Draw reasons for and against as a diverging bar, with the strongest nearest the centre line."""
-    c = ui.colours
-    for sign, colour, ink in ((1, c.good, (6, 26, 26)), (-1, c.bad, (40, 16, 4))):
-        part = sorted((s for s in segments if s.weight * sign > 0), key=lambda s: -abs(s.weight))
-        room, x = most, middle
-        for place, segment in enumerate(part):
-            wide = min(room, abs(segment.weight) * scale)
-            room -= wide
-            if wide < 1.5:
-                break
-            left = x if sign > 0 else x - wide
-            shade = max(0.4, 1 - 0.15 * place)
-            ui.box((left + 0.5, y, wide - 1, high), tuple(int(v * shade) for v in colour), 2)
-            if wide > 14:
-                ui.icon(segment.icon, left + wide / 2, y + high / 2, 11, ink, centre=True)
-            x += sign * wide

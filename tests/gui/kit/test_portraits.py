@@ -9,8 +9,8 @@ import pytest
 from sim.game.session import Game
 from sim.gui.kit.portrait_drawing import Mood, portrait_asset
 from sim.gui.kit.portraits import face_key, portrait, read_face
-from sim.gui.leader_portraits import Incumbent, incumbent, leader_portrait, scripted_incumbent
-from sim.gui.portrait_choice import TRADES, government_in, government_of, local_face
+from sim.gui.leader_portraits import Incumbent, incumbent_in, leader_portrait
+from sim.gui.portrait_choice import TRADES, government_under, local_face
 from sim.scenario.models.portraits import PortraitEntry
 from sim.scenario.models.schema import Scenario
 from sim.utils.grammar import Person
@@ -51,14 +51,23 @@ def test_every_speaker_has_a_face_that_suits_the_country(scenario):
 
 @pytest.mark.parametrize("day", [date(2000, 1, 24), date(2020, 1, 1), date(2022, 12, 31)])
 def test_the_members_leaders_are_declared_and_differ_in_several_features(scenario, day):
-    people = [scenario.portraits[(scripted_incumbent(scenario, state, day).name or {})["en"]] for state in MEMBERS]
+    game = Game.start("real-timeline", 7, {})
+    game.advance(day, answers=False)
+    people = [scenario.portraits[(game.leader_name(state) or {})["en"]] for state in MEMBERS]
     assert all(len(set(one) - set(other)) >= 4 for place, one in enumerate(people) for other in people[:place])
+
+
+def incumbent(game, state):
+    return incumbent_in(game.space.world, game.scenario, game.names.state(state), game.leader_name(state))
+
+
+def government_in(game, state, mood="neutral"):
+    return government_under(game.scenario, state, incumbent(game, state), mood)
 
 
 def test_the_face_follows_a_succession():
     game = Game.start("real-timeline", 7, {})
     first = government_in(game, "AZE")
-    assert first == government_of(game.scenario, "AZE")
     game.pass_time(date(1992, 6, 20), answers=False)
     assert (incumbent(game, "AZE").name or {})["en"] == "Abulfaz Elchibey"
     assert government_in(game, "AZE")[0] != first[0]

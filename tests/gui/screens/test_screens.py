@@ -73,7 +73,7 @@ def test_watching_is_a_game_without_people():
     stage.app.close()
 
 
-@pytest.mark.parametrize("panel", sorted(set(PANELS) - {"vote", "force"}))
+@pytest.mark.parametrize("panel", sorted(set(PANELS) - {"force"}))
 def test_every_panel_draws_and_closes(calm, panel):
     screenshot.open_place(calm.app.top, panel, "")
     calm.step(count=4)

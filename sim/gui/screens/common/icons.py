@@ -3,7 +3,7 @@
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.theme import Colour, Tint, mix_colours
+from sim.gui.kit.theme import Colour, Tint
 from sim.gui.number_format import format_number
 from sim.report.positions.motives import label_of
 
@@ -30,39 +30,6 @@ def lane_colour(ui: Ui, lane: str) -> Colour:
 def motive_label(name: str) -> str:
     """Return the translated label of a motive."""
     return translate(label_of(name))
-
-
-def choice_colour(ui: Ui, choice: str) -> Colour:
-    """The colour of a choice."""
-    c = ui.colours
-    return {"yes": c.good, "no": c.bad, "abstain": c.gold}.get(choice, c.third)
-
-
-def pill(ui: Ui, x: float, y: float, choice: str, wide: float = 92, known: bool = False) -> None:
-    """Draw a vote as a labelled pill with a distinct shape for each choice. `known` means that the vote is cast."""
-    c = ui.colours
-    colour = choice_colour(ui, choice)
-    ui.box((x, y, wide, 22), mix_colours(c.panel, colour, 0.42 if known else 0.2), 11, colour)
-    if choice == "yes":
-        ui.circle(x + 12, y + 11, 7, colour)
-        ui.icon("check", x + 12, y + 11, 11, (10, 18, 24), centre=True)
-    elif choice == "no":
-        ui.box((x + 5, y + 4, 14, 14), colour, 2)
-        ui.icon("x", x + 12, y + 11, 11, (10, 18, 24), centre=True)
-    elif choice == "abstain":
-        ui.polygon([(x + 12, y + 3), (x + 20, y + 11), (x + 12, y + 19), (x + 4, y + 11)], colour)
-        ui.icon("minus", x + 12, y + 11, 11, (10, 18, 24), centre=True)
-    else:
-        ui.circle(x + 12, y + 11, 7, colour, 1.4)
-        ui.icon("snowflake" if choice == "barred" else "minus", x + 12, y + 11, 9, c.second, centre=True)
-    ui.text(
-        x + 25,
-        y + 2,
-        translate(CHOICE_WORDS.get(choice, choice)),
-        13,
-        colour if choice in ("yes", "no", "abstain") else c.second,
-        "bold",
-    )
 
 
 def triangle(ui: Ui, x: float, y: float, radius: float, colour: Tint, mark: str = "!") -> None:

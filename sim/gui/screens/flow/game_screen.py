@@ -25,7 +25,7 @@ from sim.gui.screens.hud.open_matters import draw_matters
 from sim.gui.screens.inspectors.ledger import widened
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screens.play.header import Header, draw_player, header_of
-from sim.gui.screens.play.motion import motion_screen
+from sim.gui.screens.play.motion import motion_screen, ruling_screen
 from sim.gui.screens.scene.controls import Control, draw_corner
 from sim.gui.view_state import View
 
@@ -178,6 +178,9 @@ class GameScreen:
         elif turn and turn.kind == VOTE and (game.is_past or not turn.seat or view.schedule.decision_of(turn) is None):
             view.asked = view.schedule.early = None
             self.app.push(motion_screen(self.app, game, view.seat, int(turn.subject)))
+        elif view.panel == "vote":
+            self.app.push(ruling_screen(self.app, game, view.shown))
+            view.close()
         elif is_escape and view.panel:
             view.leave()
         elif self.is_over_scene and (turn or is_escape or ui.action("minimap")):

@@ -14,7 +14,7 @@ from sim.gui.screens.inspectors.handbook import handbook_panel
 from sim.gui.screens.inspectors.ledger import ledger_panel
 from sim.gui.screens.inspectors.organisation import organisation_panel
 from sim.gui.screens.inspectors.state import state_panel
-from sim.gui.screens.voting.votes_panel import vote_panel, votes_panel
+from sim.gui.screens.voting.votes_panel import votes_panel
 from sim.gui.view_state import View
 
 PANELS: dict[str, Callable[[Ui, View, Box], None]] = {
@@ -26,7 +26,6 @@ PANELS: dict[str, Callable[[Ui, View, Box], None]] = {
     "actions": actions_panel,
     "diplomacy": partial(actions_panel, usual="states"),
     "votes": votes_panel,
-    "vote": vote_panel,
     "handbook": handbook_panel,
     "ledger": ledger_panel,
     "charts": charts_panel,

@@ -5,14 +5,18 @@ from typing import TYPE_CHECKING
 from sim.game.briefs.votes import vote_brief
 from sim.game.session import Game
 from sim.game.view.council import Council
+from sim.game.watch.episodes import has_stands
+from sim.game.watch.played import PlayedStory
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.widgets import button
+from sim.gui.screens.play.narration import roll_call_of
 from sim.gui.screens.play.prompts import stage_of
 from sim.gui.screens.scene.drawing import EDGE, CouncilScene, Moment, draw_header
-from sim.gui.screens.scene.stage import Stage
+from sim.gui.screens.scene.stage import Card, Stage
+from sim.report.names import sentence_case
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -49,3 +53,16 @@ def motion_screen(app: "App", game: Game, seat: str | None, serial: int) -> Stil
     return StillScreen(
         app, stage_of(game, seat, vote_brief(council, serial), app.ui.theme.palette_name), format_day(game.day), when
     )
+
+
+def ruling_screen(app: "App", game: Game, serial: int) -> StillScreen:
+    """Return the roll call of a past ruling, with the leaders and the rule of its day."""
+    story = PlayedStory(game, game.first_day)
+    vote = next(one for one in reversed(story.rulings) if one.ruling.serial == serial)
+    beat = roll_call_of(story, vote, app.ui.theme.palette_name)
+    stage = beat.stage
+    if not has_stands(vote):
+        motion = next(one for one in game.rulings if one.serial == serial).motion
+        card = Card("hall", translate("Decision"), sentence_case(motion), translate("It was decided without a vote."))
+        stage = stage._replace(card=card, tally=(stage.tally[0]._replace(heading=translate("No vote")), *stage.tally[1:]))
+    return StillScreen(app, stage, format_day(beat.day), "")

@@ -3,7 +3,6 @@
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common.icons import motive_label, signed
-from sim.gui.view_state import View
 from sim.report.names import sentence_case
 from sim.report.positions.motives import icon_of
 from sim.report.ruling_view import RulingView
@@ -32,16 +31,6 @@ def undisclosed_motive(vote: VoteReason) -> float:
     return -vote.utility if against and vote.chosen_by == "judgement" else 0.0
 
 
-def was_there(vote: VoteReason) -> bool:
-    """Return whether a member voted. The chance of a yes is shown only for those that did."""
-    return vote.choice not in ("absent", "barred")
-
-
-def vote_tip(view: View, vote: VoteReason) -> Tip:
-    """Return the `ballot_tip` of a vote in a game."""
-    return ballot_tip(view.state_name(vote.state), view.flag(vote.state), vote)
-
-
 def ballot_tip(title: str, flag: str, vote: VoteReason) -> Tip:
     """Return a vote as the sum of its motives."""
     rows = [
@@ -53,7 +42,7 @@ def ballot_tip(title: str, flag: str, vote: VoteReason) -> Tip:
         rows.append(TipRow(translate("unknown motives"), translate("{by} or more", by=signed(rest, 2)), None, UNSAID))
         note = translate("Its known motives gave a {yes} chance of an aye. Unknown motives outweighed them.", yes=yes)
         return Tip(title, choice, rows, note, flag)
-    if was_there(vote):
+    if vote.choice not in ("absent", "barred"):
         note = translate("Chance of an aye: {yes}. Decided {by}.", yes=yes, by=by)
         note = f"{sentence_case(vote.reason)}.\n{note}" if vote.reason else note
     else:
@@ -69,8 +58,3 @@ def verdict_title(ruling: RulingView) -> str:
     if ruling.claim is None or ruling.verdict in ("withdrawn", "none"):
         return words
     return translate("Claim upheld") if ruling.passed else translate("Claim rejected: {why}", why=words.lower())
-
-
-def ballots(view: View, ruling: RulingView) -> list[VoteReason]:
-    """The votes of a ruling in the order of the scenario's states."""
-    return sorted(ruling.votes, key=lambda vote: view.game.names.state(vote.state))
