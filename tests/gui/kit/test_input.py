@@ -54,7 +54,7 @@ def beneath(stage) -> tuple:
     )  # fmt: skip
 
 
-@pytest.mark.parametrize("name", [*(name for name in DIALOGS if name != "contingents"), "handover"])
+@pytest.mark.parametrize("name", [*DIALOGS, "handover"])
 def test_below_a_dialog_nothing_hears_anything(council, name):
     stage, view = council, council.app.top.view
     open_over(stage, name)
@@ -78,8 +78,8 @@ def test_below_a_dialog_nothing_hears_anything(council, name):
 def open_over(stage, name: str) -> None:
     """Open a dialog over the council, with something that it can be about."""
     view = stage.app.top.view
-    if name in ("amount", "sure"):
-        view.dialog = (name, next(one for one in view.seen.council.actions() if (one.value_span is None) == (name == "sure")))
+    if name == "sure":
+        view.dialog = (name, next(one for one in view.seen.council.actions() if one.value_span))
     elif name == "handover":
         view.handing = "VAL"
     else:

@@ -128,14 +128,12 @@ def test_no_dialog_shows_a_placeholder_or_an_id(world):
     game, view = read.game, read.view
     seen = {"decision": [words for kind in ASKS if kind not in ("choose", *DECISIONS) for words in decisions(read, kind)]}
     actions = view.seen.council.actions()
-    seen["amount"] = [word for action in actions if action.value_span for word in read.words("amount", action)]
     seen["sure"] = [word for action in actions for word in read.words("sure", action)]
     seen["amend"] = []
     # Clauses are called the same in every world: one world shows them all, the others a few with their own states in them.
     for clause in view.seen.council.clauses(scenario.focus)[:: 1 if world == "tutorial" else 9]:
         read.app.ui.memory["amend.clause"] = clause.clause
         seen["amend"] += read.words("amend", scenario.focus)
-    seen["contingents"] = read.words("contingents", 700_000)
     for name in DIALOGS.keys() - seen.keys():
         seen[name] = read.words(name)
     assert game.day == game.first_day and seen.keys() == {"decision", *DIALOGS}

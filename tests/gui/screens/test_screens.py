@@ -83,7 +83,7 @@ def test_every_panel_draws_and_closes(calm, panel):
     assert view_of(calm).panel == ""
 
 
-@pytest.mark.parametrize("name", sorted(set(DIALOGS) - {"amount", "sure", "contingents"}))
+@pytest.mark.parametrize("name", sorted(set(DIALOGS) - {"sure"}))
 def test_every_dialog_draws_and_closes_by_escape(calm, name):
     screenshot.open_place(calm.app.top, name, "")
     calm.step(count=3)

@@ -110,8 +110,3 @@ def voted_on(view: GameQueries, serial: int) -> str:
     """Return the title of a decided motion on this branch, or an empty string if it is undecided."""
     found = next((row for row in reversed(view.game.branch.rulings) if int(row.ruling.serial) == serial), None)
     return sentence_case(describe_motion(found.ruling, view.game.names)) if found is not None else ""
-
-
-def motion_title(view: GameQueries, place: int) -> str:
-    """What a motion asks, in a line."""
-    return sentence_case(view.game.motion_title(view.snapshot.world.proposals[place]))

@@ -9,13 +9,10 @@ from sim.gui.screens.flow.messages import draw_messages
 from sim.gui.screens.flow.rules_dialog import rules_dialog
 from sim.gui.screens.flow.save_dialogs import load_dialog, save_dialog
 from sim.gui.screens.flow.settings_dialog import settings_dialog
-from sim.gui.screens.inspectors.action_dialogs import amend_dialog, amount_dialog, confirm_dialog
-from sim.gui.screens.inspectors.contingent_dialog import contingent_dialog
+from sim.gui.screens.inspectors.action_dialogs import amend_dialog, confirm_dialog
 from sim.gui.view_state import View
 
 DIALOGS: dict[str, Callable[[Ui, View, Any], None]] = {
-    "contingents": contingent_dialog,
-    "amount": amount_dialog,
     "sure": confirm_dialog,
     "amend": amend_dialog,
     "menu": menu_dialog,

@@ -211,6 +211,3 @@ def clause_editor(ui: Ui, view: View, organisation: str, clause: AmendableClause
     if value == clause.value:
         action = action._replace(refusal=clause.refusal or Refusal(None, "this wording is already in force"))
     return offer_order(ui, view, "amend", action, Box(box.x, y + 48, box.w, box.bottom - y - 48))
-
-
-amount_dialog = confirm_dialog

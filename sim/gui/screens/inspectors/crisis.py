@@ -8,7 +8,6 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.widgets import bar, button, chip
 from sim.gui.number_format import format_number
-from sim.gui.screens.common.decision_text import motion_title
 from sim.gui.screens.common.icons import CRISIS_ICONS, severity, triangle
 from sim.gui.screens.common.panel import Flow, body, empty_panel, head, headline
 from sim.gui.screens.inspectors.actions import action_rows
@@ -123,7 +122,7 @@ def appeal(ui: Ui, view: View, row, flow: Flow) -> None:
         motion = view.snapshot.world.proposals[place]
         if int(motion["crisis"]) == int(row["serial"]):
             words = (
-                f"{translate_term(view.game.names.organisations[int(motion['organisation'])])}: {motion_title(view, int(place))}"
+                f"{translate_term(view.game.names.organisations[int(motion['organisation'])])}: {view.game.motion_title(motion)}"
             )
             if button(ui, f"crisis.motion.{int(motion['serial'])}", flow.take(34, 4), words, "gavel", size=14):
                 view.show_motion(int(motion["serial"]))

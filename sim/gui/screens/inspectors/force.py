@@ -109,11 +109,11 @@ def contingents(ui: Ui, view: View, place: int, flow: Flow) -> None:
         if button(
             ui, f"force.contribute.{one.serial}", flow.take(36, 4), translate("Decide on troops"), "users", primary=True, size=14
         ):
-            view.dialog = ("contingents", one.subject)
+            view.open("actions", f"forces.{one.subject}.{view.seat}")
     is_raised = int(view.snapshot.world.deployments["stage"][place]) == kinds.MOBILISING
     if is_raised and not mine and view.seat is not None:
         if button(ui, "force.offers", flow.take(36, 4), translate("Make offers"), "handshake", size=14):
-            view.dialog = ("contingents", int(view.shown))
+            view.open("actions", "forces")
 
 
 def arrangement_words(view: View, row) -> str:
