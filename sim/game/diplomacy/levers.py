@@ -15,8 +15,7 @@ from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.orders.order_log import OrderRefused
 from sim.orders.prices import REWARD_STEP
-from sim.report.claims import MERITS, motive_name
-from sim.report.names import display_name
+from sim.report.claims import motive_name
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message
 from sim.vocab import kinds
@@ -156,7 +155,3 @@ def motives(reading: MotionFork) -> list[Mover]:
         if np.any(votes[f"term_{term}"] != 0.0):
             found.append(Mover(motive_name(term, bool(reading.proposal.claim)), *ends))
     return found
-
-
-MOTIVES = frozenset((MERITS, *map(display_name, kinds.VOTE_TERMS)))
-"""The labels of the movers that are motives."""

@@ -210,7 +210,7 @@ def describe_stakes(council: Council, serial: int) -> str:
     stakes, (passed, blocked) = council.stakes(serial).result(), council.case_titles(motion)
     sentences = filter(None, (council.summarise_stakes(motion, stakes), council.own_stake(motion)))
     lines = [" ".join((translate("At stake:", language), *sentences))]
-    for title, _, chances in council.label_stakes(motion, stakes):
+    for title, chances in council.label_stakes(motion, stakes):
         line = Message("* {}: {:.0%} {}, {:.0%} {}.", title, chances.passed.value, passed, chances.blocked.value, blocked)
         lines.append(translate_message(line, language))
     return "\n".join(lines)

@@ -54,15 +54,8 @@ MEANINGS = {
     "pogrom held": Message("The mobs go home."),
     "clash held": Message("The other side gives way."),
     "clash settled": Message("Calm returns; the border stays disputed."),
-    "contribution refused": Message("It voted aye, but stays at home."),
-    "notice of withdrawal": Message("It will soon leave."),
-    "froze participation": Message("It stays a member but takes no part."),
-    "suspended": Message("It loses its vote for now."),
-    "joined": Message("The alliance gains a member."),
-    "crisis opened": Message("The applicant may apply again."),
-    "attacker withdraws": Message("It gives back what it took."),
-    "attacker presses on": Message("It adds reserves and wants more."),
 }
+"""What each end of a fight means."""
 LIVES, PART = 5.0, 0.05
 """The least difference in deaths between the two forecasts that is reported, as a count and as a fraction."""
 TROOPS = tuple(kinds.INSTRUMENTS[one] for one in kinds.TROOPS)
@@ -72,7 +65,6 @@ class Stake(NamedTuple):
     """Something that may come of a vote, in the game's language."""
 
     title: str
-    meaning: str
     chances: Consequence
 
 
@@ -86,7 +78,7 @@ class Stakes(Motions):
         return lambda: forecast_stakes(position, serial, seat, aims())
 
     def label_stakes(self, motion: MotionReading, stakes: VoteStakes) -> list[Stake]:
-        """Return the consequences of a vote with their titles and meanings."""
+        """Return the consequences of a vote with their titles."""
         names, labelled = self.game.names, []
         theatre = self.game.theatre(motion.crisis) if motion.crisis else None
         if theatre is not None:
@@ -95,8 +87,7 @@ class Stakes(Motions):
             aim, place = "", names.text("states", names.state(motion.target)) if motion.target else ""
         for one in stakes.consequences:
             key = f"{aim} {one.id}" if f"{aim} {one.id}" in TITLES else one.id
-            title, meaning = (translate(table[key], names.language, place=place) for table in (TITLES, MEANINGS))
-            labelled.append(Stake(title, meaning, one))
+            labelled.append(Stake(translate(TITLES[key], names.language, place=place), one))
         return labelled
 
     def case_titles(self, motion: MotionReading) -> tuple[str, str]:

@@ -29,8 +29,9 @@ def test_help_that_comes_makes_it_likelier_that_the_government_holds_and_fewer_d
     assert stakes.deaths[0] < stakes.deaths[1]
 
 
-def test_every_consequence_has_a_title_a_description_and_an_icon():
-    assert {*EVENTS, *REACTIONS, *words.OUTCOMES} == LOOKS.keys() <= TITLES.keys() == MEANINGS.keys()
+def test_every_consequence_has_a_title_and_every_end_a_description_and_an_icon():
+    assert {*words.OUTCOMES} == LOOKS.keys() <= MEANINGS.keys()
+    assert TITLES.keys() == {*EVENTS, *REACTIONS, *MEANINGS}
 
 
 def test_every_future_has_one_end(game, motion):
