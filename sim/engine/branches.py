@@ -120,7 +120,6 @@ def write_measures(world, row, told):
 
 SmallRows = Annotated[np.ndarray, "f4[2]"]
 SmallCounts = Annotated[np.ndarray, "i2[2]"]
-Counts = Annotated[np.ndarray, "i8[2]"]
 Days = Annotated[np.ndarray, "i8[1]"]
 
 
@@ -143,9 +142,3 @@ def simulate_and_record(world: World, setting: Setting, days: Days, rows: SmallR
             why = simulate_until(world, setting, days[look], OF_NOBODY)
             write_measures(world, rows[look], told)
     readings_now(world, setting, ends)
-
-
-@entry
-def note(world: World, row: Reals, told: Counts) -> None:
-    """Call `write_measures` with 64-bit output arrays, for a single game."""
-    write_measures(world, row, told)
