@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping
 
 from sim.game.battles.battle import suing_enemy
-from sim.game.battles.last_turn import last_turn
 from sim.game.briefs import wording
+from sim.game.briefs.last_turn import last_turn
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand
 from sim.game.session import Game
 from sim.game.view.battlefield import Battlefield
