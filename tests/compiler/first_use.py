@@ -25,7 +25,7 @@ from sim.cli import main
 from sim.compiler import program
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.game.turns.copies import copy_of
+from sim.game.storage.copies import copy_of
 from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS, VOTE
 from sim.game.turns.table import Table
 from sim.game.view.calendar import DECISIONS, Calendar

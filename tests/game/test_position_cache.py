@@ -6,7 +6,7 @@ import pytest
 
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.game.turns.copies import copy_of
+from sim.game.storage.copies import copy_of
 from sim.game.turns.table import Table
 from sim.vocab import history
 

@@ -8,7 +8,7 @@ import numpy as np
 from sim.compiler import call
 from sim.game.battles.battle import pending_commands
 from sim.game.session import Game
-from sim.game.turns.copies import copy_of
+from sim.game.storage.copies import copy_of
 from sim.orders.troop_orders import theatre_of
 from sim.theatre.turn import days_of
 from sim.vocab.theatre import HOLDER, LAND, TALKS

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from sim.game.core.snapshot import Snapshot
 from sim.game.session import Game
-from sim.game.turns.copies import copy_of
+from sim.game.storage.copies import copy_of
 from sim.history.late_start import past_of
 from sim.history.replay_record import HistoryReplay
 from sim.orders import card_actions

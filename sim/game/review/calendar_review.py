@@ -12,7 +12,7 @@ from sim.game.briefs.chapters import memory_of
 from sim.game.core.goals import Goal
 from sim.game.review.alternatives import is_traceable, leave_to_ministers
 from sim.game.session import Game
-from sim.game.turns.copies import copy_of, reseeded_opening
+from sim.game.storage.copies import copy_of, reseeded_opening
 from sim.game.turns.idle_play import expected_when_idle
 from sim.game.view.appeals import Appeals
 from sim.game.view.calendar import AskView, Calendar, Outcomes

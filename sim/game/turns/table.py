@@ -11,10 +11,10 @@ from sim.game.core.failure import SimulationError
 from sim.game.core.players import PERSON
 from sim.game.session import Game
 from sim.game.storage import saves
+from sim.game.storage.copies import copy_of, parts_of
 from sim.game.turns import descriptions, fight_descriptions, moves, war_descriptions
 from sim.game.turns.bargains import initiatives
 from sim.game.turns.briefing import briefs_of
-from sim.game.turns.copies import copy_of, parts_of
 from sim.game.turns.council_descriptions import describe_appeal_vote, describe_decision, describe_motion, describe_stakes
 from sim.game.turns.finance_moves import explain_refused_move
 from sim.game.turns.pickling import pickle_parts, unpickle_parts

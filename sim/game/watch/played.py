@@ -4,7 +4,7 @@ import numpy as np
 
 from sim.game.core.standing_orders import own_commands
 from sim.game.session import Game
-from sim.game.turns.copies import copy_of
+from sim.game.storage.copies import copy_of
 from sim.game.watch.episodes import Contingent, Episode
 from sim.game.watch.story import Morning, Story
 from sim.vocab import kinds

@@ -6,7 +6,7 @@ import pytest
 
 from sim.game.review.alternatives import Alternatives, leave_to_ministers, match_fights, outcome_of, play_on_from
 from sim.game.session import Game
-from sim.game.turns.copies import copy_of
+from sim.game.storage.copies import copy_of
 from sim.orders.order import Order
 from sim.report import facts
 

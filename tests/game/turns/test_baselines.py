@@ -3,8 +3,8 @@
 import numpy as np
 import pytest
 
+from sim.game.storage.copies import copy_of
 from sim.game.turns.baselines import RandomPlayer, autopilot, judgement
-from sim.game.turns.copies import copy_of
 from sim.game.turns.search import Search
 from sim.game.turns.table import Table
 from sim.game.turns.votes import is_worth_asking

@@ -9,7 +9,7 @@ from game.forecasting.test_fight_forecast import after_the_vote, before_the_vote
 from sim.game.battles.battle import TASKS, Battle, fights_of, led_by
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
-from sim.game.turns.copies import copy_of
+from sim.game.storage.copies import copy_of
 from sim.game.turns.table import Table
 from sim.game.view import battlefield
 from sim.game.view.seat import SeatView

@@ -11,7 +11,7 @@ from gui.games import THREE_CARDS, game_on, under_consensus
 from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_kind, to_the_question  # noqa: F401
 
 from sim.game.session import Game
-from sim.game.turns.copies import restarted
+from sim.game.storage.copies import restarted
 from sim.game.turns.questions import DECISION, FIGHT, HAND, PASS, RESERVES, VOTE
 from sim.game.turns.table import Table
 from sim.gui.screens.flow.ending import Ending

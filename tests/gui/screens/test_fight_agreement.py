@@ -9,7 +9,7 @@ from game.forecasting.test_fight_forecast import after_the_vote, before_the_vote
 from gui.stage import Stage
 
 from sim.game.forecasting.crisis_outcomes import Fight
-from sim.game.turns.copies import copy_of
+from sim.game.storage.copies import copy_of
 from sim.game.turns.questions import DECISION, FIGHT
 from sim.game.turns.table import Table
 from sim.gui.date_format import short_day

@@ -13,7 +13,7 @@ from sim.game.review.alternatives import Alternatives, leave_to_ministers
 from sim.game.review.calendar_review import crisis_day
 from sim.game.review.crisis_account import account_of
 from sim.game.session import Game
-from sim.game.turns.copies import copy_of, reseeded_opening, restarted
+from sim.game.storage.copies import copy_of, reseeded_opening, restarted
 from sim.game.view.calendar import Calendar
 from sim.game.view.seat import SeatView
 from sim.gui.i18n import choose, translate

@@ -11,7 +11,7 @@ from sim.game.core.goals import Goal
 from sim.game.review.alternatives import GOAL, Alternatives, DecisionPoint, play_on_from, play_on_from_deal
 from sim.game.review.calendar_review import CalendarReview, graded_seat
 from sim.game.session import Game
-from sim.game.turns.copies import restarted
+from sim.game.storage.copies import restarted
 from sim.game.view.situation import goal_text
 from sim.gui.background import start_background_thread
 from sim.gui.game_reader import GameQueries

@@ -3,7 +3,7 @@
 from functools import partial
 
 from sim.game.session import Game
-from sim.game.turns.copies import copy_of
+from sim.game.storage.copies import copy_of
 from sim.game.watch.played import PlayedStory
 from sim.game.watch.story import Morning
 from sim.gui.i18n import translate
