@@ -130,7 +130,7 @@ def open_panels(game: Game) -> None:
     view = stage.app.top.view
     for name in names:
         view.dialog = None
-        if name in (*dialogs.DIALOGS, *dialogs.SCENES):
+        if name in dialogs.DIALOGS:
             view.dialog = (name, subjects.get(name))
         else:
             view.open(name, subjects.get(name) or None)
@@ -248,7 +248,7 @@ def record_drawing(table: dict) -> None:
 
 
 if __name__ == "__main__":
-    for table in (registry.PANELS, dialogs.DIALOGS, dialogs.SCENES):
+    for table in (registry.PANELS, dialogs.DIALOGS):
         record_drawing(table)
     if len(sys.argv) > 1:
         program.SHIPPED = Path(sys.argv[1])

@@ -137,7 +137,7 @@ class Stakes(Motions):
         state = names.text("states", names.state(motion.target))
         sentence = translate("{state} remembers your vote: aye earns a favour, nay a grudge.", language, state=state)
         share = bill(cabinet, motion.serial) if is_aid else 0.0
-        if share < 0.05:  # a smaller amount does not show in the top bar
+        if share < 0.05:  # a smaller amount does not show in the header
             return sentence
         money = format_money(share, cabinet.cash_unit, language)
         return f"{sentence} " + translate("Your share: Money \N{MINUS SIGN}{n}.", language, n=money)

@@ -203,7 +203,7 @@ def rule_numbers(view: View) -> dict[str, str]:
         "call_chance": percent(float(parameters.calendar_call)),
         "cards": str(HAND),
         "free_orders": str(FREE_COMMANDS),
-        "influence_income": exact(round(income, 1) if game.cabinet is None else season_price(income)),  # as in the top bar
+        "influence_income": exact(round(income, 1) if game.cabinet is None else season_price(income)),  # as in the header
         "middle_risk": percent(MIDDLE_RISK),
         "promise_months": exact(float(parameters.deal_months)),
         "rebuff": exact(float(parameters.calendar_rebuff)),

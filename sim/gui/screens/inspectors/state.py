@@ -94,7 +94,7 @@ def facts(ui: Ui, view: View, code: str, flow: Flow) -> None:
     flow.rule()
     influence, treasury = f"{snapshot.state('influence', code):.0f}", money(snapshot.state("treasury", code))
     cabinet = view.game.cabinets.get(code)
-    if cabinet is not None:  # the same as in the top bar
+    if cabinet is not None:  # the same as in the header
         influence = translate("{n} of {all}", n=cabinet.ledger.left, all=cabinet.ledger.capacity)
         treasury = money_words(cabinet, cabinet.ledger.money)
     for column, shown in (
