@@ -90,7 +90,7 @@ def test_nothing_of_one_player_is_on_the_screen_that_is_handed_over():
     assert stage.has("Valden has a secret.")
     view.handing = "COS"
     stage.step(count=3)
-    allowed = {"Hand over to", "Costerra", "I am ready", "Enter", "No decisions are waiting", "One decision is waiting"}
+    allowed = {"Hand over to", "Costerra", "I am ready", "Enter"}
     assert set(stage.ui.texts()) <= allowed
     stage.key("space")
     assert not view.stops_monthly and view.handing == "COS"

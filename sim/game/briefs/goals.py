@@ -26,8 +26,9 @@ def with_goals(caption: Caption, bearings: Bearings, names: Names, after: int = 
 
 def describe_bearings(bearings: Bearings, names: Names) -> str:
     """Name the goals that an answer serves or harms, each with its condition."""
-    notes = (
-        f"{goal_effect(served, names.language).text}: {goal_text(names, goal, goal.title)}. {describe_condition(names, goal)}"
-        for goal, served in bearings
-    )
+    notes = []
+    for goal, is_served in bearings:
+        notes.append(f"{goal_effect(is_served, names.language).text}: {goal_text(names, goal, goal.title)}.")
+        if goal.entry.text is not None or goal.entry.level is not None:  # otherwise the condition is an expression
+            notes.append(describe_condition(names, goal))
     return " ".join(dict.fromkeys(notes))

@@ -43,6 +43,7 @@ class LayerHost(Protocol):
     notes: list[Note]
     laters: list[Callable[[], None]]
     recording: "Block | None"
+    unfolded: dict[str, int]
     clicks: dict[str, str]
     place: tuple[float, float]
     instant: float

@@ -204,6 +204,11 @@ def test_players_at_one_screen_see_neither_the_cards_nor_the_ballot_of_the_other
     second = to_the_kind(stage, screen, VOTE)
     assert second.question.seat == screen.view.seat != voter and stage.note(f"scene.seat.{voter}").state == "Sealed ballot"
     assert not stage.has("sure to fail") and stage.ui.texts().count("It fails") == 1
+    stage.key("m")
+    stage.key("b")
+    entries, listed = screen.game.branch.entries, {note.id for note in stage.ui.notes}
+    sealed = {f"tree.order.{index}" for index, entry in enumerate(entries) if entry["state"] == voter}
+    assert "tree.branch.0" in listed and sealed and sealed.isdisjoint(listed)
     stage.app.close()
 
 

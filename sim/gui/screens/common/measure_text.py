@@ -105,7 +105,7 @@ def _support(view: View, order: Order) -> Iterator[str]:
     if support := view.latest(view.seen.council.support(order)):
         yield translate("Chance of passing: {chance}.", chance=percent(support.chance))
         if support.doubters:
-            yield translate("To win: {states}.", states=", ".join(map(view.state_name, support.doubters)))
+            yield translate("To win over: {states}.", states=", ".join(map(view.state_name, support.doubters)))
 
 
 def _contingent(view: View, order: Order) -> Iterator[str]:

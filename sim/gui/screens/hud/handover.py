@@ -1,6 +1,6 @@
 """The hot-seat handover screen, which hides the game until the next player is ready."""
 
-from sim.gui.i18n import translate, translate_plural
+from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box, centred
 from sim.gui.kit.core import Ui
 from sim.gui.kit.scenes import draw_night
@@ -24,12 +24,9 @@ def handover(ui: Ui, view: View, state: str) -> None:
         left = box.x + (box.w - wide) / 2
         ui.flag(view.flag(state), left, box.y + 152, 24)
         ui.text(left + 44, box.y + 140, name, 28, c.text, "bold")
-        waiting = len(view.game.waiting(state))
-        words = translate_plural("One decision is waiting", "{n} decisions are waiting", waiting)
-        words = words if waiting else translate("No decisions are waiting")
         if view.seat and view.game.is_out(view.seat):
             words = translate("{state} is out of the game. The others play on.", state=view.state_name(view.seat))
-        ui.text(box.x + box.w / 2, box.y + 192, words, 14, c.second, align="middle", most=box.w - 24)
+            ui.text(box.x + box.w / 2, box.y + 192, words, 14, c.second, align="middle", most=box.w - 24)
         place = Box(box.x + box.w / 2 - 120, box.bottom - 74, 240, 48)
         if button(ui, "handover.go", place, translate("I am ready"), "user-round", primary=True, default=True, size=17):
             view.take_seat(state)

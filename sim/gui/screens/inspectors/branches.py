@@ -104,6 +104,8 @@ def decisions(ui: Ui, view: View, flow: Flow) -> None:
     flow.rule()
     flow.title(translate("Orders on this branch"), translate("click one to go there"))
     given = [place for place, entry in enumerate(course.entries) if entry.get("part", "taken") == "taken"]  # skip results
+    if view.seat and not view.game.is_over:  # the others' orders include sealed ballots
+        given = [place for place in given if course.entries[place]["state"] == view.seat]
     for place in reversed(given[-ORDERS:]):
         entry, day = course.entries[place], date.fromordinal(course.order_days[place])
         row, id = flow.take(26), f"tree.order.{place}"

@@ -148,7 +148,10 @@ class Narration:
         return "\n".join(map(sentence_case, texts))
 
     def _news_beat(self, seat: str, brief: Brief, palette: str) -> Beat:
-        return Beat(NEWS, stage_of(self.game, seat, brief, palette), self.game.day, self.game.day)
+        game, is_shared = self.game, len(self.game.seats.people) > 1
+        if is_shared:  # another player may be at the screen, so the seat is named and nobody is "you"
+            brief = brief._replace(kicker=game.names.text("states", game.names.state(seat)))
+        return Beat(NEWS, stage_of(game, None if is_shared else seat, brief, palette), game.day, game.day)
 
     def _decided_goals(self) -> list[tuple[tuple[str, str], Goal]]:
         """Return the players' decided goals by seat and name. Those of a calendar are the matter of its ending."""
@@ -226,7 +229,7 @@ class Narration:
             for first in range(0, len(items), news.MOST_RESULTS):
                 few = items[first : first + news.MOST_RESULTS]
                 day = self.game.day if few[-1] is happenings[-1] else few[-1].day
-                yield self._news_beat(seat, news.results_news(self.game, few), palette)._replace(day=day, last_day=day)
+                yield self._news_beat(seat, news.results_news(few), palette)._replace(day=day, last_day=day)
 
     def _with_shifts(self, beats: list[Beat], seat: str, shifts: Sequence[Shift], palette: str) -> list[Beat]:
         """Return the beats with changes of the meters at the foot of the last, which is a new one if none has room."""

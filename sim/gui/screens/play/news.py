@@ -73,11 +73,10 @@ def result_items(cabinet: Cabinet, results: Sequence[CardResult]) -> Iterator[It
         yield Item(result.day, cabinet.state, "check" if is_good else "x", answer_title(cabinet, result), text)
 
 
-def results_news(game: Game, items: Sequence[Item]) -> Brief:
+def results_news(items: Sequence[Item]) -> Brief:
     """Return a few results of one seat."""
-    names, first = game.names, items[0]
-    kicker = names.text("states", names.state(first.seat)) if len(game.cabinets) > 1 else translate("What came of it")
-    news = _news(kicker)._replace(picture="office", about=first.seat)
+    first = items[0]
+    news = _news(translate("What came of it"))._replace(picture="office", about=first.seat)
     if len(items) == 1:
         return news._replace(title=first.title, text=first.text)
     return news._replace(lines=tuple((item.icon, f"{item.title}: {item.text}") for item in items))
