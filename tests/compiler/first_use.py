@@ -112,10 +112,9 @@ def subjects_today(game: Game) -> dict[str, object]:
 
     raised = serial(world.deployments[world.deployments["stage"] == kinds.MOBILISING])
     return {
-        "state": STATE, "crisis": serial(world.crises), "force": raised, "contingents": raised,
+        "state": STATE, "crisis": serial(world.crises), "force": raised,
         "amend": game.names.organisations[0],
-        "amount": next((one for one in actions if one.value_span is not None), None),
-        "sure": next((one for one in actions if one.value_span is None), None),
+        "sure": next((one for one in actions if one.value_span is not None), None),
     }  # fmt: skip
 
 

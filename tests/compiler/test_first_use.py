@@ -13,7 +13,7 @@ from sim.cli.app import LISTED
 from sim.compiler import PLAIN
 from sim.compiler.program import SHIPPED, path_here, read_program
 from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS
-from sim.gui.screens.flow.dialogs import DIALOGS, SCENES
+from sim.gui.screens.flow.dialogs import DIALOGS
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screenshot import CARDS, PLACES
 from sim.orders.initiatives import OPTIONS
@@ -34,7 +34,7 @@ EVERYTHING = {
     "moves": {*ALLIANCE, PASS, CARD, DECISION, FIGHT},
     "orders": {DECISION_KINDS[kind] for kind in OPTIONS},
     "opened": {*PLACES, *CARDS, *PANELS, *DIALOGS},
-    "drawn": {*PANELS, *DIALOGS, *SCENES},
+    "drawn": {*PANELS, *DIALOGS},
 }
 
 

@@ -99,10 +99,10 @@ def test_a_sound_keeps_its_length_on_a_device_with_another_format(monkeypatch):
     pygame.mixer.quit()
     monkeypatch.setattr(pygame.mixer, "init", stereo_device)
     sounds = Sounds(1.0)
-    sounds.play(["season"])
-    length = sounds.made["season"].get_length()
+    sounds.play(["drum"])
+    length = sounds.made["drum"].get_length()
     sounds.close()
-    assert length == pytest.approx(len(waves("season")) / RATE, rel=0.01)
+    assert length == pytest.approx(len(waves("drum")) / RATE, rel=0.01)
 
 
 @pytest.mark.parametrize(

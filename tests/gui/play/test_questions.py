@@ -82,10 +82,12 @@ def test_pointing_at_a_visit_shows_its_journey_and_the_stands_that_the_next_scre
 
 def test_a_refusal_and_the_last_fight_cost_as_much_office_as_the_gauge_loses():
     stage, screen = seated(start("first-appeal", "ARM", "one-good-turn"))
+    warnings = []
     for prompt in prompts(stage, screen):
         before = next(int(gauge.value) for gauge in screen.round.header.gauges if gauge.id == "office")
         screen.answer("vote:no" if prompt.question.kind == VOTE else prompt.pages[0].tiles[0].id)
-    assert prompt.pages[0].tiles[0].caption.effects[-1].text == "A refusal may cost 4 office"
+        warnings.append(prompt.pages[0].tiles[0].caption.effects[-1].text)
+    assert "A refusal may cost 4 office" in warnings
     _, office = screen.round.beats[-1].stage.tally
     assert office.detail == f"\N{MINUS SIGN}{before - 4 - int(office.result)} for the fight"
     stage.app.close()

@@ -202,7 +202,7 @@ def test_a_campaign_ends_with_its_goals_beside_the_same_game_under_ministers():
     leave_to_ministers(game, game.last_day + 1)
     stage, goals = shown(game), game.goals("KAZ")
     assert stage.note("ending.score.ministers").text == f"Without you: {game.score('KAZ'):.0f}"
-    assert stage.has(f"{sum(goal.is_won for goal in goals)} of {len(goals)}") and stage.has("made little difference")
+    assert stage.has(f"{sum(goal.is_won for goal in goals)} of {len(goals)}") and stage.has("scored about the same")
     stage.click("ending.history")
     stage.app.top.wait()
     stage.step()

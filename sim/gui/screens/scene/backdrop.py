@@ -1,8 +1,9 @@
 """The map behind the table: a camera that keeps the crisis clear of heads and panels, its places, and moving contingents."""
 
 import math
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
+from itertools import chain, product
 
 import numpy as np
 import pygame
@@ -153,7 +154,7 @@ def _draw_marks(ui: Ui, stage: Stage, on_screen: "partial[np.ndarray]", free: Bo
         for spot, (x, y) in zip(stage.spots, points, strict=True):
             _draw_spot(ui, spot, x, y, free, taken)
     for index, (journey, way, share) in enumerate(zip(stage.journeys, ways, shares, strict=True)):
-        if journey.troops or journey.arrives:
+        if journey.troops:
             _draw_tag(ui, f"scene.journey.{index}", journey, way, share if journey.arrives else 0.5, free, taken)
 
 
@@ -233,6 +234,14 @@ def _draw_spot(ui: Ui, spot: Spot, x: float, y: float, free: Box, taken: list[Bo
     taken += [mark, label]
 
 
+def _boxes_around(wanted: Box, free: Box) -> Iterator[Box]:
+    """Yield a grid of places for a box, the nearest first."""
+    columns = range(int(free.x), int(free.right - wanted.w), 24)
+    rows = range(int(free.y), int(free.bottom - wanted.h), 16)
+    for x, y in sorted(product(columns, rows), key=lambda corner: math.dist(corner, wanted[:2])):
+        yield wanted._replace(x=x, y=y)
+
+
 def _draw_tag(ui: Ui, id: str, journey: Journey, way: np.ndarray, share: float, free: Box, taken: list[Box]) -> None:
     """Draw a contingent's flag, number and vehicle as near to its head as the other marks allow."""
     c, length = ui.colours, max(1.0, _length(way))
@@ -242,7 +251,10 @@ def _draw_tag(ui: Ui, id: str, journey: Journey, way: np.ndarray, share: float, 
     x, y = points[0]
     points += [(x + 2 * radius * math.cos(turn), y + radius * math.sin(turn)) for radius in (34, 64, 94) for turn in range(1, 7)]
     boxes = [Box(x - wide / 2, y - TAG_HIGH / 2, wide, TAG_HIGH).within(free) for x, y in points]
-    box = next((box for box in boxes if not any(overlap(box.inset(-2.0), other) for other in taken)), boxes[0])
+    candidates = chain(boxes, _boxes_around(boxes[0], free))
+    box = next((box for box in candidates if not any(overlap(box.inset(-2.0), other) for other in taken)), None)
+    if box is None:  # its sender's tooltip has the same figures
+        return
     taken.append(box)
     ui.box(box, c.panel, 6, tone, 1.4)
     with ui.clip(Box(box.x + 7.0, box.y, 24.0, box.h)):
