@@ -55,7 +55,7 @@ def assert_true_to_the_log(stage, history, episode, beat):
         sent = [round(rows["value"][rows["who"] == who].sum()) for who in set(rows["who"])]
         assert stage.has(f"{sum(sent):,} troops") and stage.has(f"{max(sent):,}")
         assert all(stage.ui.place_of(f"scene.journey.{index}") for index in range(min(8, len(sent)))), (
-            "the eight largest have tags"
+            "the largest have tags"
         )
     if beat == OUTCOME and episode.ending is not None:
         ended = date.fromordinal(max([episode.ending["day"], *(one.ruling.day for one in episode.rulings)]))
