@@ -54,9 +54,7 @@ def assert_true_to_the_log(stage, history, episode, beat):
         rows = rows[[subject in {force["subject"] for force in episode.forces} for subject in rows["subject"]]]
         sent = [round(rows["value"][rows["who"] == who].sum()) for who in set(rows["who"])]
         assert stage.has(f"{sum(sent):,} troops") and stage.has(f"{max(sent):,}")
-        assert all(stage.ui.place_of(f"scene.journey.{index}") for index in range(min(8, len(sent)))), (
-            "the largest have tags"
-        )
+        assert all(stage.ui.place_of(f"scene.journey.{index}") for index in range(min(8, len(sent)))), "the largest have tags"
     if beat == OUTCOME and episode.ending is not None:
         ended = date.fromordinal(max([episode.ending["day"], *(one.ruling.day for one in episode.rulings)]))
         assert stage.has(f"{ended.day} {ended:%B %Y}")
