@@ -42,6 +42,8 @@ class Pull(NamedTuple):
     sign: float = 1.0
     limit: float | None = None
     is_strict: bool = False
+    is_exemption: bool = False
+    """Whether it is the membership in `... or not member(X)`, which means "while X is a member" and is no wish to lose X."""
 
     def reversed(self) -> "Pull":
         """Return the pull on the negation of the expression."""
@@ -52,16 +54,17 @@ def pulls_on(rows: Sequence[Instruction]) -> list[Pull]:
     """Return the lookups of an expression whose direction is clear. Those in products and most equalities are omitted."""
     held: dict[int, list[Pull]] = {}
     numbers: dict[int, float | None] = {}
-    skipped: list[tuple[int, int, list[Pull]]] = []
+    skipped: list[tuple[int, Instruction, list[Pull]]] = []
     for place, row in enumerate(rows):
         while skipped and skipped[-1][0] <= place:  # the operands of `and` and `or` all pull the same way
-            _, register, earlier = skipped.pop()
-            held[register] = [*earlier, *held[register]]
+            _, skip, earlier = skipped.pop()
+            later = held[skip.c]
+            held[skip.c] = _either(earlier, later) if skip.op == opcodes.SKIP_IF_TRUE else [*earlier, *later]
         left, right = held.get(row.c, []), held.get(row.c + 1, [])
         if row.op == opcodes.END:
             break
         if row.op in (opcodes.SKIP_IF_FALSE, opcodes.SKIP_IF_TRUE):
-            skipped.append((place + 1 + row.a, row.c, left))
+            skipped.append((place + 1 + row.a, row, left))
             continue
         if row.op == opcodes.NUMBER or row.op >= opcodes.FIRST_QUANTITY:
             held[row.c] = [] if row.op == opcodes.NUMBER else [Pull(row)]
@@ -71,6 +74,16 @@ def pulls_on(rows: Sequence[Instruction]) -> list[Pull]:
             held[row.c] = _combined(row.op, left, right, numbers.get(row.c), numbers.get(row.c + 1))
         numbers[row.c] = row.x if row.op == opcodes.NUMBER else None
     return held.get(0, [])
+
+
+def _either(left: list[Pull], right: list[Pull]) -> list[Pull]:
+    """Return the pulls on `left or right`. A side that only says who is no member is an exemption from the other."""
+    sides = (left, right)
+    is_absence = [bool(side) and all(pull.row.op == opcodes.IS_MEMBER and pull.sign < 0.0 for pull in side) for side in sides]
+    if all(is_absence):
+        return [*left, *right]
+    marked = zip(sides, is_absence, strict=True)
+    return [pull._replace(is_exemption=pull.is_exemption or exempts) for side, exempts in marked for pull in side]
 
 
 def _combined(op: int, left: list[Pull], right: list[Pull], first: float | None, second: float | None) -> list[Pull]:
@@ -100,6 +113,8 @@ def _wants_of(pull: Pull, state: int, lookup: Lookup) -> Iterator[Want]:
     op, a, b, sign = pull.row.op, pull.row.a, pull.row.b, pull.sign
     focus = lookup.number(ORGANISATION, lookup.scenario.focus)
     if any(sort == ORGANISATION and one != focus for sort, one in zip(opcodes.OPCODES[op].takes, (a, b), strict=False)):
+        return
+    if pull.is_exemption and sign < 0.0:
         return
     if op in (opcodes.GRANTED, GRANTED_BY):
         target = getattr(lookup.scenario.events[lookup.known("event")[a]].crisis, "target", None)

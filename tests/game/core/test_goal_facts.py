@@ -140,6 +140,21 @@ def test_open_goals_are_interests_of_every_seat(tmp_path):
     assert interests("BGR") == []
 
 
+@pytest.mark.parametrize(
+    ("condition", "weights"),
+    [
+        ("flag(lamp) or not member(POL, PACT)", []),
+        ("not member(POL, PACT) or not member(RUS, PACT) or flag(lamp)", []),
+        ("not member(POL, PACT) or not member(RUS, PACT)", [-2.0, -2.0]),
+        ("not (flag(lamp) or not member(POL, PACT))", [2.0]),
+    ],
+)
+def test_a_duty_that_ends_with_a_membership_is_no_wish_to_end_it(tmp_path, condition, weights):
+    game = started(tmp_path, f"day: 1991-02-01, condition: '{condition}'")
+    interests = game.space.world.interests[game.names.state("BGR")]
+    assert interests["weight"][interests["kind"] == deals.MEMBER].tolist() == weights
+
+
 def test_chances_are_blind_to_the_script_and_follow_a_changed_world(tmp_path):
     game = started(tmp_path)
     plain = game.cabinet.look_ahead(8).run()
