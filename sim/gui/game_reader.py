@@ -82,6 +82,10 @@ class GameQueries:
         """Return an organisation's display name."""
         return self.game.names.text("organisations", self.game.names.organisation(code))
 
+    def council_label(self, code: str, day: int) -> str:
+        """Return the short name that an organisation had on a day, without an article."""
+        return self.game.names.called(self.game.names.organisation(code), day).removeprefix("the ")
+
     def flag(self, code: str | None) -> str:
         """The flag of a state."""
         return flag_code(code, self.game.names.words("flags", code), self.game.today) if code else ""

@@ -28,6 +28,8 @@ class View(SavingState):
 
     def __init__(self, app: "App", game: Game) -> None:
         super().__init__(app, game)
+        if (seat := game.notes.get("seat")) in game.seats.people:  # whoever was at the screen when it was saved
+            self.seat = game.at_table = str(seat)
         self.panel = ""
         self.shown: Any = None
         self.back: list[tuple[str, Any]] = []
@@ -127,6 +129,7 @@ class View(SavingState):
     def take_seat(self, state: str) -> None:
         """Switch to another hot-seat player."""
         self.seat, self.handing, self.game.at_table = state, None, state
+        self.game.notes["seat"] = state
         self.leave()
         self.dialog = None
         self.messages.clear()

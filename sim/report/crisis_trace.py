@@ -15,6 +15,7 @@ from sim.vocab.number_format import percent
 
 CHOICES = {kinds.E_ATTACKER_WITHDREW: "stand_down", kinds.E_ATTACKER_HELD: "hold", kinds.E_ESCALATED: "escalate"}
 DEEDS = {"stand_down": "withdraws", "hold": "holds", "escalate": "presses on"}
+COUNTED = "   (all allies there or on their way that day, with any from local bases; a force's own total counts its arrivals)"
 
 
 class Reaction(NamedTuple):
@@ -43,6 +44,7 @@ class Reaction(NamedTuple):
         return [
             f"{self.day}  {self.attacker} {DEEDS[self.choice]} after the answer to {self.target}",
             f"   {expected}{self.relief.text}",
+            *([COUNTED] if self.relief.troops >= 1.0 else []),
             f"   odds, from how far that differs from what it feared: {odds}",
         ]
 

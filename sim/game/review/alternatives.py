@@ -8,6 +8,7 @@ from datetime import date
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from sim.game.cards.declining import passed_over
 from sim.game.core.snapshot import Snapshot
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
@@ -17,6 +18,7 @@ from sim.orders import card_actions
 from sim.report.clauses import declared_clauses
 from sim.report.facts import CATEGORIES, CLAUSE, FIGHT, FORCE, VOID, Fact, Key, facts
 from sim.vocab import calendars
+from sim.vocab.cards import DECLINES
 from sim.vocab.theatre import OUTCOMES, RUNNING
 
 GOAL = "goal"
@@ -84,25 +86,34 @@ def match_fights(found: dict[Key, Fact], known: dict[Key, Fact]) -> dict[Key, Fa
     return matched
 
 
-def decision_points(game: Game) -> list[DecisionPoint]:
-    """Return the players' decisions so far, oldest first. A card answer and the order that it gives are one decision."""
-    course, found = game.branch, []
-    entries = course.entries[: course.orders_before(game.day) + game.given_today]
-    for index, entry in enumerate(entries):
+def decisions_in(game: Game, count: int | None = None) -> list[DecisionPoint]:
+    """Return the decisions in the branch's first `count` log entries, or in all. A card answer and its orders are one."""
+    course, found = game.branch, list[DecisionPoint]()
+    for index, entry in enumerate(course.entries[:count]):
         is_card, day = entry["kind"] == card_actions.KIND, course.order_days[index]
-        if entry["by"] != "person" or entry.get("state") not in game.seats.people or (is_card and entry["part"] != "taken"):
+        if is_card and entry["part"] != "taken":
             continue
         point = DecisionPoint(day, index - course.orders_before(day), entry)
-        if is_card and found and (found[-1].day, found[-1].given + 1) == point[:2] and _gives_order(game, entry):
-            point = point._replace(given=found.pop().given)
+        for fields in _orders_given(game, entry) if is_card else ():
+            if found and (found[-1].day, found[-1].given + 1) == point[:2] and fields.items() <= found[-1].entry.items():
+                point = point._replace(given=found.pop().given)
         found.append(point)
     return found
 
 
-def _gives_order(game: Game, entry: dict[str, Any]) -> bool:
-    card = game.cabinets[entry["state"]].cards.get(entry["card"])
-    answer = card.answers.get(entry["answer"]) if card is not None else None
-    return answer is not None and answer.order is not None
+def decision_points(game: Game) -> list[DecisionPoint]:
+    """Return the players' decisions so far, oldest first."""
+    points = decisions_in(game, game.branch.orders_before(game.day) + game.given_today)
+    return [one for one in points if one.entry["by"] == "person" and one.entry.get("state") in game.seats.people]
+
+
+def _orders_given(game: Game, entry: dict[str, Any]) -> list[dict[str, str]]:
+    """Return fields of the orders that an answer may have logged just before itself: its refusals, then its own."""
+    card = game.cabinets[state := entry["state"]].cards.get(entry["card"])
+    if card is None or (answer := card.answers.get(entry["answer"])) is None:
+        return []
+    refusals = [{"state": state, "kind": one.kind, "option": DECLINES[one.kind]} for one in passed_over(card, entry["answer"])]
+    return refusals + ([{"state": state, "kind": answer.order.kind}] if answer.order else [])
 
 
 def is_traceable(game: Game) -> bool:

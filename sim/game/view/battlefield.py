@@ -17,6 +17,7 @@ from sim.orders.troop_orders import BY_MANDATE, free_orders, instrument_of, is_b
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
 from sim.theatre.losses import lethality
+from sim.theatre.outcome import SPENT
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
 from sim.vocab import kinds, law
@@ -271,6 +272,8 @@ class Battlefield:
         if abs(own[cause]) >= NOTICED:
             why = MORALE_CAUSES[cause][bool(own[cause] > 0.0)]
             sentence = Message("Your morale is {:.0f} of 100, {}.", 100.0 * own["will"], why)
+        if own["will"] < SPENT and self._theatre["aim"] == words.LAND and not self.is_challenger:
+            sentence = join_messages(" ", (sentence, Message("Even a larger army breaks without morale.")))
         return join_messages(" ", (sentence, ENEMY_MORALE[min(2, int(3.0 * enemy["will"]))]))
 
     def end_title(self, outlook: Outlook, end: str) -> str:

@@ -66,8 +66,8 @@ _MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct",
 
 
 def id_called(written: MergedSource, name: str, sections: Iterable[str]) -> str | None:
-    """Suggest the id for a display name (`write FER` for Ferrara), or return None."""
-    wanted = name.casefold()
+    """Suggest the id for a display name (`write FER` for Ferrara) or the start of one state's name, or return None."""
+    wanted, begun = name.casefold(), []
     for section in sections:
         entries = written.value((section,))
         for one, entry in entries.items() if isinstance(entries, dict) else ():
@@ -75,7 +75,9 @@ def id_called(written: MergedSource, name: str, sections: Iterable[str]) -> str 
             texts = told.values() if isinstance(told, dict) else [told]
             if any(isinstance(text, str) and text.casefold() == wanted for text in texts):
                 return f"write {one}"
-    return None
+            if section == "states" and any(isinstance(text, str) and text.casefold().startswith(wanted) for text in texts):
+                begun.append(one)
+    return f"did you mean {quote(begun[0])}?" if len(begun) == 1 and len(wanted) >= 3 else None
 
 
 def remedy_for_value(shape: Shape, value: Any) -> str | None:

@@ -47,7 +47,7 @@ def test_one_answer_is_the_ballot_and_the_contingent(key, choice):
         assert screen.round.prompt.question.kind != "contribute"
         screen.answer(PASS)
         told += [beat.name for beat in to_the_question(stage, screen)]
-    (after,) = (one for one in screen._narration.story.episodes if one.serial == episode.serial)
+    (after,) = (one for one in screen.rounds.narration.story.episodes if one.serial == episode.serial)
     armenia = game.names.state("ARM")
     assert after.roll_call.votes["choice"][armenia] == choice
     assert (armenia in [contingent.state for contingent in after.contingents]) == (choice == kinds.YES)

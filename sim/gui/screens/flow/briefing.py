@@ -1,7 +1,7 @@
 """The briefing of a start: its story, and its rules or goals. The game is built while the player reads."""
 
 import secrets
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -49,12 +49,16 @@ class Briefing(Loading[Game]):
 
     fills_window = True
 
-    def __init__(self, app: "App", start: FeaturedStart, make: Callable[[], Game] | None = None) -> None:
+    def __init__(
+        self, app: "App", start: FeaturedStart, make: Callable[[], Game] | None = None, others: Sequence[FeaturedStart] = ()
+    ) -> None:
         """Begin to `make` the game: by default the tutorial, or the start as it was balanced, with a random seed."""
         usual = partial(Game.start, start.world.id, secrets.randbelow(10**9), {start.state: PERSON}, bookmark=start.bookmark)
         make = make or (begin_tutorial if start.world.id == TUTORIAL else usual)
         super().__init__(app, make, partial(game_screen, app))
         self.start, self.is_accepted = start, False
+        self.others = others
+        """The same start for each further player at this screen who has yet to read it."""
 
     def draw(self, ui: Ui) -> None:
         """Draw one frame."""
@@ -78,10 +82,12 @@ class Briefing(Loading[Game]):
         draw_text(ui, between, localised_name(start.world.credit) or (note if start.acts else ""), 14, c.second)
         if button(ui, "briefing.back", back, translate("Back"), "arrow-left", size=17) or ui.take("escape"):
             self.app.pop()
-        if button(ui, "briefing.begin", begin, translate("Begin"), "play", primary=True, default=True, size=19) or ui.take(
-            "space"
-        ):
-            self.is_accepted = True
+        label = translate("Next player") if self.others else translate("Begin")
+        if button(ui, "briefing.begin", begin, label, "play", primary=True, default=True, size=19) or ui.take("space"):
+            if self.others:
+                self.start, *self.others = self.others
+            else:
+                self.is_accepted = True
 
     def draw_goals(self, ui: Ui, page: Box) -> None:
         """Draw the story and the player's part in it. They scroll, because those of a first day have no limit of length."""

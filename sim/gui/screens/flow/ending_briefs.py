@@ -127,7 +127,9 @@ def calendar_brief(game: Game, review: CalendarReview, settings: Settings) -> Br
         words.append(translate("Your government fell in the crisis: office counts 0. The other two still count."))
     title = scenario_text(ending.title) if ending is not None else translate("The history you made")
     stands = {ally.state: _stand_of(ally) for ally in review.allies}
-    brief = Brief(translate("The ending"), title, " ".join(words), "", {}, _council_words(review), stands, (*readings,))
+    tells_of_grant = ending is not None and ending.text and "granted(" in str(endings[ending.name].condition)
+    note = "" if tells_of_grant and review.force is not None and review.force.passed else _council_words(review)
+    brief = Brief(translate("The ending"), title, " ".join(words), "", {}, note, stands, (*readings,))
     return brief._replace(picture="blocks" if all(goal.is_won for goal in review.yours.goals) else "night")
 
 

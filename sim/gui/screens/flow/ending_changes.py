@@ -108,7 +108,7 @@ def topic_words(view: GameQueries, key: Key, fact: Fact) -> str:
     if category == facts.LAND:
         piece = names.text("pieces", names.place("pieces", ids[0]))
         return translate("Owner of {land}", land=piece) if ids[1] == "owner" else translate("Control of {land}", land=piece)
-    group = names.called(names.organisation(ids[0]), view.game.day).removeprefix("the ")
+    group = view.council_label(ids[0], view.game.day)
     if category == facts.CLAUSE and ids[1] in names.clauses:
         return sentence_case(names.words("clauses", ids[1]))
     if category == facts.CLAUSE:

@@ -289,5 +289,5 @@ class ScenarioPicker:
         states, seed = tuple(scenario.states), int(self.seed) if self.seed else secrets.randbelow(10**9)
         governors = seats_for(states, self.people, self.difficulty, states).governors
         make = partial(Game.start, self.world, seed, governors, CRISES_MODES[self.crises], self.uncertain, length=self.length)
-        start = start_in(scenario, self.chosen, self.seat)
-        self.app.push(Briefing(self.app, start, lambda: make(bookmark=start.bookmark, known=cards_seen())))
+        start, *others = (start_in(scenario, self.chosen, state) for state in self.people)
+        self.app.push(Briefing(self.app, start, lambda: make(bookmark=start.bookmark, known=cards_seen()), others))

@@ -3,6 +3,7 @@
 from datetime import date
 
 from sim.game.core.branch import GameBranch
+from sim.game.review.alternatives import decisions_in
 from sim.game.review.branch_comparison import branch_events
 from sim.game.review.scoring import changes
 from sim.gui.date_format import format_with_pattern, short_day
@@ -103,12 +104,12 @@ def decisions(ui: Ui, view: View, flow: Flow) -> None:
         return
     flow.rule()
     flow.title(translate("Orders on this branch"), translate("click one to go there"))
-    given = [place for place, entry in enumerate(course.entries) if entry.get("part", "taken") == "taken"]  # skip results
+    given = view.read(("decisions", course.number), lambda: decisions_in(view.game))
     if view.seat and not view.game.is_over:  # the others' orders include sealed ballots
-        given = [place for place in given if course.entries[place]["state"] == view.seat]
-    for place in reversed(given[-ORDERS:]):
-        entry, day = course.entries[place], date.fromordinal(course.order_days[place])
-        row, id = flow.take(26), f"tree.order.{place}"
+        given = [point for point in given if point.entry["state"] == view.seat]
+    for point in reversed(given[-ORDERS:]):
+        entry, day = point.entry, date.fromordinal(point.day)
+        row, id = flow.take(26), f"tree.order.{course.orders_before(point.day) + point.given}"
         what = order_words(view, entry)
         hit = ui.hit(id, row, text=what, state=day.isoformat(), group="tree.orders")
         if hit.hovered:
@@ -118,7 +119,7 @@ def decisions(ui: Ui, view: View, flow: Flow) -> None:
         ui.text(x, row.y + 3, what, 13, c.text, most=row.right - x - 4)
         ui.focus_ring(id, row, 4)
         if hit.clicked:
-            view.visit(course.order_days[place])
+            view.visit(point.day)
 
 
 def compared(ui: Ui, view: View, flow: Flow) -> None:

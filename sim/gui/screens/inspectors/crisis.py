@@ -132,7 +132,7 @@ def draw_answers(view: View, serial: int, organisation: int, flow: Flow) -> None
     """Draw each council's latest ruling, the answers of the alliances that were asked earlier, and any standoff."""
     names, latest = view.game.names, {}
     for ruling in (one for one in view.game.rulings if one.crisis == serial):
-        whose = translate_term(ruling.organisation)
+        whose = view.council_label(ruling.organisation, ruling.day)
         if ruling.claim is not None and ruling.votes:
             latest[whose, "claim"] = f"{whose}: {ruling.motion}. {verdict_title(ruling)} ({ruling.yes}–{ruling.no})."
         elif ruling.is_last and names.organisation(ruling.organisation) != organisation:

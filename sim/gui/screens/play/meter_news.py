@@ -118,6 +118,8 @@ def _world_cause(game: Game, before: MeterRecord, new: Explanation) -> str:
         attackers = crises["aggressor"][is_own & (crises["kind"] == kinds.AGGRESSION) & (crises["aggressor"] >= 0)].tolist()
         if is_new and cause.about == "aggression" and attackers:
             return translate("You are under attack by {state}.", state=states_words(names, *attackers))
+        if not is_new and cause.about == "aggression" and new.level == "home":  # it can rise even after a defeat
+            return translate("Won or lost, the war is over, and with it a risk to your office.")
         return translate("A new danger: {cause}." if is_new else "A danger has passed: {cause}.", cause=label)
     if cause.sort == "attacker" and not cause.about:
         return translate("You would now need help against armed groups.")

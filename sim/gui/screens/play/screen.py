@@ -2,14 +2,11 @@
 
 from collections.abc import Sequence
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple, Protocol
+from typing import TYPE_CHECKING, Protocol
 
-from sim.game.briefs.records import Brief
-from sim.game.core.position import next_month
 from sim.game.session import Game
 from sim.game.turns.briefing import bargain_captions
-from sim.game.turns.questions import FIGHT, HAND, PASS, WAR_KINDS, IllegalMove, Question
-from sim.gui.date_format import format_day
+from sim.game.turns.questions import FIGHT, HAND, PASS, WAR_KINDS, IllegalMove
 from sim.gui.i18n import text_languages, translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -20,16 +17,16 @@ from sim.gui.place_names import translated
 from sim.gui.screens.battle.screen import PANEL as BATTLE
 from sim.gui.screens.hud.handover import handover
 from sim.gui.screens.play.answers import GAP, Tile, count_words, draw_tiles, tile_in_view, words_drawn
-from sim.gui.screens.play.header import Header, draw_player, header_of
-from sim.gui.screens.play.narration import NEWS, Narration, answer_block
-from sim.gui.screens.play.pausing_table import PausingTable
-from sim.gui.screens.play.prompts import Page, Prompt, bargains_with, prompt_of, stage_of, tiles_of
+from sim.gui.screens.play.header import Header, draw_player
+from sim.gui.screens.play.narration import NEWS, answer_block
+from sim.gui.screens.play.prompts import Page, Prompt, bargains_with, tiles_of
+from sim.gui.screens.play.rounds import PausingTable, Round, Rounds
 from sim.gui.screens.scene.controls import Control, draw_corner, draw_row
 from sim.gui.screens.scene.drawing import EDGE, JOURNEY_SECONDS, CouncilScene, Moment, ballot_seconds
 from sim.gui.screens.scene.panels import draw_block
 from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
-from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_timeline, stops_of
+from sim.gui.screens.watch.timeline import TIMELINE, draw_timeline
 from sim.gui.view_state import View
 
 if TYPE_CHECKING:
@@ -51,22 +48,6 @@ class Exits(Protocol):
     def show_fall(self, game: Game) -> bool: ...
     def draw_dialogs(self, ui: Ui, view: View) -> None: ...
     def end(self, game: Game) -> None: ...
-
-
-class Round(NamedTuple):
-    """What has happened, the crises so far, the next question, and who is asked.
-
-    There is no question once the game is over, while it stands in its own past, or at a monthly stop.
-    """
-
-    beats: tuple[Beat, ...]
-    stops: tuple[Stop, ...]
-    prompt: Prompt | None
-    header: Header
-    current: int = 0
-    """The index of the first beat for which the header's gauges are true."""
-    pause: Stage | None = None
-    """The stage of a monthly stop."""
 
 
 def foot_of(ui: Ui) -> tuple[Box, Box]:
@@ -95,7 +76,7 @@ class PlayScreen:
         self.round: Round | None = None
         self.beat = self.page = self.first = 0
         self.selected, self._since, self._is_busy = "", app.now, False
-        self._narration: Narration | None = None
+        self.rounds = Rounds(self.table, self.view)
         self._bargains: dict[str, tuple[Tile, ...]] = {}
         self._last: tuple[Stage, int] | None = None
         self._header = Header("", "", ())
@@ -108,8 +89,6 @@ class PlayScreen:
         self._prepared_for: object = None
         self._has_ended = False
         """Whether the ending has been shown for this round."""
-        self._stop_on = game.today.replace(day=1).toordinal()
-        """The day of the latest or the next monthly stop."""
         self._heard: Beat | None = None
 
     @property
@@ -137,49 +116,12 @@ class PlayScreen:
         schedule, settings = self.table.schedule, (text_languages(), ui.theme.palette_name, self.app.settings.nightly_orders)
         return game.revision, game.branch.number, game.day, game.is_over, schedule.closings, schedule.early, settings
 
-    def _prepare(self, palette: str) -> Round:
-        game, narration = self.table.game, self._narration
-        is_new = narration is None and not game.branch.orders_on(game.day)
-        if narration is None or not narration.story.leads_to(game):
-            narration = self._narration = Narration(game)
-        seat = str(self.view.seat)
-        if game.is_past:
-            text = translate("Play on from this day, and history takes a new branch. The old one is kept.")
-            past = Brief(translate("The past"), format_day(game.day), text, "", {})
-            self._last = stage_of(game, seat, past, palette), game.day
-            return Round((), (), None, header_of(game, seat))
-        self.table.refresh()
-        beats = narration.opening(palette) if is_new else narration.answered(palette)
-        if (question := self._advance()) is not None:
-            narration.note(question)
-        report, prompt = narration.catch_up(question, self._answer, palette), None
-        if question is not None:
-            prompt = prompt_of(game, question, palette, "" if report.aside else narration.headlines(question.seat))
-            first, *others = prompt.pages
-            first = first._replace(stage=first.stage._replace(tally=(*report.aside, *first.stage.tally)))
-            prompt = prompt._replace(pages=(first, *others))
-        header = header_of(game, question.seat if question else seat, report.shifts)
-        current = len(beats) + report.current if report.beats else 0
-        pause = None
-        if question is None and not game.is_over:
-            text = translate("No decision is waiting for you.")
-            brief = Brief(translate("A new month"), format_day(game.day), text, "", {}, narration.headlines(seat))
-            pause = stage_of(game, seat, brief, palette)
-        return Round((*beats, *report.beats), stops_of(narration.story), prompt, header, current, pause)
-
-    def _advance(self) -> Question | None:
-        if not self.view.stops_monthly:
-            return self.table.advance()
-        if self._stop_on != self.table.game.day:
-            self._stop_on = next_month(self.table.game.day)
-        return self.table.advance_until(self._stop_on)
-
     def _begin_round(self, ui: Ui) -> None:
         game = self.table.game
         self.view.follow_settings()
         game.speak(translated(game.beginning.names))
         self.round, self._is_busy, self._bargains, self._prepared_for = None, True, {}, None
-        self._worker.want(partial(self._prepare, ui.theme.palette_name))
+        self._worker.want(partial(self.rounds.prepare, self._answer, ui.theme.palette_name))
 
     def _collect(self, is_patient: bool) -> None:
         """Take up what the thread has prepared: a round, or a member's bargains."""
@@ -245,8 +187,8 @@ class PlayScreen:
             self._draw_question(ui, shown.prompt, shown.prompt.pages[self.page])
         elif shown.pause is not None:
             self._draw_pause(ui, shown.pause)
-        elif self.table.game.is_past:
-            self._draw_past(ui)
+        elif shown.past is not None:
+            self._draw_past(ui, shown.past)
         else:
             self._draw_end(ui)
         if self.is_at_rest and self.app.top is self:
@@ -340,7 +282,7 @@ class PlayScreen:
             self.app.ui.deaf_until = self.app.ui.instant + STARTLED
 
     def _draw_pause(self, ui: Ui, stage: Stage) -> None:
-        self._draw_stage(ui, stage, self._stop_on)
+        self._draw_stage(ui, stage, self.rounds.stop_on)
         orders = Control(
             "orders", translate("Give orders"), "scroll-text", partial(self.exits.open_map, self.view, "actions"), "o"
         )
@@ -349,11 +291,11 @@ class PlayScreen:
         draw_row(ui, "play", Box(EDGE, ui.screen.h - 58.0, ui.screen.w - 2 * EDGE, 44.0), [orders], [onward])
 
     def _resume(self, stops_monthly: bool) -> None:
-        self.round, self._stop_on, self.view.stops_monthly = None, 0, stops_monthly
+        self.round, self.rounds.stop_on, self.view.stops_monthly = None, 0, stops_monthly
 
-    def _draw_past(self, ui: Ui) -> None:
+    def _draw_past(self, ui: Ui, stage: Stage) -> None:
         game = self.table.game
-        self._draw_last(ui)
+        self._draw_stage(ui, stage, game.day)
         onward = Control("branch", translate("Play on from here"), "git-branch", game.branch_here, "space")
         back = Control("present", translate("Back to the present"), "skip-forward", partial(game.switch, game.branch.number), "")
         self._draw_onward(ui, onward)

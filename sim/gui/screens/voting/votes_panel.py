@@ -1,7 +1,7 @@
 """The voting history: a filterable list of rulings, each of which opens its roll call."""
 
 from sim.gui.date_format import short_day
-from sim.gui.i18n import translate, translate_citation, translate_term
+from sim.gui.i18n import translate, translate_citation
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Hit, Ui
 from sim.gui.kit.lists import virtual_list
@@ -58,13 +58,14 @@ def votes_panel(ui: Ui, view: View, box: Box) -> None:
         ui.text(row.right - 6, row.y + 2, short_day(ruling.date), 13, c.third, align="right")
         counts = f"{ruling.yes}–{ruling.no}–{ruling.abstain}" if ruling.votes else translate("without a vote")
         result = translate(VERDICT_WORDS[ruling.verdict]) if ruling.claim is None else verdict_title(ruling)
-        told = f"{translate_term(ruling.organisation)} · {result} · {counts} · {translate_citation(ruling.article)}"
-        ui.text(row.x + 30, row.y + 20, told, 13, c.second, most=row.w - 40)
+        ui.text(row.x + 30, row.y + 20, view.council_label(ruling.organisation, ruling.day), 13, c.second, most=row.w - 40)
+        told = f"{result} · {counts} · {translate_citation(ruling.article)}"
+        ui.text(row.x + 30, row.y + 37, told, 13, c.second, most=row.w - 40)
 
     def whole(place: int) -> str:
         return f"{title_of(shown[place])}. {shown[place].headline}"
 
-    clicked = virtual_list(ui, "votes.list", area, len(shown), 42, draw, text=whole)
+    clicked = virtual_list(ui, "votes.list", area, len(shown), 59, draw, text=whole)
     if clicked >= 0:
         view.open("vote", shown[clicked].serial)
 
