@@ -40,7 +40,7 @@ GAMES = {"verdict": played}
 
 
 def draw(name: str, file: Path) -> None:
-    """Draw one picture, and pack it: 256 colours, those of flags and marks among them, halve its size."""
+    """Draw one picture, and reduce it to 256 colours. It is not dithered, which would make flat panels grainy."""
     wanted = PICTURES[name]
     with tempfile.TemporaryDirectory() as folder, patch.dict(os.environ, ARTICLE4_HOME=folder):  # the menu shows saves
         if name in GAMES:
@@ -49,8 +49,7 @@ def draw(name: str, file: Path) -> None:
     screenshot.write(app, file)
     app.close()
     picture = Image.open(file).convert("RGB").resize(SIZE, Image.Resampling.LANCZOS)
-    colours = picture.quantize(256, method=Image.Quantize.MAXCOVERAGE)
-    picture.quantize(palette=colours, dither=Image.Dither.FLOYDSTEINBERG).save(file, optimize=True)
+    picture.quantize(256, method=Image.Quantize.MAXCOVERAGE, kmeans=2).save(file, optimize=True)
 
 
 def main() -> None:
