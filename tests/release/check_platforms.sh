@@ -81,10 +81,10 @@ check_installation() {
     "$@" -m sim.cli check tutorial
     "$@" -m sim.cli batch tutorial --runs 20 --jobs 2 --quiet --out out
     "$@" -m sim.cli report out
-    "$@" -m sim.cli shot tutorial --language ru --out shot.png
+    "$@" -m sim.cli shot tutorial --panel none --language ru --out shot.png
     test -s shot.png
-    "$@" -m sim.cli shot tutorial --language ru --text >russian.txt
-    grep -q 'РЕЖИМ КАРТЫ' russian.txt || { echo "redirected output is not UTF-8: see $work/russian.txt"; return 1; }
+    "$@" -m sim.cli shot first-appeal --panel tutorial --language ru --text >russian.txt
+    grep -q 'Послать бригаду' russian.txt || { echo "redirected output is not UTF-8: see $work/russian.txt"; return 1; }
     "$@" -c "from sim import lab; assert lab.run('tutorial', seed=1).height"
     "$@" -c "from sim.mesa.model import AllianceModel; AllianceModel('tutorial').step()"
 }

@@ -13,7 +13,7 @@ from sim.game.storage import saves
 from sim.scenario.build import build
 from sim.scenario.load import load
 
-SCENARIOS = ("tutorial", "real-timeline", "siberia", "nato")
+SCENARIOS = ("tutorial", "real-timeline", "siberia", "nato", "armenia-2021")
 SEEDS = (1, 2, 7)
 
 
