@@ -20,7 +20,7 @@ SAMPLE = (
     "commands ", "python ", "vocabulary ", "columns ", "settings", "orders.json", "readme.py", "mesa_model.py", "table.py",
     "read_results.py", "saves/own-world.article4", "saves/generic-goals", "saves/tutorial-finished", "worlds/my-world",
     "warsaw-pact.article4world", "results/batch", "archive.zip", "archive-sweep", ": merge",
-    "summits_env.py", "saves/own-calendar",
+    "summits_env.py", "saves/own-calendar", "saves/own-appeals", "brigade.article4world",
 )  # fmt: skip
 """Parts of the names of the checks in the default run."""
 
