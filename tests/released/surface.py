@@ -37,6 +37,8 @@ EXPORTED = (
     "sim.scenario.models.effects", "sim.gui.kit.widgets", "sim.gui.screens.battle.screen", "sim.gui.screens.common.panel",
     "sim.gui.screens.flow.settings_dialog", "sim.gui.screens.flow.tutorial", "sim.gui.screens.inspectors.force",
 )  # fmt: skip
+# Members of public classes that the reference excludes from the stable interface.
+UNSTABLE = ("Question.briefs",)
 
 
 def plain(value):
@@ -84,7 +86,7 @@ def described(thing):
     for base in reversed(thing.__mro__):
         if base.__module__.startswith("sim."):
             for name, member in vars(base).items():
-                if not name.startswith("_"):
+                if not name.startswith("_") and f"{base.__name__}.{name}" not in UNSTABLE:
                     members[name] = signature(member) if inspect.isfunction(member) else None
     if dataclasses.is_dataclass(thing):
         members |= {field.name: None for field in dataclasses.fields(thing)}
@@ -143,10 +145,10 @@ def fuller_python(also=()):
         for key in keys or module.__all__:
             found[f"{name}:{key}"] = {"tier": "documented", **described(getattr(module, key))}
     for name in EXPORTED:
-        found |= {
-            f"{name}:{key}": {"tier": "exported", "signature": None}
-            for key in getattr(importlib.import_module(name), "__all__", ())
-        }
+        defined = vars(importlib.import_module(name))
+        # Deprecated aliases also enter an `__all__`. Those that a release offered are in its own corpus.
+        keys = [key for key in defined.get("__all__", ()) if key in defined]
+        found |= {f"{name}:{key}": {"tier": "exported", "signature": None} for key in keys}
     return found
 
 
