@@ -19,6 +19,7 @@ from sim.gui.screens.flow.featured_starts import featured_starts, tutorial_start
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.tutorial import begin
 from sim.gui.screens.play.motion import StillScreen
+from sim.gui.screens.scene.chamber import ENEMY
 from sim.orders.order import Order
 from sim.orders.prices import open_crisis_index
 from sim.scenario.load import load
@@ -77,6 +78,15 @@ def test_pointing_at_a_visit_shows_its_journey_and_the_stands_that_the_next_scre
     news = to_the_question(stage, screen)[0].stage
     assert news.aftermath[0].result == promised.result
     assert {seat.flag: seat.stance for seat in news.seats if seat.state != "ARM"} == {one[0]: one[1] for one in promised.flags}
+    stage.app.close()
+
+
+def test_the_map_of_a_visit_shows_the_rival_and_no_suspended_member_as_an_ally():
+    stage, screen = seated(start("armenia-2021", "ARM", "one-brigade"))
+    to_the_kind(stage, screen, VOTE)
+    screen.answer("vote:abstain")
+    looks = dict(next(prompts(stage, screen)).pages[0].stage.map.ground.looks)
+    assert looks["AZE"] == ENEMY and "KAZ" in looks and "UZB" not in looks
     stage.app.close()
 
 

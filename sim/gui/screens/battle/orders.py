@@ -12,6 +12,7 @@ from sim.gui.kit.widgets import button, explain
 from sim.gui.number_format import format_number
 from sim.gui.portrait_choice import local_face
 from sim.gui.screens.battle.protocols import BattleControls
+from sim.gui.screens.battle.side_panels import format_frequency
 from sim.gui.screens.battle.state import BattleView, OrderOption
 from sim.gui.screens.common.battle_text import (
     ORDER_ICONS,
@@ -26,7 +27,6 @@ from sim.gui.screens.common.battle_text import (
 )
 from sim.report.names import sentence_case
 from sim.vocab import theatre as words
-from sim.vocab.number_format import percent
 
 
 def orders_bar(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> None:
@@ -209,7 +209,10 @@ def change_at(front: BattleView, place: int, before: Outlook, after: Outlook) ->
         status = words.CONTESTED if front.status(place) == words.LOST else words.LOST
     old, new = one[status], other[status]
     text = translate(
-        "{status} {before} → {after}", status=status_label(status, front.is_challenger), before=percent(old), after=percent(new)
+        "{status} {before} → {after}",
+        status=status_label(status, front.is_challenger),
+        before=format_frequency(old),
+        after=format_frequency(new),
     )
     return text, new <= old if status == words.LOST else new >= old
 

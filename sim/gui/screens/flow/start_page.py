@@ -188,7 +188,7 @@ def _draw_seats(ui: Ui, opening: StartPage, world: World, starts: list[FeaturedS
 
 
 def _draw_foot(ui: Ui, opening: StartPage, row: Box) -> None:
-    app, x = opening.app, row.x - 10.0
+    app, x = opening.app, row.x
     entries = (
         ("tutorial", translate("Learn to play"), "graduation-cap", lambda: app.push(Briefing(app, tutorial_start()))),
         ("free", translate("Other scenarios"), "globe", opening.open_picker),

@@ -196,7 +196,8 @@ def _setting(chamber: Chamber, game: Game, seat: str, brief: Brief, palette: str
             return picture, *chamber.front_of(brief.front, palette, state, -1), -1
         return picture, (spot,), chamber.map_of([spot.at], palette, state), -1
     if not brief.card:
-        return brief.picture or "hall", (), chamber.alliance_map(palette), -1
+        rival = next((game.names.state(way.flag) for way in brief.ways if way.tone == "danger" and way.flag), -1)
+        return brief.picture or "hall", (), chamber.alliance_map(palette, rival), -1
     card = game.cabinets[seat].dealt(brief.card, game.cabinets[seat].card_log.whom[brief.card], False)
     label = towns_in(game.scenario).get(card.spot.name) or translate_place(card.spot.name)
     entry, spot = card.entry, Spot((card.spot.longitude, card.spot.latitude), label, "map-pin", "blue")

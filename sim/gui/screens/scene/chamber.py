@@ -168,14 +168,15 @@ class Chamber:
         markers = adapter.crisis_markers(self.snapshot, self._territory, self.capitals, placed, countries)
         return next((marker.at for marker in markers if marker.id == str(crisis)), self.capital_of(target))
 
-    def alliance_map(self, palette: str) -> MapView:
+    def alliance_map(self, palette: str, enemy: int = -1) -> MapView:
         """Return the map that shows all members, or all states if there are none."""
-        return self.map_of([self.capital_of(state) for state in self.members or range(len(self.names.states))], palette)
+        capitals = [self.capital_of(state) for state in self.members or range(len(self.names.states))]
+        return self.map_of(capitals, palette, enemy=enemy)
 
     def map_of(self, subject: Iterable[Place], palette: str, target: int = -1, enemy: int = -1) -> MapView:
         """Return the map around some places, with the members, the players, the `target` and its `enemy` in their own colours."""
         looks, states, entry = membership(palette), self.names.states, self.scenario.map
-        allied = frozenset(states[state] for state in self.members)
+        allied = frozenset(states[state] for state in self.attending)
         styles = dict.fromkeys(entry.wastelands, WASTELAND) | dict.fromkeys(allied, looks["member"])
         styles |= {states[state]: look for state, look in ((target, TARGET), (enemy, ENEMY)) if state >= 0}
         styles |= {state: PLAYED for state, is_played in zip(states, self.space.world.states["played"], strict=True) if is_played}
