@@ -87,7 +87,8 @@ class GameReadings(Bargaining, GameRecord):
         return self._present_narrator().secretaries.current[self.names.organisation(organisation)]
 
     def _present_narrator(self) -> Narrator:
-        count = len(self.events)
+        # Wording the chronicle is slow. Once that has begun, it has to keep up, because it needs the same narrator.
+        count = len(self.events) if self._events.get(self.branch) else self.seen_events
         narrator = self._narrator_after(count)
         self._narrator = narrator, self.branch, count
         return narrator
@@ -95,10 +96,12 @@ class GameReadings(Bargaining, GameRecord):
     def _narrator_after(self, count: int) -> Narrator:
         """Return a narrator that has followed the first `count` rows of this branch."""
         cached, self._narrator = self._narrator, None
-        if cached is not None and cached[1:] == (self.branch, count):
-            return cached[0]
-        narrator = Narrator(self.scenario, self.names, self.beginning.setup.seed, self.beginning.start.space.world)
-        for row in self.branch.events[:count]:
+        if cached is not None and cached[1] is self.branch and cached[2] <= count:
+            narrator, _, followed = cached
+        else:
+            narrator = Narrator(self.scenario, self.names, self.beginning.setup.seed, self.beginning.start.space.world)
+            followed = 0
+        for row in self.branch.events[followed:count]:
             narrator.follow(row, self.names)
         return narrator
 

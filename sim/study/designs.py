@@ -9,7 +9,7 @@ import itertools
 from collections.abc import Sequence
 
 import numpy as np
-from scipy.stats import qmc
+import scipy  # loads `stats`, which takes a second, only when it is used
 
 from sim.study.factors import Factor
 
@@ -36,7 +36,7 @@ def points(design: str, factors: Sequence[Factor], most: int, seed: int) -> np.n
 
 def _latin(factors: int, most: int, seed: int) -> np.ndarray:
     """Return a Latin hypercube: each factor has one point in each of `most` equal parts of its range."""
-    return qmc.LatinHypercube(factors, rng=seed).random(most)
+    return scipy.stats.qmc.LatinHypercube(factors, rng=seed).random(most)
 
 
 def _grid(factors: int, most: int, _seed: int) -> np.ndarray:
@@ -52,7 +52,7 @@ def _radial(factors: int, most: int, seed: int) -> np.ndarray:
     groups = most // (factors + 1)
     if groups < 2:
         raise ValueError(f"morris needs {2 * (factors + 1):,} points or more for {factors} factors")
-    pairs = qmc.Sobol(2 * factors, rng=seed).random(_power_of_two(groups))
+    pairs = scipy.stats.qmc.Sobol(2 * factors, rng=seed).random(_power_of_two(groups))
     return _moved(pairs[:, :factors], pairs[:, factors:], with_second=False)[: groups * (factors + 1)]
 
 
@@ -65,7 +65,7 @@ def _sampled(factors: int, most: int, seed: int) -> np.ndarray:
             f"sobol needs {least:,} points or more for {factors} factors, and a few hundred times that for useful estimates"
         )
     groups = 2 ** int(np.log2(groups))
-    pairs = qmc.Sobol(2 * factors, rng=seed).random(groups)
+    pairs = scipy.stats.qmc.Sobol(2 * factors, rng=seed).random(groups)
     return _moved(pairs[:, :factors], pairs[:, factors:], with_second=True)
 
 

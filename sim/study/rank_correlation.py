@@ -8,7 +8,7 @@ single-step maximum test of Westfall and Young (1993), so it also corrects for t
 import math
 
 import numpy as np
-from scipy import linalg, stats
+import scipy  # loads `stats`, which takes a second, only when it is used
 
 from sim.batch.intervals import Z95, Estimate
 
@@ -71,10 +71,10 @@ def noise_floor(points: np.ndarray, outcomes: np.ndarray, alpha: float = ALPHA) 
     freedom, columns = count - factors - 1, outcomes.shape[1]
     exceeding = int(alpha * (SHUFFLES + 1))
     if count * factors * (factors + columns) > MOST_WORK or not exceeding:
-        critical = float(stats.t.isf(alpha / (2 * factors * columns), freedom))
+        critical = float(scipy.stats.t.isf(alpha / (2 * factors * columns), freedom))
         return critical / math.sqrt(freedom + critical**2)
     design = _unit_ranks(points)
-    basis = np.asarray(linalg.orth(design, rcond=TINY))
+    basis = np.asarray(scipy.linalg.orth(design, rcond=TINY))
     results = _unit_ranks(outcomes)
     residuals = results - basis @ (basis.T @ results)
     lengths = np.linalg.norm(residuals, axis=0)
@@ -92,6 +92,6 @@ def noise_floor(points: np.ndarray, outcomes: np.ndarray, alpha: float = ALPHA) 
 
 def _unit_ranks(values: np.ndarray) -> np.ndarray:
     """Return the ranks of each column, centred and scaled to length 1."""
-    ranks = stats.rankdata(values, axis=0)
+    ranks = scipy.stats.rankdata(values, axis=0)
     ranks -= ranks.mean(axis=0)
     return ranks / np.linalg.norm(ranks, axis=0)

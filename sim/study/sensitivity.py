@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 import numpy as np
-from scipy import stats
+import scipy  # loads `stats`, which takes a second, only when it is used
 
 from sim.batch.intervals import Estimate, mean
 from sim.study.designs import ONE_AT_A_TIME
@@ -185,4 +185,4 @@ def _chance_of_side(place: int, within: dict[int, np.ndarray], holds: np.ndarray
     """Return the p-value (Fisher's exact test) of one factor's bounds, among the points within all other bounds."""
     others = np.logical_and.reduce([np.ones(len(holds), bool), *(mask for other, mask in within.items() if other != place)])
     inside = others & within[place]
-    return float(stats.hypergeom.sf(holds[inside].sum() - 1, others.sum(), holds[others].sum(), inside.sum()))
+    return float(scipy.stats.hypergeom.sf(holds[inside].sum() - 1, others.sum(), holds[others].sum(), inside.sum()))

@@ -9,7 +9,8 @@ from sim.game.core.goals import Goal, recorded, score_of
 from sim.game.core.position import GamePosition
 from sim.game.core.standings import Standing, Standings
 from sim.orders.meter_readings import read_meters
-from sim.scenario.evaluate import read_out
+from sim.scenario.evaluate import read_array
+from sim.scenario.models.readings import first_ending
 from sim.world.layout import World
 
 
@@ -45,7 +46,11 @@ def read_goals(game: GamePosition, branch: GameBranch, world: World, state: str,
 
 def read_ending(game: GamePosition, world: World) -> str | None:
     """Return the id of the scenario's ending that would apply if the game ended in this world state."""
-    return read_out(game.beginning.start, world).ending if game.scenario.endings else None
+    start = game.beginning.start
+    if not start.scenario.endings:
+        return None
+    conditions = read_array(start.setting, world)[first_ending(start.scenario) :]
+    return next((name for name, holds in zip(start.scenario.endings, conditions, strict=False) if holds), None)
 
 
 def read_standings(game: GamePosition, branch: GameBranch, world: World, ledgers: Mapping[str, Ledger]) -> Standings:

@@ -7,6 +7,7 @@ with the constants of `sim.theatre` against documented crises.
 
 import math
 from collections.abc import Iterator, Mapping
+from functools import cache
 from itertools import product
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -224,17 +225,18 @@ def scene_in(states: Mapping[str, StateView], target: str, enemy: str | None) ->
     if enemy is None or enemy == target or enemy not in states:
         ways = [-math.inf if town.restive else -distance_degrees(town.at, capital_coordinates(state)) for town in towns]
         return Scene(ways.index(min(ways)))
-    neighbours = [name for name, other in states.items() if name in state.neighbours or target in other.neighbours]
-    if enemy not in neighbours:
+    if enemy not in state.neighbours and target not in states[enemy].neighbours:
         ways = [distance_degrees(town.at, capital_coordinates(states[enemy])) for town in towns]
         return Scene(ways.index(min(ways)))
 
+    @cache
     def way_to(name: str, here: At) -> float:
         return min(
             distance_degrees(here, at)
             for at in (capital_coordinates(states[name]), *(one.at for one in states[name].towns.values()))
         )
 
+    neighbours = [name for name, other in states.items() if name in state.neighbours or target in other.neighbours]
     first, *others = sorted(range(len(towns)), key=lambda town: way_to(enemy, towns[town].at))
     apart = (town for town in others if FLANKS[0] < distance_degrees(towns[first].at, towns[town].at) <= FLANKS[1])
     facing = (town for town in apart if way_to(enemy, towns[town].at) <= min(way_to(name, towns[town].at) for name in neighbours))
@@ -304,8 +306,8 @@ def site_at(feature: Feature, town: str, name: Mapping[Any, str], at: At) -> Sit
     if feature.kind not in OF_TOWNS:
         spoken = name_feature(feature.kind.replace("_", " "), {"en": town, **name})
     gate = feature.kind in GATES
-    site = Site(f"{town}-{feature.kind}", spoken, feature.kind, at, feature.worth, feature.cover, feature.people, gate)
-    return site._replace(inhabitants=INHABITANTS.get(feature.kind, 0.0))
+    id, inhabitants = f"{town}-{feature.kind}", INHABITANTS.get(feature.kind, 0.0)
+    return Site(id, spoken, feature.kind, at, feature.worth, feature.cover, feature.people, gate, inhabitants=inhabitants)
 
 
 def sites_anywhere(state_id: str, state: StateView) -> Iterator[Site]:
@@ -362,10 +364,14 @@ def fill_grounds(setting: "Setting", scenario: ScenarioView, names: NameIndex, s
         firsts = {scene: row + order * len(LAYOUTS) for order, scene in enumerate(distinct)}
         setting.fronts["ground"][target] = [firsts[scene] for scene in scenes]
         risings = [(rising_scene(state, day), LAYOUTS[words.RISING_LAYOUT]) for day in range(words.RISING_SCENES)]
+        written: dict[tuple[Scene, tuple[Feature, ...]], int] = {}
         for scene, layout in (*product(firsts, LAYOUTS), *risings):
             against = layout is LAYOUTS[OF_COUPS]
             setting.grounds[row] = (0, -1, against, 0, False, False, False, False, 1.0, words.BY_KIND, 0.0, 0.0, 0.0, 0.0, 0.0, 0)
-            write_sites(setting, names, row, default_sites(name, state, layout, scene))
+            if (earlier := written.setdefault((scene, layout), row)) == row:
+                write_sites(setting, names, row, default_sites(name, state, layout, scene))
+            else:
+                setting.ground_places[row] = setting.ground_places[earlier]
             row += 1
 
 

@@ -73,6 +73,11 @@ def readings_of(scenario: Scenario) -> Iterator[Reading]:
             yield Reading(("measures", name, "if"), measure.given, (A_TRUTH,), *when)
 
 
+def first_ending(scenario: Scenario) -> int:
+    """Return the index of the first ending in `readings_of`."""
+    return len(scenario.measures) + sum(len(entry.objectives) for entry in scenario.states.values())
+
+
 def _measure(path: KeyPath, measure: MeasureEntry) -> Reading:
     key = (*path, "expression")
     if isinstance(measure.when, date):
