@@ -30,6 +30,8 @@ settings.load_profile("article4")
 gc.set_threshold(5_000_000, 20, 20)
 NEW_OBJECTS = 30_000
 """The number of new objects that triggers a collection between two tests."""
+KEPT_TEMPORARY = 3
+"""How many of the latest temporary scenarios stay cached, because the tests of a file often share one."""
 
 
 @pytest.fixture(autouse=True, scope="session")
@@ -77,7 +79,7 @@ def evict_temporary_scenarios():
     """Evict the scenarios that a test wrote, which would otherwise push the shipped ones out of the cache."""
     for module in ("sim.scenario.reader.cache", "sim.scenario.result_cache"):
         memory = getattr(sys.modules.get(module), "_memory", {})
-        for key in [key for key in [*memory] if not is_project_file(key[0])]:
+        for key in [key for key in [*memory] if not is_project_file(key[0])][:-KEPT_TEMPORARY]:
             memory.pop(key, None)
 
 

@@ -34,6 +34,12 @@ def blank_maps(monkeypatch, tmp_path):
     monkeypatch.setattr(backdrop, "render_view", lambda view, camera, density: pygame.Surface((camera.wide, camera.high)))
 
 
+def skip_background_work(monkeypatch):
+    """For a test that reads years of questions: write no autosaves, and do not replay the game for its ending's comparison."""
+    monkeypatch.setattr("sim.gui.save_slots.autosaved", lambda moment: "")
+    monkeypatch.setattr("sim.gui.screens.flow.ending.Ending._compare", lambda ending: None)
+
+
 def seated(game, is_loaded=False, **settings):
     settings = {"reduced_motion": True, "nightly_orders": False, **settings}
     stage = Stage(lambda app: game_screen(app, game, is_loaded), (1280, 720), **settings)

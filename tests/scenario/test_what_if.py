@@ -133,12 +133,12 @@ def test_a_game_begins_at_the_start_and_its_save_opens_without_the_file(bookmark
 
 
 @pytest.mark.parametrize("value", ["5", "majority", "[aid]", "[]", "null"])
-@pytest.mark.parametrize("line", ["start: 2023-03-01\nevents: %s", "organisations: {CSTO: {charter: {votes: %s}}}"])
+@pytest.mark.parametrize("line", ["start: 2001-03-01\nevents: %s", "organisations: {COMPACT: {charter: {votes: %s}}}"])
 def test_a_voting_rule_does_not_change_the_message_about_a_section_of_the_wrong_type(line, value):
     messages = []
     for voting in ("", "voting: ballot"):
         with pytest.raises(ScenarioError) as refused:
-            load_text(f"format: 5\nextends: real-timeline\n{line % value}\n{voting}\n", "a.yaml")
+            load_text(f"format: 5\nextends: tutorial\n{line % value}\n{voting}\n", "a.yaml")
         messages.append(str(refused.value))
     assert messages[0] == messages[1]
 

@@ -11,7 +11,6 @@ from pathlib import Path
 
 import anyio
 import pytest
-from mcp import Client, MCPError, StdioServerParameters
 
 from sim.cli import main
 from sim.game.storage import saves
@@ -146,6 +145,8 @@ def test_json_lines_lose_nothing_at_a_signal_or_at_the_end_of_input(tmp_path):
 
 @pytest.mark.extended
 def test_an_mcp_client_plays_a_whole_game_with_a_deal(tmp_path):
+    from mcp import Client, MCPError, StdioServerParameters  # deferred: it would slow down every collection
+
     program, *arguments = command(*JANUARY, "--mcp", "--saves", tmp_path)
     texts = []
 

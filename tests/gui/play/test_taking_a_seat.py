@@ -1,13 +1,15 @@
 """A player in the council scene: every question is readable, one answer settles an appeal, and the keyboard suffices."""
 
 import random
+from functools import cache
 
 import pytest
-from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_kind, to_the_question  # noqa: F401
+from gui.scene import assert_readable, blank_maps, prompts, seated, skip_background_work, to_the_kind, to_the_question  # noqa: F401
 from gui.stage import Stage
 
 from sim.game.core.setup import Setup
 from sim.game.storage import saves
+from sim.game.storage.copies import copy_of
 from sim.game.turns.questions import DECISION, PASS, VOTE
 from sim.gui.screens.flow.watching import WatchExits, load_history
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
@@ -15,14 +17,21 @@ from sim.gui.screens.watch.screen import WatchScreen
 from sim.vocab import kinds
 
 
-def in_kazakhstans_crisis(seat):
+@cache
+def played_until_kazakhstans_crisis(seat):
     history = load_history(Setup("real-timeline"), has_seed=False)
     episode = next(one for one in history.episodes if history.names.states[one.target] == "KAZ")
     return history.game_on(episode.day, seat), episode
 
 
+def in_kazakhstans_crisis(seat):
+    game, episode = played_until_kazakhstans_crisis(seat)
+    return copy_of(game), episode
+
+
 @pytest.mark.parametrize(("world", "seat", "language"), [("real-timeline", "ARM", "en"), ("siberia", "CUB", "ru")])
-def test_every_question_of_a_taken_seat_is_readable_and_its_answers_are_legal(world, seat, language):
+def test_every_question_of_a_taken_seat_is_readable_and_its_answers_are_legal(world, seat, language, monkeypatch):
+    skip_background_work(monkeypatch)
     history, dice = load_history(Setup(world), has_seed=False), random.Random(1)
     stage, screen = seated(history.game_on(history.episodes[0].day, seat), language=language)
     kinds_asked = set()
@@ -85,3 +94,13 @@ def test_going_back_to_watching_saves_the_game(tmp_path):
     (path,) = tmp_path.rglob(f"*{saves.ENDING}")
     assert saves.load(path).day == day
     stage.app.close()
+
+
+def test_a_copy_that_has_not_worded_its_chronicle_names_the_same_leaders():
+    worded, plain = (in_kazakhstans_crisis("ARM")[0] for _ in range(2))
+    for years in (2, 12, 5, 20):
+        for game in (worded, plain):
+            game.rewind(game.first_day + 365 * years)
+        assert worded.events and not plain._events
+        assert [*map(plain.leader_name, plain.names.states)] == [*map(worded.leader_name, plain.names.states)]
+    assert [event.text for event in plain.events] == [event.text for event in copy_of(plain).events]
