@@ -1,6 +1,7 @@
 """Convert raw arrays to readable columns: ordinals to dates, enumeration values to names, missing values to null."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import lru_cache
 
 import numpy as np
 import polars as pl
@@ -25,24 +26,22 @@ def dates(days: np.ndarray) -> pl.Series:
 
 def words(numbers: np.ndarray, vocabulary: Sequence[str], none: int = -1) -> pl.Series:
     """Convert enumeration values to names. `none` and values outside the vocabulary become null."""
-    return pl.Series(_texts(vocabulary, none), dtype=pl.String).gather(pl.Series(_places(numbers, vocabulary)))
+    places = (numbers + 1).astype(np.uint32)  # a negative number wraps around, and so lies beyond the vocabulary too
+    np.minimum(places, len(vocabulary) + 1, out=places)
+    return _texts(tuple(vocabulary), none)[pl.Series(places)]  # `gather` would plan a query, which takes five times as long
 
 
 def words_by_column(numbers: np.ndarray, vocabulary: Sequence[str], none: int = -1) -> list[pl.Series]:
-    """Apply `words` to each column of a 2-D array. One combined lookup takes a third of the time of separate ones."""
-    return _apart(words(numbers.ravel(order="F"), vocabulary, none), numbers.shape)
+    """Apply `words` to each column of a 2-D array."""
+    return _by_column(lambda used: words(numbers.T[used].ravel(), vocabulary, none), numbers != none)
 
 
-def _texts(vocabulary: Sequence[str], none: int) -> list[str | None]:
-    """Return the vocabulary padded with None at both ends, and with None in place of `none`."""
+@lru_cache
+def _texts(vocabulary: tuple[str, ...], none: int) -> pl.Series:
+    """Return the vocabulary padded with null at both ends, and with null in place of `none`."""
     texts = [None, *vocabulary, None]
     texts[none + 1] = None
-    return texts
-
-
-def _places(numbers: np.ndarray, vocabulary: Sequence[str]) -> np.ndarray:
-    """Return each value's index into `_texts`."""
-    return np.clip(numbers + 1, 0, len(vocabulary) + 1).astype(np.uint32)
+    return pl.Series(texts, dtype=pl.String)
 
 
 def where(values: np.ndarray, known: np.ndarray) -> pl.Series:
@@ -52,13 +51,16 @@ def where(values: np.ndarray, known: np.ndarray) -> pl.Series:
 
 def where_by_column(values: np.ndarray, known: np.ndarray) -> list[pl.Series]:
     """Apply `where` to each column of a 2-D array."""
-    return _apart(where(values.ravel(order="F"), known.ravel(order="F")), values.shape)
+    return _by_column(lambda used: where(values.T[used].ravel(), known.T[used].ravel()), known)
 
 
-def _apart(whole: pl.Series, shape: tuple[int, ...]) -> list[pl.Series]:
-    """Split a column-major series of the given (rows, columns) shape into its columns."""
-    rows, count = shape
-    return [whole.slice(column * rows, rows) for column in range(count)]
+def _by_column(convert: Callable[[np.ndarray], pl.Series], known: np.ndarray) -> list[pl.Series]:
+    """Convert the columns that have a known value in one call, and split the result. Many have none: outsiders never vote."""
+    rows, used = len(known), np.asarray(known.any(axis=0))
+    whole = convert(used)
+    empty = whole.clear(rows)
+    parts = (whole.slice(column * rows, rows) for column in range(len(used)))
+    return [next(parts) if is_used else empty for is_used in used]
 
 
 def _without(series: pl.Series, unknown: np.ndarray) -> pl.Series:

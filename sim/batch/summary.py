@@ -125,11 +125,11 @@ class SummaryAccumulator:
         order = {kinds.INSTRUMENTS[measure]: rank for rank, measure in enumerate(BY_STRENGTH)}
         last = frame.filter(~pl.col("faulted") & pl.col("last") & (pl.col("crisis") > 0))
         ranked = last.with_columns(rank=pl.col("granted").replace_strict(order, default=0, return_dtype=pl.Int64))
-        per_run = ranked.group_by("seed", *AppealKey._fields).agg(pl.col("rank").max())
-        for *parts, rank, runs in per_run.group_by(*AppealKey._fields, "rank").len().iter_rows():
-            self._answers.setdefault(AppealKey(*parts), Counter())[kinds.INSTRUMENTS[BY_STRENGTH[rank]]] += runs
-        for *parts, date in ranked.group_by(*AppealKey._fields).agg(pl.col("asked_on").min()).iter_rows():
+        per_run = ranked.group_by("seed", *AppealKey._fields).agg(pl.max("rank"), pl.min("asked_on"))
+        counts = per_run.group_by(*AppealKey._fields, "rank").agg(pl.len(), pl.min("asked_on"))
+        for *parts, rank, runs, date in counts.iter_rows():
             affair = AppealKey(*parts)
+            self._answers.setdefault(affair, Counter())[kinds.INSTRUMENTS[BY_STRENGTH[rank]]] += runs
             self._first_seen[affair] = min(self._first_seen.get(affair, "9999-12-31"), str(date))
 
     def _take_refusals(self, frame: pl.DataFrame) -> None:

@@ -45,18 +45,22 @@ class ChunkQueue:
     def __init__(self, gaps: Sequence[tuple[int, int]], lanes: int, size: int | None = None) -> None:
         """Queue the inclusive run ranges `gaps` for `lanes` workers. `size` fixes the chunk size, which is otherwise adaptive."""
         self._left = [list(gap) for gap in reversed(gaps)]
+        self._runs = sum(last - first + 1 for first, last in gaps)
         self._lanes = lanes
         self._fixed = size
         self._costs: deque[Cost] = deque(maxlen=RECENT)
         self._lock = threading.Lock()
 
-    def take(self, most: int) -> tuple[int, int] | None:
-        """Return the next chunk as (first, last), with at most `most` runs, or None if none is left."""
+    def take(self, most: int, simulated: int = 0) -> tuple[int, int] | None:
+        """Return the next chunk as (first, last), with at most `most` runs, or None if none is left.
+
+        `simulated` counts the runs that all workers have finished, including those of their current chunks.
+        """
         with self._lock:
             if not self._left:
                 return None
             first, last = self._left[-1]
-            end = min(last, first + min(most, self._size()) - 1)
+            end = min(last, first + min(most, self._size(simulated)) - 1)
             if end == last:
                 self._left.pop()
             else:
@@ -68,7 +72,7 @@ class ChunkQueue:
         with self._lock:
             self._costs.append(cost)
 
-    def _size(self) -> int:
+    def _size(self, simulated: int) -> int:
         """Return the size of the next chunk: 1 until a timing is known, and smaller towards the end."""
         if self._fixed is not None:
             return self._fixed
@@ -78,9 +82,9 @@ class ChunkQueue:
         least = max(1, math.ceil(WORTH_WRITING * max(cost.writing for cost in self._costs) / seconds_a_run))
         left = sum(last - first + 1 for first, last in self._left)
         if left < (self._lanes + 1) * least:
-            # Finish with one equal chunk per thread; halving further would give chunks too small to be worth writing.
-            self._fixed = math.ceil(left / self._lanes)
-            return self._fixed
+            # Share what the other threads have yet to simulate too, so that all end together.
+            # The margin leaves no remainder that takes longer to write than to simulate.
+            return math.ceil((self._runs - simulated) / self._lanes) + least // WORTH_WRITING
         return max(least, min(int(PIECE / seconds_a_run), left // (2 * self._lanes)))
 
 
@@ -166,7 +170,7 @@ class WorkerPool:
 
         try:
             while not self._stop.is_set():
-                piece = self._work.take(place.most_runs())
+                piece = self._work.take(place.most_runs(), self.simulated)
                 if piece is None:
                     return
                 began = time.monotonic()

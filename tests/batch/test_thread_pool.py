@@ -60,12 +60,26 @@ def test_threads_share_without_loss():
     assert sorted(run for first, last in found for run in range(first, last + 1)) == list(range(10_000))
 
 
-def test_pieces_follow_the_pace_and_end_alike():
+def test_pieces_follow_the_pace():
     sizes = [last - first + 1 for first, last in taken(ChunkQueue([(0, 9_999)], 2), 10**6, a_run=0.001, writing=0.01)]
     assert sizes[0] == 1
     assert max(sizes) == pytest.approx(PIECE / 0.001)
     assert min(sizes[1:]) >= WORTH_WRITING * 0.01 / 0.001
-    assert sizes[-2] - sizes[-1] <= 1, "both threads end with pieces of one length"
+
+
+@pytest.mark.parametrize("most", [150, 10**6])
+@pytest.mark.parametrize("delay", [0, 70])
+def test_two_threads_end_together(most, delay):
+    """Time is counted in runs. One thread begins later, so it is in the middle of a chunk when the other takes its last."""
+    for runs in range(1000, 1300, 10):
+        work, ends, chunks = ChunkQueue([(0, runs - 1)], 2), [0, delay], []
+        work.note(Cost(100, 1.0, 0.1))
+        while piece := work.take(most, sum(min(size, min(ends) - began) for began, size in chunks)):
+            now, size = min(ends), piece[1] - piece[0] + 1
+            chunks.append((now, size))
+            ends[ends.index(now)] += size
+        assert max(ends) - min(ends) <= 21, "twice the time of writing a chunk"
+        assert len(chunks) <= runs / 150 + 2
 
 
 class Clock:

@@ -56,7 +56,7 @@ class AllianceTotals:
         elif name == "crises":
             self._take_appeals(frame.filter("appealed", faulted=False, organisation=self._focus))
         elif name == "decisions":
-            self._take_objections(frame.filter(pl.any_horizontal(*MOTIONS.values()), faulted=False, organisation=self._focus))
+            self._take_objections(frame.lazy().filter(faulted=False, organisation=self._focus))
 
     def _take_statuses(self, runs: pl.DataFrame) -> None:
         statuses = runs.select("^status_.*$").unpivot().filter(pl.col("value").is_in(ESTRANGED))
@@ -77,12 +77,13 @@ class AllianceTotals:
         for event, kind, target, day, count in wars.group_by(*keys, "date").len().iter_rows():
             self._appeals[event, kind, target].days[str(day)] += count
 
-    def _take_objections(self, motions: pl.DataFrame) -> None:
+    def _take_objections(self, decisions: pl.LazyFrame) -> None:
         """Count the noes. Where an absence alone stopped a motion, the absent members are its objectors."""
+        motions = decisions.filter(pl.any_horizontal(*MOTIONS.values()))
         is_force = pl.col("matter") == "use_of_force"
         objection = pl.when(pl.col("no") > 0).then(pl.lit("no")).otherwise(pl.lit("absent"))
         groups = motions.select(pl.col("^vote_.*$") == objection, is_force=is_force, is_blocked=MOTIONS["blocked"])
-        for counts in groups.group_by("is_force", "is_blocked").sum().iter_rows(named=True):
+        for counts in groups.group_by("is_force", "is_blocked").sum().collect().iter_rows(named=True):
             name = "blocked" if counts.pop("is_blocked") else "outvoted"
             for key in (name, f"{name}_force") if counts.pop("is_force") else (name,):
                 self._objections.update({(column.removeprefix("vote_"), key): count for column, count in counts.items()})

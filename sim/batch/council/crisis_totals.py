@@ -1,6 +1,7 @@
 """Count from a batch's stored tables, crisis by crisis, who asked for what, who blocked it, what came and how it ended."""
 
 from collections import Counter, defaultdict
+from collections.abc import Callable
 from datetime import date
 from itertools import accumulate
 from pathlib import Path
@@ -35,6 +36,7 @@ OBSTACLES = {
 TABLES = ("crises", "decisions", "deployments")
 KEY = ("event", "kind", "target")
 CRISIS = ("seed", "crisis")
+CRISIS_FACTS = ("date", "peak", "appealed", "organisation", "troops_arrived", "outcome")
 COUNTED_RUNS = ("defence_invoked", "defence_adopted", "rapid_force_deployed")
 RUNS_AT_ONCE = 20_000
 """Limits the memory that a large batch needs."""
@@ -78,11 +80,19 @@ def _named(position: pl.Expr, names: Data) -> pl.Expr:
     return position.replace_strict(dict(enumerate(names)), default="nothing", return_dtype=pl.String)
 
 
-def by_state(rows: pl.LazyFrame, prefix: str, *index: str) -> pl.LazyFrame:
-    """Return a row with `state` and `value` for each column with this prefix. Tables of format 3 lack some and give no rows."""
-    values = rows.with_columns(pl.selectors.starts_with(prefix).cast(pl.String), pl.lit(None, pl.String).alias(prefix))
-    values = values.unpivot(pl.selectors.starts_with(prefix), index=[*CRISIS, *KEY, *index], variable_name="state")
-    return values.drop_nulls("value").with_columns(pl.col("state").str.strip_prefix(prefix))
+def _states_where(rows: pl.LazyFrame, prefix: str, test: Callable[[pl.Expr], pl.Expr], *kept: str) -> pl.LazyFrame:
+    """Return a row for each `state` whose column with this prefix passes the test, with its motive `why` if there is one.
+
+    Tables of format 3 have neither motives nor senders.
+    """
+    table, nothing = rows.collect(), pl.lit(None, pl.String)
+    parts = [table.clear().lazy().select(*CRISIS, *kept, state=nothing, why=nothing)]
+    for passes in table.select(test(pl.selectors.starts_with(prefix).as_expr())):
+        if passes.any():
+            state = passes.name.removeprefix(prefix)
+            why = pl.col(f"why_{state}") if f"why_{state}" in table else nothing
+            parts.append(table.lazy().select(*CRISIS, *kept, state=pl.lit(state), why=why).filter(passes))
+    return pl.concat(parts)
 
 
 def _once(rows: pl.LazyFrame) -> pl.LazyFrame:
@@ -94,26 +104,23 @@ def _counts(crises: pl.LazyFrame, decisions: pl.LazyFrame, forces: pl.LazyFrame,
     """Return frames with the columns `KEY`, then what is counted, then the count."""
     is_own = pl.col("organisation") == focus
     decisions = decisions.filter(is_own, pl.col("crisis") > 0)
+    ballots = decisions.filter(OBSTACLES["noes"]).select(*CRISIS, "claim", "instrument", "^(vote|why)_.*$")
+    first = pl.min_horizontal(pl.when(applies).then(index) for index, applies in enumerate(OBSTACLES.values()))
+    decisions = _once(decisions.select(*CRISIS, "claim", "instrument", "last", "granted", first=first))
     grants = decisions.filter("last").group_by(CRISIS).agg(own=strength_of("granted").max())
-    crises = crises.join(grants, on=CRISIS, how="left").with_columns(
-        pl.col("own").fill_null(-1), wanted=strength_of("sought"), best=strength_of("best_response")
-    )
-    crises = _once(crises.drop(pl.selectors.starts_with("motive_")))
+    crises = crises.select(*CRISIS, *KEY, *CRISIS_FACTS, wanted=strength_of("sought"), best=strength_of("best_response"))
+    crises = _once(crises.join(grants, on=CRISIS, how="left").with_columns(pl.col("own").fill_null(-1)))
     appeals = crises.filter("appealed", is_own).select(*CRISIS, *KEY, "own", "wanted", request=_named(pl.col("wanted"), HELP))
 
-    motions = appeals.filter(pl.col("own") < pl.col("wanted")).join(decisions, on=CRISIS)
-    motions = motions.filter(pl.col("claim").is_not_null() | (strength_of("instrument") == pl.col("wanted")))
-    motions = _once(motions.drop(pl.selectors.starts_with("p_")))
-    first = pl.min_horizontal(pl.when(applies).then(index) for index, applies in enumerate(OBSTACLES.values()))
-    refused = motions.group_by(*CRISIS, *KEY, "request").agg(first=first.min()).drop_nulls("first")
-    noes = _once(by_state(motions.filter(OBSTACLES["noes"]), "vote_", "request", "motion").filter(value="no"))
-    why = pl.when(pl.col("claim").is_not_null() & (pl.col("value") == "legality")).then(pl.lit("merits")).otherwise("value")
-    motives = by_state(motions.filter(OBSTACLES["noes"]), "why_", "request", "claim", "motion").select(
-        *CRISIS, "state", "motion", why=why
-    )
-    reasons = noes.join(motives, on=[*CRISIS, "state", "motion"]).unique([*CRISIS, "state", "why"])
-    senders = by_state(crises.join(forces, on=CRISIS).with_columns(pl.selectors.starts_with("sent_") > 0.0), "sent_")
-    senders = senders.filter(value="true")
+    unmet = _once(appeals.filter(pl.col("own") < pl.col("wanted")))
+    is_on_request = pl.col("claim").is_not_null() | (strength_of("instrument") == pl.col("wanted"))
+    motions = unmet.join(decisions, on=CRISIS).filter(is_on_request)
+    refused = unmet.join(motions.group_by(CRISIS).agg(pl.col("first").min()).drop_nulls("first"), on=CRISIS)
+    noes = _states_where(ballots, "vote_", lambda vote: vote == "no", "claim", "instrument")
+    noes = _once(unmet.join(noes, on=CRISIS).filter(is_on_request))
+    why = pl.when(pl.col("claim").is_not_null() & (pl.col("why") == "legality")).then(pl.lit("merits")).otherwise("why")
+    reasons = noes.drop_nulls("why").with_columns(why=why).unique([*CRISIS, "state", "why"])
+    senders = crises.join(_states_where(forces, "sent_", lambda troops: troops > 0.0), on=CRISIS)
 
     force = pl.when(is_own).then("instrument").otherwise(pl.lit("others_troops"))
     arrivals = forces.filter(pl.col("arrived").is_not_null()).select(*CRISIS, force=force).unique()

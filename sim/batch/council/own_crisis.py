@@ -6,7 +6,7 @@ from typing import Any
 
 import polars as pl
 
-from sim.batch.council.crisis_totals import CRISIS, TABLES, by_state, strength_of
+from sim.batch.council.crisis_totals import CRISIS, TABLES, strength_of
 from sim.batch.parquet import scan_table
 
 Data = dict[str, Any]
@@ -42,6 +42,13 @@ def count_own_crisis(folder: Path, focus: str, totals: list[Data], own: list[str
     return {"own_crisis": counted | {"votes": _votes(crises, decisions.filter(organisation=focus))}}
 
 
+def _by_state(rows: pl.LazyFrame, prefix: str, *index: str) -> pl.LazyFrame:
+    """Return a row with `state` and `value` for each column with this prefix. Tables of format 3 lack some and give no rows."""
+    values = rows.with_columns(pl.selectors.starts_with(prefix).cast(pl.String), pl.lit(None, pl.String).alias(prefix))
+    values = values.unpivot(pl.selectors.starts_with(prefix), index=[*CRISIS, *index], variable_name="state")
+    return values.drop_nulls("value").with_columns(pl.col("state").str.strip_prefix(prefix))
+
+
 def _votes(crises: pl.LazyFrame, decisions: pl.LazyFrame) -> dict[str, Data]:
     """Count each state's ballots and motives in the last vote on what was asked, or on the ruling that it needs."""
     motions = crises.filter("appealed").join(decisions.drop("event", "target"), on=CRISIS)
@@ -49,8 +56,8 @@ def _votes(crises: pl.LazyFrame, decisions: pl.LazyFrame) -> dict[str, Data]:
     motions = motions.filter(pl.col("yes") + pl.col("no") + pl.col("abstain") > 0)
     motions = motions.filter(pl.col("motion") == pl.col("motion").max().over(CRISIS)).collect().lazy()
     why = pl.when(pl.col("claim").is_not_null() & (pl.col("value") == "legality")).then(pl.lit("merits")).otherwise("value")
-    motives = by_state(motions, "why_", "claim").select(*CRISIS, "state", why=why)
-    ballots = by_state(motions, "vote_").filter(pl.col("value").is_in(BALLOTS)).join(motives, on=[*CRISIS, "state"], how="left")
+    motives = _by_state(motions, "why_", "claim").select(*CRISIS, "state", why=why)
+    ballots = _by_state(motions, "vote_").filter(pl.col("value").is_in(BALLOTS)).join(motives, on=[*CRISIS, "state"], how="left")
     counts: defaultdict[str, defaultdict[str, Counter[str | None]]] = defaultdict(lambda: defaultdict(Counter))
     for state, ballot, motive, count in ballots.group_by("state", "value", "why").len().sort(pl.all()).collect().iter_rows():
         counts[state][ballot][motive] = count
