@@ -40,6 +40,9 @@ CRISIS_FACTS = ("date", "peak", "appealed", "organisation", "troops_arrived", "o
 COUNTED_RUNS = ("defence_invoked", "defence_adopted", "rapid_force_deployed")
 RUNS_AT_ONCE = 20_000
 """Limits the memory that a large batch needs."""
+FEWEST_AT_ONCE = 2500
+PARTS = 20
+"""Smaller parts need less memory, but each reads the index of a whole table again."""
 
 
 def crisis_totals(folder: Path, focus: str) -> Data:
@@ -54,7 +57,8 @@ def crisis_totals(folder: Path, focus: str) -> Data:
     """
     runs = read_table(folder / "runs.parquet", ["seed", *COUNTED_RUNS])
     totals: defaultdict[tuple[Any, ...], defaultdict[str, Counter[Any]]] = defaultdict(lambda: defaultdict(Counter))
-    for part in runs.iter_slices(RUNS_AT_ONCE):
+    at_once = min(RUNS_AT_ONCE, max(FEWEST_AT_ONCE, len(runs) // PARTS))
+    for part in runs.iter_slices(at_once):
         is_read = pl.col("seed").is_between(part["seed"][0], part["seed"][-1]) & ~pl.col("faulted")
         crises, decisions, forces = (scan_table(folder / f"{name}.parquet").filter(is_read) for name in TABLES)
         try:
