@@ -158,7 +158,7 @@ def _extending(name: str, scenario: "Scenario", given: str) -> str:
 
 
 def _parties(scenario: "Scenario", day: date) -> tuple[str, str]:
-    """Return a small member to attack on a day, and its smallest stronger neighbour outside the alliance, or ""."""
+    """Return a small member to attack on a day, and its smallest stronger neighbour that may do so, or ""."""
     from sim.scenario.models.series import knots, value_on  # deferred, as above
 
     def army(state: str) -> float:
@@ -167,8 +167,9 @@ def _parties(scenario: "Scenario", day: date) -> tuple[str, str]:
     seats = scenario.organisations[scenario.focus].members
     present = {id: one for id, one in scenario.states.items() if one.territory and (one.appears or day) <= day}
     members = sorted(present.keys() & seats, key=lambda id: ("dues_share" not in seats[id].model_fields_set, army(id), id))
+    attackers = {id for id, one in present.items() if id not in seats and day < (one.troops_at_home or date.max)}
     for member in members:
         neighbours = [id for id, one in present.items() if id in present[member].neighbours or member in one.neighbours]
-        if outsiders := [id for id in neighbours if id not in seats and army(id) > army(member)]:
+        if outsiders := [id for id in neighbours if id in attackers and army(id) > army(member)]:
             return member, min(outsiders, key=army)
     return next(iter(members), next(iter(scenario.states))), ""
