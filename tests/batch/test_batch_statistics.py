@@ -203,7 +203,9 @@ OF_THE_COUNCIL = {
 
 
 def test_the_counts_of_the_council_are_what_their_definitions_say(tmp_path):
-    start, runs = start_of("ballot-2010", crises="both", overrides=("parameters.withdraw_doubt=0.4",)), 60
+    # A doubter that the ballot does not bind would rather abstain, so that hardly any would be outvoted on troops.
+    overrides = ("parameters.withdraw_doubt=0.4", "parameters.vote_unbound=0")
+    start, runs = start_of("ballot-2010", crises="both", overrides=overrides), 60
     perform(start, tmp_path, runs, series=True)
     lives = [Tables(tmp_path, start, seed) for seed in range(1, runs + 1)]
     found = {name: [count(one) for one in lives] for name, count in OF_THE_COUNCIL.items()}
