@@ -13,7 +13,10 @@ from sim.utils.escaping import single_line
 
 WIDTH = 80
 HEIGHT = 21
-"""The lines of a terminal of 24 that the closing lines on further files leave. Only a variant's own entries may need more."""
+"""The lines of a terminal of 24 that the closing lines on further files leave. Only a variant's own crises may need more."""
+MOST_VOTERS = 7
+"""The states that a terminal lists. Those that say no most often come first."""
+NO_APPEAL = "No state appeals to the organisation."
 GAP = "  "
 ALWAYS = 0.99
 """The share of runs from which a title line does not say how often its crisis happens."""
@@ -27,29 +30,40 @@ class Line(NamedTuple):
 
 
 def overview_lines(summary: dict[str, Any]) -> list[Line]:
-    """Return the main findings of a summary, with as many crises as fit in `HEIGHT` lines."""
+    """Return the main findings of a summary, in the fullest layout that fits in `HEIGHT` lines."""
     title = Line(headline(summary), is_heading=True)
     if not findings.has_findings(summary):
         return [title, Line(GAP + " ".join(sentences(summary)))]
-    own, own_entry = own_findings.own_crisis(summary), own_findings.entry_of(summary)
-    above = [title, Line(""), *(_own_lines(own) if own else ()), *_paragraphs([findings.council_text(summary)])]
-    below = _paragraphs(
-        [findings.missing_text(summary), " ".join(findings.measure_texts(summary)), findings.ending_text(summary)]
-    )
-    used = sum(len(textwrap.wrap(line.text, WIDTH, break_on_hyphens=False)) or 1 for line in (*above, *below))
-    table: list[Line] = []
-    for most in range(HEIGHT // 2, 0, -1):
-        entries = [entry for entry in findings.main_crises(summary, most) if entry is not own_entry]
-        table = [*_crisis_lines(summary, entries)] if entries else [] if own else [Line("No state appeals to the organisation.")]
-        if used + len(table) <= HEIGHT:
+    for layout in _layouts(summary):
+        lines = [title, Line(""), *layout]
+        if sum(len(textwrap.wrap(line.text, WIDTH, break_on_hyphens=False)) or 1 for line in lines) <= HEIGHT:
             break
-    return [*above, *table, *below]
+    return lines
 
 
-def _own_lines(own: own_findings.OwnCrisis) -> Iterator[Line]:
-    """Yield the author's crisis, with as many states' votes as `MOST_VOTERS` allows."""
+def _layouts(summary: dict[str, Any]) -> Iterator[list[Line]]:
+    """Yield ever shorter screens. Inherited crises give way first, then the table's details, then measures, then voters."""
+    # The full account of one of the author's crises would leave no room for the others.
+    own = own_findings.own_crisis(summary) if len(findings.main_crises(summary, 0)) == 1 else None
+    texts = findings.measure_texts(summary)
+
+    def layout(crises: int = 1, details: bool = False, measures: int = len(texts), voters: int = MOST_VOTERS) -> list[Line]:
+        entries = [one for one in findings.main_crises(summary, crises) if not own or one is not own_findings.entry_of(summary)]
+        opening = [*(_own_lines(own, voters) if own else ()), *_paragraphs([findings.council_text(summary)])]
+        table = _crisis_lines(summary, entries, details) if entries else [] if own else [Line(NO_APPEAL)]
+        rest = [f"And {len(texts) - measures} more in summary.md."] if texts[measures:] else []
+        closing = [findings.missing_text(summary), " ".join(texts[:measures] + rest), findings.ending_text(summary)]
+        return [*opening, *table, *_paragraphs(closing)]
+
+    yield from (layout(crises=most, details=True) for most in range(HEIGHT // 2, 0, -1))
+    yield from (layout(measures=most) for most in range(len(texts), 1, -1))
+    yield from (layout(measures=1, voters=most) for most in range(MOST_VOTERS, 2, -1))
+
+
+def _own_lines(own: own_findings.OwnCrisis, voters: int) -> Iterator[Line]:
+    """Yield the author's crisis, with up to `voters` lines of votes."""
     yield from (Line(_shortened(single_line(own.title), WIDTH), is_heading=True), *_paragraphs([own.request]))
-    shown = own.votes if len(own.votes) <= own_findings.MOST_VOTERS else own.votes[: own_findings.MOST_VOTERS - 1]
+    shown = own.votes if len(own.votes) <= voters else own.votes[: voters - 1]
     rows = [tuple(map(single_line, row)) for row in (("How it votes", *own_findings.VOTE_HEAD[1:]), *shown)]
     yield from (Line(_shortened(line, WIDTH)) for line in _aligned(rows) if shown)
     if rest := len(own.votes) - len(shown):
@@ -61,7 +75,7 @@ def _paragraphs(texts: Iterable[str]) -> list[Line]:
     return [Line(single_line(text)) for text in texts if text]
 
 
-def _crisis_lines(summary: dict[str, Any], entries: list[dict[str, Any]]) -> Iterator[Line]:
+def _crisis_lines(summary: dict[str, Any], entries: list[dict[str, Any]], details: bool) -> Iterator[Line]:
     """Yield a table in which each crisis has a line for its title, one for its cells and perhaps one for a detail."""
     for objectors in (2, 1):
         rows = [findings.crisis_row(summary, entry, 1, objectors) for entry in entries]
@@ -77,7 +91,7 @@ def _crisis_lines(summary: dict[str, Any], entries: list[dict[str, Any]]) -> Ite
         room = WIDTH - len(GAP + remark)
         yield Line((set_cell_size(_shortened(single_line(row.title), room), room) + GAP + remark).rstrip())
         yield Line(line)
-        if row.detail:
+        if details and row.detail:
             yield Line(_shortened(GAP + single_line(row.detail), WIDTH))
     yield Line(findings.crisis_note(rows))
 

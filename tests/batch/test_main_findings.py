@@ -59,8 +59,11 @@ def test_it_answers_the_mission_on_one_screen(batch):
     assert "Voting rule on troops: consensus." in printed and "a run" not in printed
     runs = table(folder, "runs")
     assert summary["runs_with"] == {name: (runs[name] > 0).sum() for name in summary["runs_with"]}
-    years = [line.lstrip("~")[:4] for line in printed.splitlines() if line.lstrip("~")[:4].isdigit()]
-    assert len(years) >= 4 and years == sorted(years)
+    lines = printed.splitlines()
+    crises = [lines[place : place + 3] for place, line in enumerate(lines) if line.lstrip("~")[:4].isdigit()]
+    assert [(title[:4], cells.split()[0]) for title, cells, _ in crises] == [("2010", "KGZ"), ("2022", "KAZ"), ("2022", "ARM")]
+    assert all("usual reason: " in detail or "Troops usually come from" in detail for _, _, detail in crises)
+    assert len(lines) + 3 > 24, "there is room for another crisis"
     assert "on record: " in printed and "source: " not in printed
 
 
@@ -122,6 +125,21 @@ def test_a_variants_own_crises_and_measures_always_appear(tmp_path):
     for text in ("2000 A small flood", "In no run: A phantom.", "Border kept: 100 % of runs. Size: 3.00 states on average."):
         assert text in printed
     assert read_summary(tmp_path / "out")["own"] == {"events": ["flood", "never"], "measures": ["kept", "size"]}
+
+
+@pytest.mark.parametrize("crises", [1, 4])
+def test_measures_give_way_to_ones_own_crises_and_are_counted(tmp_path, crises):
+    flood = {"kind": "disaster", "target": "FOY", "intensity": 0.05}
+    events = {f"flood{n}": {"title": f"Flood {n}", "at": f"2001-{2 * n + 1:02}-01", "crisis": flood} for n in range(crises)}
+    measures = {f"size{n}": {"title": f"Size {n} of the whole alliance", "unit": "states", "expression": "3"} for n in range(30)}
+    variant = {"format": 5, "extends": "tutorial", "events": events, "measures": measures}
+    (tmp_path / "mine.yaml").write_text(json.dumps(variant), encoding="utf-8")
+    printed = screen_of(tmp_path, tmp_path / "mine.yaml")
+    assert_one_screen(printed)
+    assert printed.count("2001 Flood") == crises and ("What comes: " in printed) == (crises == 1)
+    assert f"And {len(measures) - printed.count('Size')} more in summary.md." in " ".join(printed.split())
+    markdown = (tmp_path / "out" / "summary.md").read_text(encoding="utf-8")
+    assert all(f"{measure['title']}: 3.00" in markdown for measure in measures.values())
 
 
 def test_an_override_makes_a_crisis_ones_own(tmp_path):

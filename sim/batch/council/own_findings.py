@@ -10,8 +10,6 @@ from sim.report.positions.motives import MOTIVES
 VOTE_HEAD = ("state", "yes", "abstains", "no", "its usual reason")
 DIVIDED = 0.25
 """The share of other ballots from which their reason is given in place of that for a state's usual yes."""
-MOST_VOTERS = 7
-"""The states that a terminal lists. Those that say no most often come first."""
 
 
 class OwnCrisis(NamedTuple):
