@@ -34,6 +34,7 @@ def overview_lines(summary: dict[str, Any]) -> list[Line]:
     title = Line(headline(summary), is_heading=True)
     if not findings.has_findings(summary):
         return [title, Line(GAP + " ".join(sentences(summary)))]
+    lines: list[Line] = []
     for layout in _layouts(summary):
         lines = [title, Line(""), *layout]
         if sum(len(textwrap.wrap(line.text, WIDTH, break_on_hyphens=False)) or 1 for line in lines) <= HEIGHT:
