@@ -30,7 +30,11 @@ def apply_points(world: World, state: int, whom: int, points: tuple[float, float
     if trust:
         others = [whom] if whom not in (-1, state) else _allies(world, state)
         for other in others:
-            call(add_favour if trust > 0.0 else add_grievance, world, other, state, FAVOUR * abs(trust) / len(others))
+            share = FAVOUR * abs(trust) / len(others)
+            if trust > 0.0:  # the shipped program exports only functions that a `call` names directly
+                call(add_favour, world, other, state, share)
+            else:
+                call(add_grievance, world, other, state, share)
 
 
 def _shift(column: np.ndarray, row: int, by: float) -> None:
