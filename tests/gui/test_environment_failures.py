@@ -21,6 +21,7 @@ from sim.game.storage import saves
 from sim.game.storage.autosaves import autosave
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.inspectors.registry import PANELS
+from sim.gui.screenshot import ScreenshotRequest, render_screen
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
@@ -95,7 +96,7 @@ def test_with_the_clock_set_back_the_latest_save_is_still_the_latest(tmp_path, m
     assert saves.load(last).digest() == game.digest()
 
 
-@pytest.mark.parametrize("panel", ["", *sorted(PANELS), "council"])
+@pytest.mark.parametrize("panel", ["", *sorted(PANELS)])
 @pytest.mark.extended
 def test_in_the_smallest_window_every_panel_can_be_read_and_closed(panel, tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
@@ -113,3 +114,14 @@ def test_in_the_smallest_window_every_panel_can_be_read_and_closed(panel, tmp_pa
     close = stage.ui.place_of("panel.close") if panel else stage.ui.place_of("header.menu")
     assert close is not None and close.right <= wide + 1 and close.bottom <= high + 1, re.sub(r"\n.*", "", stage.ui.dump())
     stage.app.close()
+
+
+@pytest.mark.extended
+def test_in_the_smallest_window_the_council_can_be_read_and_left(tmp_path, monkeypatch):
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+    app = render_screen(ScreenshotRequest("real-timeline", day="2022-01-06", seat="KAZ", panel="council", size=(800, 600)))
+    window = app.ui.screen.inset(-1.0)
+    boxes = [note.box for note in app.ui.notes if note.kind == "text"]
+    boxes += [app.ui.place_of("play.menu"), app.ui.place_of("play.answer.vote:yes")]
+    assert all(window.contains((box.x, box.y)) and window.contains((box.right, box.bottom)) for box in boxes)
+    app.close()

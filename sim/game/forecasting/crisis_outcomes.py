@@ -153,8 +153,8 @@ class Fight(NamedTuple):
             if draw > 0:
                 np.copyto(fork.buffer, self.space.buffer)
             rows, joining = slice(draw * lives // draws, (draw + 1) * lives // draws), np.zeros((LONGEST * is_open, 2))
-            call(obey, world, self.setting)
             world.crises["until"][crisis] = world.theatres["until"] = NEVER
+            call(obey, world, self.setting)  # only now, or an order's effect would reveal that the fight has a recorded end
             world.theatres["ends"], world.now["seed"] = words.RUNNING, seed
             if votes is not None:
                 votes(fork, draw)
