@@ -12,9 +12,9 @@ import sim
 
 HERE = Path(__file__).parent
 RELEASES = sorted(facts.parent.name for facts in HERE.glob("*/facts.json"))
-LATEST = "f5acd91"
-RECENT = ("7c13c6b", LATEST)
-"""The releases that `--extended` checks completely. The latest corpus leaves out what would only repeat the one before."""
+LATEST = "91c38de"
+RECENT = ("7c13c6b", "f5acd91", LATEST)
+"""The releases that `--extended` checks completely. The later corpora leave out what would only repeat the first."""
 PARTS = ("surface", "programs", "commands", "settings", "worlds", "results", "saves")
 SAMPLE = (
     "commands ", "python ", "vocabulary ", "columns ", "settings", "orders.json", "readme.py", "mesa_model.py", "table.py",
