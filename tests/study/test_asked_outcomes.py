@@ -14,7 +14,7 @@ from sim.cli.app import run_command_line
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.study.comparison.findings import Findings
-from sim.study.comparison.milestones import CRISIS, DEFEAT, HELP, MilestoneReader
+from sim.study.comparison.milestones import CRISIS, DEFEAT, HELP, MOVED, MilestoneReader
 from sim.study.comparison.stored_milestones import StoredMilestones
 from sim.study.factors import Factor, parse_factors, scenario_ranges
 from sim.study.html_report import page
@@ -128,7 +128,9 @@ def test_the_tables_count_what_the_chronicles_show(crises, tmp_path):
     seeds, reader = range(1, 7), MilestoneReader(build(load("real-timeline"), crises=crises))
     lab.batch("real-timeline", len(seeds), crises=crises, out=tmp_path, jobs=1)
     stored = {one.key: one.counts[0].sum() for one in StoredMilestones([tmp_path] * 2, [reader] * 2)}
-    traced = Counter(one.key for seed in seeds for one in reader.milestones(seed) if one.category in (CRISIS, HELP, DEFEAT))
+    traced = Counter(
+        one.key for seed in seeds for one in reader.milestones(seed) if one.category in (CRISIS, HELP, DEFEAT, MOVED)
+    )
     assert {key[0] for key in stored} >= {HELP, DEFEAT}
     for key in {*stored, *(key for key in traced if key[0] != "event")}:  # a recorded attack may open no crisis
         # The CIS also sends peacekeepers that nobody asked for, which answer no appeal in the chronicle.
