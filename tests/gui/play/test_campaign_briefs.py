@@ -109,4 +109,5 @@ def test_suspending_one_of_four_members_harms_the_goal_of_four():
     rows = game.space.world.proposals
     for field, value in {"matter": kinds.SUSPENDING, "subject": kinds.SUSPENDED, "target": game.names.state("DOM")}.items():
         rows[field][rows["serial"] == motion.serial] = value
-    assert bearing_of(council, motion) < 0.0 < council.goal_bearing(motion.serial)
+    assert bearing_of(council, motion) < 0.0
+    assert council.goal_bearing(motion.serial) <= 0.0, "ministers have no wish to lose it either"
