@@ -38,7 +38,7 @@ def test_the_crisis_and_the_battle_show_a_standoff():
     view.leave()
     view.open("crisis", crisis)
     stage.until(lambda: stage.has("Claim rejected"))
-    assert stage.has("PACT was asked earlier") and stage.has("Standoff: both sides wait")
+    assert stage.has("Pact was asked earlier") and stage.has("Standoff: both sides wait")
 
 
 def test_an_attacker_without_cards_gets_the_reaction_as_a_question():
