@@ -59,8 +59,8 @@ def votes_panel(ui: Ui, view: View, box: Box) -> None:
         counts = f"{ruling.yes}–{ruling.no}–{ruling.abstain}" if ruling.votes else translate("without a vote")
         result = translate(VERDICT_WORDS[ruling.verdict]) if ruling.claim is None else verdict_title(ruling)
         ui.text(row.x + 30, row.y + 20, view.council_label(ruling.organisation, ruling.day), 13, c.second, most=row.w - 40)
-        told = f"{result} · {counts} · {translate_citation(ruling.article)}"
-        ui.text(row.x + 30, row.y + 37, told, 13, c.second, most=row.w - 40)
+        details = f"{result} · {counts} · {translate_citation(ruling.article)}"
+        ui.text(row.x + 30, row.y + 37, details, 13, c.second, most=row.w - 40)
 
     def whole(place: int) -> str:
         return f"{title_of(shown[place])}. {shown[place].headline}"
