@@ -126,11 +126,22 @@ def test_a_path_needs_most_of_the_examined_pairs():
         ("no-maidan-2014", ("event", "poroshenko_2014"), 0, r"Cancelled: .* > Ukraine leaves .*has not fallen > .*on_course.*"),
         ("nato-georgia-armenia", ("membership", "GEO", "NATO", "joins", "2005"), 1, r"Added .*NATO asks Georgia to join"),
         ("ballot-2010", ("help", "CSTO", "troops", "event", "kyrgyz_june_2010"), 1, r"Added .*ballot.* > .*peacekeepers.*"),
-        ("ballot-2010", ("help", "CSTO", "a mission", "event", "armenia_sept_2022"), 1, r"Added .*ballot.* > .*voting rule.*"),
     ],
 )
 def test_the_shipped_variants_name_their_mechanisms(variant, key, side, expected):
     assert re.fullmatch(expected, path(variant, key, side))
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(
+    "mechanism",
+    ["Under the other voting rule", "peacekeepers.* > Kyrgyzstan owes Armenia more .*Osh.* > Vote of Kyrgyzstan.*reciprocity"],
+)
+def test_a_ballot_brings_armenia_help_by_its_rule_and_by_the_memory_of_osh(mechanism):
+    key = ("help", "CSTO", "a mission", "event", "armenia_sept_2022")
+    searches = (one for one in (pair("ballot-2010", seed) for seed in range(1, 20)) if (key, 1) in keys(one))
+    paths = (" > ".join(about_milestone(key, 1)(one) or ()) for one in searches)
+    assert any(re.match(f"Added .*ballot.* > .*{mechanism}", steps) for steps in paths)
 
 
 def compared(variant, folder, runs):

@@ -9,7 +9,7 @@ from sim.presentation.numbers import humanise
 from sim.study.comparison.attack_paths import LEAST_LOGITS, YEAR, law_path, leading_power, strength_terms, turn_terms
 from sim.study.comparison.chain import SAME_TIME
 from sim.study.comparison.milestones import CRISIS, HELP, Milestone
-from sim.study.comparison.pair_search import PairSearch, Path, Term, extend, shortest
+from sim.study.comparison.pair_search import LEAST_GAP, LEAST_PART, PairSearch, Path, Term, extend, shortest
 from sim.study.comparison.run_record import RunRecord
 from sim.vocab import history, kinds
 
@@ -50,7 +50,7 @@ class SharedCrisis:
         search, target = self.search, self.target
         if path := search.through_term(Term("member", (target, organisation)), self.day):
             return path
-        rulings = [_rulings(run, organisation, int(row["subject"])) for run, row in zip(search.runs, self.rows, strict=True)]
+        rulings = self._rulings(organisation)
         differing = (pair for pair in zip_longest(*rulings) if None in pair or _gist(pair[0]) != _gist(pair[1]))
         first, second = next(differing, (None, None))
         if first is None and second is None:
@@ -83,11 +83,15 @@ class SharedCrisis:
             return extend(law, f"under the other voting rule, {result}")
         return extend(self._vote_path(organisation, day, first, second) or law, result)
 
-    def _vote_path(self, organisation: str, day: int, first: Ruling, second: Ruling) -> Path | None:
+    def _rulings(self, organisation: str) -> list[list[Ruling]]:
+        return [_rulings(run, organisation, int(row["subject"])) for run, row in zip(self.search.runs, self.rows, strict=True)]
+
+    def _vote_path(self, organisation: str, day: int, first: Ruling, second: Ruling, only: str | None = None) -> Path | None:
         """Return the shortest path through a member that votes otherwise, and through the motive that differs most."""
         search, paths = self.search, []
         before, after = _choices(search, first, 0), _choices(search, second, 1)
-        for voter in sorted(one for one in before.keys() | after.keys() if before.get(one) != after.get(one)):
+        voters = {only} if only else before.keys() | after.keys()
+        for voter in sorted(one for one in voters if before.get(one) != after.get(one)):
             if voter not in before or voter not in after or "barred" in (before[voter], after[voter]):
                 paths.append(search.through_term(Term("status", (voter, organisation)), day))
                 continue
@@ -105,19 +109,41 @@ class SharedCrisis:
         search, leader = self.search, leading_power(self.search, organisation, day) or voter
         if motive in ("legality", "sovereignty") and (path := law_path(search, organisation, day)):
             return path
+        if motive == "reciprocity" and (path := self._memory_path(organisation, day, voter)):
+            return path
         terms = {
             "solidarity": [Term("affinity", (voter, self.target)), Term("grievance", (voter, self.target))],
             "ties_to_aggressor": [Term("affinity", (voter, self.aggressor or voter))],
             "patrons_pull": [Term(word, (voter, leader)) for word in ("dependence", "affinity")] + strength_terms(leader, 0),
             "opinion": [Term("opinion", (voter, organisation))],
             "credibility": [Term("credibility", (organisation,))],
-            "reciprocity": [Term("grievance_with", (voter, organisation))],
+            "reciprocity": [
+                Term("grievance_with", (voter, organisation)),
+                *(Term(word, (voter, self.target)) for word in ("debt", "grievance")),
+            ],
             "sovereignty": [Term("democracy", (voter,))],
             "shared_threat": [Term("stability", (voter,)), Term("democracy", (voter,))],
             **{name: strength_terms(voter, 0) for name in ("cost", "overstretch")},
             **{name: strength_terms(leader, 0) for name in ("prospects", "entrapment")},
         }
         return search.through_terms(terms.get(motive, ()), day, 1)
+
+    def _memory_path(self, organisation: str, day: int, voter: str) -> Path | None:
+        """Return the path through the voter's own appeal, since which it has owed this crisis's target more, or less."""
+        search, debt = self.search, Term("debt", (voter, self.target))
+        gap = search.gap(debt, day)
+        if abs(gap) < LEAST_GAP:
+            return None
+        for crisis in reversed([one for one in search.runs[1].milestones if one.category == CRISIS and one.day < self.day]):
+            earlier = SharedCrisis.of(search, crisis, 1)
+            if earlier is None or earlier.target != voter or (gap - search.gap(debt, earlier.day)) / gap < LEAST_PART:
+                continue
+            path = earlier.answer_path(organisation)
+            for first, second in zip(*earlier._rulings(organisation), strict=False):
+                path = path or earlier._vote_path(organisation, int(second.ruling["day"]), first, second, only=self.target)
+            owes = f"{search.name(voter)} owes {search.name(self.target)} {'more' if gap > 0.0 else 'less'}"
+            return extend(path, f"{owes} after that appeal: {crisis.title}")
+        return None
 
 
 def crisis_of(run: RunRecord, serial: int) -> Milestone | None:

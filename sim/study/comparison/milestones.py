@@ -19,7 +19,7 @@ from sim.scenario.build import Start
 from sim.scenario.errors import ScenarioError
 from sim.scenario.evaluate import Expression
 from sim.vocab import history, kinds
-from sim.vocab.theatre import TERRITORY_LOST
+from sim.vocab.theatre import FROZEN_LINE, TERRITORY_LOST
 
 CRISIS, GOVERNMENT, MEMBERSHIP, HELP, DEFEAT, OTHER = "crisis", "government", "membership", "help", "defeat", "other"
 EVENT, MOVED, COURSE, DISPUTE = "event", "moved", "course", "dispute"
@@ -33,6 +33,8 @@ GRANTS = {
     kinds.AWARD: "an award", **dict.fromkeys(range(kinds.ENVOYS_RECALLED, len(kinds.INSTRUMENTS)), "sanctions"),
     **dict.fromkeys(range(kinds.PEACEKEEPERS, kinds.COLLECTIVE_DEFENCE + 1), "troops"),
 }  # fmt: skip
+GROUND_LOST = (FROZEN_LINE, TERRITORY_LOST)
+"""The outcomes that leave land in the challenger's hands, ceded or not."""
 PERIOD = 5
 """Years. Changes of membership are counted by period, because leaving in 1999 and in 2008 are different histories."""
 READ = (kinds.E_HAPPENED, kinds.E_CRISIS_OPENED, kinds.E_LEADER, kinds.E_ANSWERED, kinds.E_OUTCOME, *SEAT_CHANGES)
@@ -194,7 +196,7 @@ class MilestoneReader:
             text = sentence_case(f"{council} approves {granted}{whom}: {crisis.title}")
             key = (HELP, self.names.organisations[row.organisation], granted, *crisis.key)
             yield Milestone(key, row.day, HELP, text, text, row=row)
-        elif row.kind == kinds.E_OUTCOME and row.detail == TERRITORY_LOST:
+        elif row.kind == kinds.E_OUTCOME and row.detail in GROUND_LOST:
             text = sentence_case(f"{self._state(row.who)} loses ground: {crisis.title}")
             yield Milestone((DEFEAT, *crisis.key), row.day, DEFEAT, text, text, row=row)
 

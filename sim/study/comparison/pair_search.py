@@ -31,7 +31,7 @@ SET_BY = {"on_course": COURSE, "member": MEMBERSHIP, "status": MEMBERSHIP}
 """The kind of milestone that logs each change of a quantity."""
 CONDITION = "Its condition"
 """The start of a step that matters only at the end of a path."""
-DIRECTED = ("grievance", "grievance_with", "opinion", "dependence")
+DIRECTED = ("grievance", "grievance_with", "opinion", "dependence", "debt")
 QUANTITY_NAMES = {"engaged": "share of forces tied down", "active_military": "armed forces", "grievance_with": "grievance"}
 
 

@@ -9,9 +9,9 @@ import polars as pl
 from sim.batch.parquet import read_table, scan_table
 from sim.study.comparison.batches import CRISIS_TABLE
 from sim.study.comparison.chain import Tally
-from sim.study.comparison.milestones import GRANTS, Key, MilestoneReader, StoredCrisis
+from sim.study.comparison.milestones import GRANTS, GROUND_LOST, Key, MilestoneReader, StoredCrisis
 from sim.vocab import kinds
-from sim.vocab.theatre import OUTCOMES, TERRITORY_LOST
+from sim.vocab.theatre import OUTCOMES
 
 FIELDS = StoredCrisis._fields
 UNIX_EPOCH = 719_163
@@ -72,7 +72,7 @@ def _rows(folder: Path, wars: Mapping[str, int]) -> pl.LazyFrame:
         .select("seed", "crisis", "date", "organisation", "granted")
         .join(crises.select("seed", "crisis", *cause), on=["seed", "crisis"])
     )
-    defeats = crises.filter(pl.col("outcome") == OUTCOMES[TERRITORY_LOST])
+    defeats = crises.filter(pl.col("outcome").is_in([OUTCOMES[outcome] for outcome in GROUND_LOST]))
     day = pl.col("date").cast(pl.Int64) + UNIX_EPOCH
     delay = day - pl.col("event").cast(pl.String).replace_strict(dict(wars), default=None, return_dtype=pl.Int64)
     parts = [
