@@ -125,7 +125,15 @@ def test_the_first_block_does_the_main_job(newcomer):
     copy, printed = newcomer
     assert "1,000 runs" in printed[blocks("sh")[0]]
     for name in ("runs.parquet", "decisions.parquet", "card.json", "timing.json", "summary.md"):
-        assert (copy / "out" / name).is_file()
+        assert (copy / "timeline" / name).is_file()
+
+
+@pytest.mark.release
+def test_the_what_if_runs_after_the_quick_start(newcomer):
+    copy, _ = newcomer
+    (copy / "invasion.yaml").write_text(blocks("yaml")[0], encoding="utf-8")
+    [command] = re.findall(r"`([^`]* batch invasion.yaml[^`]*)`", (copy / "README.md").read_text(encoding="utf-8"))
+    assert "Afghanistan attacks Tajikistan" in carry_out(["bash", "-ec", command], copy)
 
 
 def test_continuous_integration_runs_exactly_the_test_command():

@@ -58,7 +58,7 @@ def cluster_at(address: str) -> Iterator[Cluster]:
     try:
         from distributed import Client
     except ImportError:
-        raise BatchError("a cluster needs the package distributed: pip install 'article4[cluster]'") from None
+        raise BatchError('a cluster needs the package distributed: pip install ".[cluster]" in a clone') from None
     try:
         client = Client(address, timeout=TO_CONNECT, set_as_default=False)
     except (OSError, ValueError, TimeoutError) as error:

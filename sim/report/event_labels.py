@@ -5,6 +5,7 @@ from typing import Any
 
 from sim.report.history_phrases import LEADER_EXITS
 from sim.report.names import display_name, sentence_case
+from sim.report.phrases import with_article
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import unconditional
@@ -29,6 +30,8 @@ def label_untitled_event(scenario: Scenario, name: str) -> str:
 
 def _label_crisis(scenario: Scenario, crisis: CrisisEffect) -> str:
     enemy = attacker_of(scenario, crisis)
+    if enemy and crisis.kind == "aggression":
+        return sentence_case(f"{with_article(_name(scenario, enemy))} attacks {with_article(_name(scenario, crisis.target))}")
     involving = f" involving {_state(scenario, enemy)}" if enemy else ""
     return f"{_state(scenario, crisis.target)}: {display_name(crisis.kind).lower()}{involving}"
 
@@ -52,7 +55,11 @@ def _parts(split: Split) -> list[str]:
 
 
 def _state(scenario: Scenario, state: str) -> str:
-    return sentence_case(_english(scenario.states[state].name)) if state in scenario.states else state
+    return sentence_case(_name(scenario, state))
+
+
+def _name(scenario: Scenario, state: str) -> str:
+    return _english(scenario.states[state].name) if state in scenario.states else state
 
 
 def _english(text: Mapping[Any, str]) -> str:

@@ -77,7 +77,7 @@ class _Converter:
         try:
             from svglib.fonts import FontMap  # also imports ReportLab
         except ImportError:
-            raise BatchError("figures need two more packages: pip install 'article4[figures]'") from None
+            raise BatchError('figures need two more packages: pip install ".[figures]" in a clone') from None
         self._font_file = str(asset(font_files.FOLDER, font_files.FALLBACK))
         self._font_map = FontMap()
         for weight in ("normal", "600", "bold"):  # otherwise svglib looks for a bold face among the system's fonts

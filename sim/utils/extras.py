@@ -7,4 +7,4 @@ def require_extra(extra: str, purpose: str, *packages: str) -> None:
     """Raise ModuleNotFoundError, with the command that installs the extra, unless all these packages can be imported."""
     for package in packages:
         if find_spec(package) is None:
-            raise ModuleNotFoundError(f"{purpose} needs the package {package}: pip install 'article4[{extra}]'", name=package)
+            raise ModuleNotFoundError(f'{purpose} needs the package {package}: pip install ".[{extra}]" in a clone', name=package)

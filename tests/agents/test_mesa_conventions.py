@@ -150,7 +150,7 @@ def test_the_space_renderer_finds_each_state_at_its_capital(start):
 def test_without_the_extra_the_page_says_how_to_install_it(monkeypatch):
     monkeypatch.setitem(sys.modules, "matplotlib", None)
     monkeypatch.delitem(sys.modules, "sim.viz", raising=False)
-    with pytest.raises(ModuleNotFoundError, match=r"needs the package matplotlib: pip install 'article4\[viz\]'"):
+    with pytest.raises(ModuleNotFoundError, match=r'needs the package matplotlib: pip install "\.\[viz\]"'):
         importlib.import_module("sim.viz")
 
 

@@ -85,6 +85,12 @@ def test_the_voting_rule_outlasts_the_parents_amendments(start, voting, rule):
         assert rules[[kinds.USE_OF_FORCE, kinds.AID, kinds.DECLARATION]].tolist() == [rule] * 3
 
 
+def test_it_has_its_own_briefings_but_not_those_of_its_parents_first_day():
+    scenario = load_text(INVASION + "states: {KGZ: {briefing: Your neighbour is in danger.}}").scenario
+    assert not scenario.summary and not scenario.briefing
+    assert [name for name, state in scenario.states.items() if state.briefing] == ["KGZ"]
+
+
 def test_a_batch_opens_with_the_added_crisis_and_its_copy_repeats_it(invasion, tmp_path, capsys):
     polars = pytest.importorskip("polars")
     assert main(["batch", invasion, "--runs", "40", "--jobs", "1", "--out", str(tmp_path)]) == 0
@@ -112,6 +118,7 @@ def test_a_comparison_of_the_voting_rules_names_them(invasion, tmp_path, capsys)
     assert main(["compare", invasion, "--ballot", "--runs", "4", "--partings", "0", "--out", str(tmp_path)]) == 0
     told = capsys.readouterr().out
     assert "Voting rule in crises: from consensus to majority" in told and "amend:" not in told
+    assert "Afghanistan attacks Tajikistan (2023): troops granted" in told
 
 
 def test_a_history_tells_the_added_crisis_however_slight(tmp_path):

@@ -205,5 +205,5 @@ def test_the_registry_makes_the_environment():
 def test_without_the_extra_the_import_says_how_to_install_it(monkeypatch):
     monkeypatch.setitem(sys.modules, "pettingzoo", None)
     monkeypatch.delitem(sys.modules, "sim.seats.article4_v0")
-    with pytest.raises(ImportError, match=r"needs the package pettingzoo: pip install 'article4\[agents\]'"):
+    with pytest.raises(ImportError, match=r'needs the package pettingzoo: pip install "\.\[agents\]"'):
         __import__("sim.seats.article4_v0")

@@ -17,7 +17,7 @@ from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_
 from sim.scenario.merging.inherited_states import successions_of
 from sim.scenario.merging.removals import drop_dependents, events_outside, with_followers
 from sim.scenario.merging.retired_entries import Repairs, ignore_entries, stand_in_for_retired, undo_changes_to_retired
-from sim.scenario.merging.what_if import ABOUT_THE_PAST, name_after_file
+from sim.scenario.merging.what_if import drop_the_past, name_after_file
 from sim.scenario.migration.retired import retired_key_warnings
 from sim.scenario.migration.upgrade_keys import upgrade_source
 from sim.scenario.models.translations import find_texts
@@ -209,8 +209,8 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     elif "record" not in base.data and base.data.get("bookmarks"):
         ids = (shipped_id(_find(name, file)) for _, name in parents)
         base.data |= {"record": found} if (found := next(filter(None, ids), None)) else {}
-    for section in ABOUT_THE_PAST if "start" in own.data else ():
-        base.drop((section,))
+    if "start" in own.data:
+        drop_the_past(base)
     unfounded = changes_of_nothing(base, own)
     own.warnings += tuple(unfounded.values())
     base.origins[()] = own.origins[()]

@@ -13,7 +13,7 @@ from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.reader.document import IDENTIFIER
 from sim.scenario.reader.merged_source import MergedSource
 
-ABOUT_THE_PAST = (*GAME, "measures", "expect")
+ABOUT_THE_PAST = (*GAME, "summary", "briefing", "measures", "expect")
 """The inherited sections that a scenario with its own `start` does without, since they are about the parent's whole span."""
 CRISIS_MATTERS = ("use_of_force", "aid", "statement")
 """The matters on which a council decides in a crisis."""
@@ -31,6 +31,14 @@ def name_after_file(own: MergedSource) -> None:
     own.data.setdefault("id", id if IDENTIFIER.fullmatch(id) else "what-if")
     words = str(own.data["id"] if own.data["id"] != "what-if" else name).replace("-", " ").replace("_", " ")
     own.data.setdefault("title", words[:1].upper() + words[1:])
+
+
+def drop_the_past(inherited: MergedSource) -> None:
+    """Remove what a parent says about its own first day or its whole span, for a scenario with a later `start`."""
+    for section in ABOUT_THE_PAST:
+        inherited.drop((section,))
+    for state, _ in mapping_entries(inherited.data.get("states")):
+        inherited.drop(("states", state, "briefing"))
 
 
 def expand_what_if(written: MergedSource, own: MergedSource) -> list[Diagnostic]:
