@@ -208,7 +208,7 @@ def best_scripts(campaign: Campaign, runs: int) -> Iterator[Steering]:
     seats = {state for mark in scenario.bookmarks.values() for state in mark.seats} or set(scenario.states)
     states = sorted(seats & {choice.state for choice in campaign.choices.values()})
     scripts = {state: scripts_of(campaign, state, 5 * runs) for state in states}
-    trial = range(1, runs // 5 + 2)
+    trial = range(1, runs + 1)  # with fewer seeds, chance picks the government
     for ending in campaign.endings if states else ():
         state = max(states, key=lambda one: share(campaign.outcomes(scripts[one][ending], trial), ending))
         script = improved(campaign, state, scripts[state][ending], ending, runs)
