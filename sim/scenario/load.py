@@ -130,7 +130,7 @@ class Outline(BaseModel):
 @gc_paused()
 def outlines(names: Iterable[str]) -> list[Outline]:
     """Return summaries of scenarios without checking, compiling or translating them. Raises ScenarioError."""
-    together = ReadContext(lambda section: section in Outline.model_fields)
+    together = ReadContext(lambda section: section in (*Outline.model_fields, "start"))  # `start` limits what is inherited
     found = [read_with_parents(find(name), together)[0] for name in names]
     return [Outline.model_validate(written.data) for written in found]
 

@@ -13,7 +13,7 @@ from sim.game.storage import saves
 from sim.game.watch.history import History
 from sim.history.late_start import build_at_start
 from sim.scenario.errors import ScenarioError
-from sim.scenario.load import load, load_text
+from sim.scenario.load import load, load_text, outlines
 from sim.vocab import kinds
 
 INVASION = """format: 5
@@ -89,6 +89,10 @@ def test_it_has_its_own_briefings_but_not_those_of_its_parents_first_day():
     scenario = load_text(INVASION + "states: {KGZ: {briefing: Your neighbour is in danger.}}").scenario
     assert not scenario.summary and not scenario.briefing
     assert [name for name, state in scenario.states.items() if state.briefing] == ["KGZ"]
+
+
+def test_a_list_of_scenarios_does_not_give_it_the_summary_of_its_parent(invasion):
+    assert outlines([invasion])[0].summary is None
 
 
 def test_a_batch_opens_with_the_added_crisis_and_its_copy_repeats_it(invasion, tmp_path, capsys):
