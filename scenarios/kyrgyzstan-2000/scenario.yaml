@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The game's tutorial: Kyrgyzstan between the two raids on Batken. See README.md.
+# The smallest calendar of summits: Kyrgyzstan between the two raids on Batken. See README.md.
 format: 5
 id: kyrgyzstan-2000
 title: "Kyrgyzstan: before the snow melts"
-summary: "The tutorial. Last summer's raiders will be back in August. You have two visits and one summit to win your allies."
+summary: "Last summer's raiders will be back in August. You have two visits and one summit to win your allies."
 briefing: >-
   The fighters who raided Batken in 1999 will return when the passes open. Your allies send troops only if they rule that
   the raid is directed from abroad, and any one of them can veto that.
@@ -58,7 +58,7 @@ bookmarks:
   snow:
     day: 2000-01-24
     until: 2000-11-30
-    title: "Tutorial"
+    title: "Before the snow melts"
     summary: "What will you pledge, so that they come?"
     briefing: >-
       Last summer, raiders from across the border held villages in Batken for two months, and no ally sent a soldier. The raiders
