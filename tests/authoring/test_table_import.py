@@ -209,3 +209,9 @@ def test_the_author_may_choose_the_alliance_that_the_world_is_about(tmp_path, ca
     assert made(tmp_path, "--focus", "smal", states=states, alliances=alliances) == 1
     assert 'did you mean "Small"?' in capsys.readouterr().err
     assert world(tmp_path, "--focus", "small", states=states, alliances=alliances).focus == "Small"
+
+
+def test_default_indices_are_reported(tmp_path, capsys):
+    assert made(tmp_path, states="iso3,democracy,stability,readiness,opinion\nDEU,0.9,0.9,0.5,0.6\nPOL,0.8,,0.5,\n") == 0
+    notes = re.findall(r"the default .*", "".join(capsys.readouterr()))
+    assert notes == ["the default stability, opinion (POL)"]

@@ -133,6 +133,8 @@ def fill_in(entry: dict[str, Any], id: str, span: Period, notes: Notes, parts: S
     if "active_military" not in entry:
         entry["active_military"] = _assumed(round(people * SOLDIERS), f"{SOLDIERS:.1%} of the population")
         notes.assumed(f"{SOLDIERS:.1%} of the population under arms", id)
+    if missing := [name for name in ("democracy", "stability", "readiness", "opinion") if name not in entry]:
+        notes.assumed(f"the default {', '.join(missing)}", id)
 
 
 def is_assumed(series: Any) -> bool:
