@@ -71,6 +71,20 @@ def test_source_files_exist(page):
     assert [path for path in paths if not (ROOT / path).is_file()] == []
 
 
+def test_examples_do_not_share_a_result_folder():
+    """A folder refuses another request, so a reader who tries the examples in turn needs a new one for each."""
+    requests = {}
+    for page in [PAGES[0], *EXAMPLES, *sorted(ROOT.glob("scenarios/*/README.md"))]:
+        text = re.sub(r"(?s)<!-- figures: .*?<!-- end of figures -->", "", page.read_text(encoding="utf-8"))
+        for name, rest in CALL.findall(text):
+            if name in ("batch", "compare", "sweep") and re.match(" [a-z]", rest):
+                given = re.search(r"--out (\S+)", rest)
+                folder = given[1] if given else next(one.default for one in Commands()[name].params if "--out" in one.opts)
+                requests.setdefault(str(folder), set()).add(re.sub(r" --(outcome|shard) \S+", "", rest))
+    assert requests
+    assert {folder: calls for folder, calls in requests.items() if len(calls) > 1} == {}
+
+
 def test_the_scenario_index_lists_every_shipped_scenario():
     index = (ROOT / "scenarios" / "README.md").read_text(encoding="utf-8")
     assert set(re.findall(r"^\| \[`([\w-]+)`\]", index, re.MULTILINE)) == set(shipped())
