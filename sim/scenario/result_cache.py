@@ -33,7 +33,7 @@ from sim.utils.translation import text_folders
 
 Result = TypeVar("Result")
 
-FOLDER = "scenarios"
+FOLDER = "checked-scenarios"  # not "scenarios": mods are installed there if the cache and the home are one folder
 ON_DISK, IN_MEMORY = 40, 6
 """How many results are cached. One of the real timeline takes 5 MB on disk and 13 MB in memory."""
 WRITES_PER_PROCESS = 8

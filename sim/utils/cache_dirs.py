@@ -3,12 +3,15 @@
 Compiled code planted in a cache would run as the user. A folder is therefore used only if it is a real directory, owned by the
 user and writable by no one else. A file is used only if it matches its leading checksum, so one truncated by a full disk or a
 killed process is rebuilt.
+
+The user can choose a cache root that holds other files. Only what has a cache entry's name and checksum is ever deleted.
 """
 
 import atexit
 import functools
 import hashlib
 import os
+import re
 import shutil
 import stat
 import tempfile
@@ -19,6 +22,10 @@ from platformdirs import user_cache_path
 
 DIGEST_BYTES = 32
 """The length of the SHA-256 digest at the start of a checksummed file."""
+ENTRY_NAME = re.compile(r"[0-9a-f]{32}")
+"""How the name of a cache entry starts: with a digest of what it depends on."""
+BY_PRODUCT_NAME = re.compile(r"\.[0-9a-f]{32}.*\.(lock|\d+)")
+"""The name of an entry's lock, or of what a killed process left while it wrote the entry."""
 
 
 def cache_home() -> Path:
@@ -106,16 +113,21 @@ def read_checksummed(path: Path) -> bytes | None:
         return None
     with suppress(OSError):  # a read-only folder is never pruned
         os.utime(path)
+    return _verified(whole)
+
+
+def _verified(whole: bytes) -> bytes | None:
+    """Return what follows the leading checksum, or None if it does not match."""
     head, content = whole[:DIGEST_BYTES], whole[DIGEST_BYTES:]
     return content if head == hashlib.sha256(content).digest() else None
 
 
 def prune_oldest(folder: Path, files: int) -> None:
-    """Delete the oldest files if a folder has more than `files`. Concurrent deletions are tolerated.
+    """Delete the oldest cache files if a folder has more than `files` of them. Concurrent deletions are tolerated.
 
     An extra tenth is deleted, so that the next few writes need not check every file's age.
     """
-    present = [*folder.iterdir()]
+    present = [path for path in folder.iterdir() if ENTRY_NAME.match(path.name) or BY_PRODUCT_NAME.fullmatch(path.name)]
     if len(present) <= files:
         return
     found = []
@@ -124,4 +136,5 @@ def prune_oldest(folder: Path, files: int) -> None:
             found.append((path.stat().st_mtime, path))
     for _, path in sorted(found)[: max(0, len(found) - (files - files // 10))]:
         with suppress(OSError):
-            path.unlink(missing_ok=True)
+            if BY_PRODUCT_NAME.fullmatch(path.name) or _verified(path.read_bytes()) is not None:
+                path.unlink(missing_ok=True)

@@ -3,10 +3,14 @@
 import os
 import stat
 import sys
+import zipfile
 from pathlib import Path
 
 import pytest
 
+from sim.cli import main
+from sim.scenario import result_cache
+from sim.scenario.reader import zip_archive
 from sim.utils import cache_dirs
 
 posix = pytest.mark.skipif(not hasattr(os, "getuid"), reason="this system keeps users apart by itself")
@@ -112,19 +116,67 @@ def test_a_full_disk_costs_time_only(tmp_path, monkeypatch):
     assert [*tmp_path.iterdir()] == []
 
 
-def test_the_newest_files_are_kept(tmp_path):
-    for age in range(5):
-        path = tmp_path / str(age)
-        path.write_bytes(b"")
+def aged_entries(folder, count=5):
+    """Write cache entries, the newest first."""
+    paths = [folder / (str(age) * 32) for age in range(count)]
+    for age, path in enumerate(paths):
+        cache_dirs.write_checksummed(path, b"content")
         os.utime(path, (1_000_000 - age, 1_000_000 - age))
+    return paths
+
+
+def test_the_newest_files_are_kept(tmp_path):
+    entries = aged_entries(tmp_path)
+    for left in (f".{entries[4].name}.lock", f".{entries[4].name}.1234"):
+        (tmp_path / left).touch()
+        os.utime(tmp_path / left, (1, 1))
     cache_dirs.prune_oldest(tmp_path, 2)
-    assert sorted(path.name for path in tmp_path.iterdir()) == ["0", "1"]
+    assert sorted(tmp_path.iterdir()) == entries[:2]
 
 
 def test_an_old_file_that_is_still_read_is_kept(tmp_path):
-    for age in range(5):
-        cache_dirs.write_checksummed(tmp_path / str(age), b"content")
-        os.utime(tmp_path / str(age), (1_000_000 - age, 1_000_000 - age))
-    assert cache_dirs.read_checksummed(tmp_path / "4") == b"content"
+    entries = aged_entries(tmp_path)
+    assert cache_dirs.read_checksummed(entries[4]) == b"content"
     cache_dirs.prune_oldest(tmp_path, 2)
-    assert sorted(path.name for path in tmp_path.iterdir()) == ["0", "4"]
+    assert sorted(tmp_path.iterdir()) == [entries[0], entries[4]]
+
+
+def test_files_that_the_cache_did_not_write_are_kept(tmp_path):
+    entries = aged_entries(tmp_path)
+    others = [tmp_path / name for name in ("essay.yaml", ".notes.1", "f" * 32, "f" * 64 + ".yaml")]
+    for path in others:
+        path.write_text("format: 5")
+        os.utime(path, (1, 1))
+    cache_dirs.prune_oldest(tmp_path, 2)
+    assert {*tmp_path.iterdir()} == {*entries[:2], *others}
+
+
+def test_only_unchanged_unpacked_scenarios_are_evicted(own_places, tmp_path, monkeypatch):
+    monkeypatch.setattr(zip_archive, "KEPT", 1)
+    own = cache_dirs.usable_folder("worlds") / "mine"
+    own.mkdir()
+    (own / "scenario.yaml").write_text("format: 5")
+    os.utime(own, (1, 1))
+    mains = []
+    for age, title in enumerate(("edited", "unchanged", "newest"), 2):
+        with zipfile.ZipFile(tmp_path / f"{title}.zip", "w") as archive:
+            archive.writestr("scenario.yaml", f"title: {title}")
+            archive.writestr("parts/states.yaml", "states: {}")
+        mains.append(zip_archive.unpacked(tmp_path / f"{title}.zip", register=False))
+        if title == "edited":
+            mains[-1].write_text("title: my own")
+        os.utime(mains[-1].parent, (age, age))
+    assert [path.exists() for path in (own, *mains)] == [True, True, False, True]
+
+
+def test_installed_scenarios_survive_a_check_in_a_folder_that_is_cache_and_home(own_places, monkeypatch):
+    cache, _ = own_places
+    monkeypatch.setenv("ARTICLE4_HOME", str(cache))
+    monkeypatch.setattr(result_cache, "ON_DISK", 1)
+    (cache / "scenarios").mkdir(parents=True, mode=0o700)
+    essays = [cache / "scenarios" / f"essay-{number}.yaml" for number in range(3)]
+    for essay in essays:
+        essay.write_text("format: 5\nextends: tutorial\n")
+    assert main(["check", "essay-2"]) == 0
+    assert sorted((cache / "scenarios").iterdir()) == essays
+    assert len([*(cache / result_cache.FOLDER).iterdir()]) == 1

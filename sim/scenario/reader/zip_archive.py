@@ -17,7 +17,7 @@ from sim.scenario.reader.main_files import MAIN_FILE as MAIN_FILE
 from sim.scenario.reader.main_files import main_files
 from sim.utils.archives import UNREADABLE, UnsupportedArchive, content_entries, member_chunks
 from sim.utils.atomic_files import write_atomically
-from sim.utils.cache_dirs import usable_folder
+from sim.utils.cache_dirs import ENTRY_NAME, usable_folder
 from sim.utils.font_files import ENDINGS as FONTS
 from sim.utils.input_files import note_input
 
@@ -70,9 +70,8 @@ def unpacked(path: Path, *, register: bool = True) -> Path:
         raise _refused(path, why, remedy) from None
     except UNREADABLE:
         raise _refused(path, "is damaged or is not a packed scenario", "ask for a new copy") from None
-    digest = hashlib.sha256(b"".join(name.encode() + b"\0" + text + b"\0" for name, text in sorted(texts.items()))).hexdigest()
     home = usable_folder("worlds")
-    folder = home / digest[:32]
+    folder = home / _folder_name(texts)
     folder.mkdir(exist_ok=True)
     for name, text in texts.items():
         target = folder.joinpath(*PurePosixPath(name).parts)
@@ -131,8 +130,16 @@ def _refused(path: Path, why: str, remedy: str) -> ScenarioError:
     return ScenarioError([Diagnostic("error", "not-a-world", None, f"{path} {why}", remedy)])
 
 
+def _folder_name(texts: dict[str, bytes]) -> str:
+    """Return the name of the cache folder for these files: a digest of their names and contents."""
+    return hashlib.sha256(b"".join(name.encode() + b"\0" + text + b"\0" for name, text in sorted(texts.items()))).hexdigest()[:32]
+
+
 def _tidy(home: Path) -> None:
-    """Evict the least recently used scenarios."""
+    """Evict the least recently used scenarios. A folder that holds anything but what was unpacked there is the user's."""
     with suppress(OSError):
-        for folder in sorted(home.iterdir(), key=lambda one: one.stat().st_mtime)[:-KEPT]:
-            rmtree(folder, ignore_errors=True)
+        folders = [folder for folder in home.iterdir() if ENTRY_NAME.fullmatch(folder.name)]
+        for folder in sorted(folders, key=lambda one: one.stat().st_mtime)[:-KEPT]:
+            texts = {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+            if _folder_name(texts) == folder.name:
+                rmtree(folder, ignore_errors=True)
