@@ -79,26 +79,50 @@ def is_clock_observed(model: Any) -> bool:
     return hasattr(model, "_has_subscribers") and model._has_subscribers("time", "changed")
 
 
-def next_scheduled(model: Any) -> int:
-    """Return the time, rounded up, of the next event that the user has scheduled (Mesa 3.5 and later), or `FAR`."""
+def _next_event(model: Any) -> Any:
+    """Return the next event that the user has scheduled (Mesa 3.5 and later), or None."""
     stepping = vars(model).get("_default_schedule")
-    if stepping is None:
+    if stepping is None or model._event_list.is_empty():
+        return None
+    return next((event for event in model._event_list.peek_ahead(2) if event is not stepping._current_event), None)
+
+
+def next_scheduled(model: Any) -> int:
+    """Return the time of the last step that precedes the user's next scheduled event (Mesa 3.5 and later), or `FAR`."""
+    if (event := _next_event(model)) is None:
         return FAR
-    times = [event.time for event in model._event_list.peek_ahead(2) if event is not stepping._current_event]
-    return math.ceil(times[0]) if times else FAR
+    step = model._default_schedule._current_event
+    # Mesa orders by time, then by priority, then by age. A step that is not scheduled yet will be younger than the event.
+    follows_its_step = step < event if event.time == step.time else event.priority > step.priority
+    return math.floor(event.time) if follows_its_step else math.ceil(event.time) - 1
+
+
+def execute_events_before_step(model: Any) -> None:
+    """Execute the scheduled events that Mesa would execute before the next step."""
+    while (event := _next_event(model)) is not None and event < model._default_schedule._current_event:
+        model.time = float(model._event_list.pop_event().time)
+        event.execute()
+
+
+def show_time(model: Any, time: int) -> None:
+    """Move Mesa's clock (3.5 and later) to where it is during a step, so that events scheduled with `after` count from there."""
+    if "_default_schedule" in vars(model):
+        model.time = float(time)
 
 
 def set_clock(model: Any, time: int) -> None:
     """Move Mesa's clock forward without calling `step`. Scheduled events that fall due are executed."""
     stepping = vars(model).get("_default_schedule")
-    if is_clock_observed(model) and next_scheduled(model) <= time == model.time:
-        restart_clock(model, time - 1)  # the clock went ahead of the day, and Mesa executes events only as it moves
+    if stepping is None:
+        restart_clock(model, time)
+        return
     try:
-        if stepping is not None and time > model.time:
+        if next_scheduled(model) < time and model.time < time:  # events on the way
             _pause(stepping)
             model._advance_time(float(time))
     finally:
         restart_clock(model, time)
+    model._advance_time(float(time))  # after the restart, because Mesa schedules the next step before it executes these
 
 
 def restart_clock(model: Any, time: int) -> None:

@@ -32,11 +32,13 @@ from sim.mesa.compat import (
     clock_of,
     count_ids_weakly,
     drop_mesa_scenario,
+    execute_events_before_step,
     is_clock_observed,
     keywords_in,
     next_scheduled,
     restart_clock,
     set_clock,
+    show_time,
     space_with,
 )
 from sim.mesa.consultation import Consultation
@@ -233,7 +235,8 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         Mesa's clock counts the days, unless a subclass calls this from its own `step`: then it goes on counting steps.
 
         Args:
-            day: The day to stop before, as a date or ISO text. The model stops earlier if the run ends.
+            day: The day to stop before, as a date or ISO text. The model stops earlier if the run ends or `running` is
+                cleared.
 
         Raises:
             ValueError: `day` is in the past.
@@ -254,7 +257,7 @@ class AllianceModel(WorldAccess, ParameterAttributes):
     def live(self, end: int) -> Iterator[Drained]:
         """Advance to the ordinal day `end` and yield the raw events and rulings. `Run.live` calls this for a run with agents."""
         with self._living():
-            self._advance(end, moves_clock=True)
+            self._advance(end, moves_clock=True, can_halt=False)  # a batch's runs all cover the same days
         for part, _ in self._parts:
             yield part
         yield Drained(self.space.world.chronicle[:0].copy(), [], AT_THE_DAY if self.fault is None else AT_AN_ERROR)
@@ -289,26 +292,33 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         finally:
             self._is_living = False
 
-    def _advance(self, end: int, moves_clock: bool) -> None:
-        """Simulate up to, but not including, `end`. Python runs only on the mornings on which somebody is needed."""
+    def _advance(self, end: int, moves_clock: bool, can_halt: bool = True) -> None:
+        """Simulate up to, but not including, `end`. Python runs only on the mornings on which somebody is needed.
+
+        With `can_halt`, an event or an agent that clears `running` ends it early.
+        """
         agents = self._consultation
         assert agents is not None
         run, today = self._run, self.day
         while today < end and run.fault is None:
-            stop = min(end, today + next_scheduled(self) - self.tick) if moves_clock else end
-            if moves_clock and is_clock_observed(self):
-                # Mesa moves the clock before each step, and a recorder stores what it then sees under the old time.
-                stop = today + 1
-                self.time = float(self.tick + 1)
+            if moves_clock:
+                execute_events_before_step(self)
+            if can_halt and not self.running:
+                break
+            if moves_clock:  # Mesa moves the clock before each step, and a recorder stores what it then sees under the old time
+                show_time(self, self.tick + 1)
             if self._policies:
                 self._consult()
-            stop = agents.begin_day(max(today + 1, stop))
+            stop = agents.begin_day(self._next_pause(end, moves_clock))
+            stop = min(stop, self._next_pause(end, moves_clock))  # an agent may have scheduled an event, or halted the model
             if self._policies:
                 self._simulate(today + 1, OF_NOBODY)
             self._simulate(stop, OF_ANYBODY if self._policies else OF_NOBODY)
             self.tick += run.day - today
             today = run.day
             self.running = self.running and today <= self._last_day
+            if moves_clock:
+                show_time(self, self.tick)
             if agents.watched or self.on_event is not None or self.names.has_renames:  # the others can wait
                 self._take()
                 agents.deliver()
@@ -316,6 +326,12 @@ class AllianceModel(WorldAccess, ParameterAttributes):
                 set_clock(self, self.tick)
         self.running = self.running and run.fault is None
         self._take()
+
+    def _next_pause(self, end: int, moves_clock: bool) -> int:
+        """Return the next morning, at most `end`, on which Mesa's clock, its events or `running` need attention."""
+        if not self.running or (moves_clock and is_clock_observed(self)):
+            return self.day + 1
+        return max(self.day + 1, min(end, self.day + next_scheduled(self) - self.tick)) if moves_clock else end
 
     def _simulate(self, day: int, stop_for_answers: int) -> None:
         while simulate_until(self._run.space.world, self._run.setting, day, stop_for_answers) == TO_BE_DRAINED:

@@ -207,7 +207,77 @@ def test_a_subclass_may_take_longer_steps(start):
     assert (model.tick, clock_of(model)) == (10, 5)
 
 
-@pytest.mark.skipif(not hasattr(mesa.Model, "schedule_event"), reason="events can be scheduled from Mesa 3.5 on")
+with_events = pytest.mark.skipif(not hasattr(mesa.Model, "schedule_event"), reason="events can be scheduled from Mesa 3.5 on")
+
+
+def stepped_and_jumped(make, days):
+    stepped, jumped = make(), make()
+    for _ in range(days):
+        stepped.step()
+    jumped.go_to(date.fromordinal(jumped.day + days))
+    return stepped, jumped
+
+
+@with_events
+@pytest.mark.parametrize("is_observed", [False, True])
+def test_events_of_any_time_and_priority_see_the_same_under_go_to_as_under_step(start, is_observed):
+    from mesa.time import Priority
+
+    class Noting(AllianceModel):
+        def __init__(self):
+            super().__init__(start, 1, collect=False, state_class={"KAZ": Scheduling})
+            self.seen = []
+            for time in (0.5, 1, 5, 7.5, 7.75, 8, 20, 30):
+                for priority in Priority:
+                    self.schedule_event(self.note, at=time, priority=priority)
+            self.schedule_event(self.chain, at=12)
+            self.schedule_event(self.chain, at=15, priority=Priority.HIGH)
+            if is_observed:
+                self.observe("time", "changed", self.ignore)
+
+        def note(self):
+            self.seen.append((self.time, self.tick))
+
+        def chain(self):
+            for delay in (0, 0.5, 1, 2):
+                self.schedule_event(self.note, after=delay, priority=Priority.HIGH)
+
+        def ignore(self, signal):
+            pass
+
+    class Scheduling(State):
+        def on_crisis(self, crisis):
+            self.model.schedule_event(self.model.note, after=3)
+
+    stepped, jumped = stepped_and_jumped(Noting, 400)
+    assert jumped.seen == stepped.seen and stepped.seen[-1][0] > 30
+    assert (7.5, 7) in stepped.seen and (5, 4) in stepped.seen and (5, 5) in stepped.seen
+
+
+@with_events
+@pytest.mark.parametrize(("time", "days"), [(10, 10), (10.5, 10), (0.5, 0)])
+def test_an_event_that_clears_running_stops_go_to_where_it_stops_stepping(start, time, days):
+    class Halting(AllianceModel):
+        def __init__(self):
+            super().__init__(start, 1, collect=False)
+            self.schedule_event(self.halt, at=time)
+
+        def halt(self):
+            self.running = False
+
+    assert [model.tick for model in stepped_and_jumped(Halting, 40)] == [days, days]
+
+
+def test_an_agent_that_clears_running_stops_go_to_where_it_stops_stepping(start):
+    class Halting(State):
+        def on_crisis(self, crisis):
+            self.model.running = False
+
+    stepped, jumped = stepped_and_jumped(lambda: AllianceModel(start, 1, collect=False, state_class={"KAZ": Halting}), 400)
+    assert jumped.tick == stepped.tick < 400
+
+
+@with_events
 def test_go_to_executes_scheduled_events_on_their_days(start):
     model, days = AllianceModel(start, 1, collect=False), []
 
