@@ -2,6 +2,7 @@
 
 import gettext
 import re
+from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import lru_cache
@@ -67,6 +68,8 @@ class Catalogue:
     """The forms of the entries that depend on a number, keyed by the English singular."""
     plural_index: Callable[[int], int] = lambda count: int(count != 1)
     plural_count: int = 2
+    exact_forms: frozenset[int] = frozenset({0})
+    """The plural forms that serve a single number. Only they may leave it out, as "a day" does."""
 
 
 def find_placeholder_problem(translation: str, english: tuple[str, ...], grammar: Grammar) -> str:
@@ -93,23 +96,24 @@ def find_placeholder_problem(translation: str, english: tuple[str, ...], grammar
     return f"it lacks {{{min(missing, key=str)}}}" if missing else ""
 
 
-def find_entry_problem(entry: PoEntry, plural_count: int, grammar: Grammar) -> str:
-    """Return why an entry cannot be used, or ""."""
+def find_entry_problem(entry: PoEntry, catalogue: Catalogue, grammar: Grammar) -> str:
+    """Return why an entry cannot be used under a catalogue's plural rule, or ""."""
     translations = entry.translations
     if entry.bad_line or "msgid" not in entry.texts or not translations:
         return (
-            f"line {entry.bad_line or entry.line} is not a keyword with its text in double quotes, or msgid or msgstr is missing"
+            f"line {entry.bad_line or entry.line} is not a keyword with its text in double quotes, has an unknown escape "
+            "(write \\\\ for a backslash), or msgid or msgstr is missing"
         )
     if not any(translations):
         return ""
     if entry.is_fuzzy:
         return "it is marked fuzzy"
     singular, plural = entry.texts["msgid"], entry.texts.get("msgid_plural")
-    expected = 1 if plural is None else plural_count
+    expected = 1 if plural is None else catalogue.plural_count
     if len(translations) != expected or not all(translations):
         return f"it has {sum(map(bool, translations))} plural forms instead of {expected}"
     for index, translation in enumerate(translations):
-        english = (singular,) if plural is None else (plural,) if index else (singular, plural)
+        english = (singular,) if plural is None else (singular, plural) if index in catalogue.exact_forms else (plural,)
         is_changed = BRACES.findall(translation) != BRACES.findall(english[-1])  # the full check takes far longer
         if is_changed and (problem := find_placeholder_problem(translation, english, grammar)):
             return problem
@@ -124,8 +128,10 @@ def read_plural_rule(header: str, catalogue: Catalogue) -> None:
     """
     if rule := PLURAL_FORMS.search(header):
         catalogue.plural_count, catalogue.plural_index = int(rule[1]), gettext.c2py(rule[2].strip())
-        if any(not 0 <= catalogue.plural_index(count) < catalogue.plural_count for count in range(200)):
+        uses = Counter(map(catalogue.plural_index, range(200)))
+        if any(not 0 <= form < catalogue.plural_count for form in uses):
             raise ValueError("the rule in Plural-Forms needs more forms than nplurals")
+        catalogue.exact_forms = frozenset(form for form in range(catalogue.plural_count) if uses[form] <= 1)
 
 
 @gc_paused()
@@ -145,11 +151,13 @@ def load_catalogue(path: Path, grammar: Grammar) -> Catalogue:
         key = entry.key
         if entry.texts.get("msgid") == "" and not entry.bad_line:
             continue
-        if problem := find_entry_problem(entry, catalogue.plural_count, grammar):
+        if problem := find_entry_problem(entry, catalogue, grammar):
             name = key[1] if len(key[1]) <= 80 else f"{key[1][:77]}..."
             warn_about_input(f"{path}:{entry.line}: entry {name!r}: {problem}. English is shown until it is corrected.")
         elif first := entry.translations[0]:
-            catalogue.texts[key] = first  # gettext has one entry for a text that is also the singular of a plural
+            catalogue.texts[key] = first
             if "msgid_plural" in entry.texts:
                 catalogue.plurals[key] = entry.translations
+                # gettext has one entry for a text that is also the singular of a plural.
+                catalogue.texts[key] = entry.translations[catalogue.plural_index(1)]
     return catalogue

@@ -46,7 +46,7 @@ class PoEditor:
             elif entry.is_obsolete or not entry.lines:
                 self._last_comments += _comment_out(entry.comments + entry.lines)
             else:
-                remedy = 'Write msgid "English" and msgstr "translation", with \\" for a quotation mark.'
+                remedy = 'Write msgid "English" and msgstr "translation", with \\" for a quotation mark and \\\\ for a backslash.'
                 raise PoError(f"{path}:{entry.bad_line or entry.line}: the entry is not PO syntax. {remedy}")
         self._header = self.entries.pop(("", ""), PoEntry(0))
         _complete_header(self._header, language, project)

@@ -12,7 +12,12 @@ from dataclasses import dataclass, field
 LINE = re.compile(r'(msgctxt|msgid|msgid_plural|msgstr(?:\[\d+\])?)?\s*"([^"\\]*(?:\\.[^"\\]*)*)"')
 CHARSET = re.compile(rb"(?<![^\r\n])[^#\r\n]*charset=(?!CHARSET)([\w-]+)")
 FUZZY = re.compile(r"(?<![^,\s])fuzzy(?:[,\s]+|$)")
-ESCAPES = {"n": "\n", "t": "\t", "r": "\r"}
+ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v": "\v", **{same: same for same in "\\\"'?"}}
+ESCAPE = re.compile(r"\\([0-7]{1,3}|x[0-9a-fA-F]{1,2}|.)")
+NON_ASCII_BYTES = re.compile(r"\\\\|((?:\\[23][0-7]{2}|\\x[89a-fA-F][0-9a-fA-F])+)")
+"""A run of escaped bytes above 127. An escaped backslash is matched too, so that it starts no such run."""
+TEXT_LINE = re.compile(r'(?<![^\r\n])[ \t]*(?:#[~|]+[ \t]*)?(?:msg[^"\r\n]*)?"[^\r\n]*')
+"""A line that holds a quoted text, also an obsolete or a previous one."""
 Key = tuple[str, str]
 """An entry's context, or "", and its English text."""
 
@@ -53,14 +58,38 @@ class PoEntry:
 def decode_po(content: bytes) -> str:
     """Decode a PO file by its byte-order mark, or else by the character set in its header, or else as UTF-8.
 
+    Escaped bytes, as in `h\\303\\244lt`, are in that encoding too, and are replaced by their letters.
+
     Raises:
         UnicodeError: The content is not in that encoding.
         LookupError: The header names an unknown encoding.
     """
     if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return content.decode("utf-16")
-    declared = None if content.startswith(codecs.BOM_UTF8) else CHARSET.search(content)
-    return content.decode(declared[1].decode() if declared else "utf-8-sig")
+        text, encoding = content.decode("utf-16"), "utf-8"
+    else:
+        declared = None if content.startswith(codecs.BOM_UTF8) else CHARSET.search(content)
+        encoding = declared[1].decode() if declared else "utf-8-sig"
+        text = content.decode(encoding)
+
+    def letters(run: re.Match[str]) -> str:
+        try:
+            return bytes(map(_byte_of, ESCAPE.findall(run[1]))).decode(encoding) if run[1] else run[0]
+        except UnicodeError:
+            return run[0]  # `split_blocks` reports its line
+
+    if not any(NON_ASCII_BYTES.findall(text)):
+        return text
+    return TEXT_LINE.sub(lambda line: NON_ASCII_BYTES.sub(letters, line[0]), text)
+
+
+def _byte_of(digits: str) -> int:
+    """Return the value of an octal or hexadecimal escape. Raises ValueError for any other escape."""
+    return int(digits[1:], 16) if digits[0] == "x" else int(digits, 8)
+
+
+def _unescape(escape: re.Match[str]) -> str:
+    """Return the character of an escape. Raises ValueError if it is unknown, or a byte that `decode_po` could not decode."""
+    return ESCAPES.get(escape[1]) or bytes([_byte_of(escape[1])]).decode("ascii")
 
 
 def split_entries(text: str) -> Iterator[PoEntry]:
@@ -93,8 +122,9 @@ def split_blocks(text: str) -> Iterator[PoEntry]:
             entry.bad_line = entry.bad_line or number
             continue
         keyword, quoted = match[1] or keyword, match[2]
-        if "\\" in quoted:
-            quoted = re.sub(r"\\(.)", lambda escape: ESCAPES.get(escape[1], escape[1]), quoted)
-        entry.texts[keyword] = entry.texts.get(keyword, "") + quoted
+        try:
+            entry.texts[keyword] = entry.texts.get(keyword, "") + (ESCAPE.sub(_unescape, quoted) if "\\" in quoted else quoted)
+        except ValueError:
+            entry.bad_line = entry.bad_line or number
     if entry.lines or entry.comments:
         yield entry

@@ -217,3 +217,44 @@ def test_english_loads_no_catalogue_and_no_babel():
         "sys.exit(bool({'babel', 'yaml'} & {*sys.modules}))"
     )
     assert subprocess.run([sys.executable, "-c", program], check=False).returncode == 0
+
+
+@pytest.mark.parametrize(
+    ("charset", "written", "read"),
+    [
+        ("UTF-8", r"h\303\244lt \xc3\xa4\101\x42", "hält äAB"),
+        ("ISO-8859-1", r"h\344lt", "hält"),
+        ("UTF-8", r"C:\\303 \\\303\244 l\'an", "C:\\303 \\ä l'an"),
+    ],
+)
+def test_escaped_bytes_are_read_in_the_declared_encoding(tmp_path, charset, written, read):
+    path = tmp_path / "fr.po"
+    path.write_text(HEADER.replace("UTF-8", charset) + f'#: C:\\2024\\377\nmsgid "Council"\nmsgstr "{written}"\n')
+    assert read_catalogue(path).texts == {("", "Council"): read}
+
+
+@pytest.mark.parametrize("written", [r"h\344lt", r"\q", r"\777", r"\x", r"\8"])
+def test_an_escape_that_cannot_be_read_costs_only_its_entry(tmp_path, written):
+    path = tmp_path / "fr.po"
+    path.write_text(f'{HEADER}msgid "Vote"\nmsgstr "{written}"\n\n{GOOD}', encoding="utf-8")
+    catalogue, warning = one_warning(lambda: read_catalogue(path))
+    assert catalogue.texts == {("", "Council"): "Conseil é"} and "line 7" in warning and "unknown escape" in warning
+
+
+@pytest.mark.parametrize(
+    ("rule", "forms", "singular"),
+    [
+        ("n==0 ? 0 : n==1 ? 1 : 2", ("{n} zero", "one", "{n} many"), "one"),
+        ("n==1 ? 0 : n==2 ? 1 : 2", ("one", "two", "{n} many"), "one"),
+        ("n%10==1 ? 0 : n<5 ? 1 : 2", ("one", "{n} few", "{n} many"), None),
+    ],
+)
+def test_only_a_plural_form_for_a_single_number_may_omit_it(tmp_path, rule, forms, singular):
+    path = tmp_path / "fr.po"
+    entry = 'msgid "a day"\nmsgid_plural "{n} days"\n' + "".join(f'msgstr[{at}] "{form}"\n' for at, form in enumerate(forms))
+    path.write_text(HEADER.replace("2; plural=n > 1", f"3; plural={rule}") + entry)
+    if singular is None:
+        catalogue, warning = one_warning(lambda: read_catalogue(path))
+        assert not catalogue.plurals and "lacks {n}" in warning
+    else:
+        assert read_catalogue(path).texts == {("", "a day"): singular}

@@ -194,7 +194,8 @@ def _find_problems(entry: po_files.PoEntry, language: str, earlier: str | None) 
     english, translation = entry.texts.get("msgid"), entry.texts.get("msgstr")
     if entry.bad_line or english is None or translation is None:
         cause = f"line {entry.bad_line} is not PO syntax" if entry.bad_line else "it needs one msgid and one msgstr"
-        yield "bad-catalogue", cause, 'write msgid "English" and msgstr "translation", with \\" for a quotation mark'
+        escapes = 'with \\" for a quotation mark and \\\\ for a backslash'
+        yield "bad-catalogue", cause, f'write msgid "English" and msgstr "translation", {escapes}'
     elif english and translation:
         if earlier not in (None, translation):
             yield "bad-catalogue", "an earlier entry translates the same text", "delete one, or give it a msgctxt"
