@@ -79,6 +79,7 @@ check_installation() {
     rm -rf out shot.png
     "$@" -m sim.cli --help >/dev/null
     "$@" -m sim.cli check tutorial
+    "$@" -m sim.cli show schema >/dev/null
     "$@" -m sim.cli batch tutorial --runs 20 --jobs 2 --quiet --out out
     "$@" -m sim.cli report out
     "$@" -m sim.cli shot tutorial --panel none --language ru --out shot.png
@@ -155,6 +156,12 @@ part_lowest() {
     uv pip install -q --python lowest --no-deps "$wheel"
     uv pip list -q --python lowest
     check_installation lowest/bin/python
+    # The lowest svglib asks for Cairo, which has no wheel and which the figures do not need.
+    printf "%s; sys_platform == 'none'\n" rlpycairo pycairo freetype-py >without-cairo.txt
+    uv pip install -q --python lowest --resolution lowest-direct --override without-cairo.txt -r "$root/pyproject.toml" --extra figures
+    rm -rf figures
+    lowest/bin/python -m sim.cli report out --figures figures
+    ls figures/*.pdf >/dev/null
 }
 
 part_newest() {
