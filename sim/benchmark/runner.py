@@ -1,6 +1,5 @@
 """Run a benchmark: play the games that are missing, then compare the agent with baselines on the same games."""
 
-import signal
 from collections.abc import Callable, Generator, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, wait
 from contextlib import closing
@@ -9,7 +8,7 @@ from itertools import islice
 from pathlib import Path
 from typing import Any
 
-from loky import BrokenProcessPool, ProcessPoolExecutor
+from loky import BrokenProcessPool
 
 from sim import __version__
 from sim.batch.result_folders.kinds import note_results_as_input
@@ -20,9 +19,8 @@ from sim.benchmark.games import MOVE_SECONDS, Task, play
 from sim.benchmark.results import SAVES, SUMMARY, BaselineCache, GameResult, Header, ResultFolder
 from sim.benchmark.suites import Case, Suite, suite_named
 from sim.benchmark.summary import Summary, standing
+from sim.utils.worker_processes import worker_pool
 
-IDLE_SECONDS = 60
-"""The time after which a worker without a game exits, so that none outlives a parent that was killed."""
 Progress = Callable[[str, GameResult, int, int], None]
 """Receives a player's name, its game that has just ended, the number of games played so far and the number to play."""
 
@@ -123,10 +121,7 @@ def _played(tasks: list[Task], jobs: int) -> Generator[tuple[Task, GameResult], 
     if jobs == 1 or len(tasks) <= 1:
         yield from ((task, play(task)) for task in tasks)
         return
-    # Ctrl-C reaches the workers too, but only this process acts on it.
-    pool = ProcessPoolExecutor(
-        min(jobs, len(tasks)), timeout=IDLE_SECONDS, initializer=signal.signal, initargs=(signal.SIGINT, signal.SIG_IGN)
-    )
+    pool = worker_pool(min(jobs, len(tasks)))
     waiting, failure = iter(tasks), None
     try:
         running: dict[Future[GameResult], Task] = {pool.submit(play, task): task for task in islice(waiting, jobs)}
