@@ -31,11 +31,6 @@ class Claim(NamedTuple):
     is_provoked: bool
 
     @property
-    def is_supported(self) -> bool:
-        """Whether the measured fact exceeds its threshold, and the target did not begin the fighting."""
-        return self.measured > self.threshold and not self.is_provoked
-
-    @property
     def facts(self) -> Message:
         """The facts as a clause, with figures out of 100."""
         figures = (100 * self.measured, 100 * self.threshold)

@@ -2,8 +2,9 @@
 
 import pytest
 from resource_world import WORLD, Run, errors
+from run_audit import run_contradictions
 
-from sim.game.review.event_contradictions import FactChecker, run_contradictions
+from sim.game.review.event_contradictions import FactChecker
 from sim.scenario.build import build
 from sim.scenario.load import load_text
 from sim.vocab import kinds

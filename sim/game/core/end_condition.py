@@ -25,12 +25,6 @@ class Ending(NamedTuple):
         """Return whether the ending applies to this state."""
         return self.state is None or self.state == state
 
-    def outcome_for(self, state: str) -> str:
-        """Return the outcome for a state. Other states lose if the named one won, and draw otherwise."""
-        if self.concerns(state):
-            return self.outcome
-        return "lost" if self.outcome == "won" else "drawn"
-
 
 def ending_of(world: World, names: Names) -> Ending | None:
     """Return the first ending that the scenario has triggered, or None."""

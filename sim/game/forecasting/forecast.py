@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.batch.intervals import Estimate, mean, share
+from sim.batch.intervals import Estimate, share
 from sim.engine.branches import simulate_and_record
 from sim.game.core.measures import Measure, places_of
 from sim.game.forecasting.hidden_information import MaskedWorld, seeds_of
@@ -58,10 +58,6 @@ class Forecast(NamedTuple):
         """Return the quantiles over time of a state, organisation or world quantity (`sim.game.core.measures`)."""
         values = self.values[:, :, self.places[Measure(column, of)]]
         return Fan(self.days, np.quantile(values, LEVELS, axis=0), len(values))
-
-    def at_the_end(self, column: str, of: str | None = None) -> Estimate:
-        """Return a quantity's mean on the last day, with its 95 % interval."""
-        return mean(self.values[:, -1, self.places[Measure(column, of)]].astype(np.float64))
 
     def chance(self, kind: str, state: str | None = None) -> Estimate:
         """Return the proportion of rollouts with an event of this kind, optionally for one state, with Wilson's interval."""

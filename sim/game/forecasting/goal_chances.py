@@ -61,20 +61,3 @@ class GoalOdds:
         """Return the score, from 0 to 100, in each rollout finished so far."""
         weights = np.array([goal.weight for goal in self.goals])
         return 100.0 * self.values[self.ticket.done] @ weights / (weights.sum() or 1.0)
-
-    def changes_from(self, before: "GoalOdds") -> dict[str, tuple[float, float]]:
-        """Return (chance before, chance now) for the goals whose chance differs clearly from a forecast with the same seeds.
-
-        A difference is clear if it is at least twice its standard error, which the pairing of rollouts keeps small.
-        """
-        count = min(len(self.values), len(before.values))
-        both = np.flatnonzero(self.ticket.done[:count] & before.ticket.done[:count])
-        if len(both) < 2:
-            return {}
-        gains = (self.values[both] >= ENOUGH).astype(float) - (before.values[both] >= ENOUGH)
-        means, errors, base = gains.mean(axis=0), gains.std(axis=0, ddof=1) / np.sqrt(len(both)), before.chances()
-        return {
-            name: (base[name], min(1.0, max(0.0, base[name] + float(mean))))
-            for name, mean, error in zip(self.names, means, errors, strict=True)
-            if mean != 0.0 and abs(mean) >= 2.0 * error
-        }

@@ -47,7 +47,7 @@ class Foresight:
     def goal_odds(self, state: str, space: StateBuffer | None = None) -> GoalOdds:
         """Start a forecast of a state's goals, from today's world as it knows it or from `space`, a changed copy of that.
 
-        All forecasts of one day have the same seeds, so `GoalOdds.changes_from` can compare them. Unlike other forecasts,
+        All forecasts of one day have the same seeds, so that they can be compared. Unlike other forecasts,
         these keep the scenario's future events: many goals are about them, and would otherwise show as certain or hopeless.
         """
         game = self.game

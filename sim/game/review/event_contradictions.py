@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine.run import Run
 from sim.scenario.build import Start
 from sim.scenario.evaluate import Expression
 from sim.scenario.models.card_logic.card_events import PREFIX
@@ -114,13 +113,3 @@ class EventAudit:
 
     def _false(self, statements: list[Statement], world: World) -> list[Statement]:
         return [one for one in statements if not self.checker.holds(one.condition, world, one.otherwise.state)]
-
-
-def run_contradictions(checker: FactChecker, seed: int) -> list[Contradiction]:
-    """Return the contradictions in the run of a seed without players, oldest first."""
-    audit, replay = EventAudit(checker, Run(checker.start, seed).finish()[0]), Run(checker.start, seed)
-    for day in audit.days:
-        for _ in replay.live(day):
-            pass
-        audit.visit(day, replay.space.world)
-    return audit.found

@@ -29,7 +29,7 @@ def test_the_game_ends_on_the_day_with_the_verdict_in_the_scenarios_words(outcom
     game = game_of(outcome, CEL="person")
     assert game.pass_time(game.last_day + 1, answers=False) == THE_END
     assert game.is_over and game.today == date(2001, 3, 15)
-    assert (game.ending.day, game.ending.outcome_for("CEL"), game.ending.words) == (DAY, word, WORDS)
+    assert (game.ending.day, game.ending.outcome, game.ending.words) == (DAY, word, WORDS) and game.ending.concerns("CEL")
     assert game.events[-1].day <= DAY.toordinal() and game.events[-1].kind == kinds.EVENT_KINDS[kinds.E_GAME_OVER]
 
 
@@ -65,7 +65,7 @@ def test_another_states_defeat_ends_nothing_and_anothers_victory_everything():
     assert not lost.is_over and lost.today == date(2001, 6, 1)
     won = game_of("{outcome: won, state: DUN}", CEL="person")
     won.pass_time(date(2001, 6, 1), answers=False)
-    assert won.is_over and won.ending.outcome_for("CEL") == "lost" and won.ending.outcome_for("DUN") == "won"
+    assert won.is_over and (won.ending.state, won.ending.outcome) == ("DUN", "won") and not won.ending.concerns("CEL")
 
 
 def test_of_several_people_the_others_play_on_when_one_has_lost():

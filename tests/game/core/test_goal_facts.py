@@ -162,7 +162,7 @@ def test_chances_are_blind_to_the_script_and_follow_a_changed_world(tmp_path):
     lit = game.space.fork()
     lit.world.variables["value"][0] = 1.0
     changed = GoalOdds(Rollouts.of(game, "goals", lit, branch=0), game.goals("POL"), 8).run()
-    assert changed.changes_from(plain) == {"lamp": (0.0, 1.0), "late": (0.0, 1.0)} and plain.changes_from(plain) == {}
+    assert changed.chances() == {"lamp": 1.0, "late": 1.0}
     assert changed.scores().tolist() == [100.0] * 8
 
 

@@ -115,8 +115,6 @@ def test_every_number_has_its_interval():
     assert fan.quantiles.shape == (5, len(fan.days)) and (np.diff(fan.quantiles, axis=0) >= 0.0).all()
     chance = forecast.chance("crisis opened")
     assert chance.low < chance.value <= chance.high or chance.value in (0.0, 1.0)
-    mean = forecast.at_the_end("credibility", "PACT")
-    assert mean.low <= mean.value <= mean.high
 
 
 def test_a_stale_question_is_cancelled_and_a_watched_one_asked_anew_each_month():

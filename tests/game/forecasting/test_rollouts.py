@@ -28,7 +28,7 @@ def test_orders_change_the_rollouts_but_not_the_game_or_the_starting_point(game,
     rollouts = Rollouts.of(game)
     before = game.digest(), rollouts.masked.space.digest()
     plain, ordered = (start.run(0.5, 2).result() for start in (rollouts, rollouts.with_orders([spending])))
-    assert ordered.at_the_end("readiness", "CEL").value > plain.at_the_end("readiness", "CEL").value
+    assert (ordered.fan("readiness", "CEL").quantiles[:, -1] > plain.fan("readiness", "CEL").quantiles[:, -1]).all()
     assert (game.digest(), rollouts.masked.space.digest()) == before
 
 

@@ -4,9 +4,10 @@ from collections import Counter
 from itertools import cycle, islice
 
 import pytest
+from run_audit import run_contradictions
 
 from sim.game.review.card_contradictions import contradictions
-from sim.game.review.event_contradictions import FactChecker, run_contradictions
+from sim.game.review.event_contradictions import FactChecker
 from sim.game.session import Game
 from sim.game.turns.baselines import RandomPlayer
 from sim.game.turns.table import Table

@@ -51,7 +51,8 @@ def test_a_ruling_is_put_as_one_and_asks_for_nothing():
     assert "amend:cut_motion" not in [move.id for move in question.moves]
     assert "cut_motion" not in [lever.order.option for lever in game.levers(serial, "DUN")]
     terms = dict(motion.voters[0].terms)
-    assert "legality" not in terms and (terms["merits"] > 0.0) == motion.claim.is_supported
+    is_supported = motion.claim.measured > motion.claim.threshold and not motion.claim.is_provoked
+    assert "legality" not in terms and (terms["merits"] > 0.0) == is_supported
 
 
 def test_a_hopeless_ruling_is_still_put_to_a_member():
