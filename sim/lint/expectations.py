@@ -11,11 +11,14 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.batch.intervals import NOTHING, Estimate, mean, share
+from sim.batch.measures import scenario_measures
 from sim.engine.run import Run
 from sim.history.late_start import build_at_start
 from sim.scenario.build import Start
+from sim.scenario.bytecode.expressions import is_condition
 from sim.scenario.evaluate import Expression, read_out
 from sim.scenario.load import load
+from sim.scenario.models.encoder import Lookup
 from sim.scenario.models.objectives import ExpectEntry
 from sim.scenario.models.schema import Scenario
 from sim.vocab import kinds
@@ -93,6 +96,14 @@ def _groups(scenario: Scenario) -> dict[tuple[str, tuple[str, ...]], list[str]]:
     return found
 
 
+def _counts_runs(start: Start, expectation: ExpectEntry) -> bool:
+    """Return whether an expectation is about a condition, so that its result is a share of runs, as in a batch's summary."""
+    if expectation.measure is not None:
+        measures = scenario_measures(start.scenario, start.names)
+        return any(one.name == expectation.measure and one.sort == "share" for one in measures)
+    return expectation.mean is None or is_condition(expectation.mean, Lookup(start.scenario, start.names))
+
+
 class _Question:
     """Collects the values of one expectation from finished runs."""
 
@@ -107,7 +118,8 @@ class _Question:
         self.expression = Expression(start.scenario, start.names, text).using(start.setting) if text else None
         given = expectation.given
         self.given = Expression(start.scenario, start.names, given).using(start.setting) if given else None
-        self.is_share = expectation.share is not None
+        self.is_share = _counts_runs(start, expectation)
+        self.is_fraction = entry is not None and entry.unit == "share"
         self.values: list[float] = []
 
     def ask(self, run: Run) -> None:
@@ -130,7 +142,10 @@ class _Question:
             return share(sum(value != 0.0 for value in self.values), len(self.values))
         if not np.isfinite(self.values).all():
             return Estimate(len(self.values), math.nan, math.nan, math.nan)
-        return mean(np.array(self.values))
+        result = mean(np.array(self.values))
+        if self.is_fraction and 0.0 <= result.value <= 1.0:
+            return result._replace(low=max(0.0, result.low), high=min(1.0, result.high))
+        return result
 
 
 def _outcomes(start: Start, expectations: dict[str, ExpectEntry], asked: ExpectationOptions) -> Iterable[ExpectationResult]:

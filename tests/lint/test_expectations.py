@@ -73,6 +73,27 @@ def test_a_margin_moves_the_edge_and_a_near_edge_is_told(value, margin, verdict)
     assert ExpectationResult("x", expectation, Estimate(100, value, value - 0.05, value + 0.05), 100, 0).verdict() == verdict
 
 
+SHARES = """
+measures:
+  raided: {title: Raided, unit: share, expression: fired(raid)}
+  spared: {title: Spared, unit: share, expression: not fired(raid)}
+  belief: {title: Belief, unit: share, expression: credibility(PACT), when: mean}
+expect:
+  always: {measure: raided, at_least: 0, runs: 12}
+  never: {measure: spared, at_least: 0, runs: 12}
+  as_a_mean: {mean: not fired(raid), at_least: 0, runs: 12}
+  of_one_run: {measure: belief, at_least: 0, runs: 1}
+"""
+
+
+def test_intervals_of_shares_stay_between_0_and_1_and_are_never_empty(tmp_path):
+    path = tmp_path / "world.yaml"
+    path.write_text(MINIMAL + SHARES, encoding="utf-8")
+    found = {one.name: (one.result.low, round(one.result.high, 2)) for one in run_expectations(str(path), ExpectationOptions())}
+    assert found.pop("always") == (pytest.approx(0.7575, abs=1e-3), 1.0)
+    assert found == {"never": (0.0, 0.24), "as_a_mean": (0.0, 0.24), "of_one_run": (0.0, 1.0)}
+
+
 def test_failed_runs_fail_the_expectation():
     outcome = ExpectationResult("x", ExpectEntry(share="true", at_least=0.5), Estimate(9, 1.0, 0.9, 1.0), 10, 1)
     assert not outcome.holds
