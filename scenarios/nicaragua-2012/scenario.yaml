@@ -168,5 +168,10 @@ measures:
 
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
-  troops_matter: {mean: "security(NIC)", if: 'granted(rivas-2013) >= "peacekeepers"', at_least: 50}
+  troops_matter:
+    mean: "security(NIC)"
+    if: 'granted(rivas-2013) >= "peacekeepers"'
+    at_least: 65
+    runs: 1000
+    because: "with troops the line usually holds; security is near 90 or below 50, so its mean needs many runs"
   alone_is_costly: {mean: "security(NIC)", if: 'granted(rivas-2013) < "peacekeepers"', at_most: 40}

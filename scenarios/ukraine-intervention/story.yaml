@@ -134,7 +134,11 @@ expect:
   belarus_mostly_stays_out: {measure: belarus_enters, at_least: 0.02, at_most: 0.25}          # 0.10
   hardly_anybody_comes: {measure: most_guards, at_least: 0.4, at_most: 1.5}                   # 0.81 of five
   nor_three_at_once: {share: "variable(guards_abroad) >= 3", at_most: 0.10}
-  armenia_turns_away: {measure: armenia_out, at_least: 0.50}                                  # 0.57 (0.61 in the real timeline)
+  armenia_turns_away:
+    measure: armenia_out
+    at_least: 0.50
+    runs: 1000
+    because: "Armenia froze its membership in 2024; one case says that this is the likelier course, and no more"
   no_end_but_an_armistice: {share: "crisis_open(invasion_2022) or flag(truce)", at_least: 1.0}  # 1: in fact it went on
   no_monitors: {measure: monitors, at_most: 0.10}                                             # 0, with an armistice in 0.29
   paper_tiger: {measure: belief, at_least: 0.36, at_most: 0.55}                               # 0.46

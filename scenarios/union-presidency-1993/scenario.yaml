@@ -180,6 +180,14 @@ measures:
 
 expect:
   vote_is_open: {measure: troops_granted, at_least: 0.2, at_most: 0.85}
-  troops_matter: {mean: "security(UNI)", if: 'granted(mutiny) >= "peacekeepers"', at_least: 50}
+  troops_matter:
+    mean: "security(UNI)"
+    if: 'granted(mutiny) >= "peacekeepers"'
+    at_least: 50
+    because: "troops save the presidency, but most mutinies outlast this start, and an open fight scores just under 50"
+  troops_save_the_presidency:
+    share: 'outcome(mutiny) != "government_fallen"'
+    if: 'granted(mutiny) >= "peacekeepers"'
+    at_least: 0.85
   alone_is_costly: {mean: "security(UNI)", if: 'granted(mutiny) < "peacekeepers"', at_most: 40}
   scarcity_lasts: {share: "outlays(union) > income(union)", at_least: 0.9, because: "no single answer ends the deficit"}

@@ -1,5 +1,7 @@
 """Forces on the move and at work: arrival, control, withdrawal, cost, the standing operation."""
 
+import math
+
 import pytest
 from dynamics.dynamics_world import FAR, FRIEND, LEADER, MONDAY, SMALL, VICTIM, small_world
 from dynamics.scenes import told, with_crisis, with_force
@@ -38,7 +40,8 @@ def test_a_base_in_the_country_spares_the_way():
     base.host, base.holder, base.status, base.personnel, base.combat = VICTIM, FAR, 1, 2_000.0, 1.0
     assert days(small, FAR, 2_000.0) < before
     base.personnel = 50.0
-    assert before - 2 <= days(small, FAR, 2_000.0) <= before, "advisers are there, the contingent is not"
+    spared = math.ceil(before * 50 / 2_000)  # their share of the journey, in whole days
+    assert before - spared <= days(small, FAR, 2_000.0) <= before, "advisers are there, the contingent is not"
     base.personnel, base.combat = 2_000.0, 0.0
     assert days(small, FAR, 2_000.0) == before, "the staff of a radar is no infantry"
 

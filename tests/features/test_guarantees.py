@@ -16,7 +16,8 @@ UKRAINE, GEORGIA, SIBERIA = GUARANTEES[1:]
 @pytest.mark.extended
 def test_an_invaded_member_appeals_and_often_gets_troops(guarantee):
     shares = count_responses(guarantee, 100)
-    assert shares.attacked >= 0.15 and shares.appealed >= 0.75  # 0.86 in 500 runs of Siberia, and this sample has 45 attacks
+    # Siberia's rate of appeals is 0.85. With about 45 attacks in this sample, 0.75 is two standard errors below it.
+    assert shares.attacked >= 0.15 and shares.appealed >= 0.75
     assert shares.granted >= 0.5 and shares.arrived > 0.5 * shares.granted
 
 

@@ -170,6 +170,10 @@ def test_stronger_allied_troops_retake_the_ground_from_a_state_and_from_rebels(e
     runs = [history(start, seed, vote=kinds.YES, reaction=kinds.HOLD) for seed in SEEDS]
     helped = [one for one in runs if one.has(kinds.E_MOBILISED)]
     assert len(helped) >= len(SEEDS) / 2
+    # A limited offensive can reach its objective and stop within a week. Only troops that are there by then can undo it.
+    in_time = [one for one in helped if (one.of(kinds.E_ARRIVED)["day"] < one.of(kinds.E_OUTCOME)["day"][0]).any()]
+    assert len(in_time) >= 0.8 * len(helped)
+    assert share(in_time, lambda one: one.end[0] in (words.HELD_OUT, words.SETTLED)) > 0.9
     assert share(helped, lambda one: one.end[0] in (words.HELD_OUT, words.SETTLED)) > 0.8
 
 
@@ -219,6 +223,8 @@ def test_a_forecast_of_the_fight_includes_the_reaction():
     run.setting.parameters["vote_habit"] = 30.0
     answer_ahead(world, run.setting, 0, FREE, np.zeros((LONGEST, 2)))
     look_ahead(world, run.setting, 0, 0, 1, 3650, 0.5, 0, np.zeros((0, 2)), seen)
+    # The lower bound only keeps the comparison from being empty. It is low because troops that are still on their way commit
+    # their senders only in part (`backing_of`).
     assert 0.2 < world.theatres["withdraws"][0] <= (seen[:, 0] == words.HELD_OUT).mean() + 0.1
 
 

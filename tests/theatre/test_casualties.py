@@ -106,4 +106,5 @@ def test_a_day_of_battle_costs_an_army_few_in_a_hundred_and_a_week_costs_it_more
             part = (world.formations["lost"][slot] - own["lost"])[armies] / own["men"][armies]
             days = 1 if turn < words.DAILY else 7
             worst[days] = max(worst[days], float(part.max()))
+    # The worst day of the worst-hit army costs it 2 %, wounded included. `war_losses` sets this from the recorded tolls of wars.
     assert 0.0 < worst[1] < 0.03 < worst[7]

@@ -106,6 +106,7 @@ def test_both_sides_of_a_clash_go_home_where_an_invader_stays():
         results = np.zeros((200, len(COLUMNS)))
         foresee(small.world, small.setting, 0, 1, 4000, 1.0, results)
         ends[aim] = np.mean(results[:, 0] == words.SETTLED)
+    # An invader settles in a quarter of the runs: a force this small does not keep a border village (`is_border_village`).
     assert ends[words.CLASH] > 0.7 > 0.35 > ends[words.LAND]
 
 

@@ -67,7 +67,7 @@ def held(battle, place, *orders):
 
 
 def test_who_is_moved_to_a_threatened_place_keeps_it(capital):
-    assert held(capital, CAPITAL) < 0.2 and held(capital, CAPITAL, capital.task("guard", 1, CAPITAL)) > 0.7
+    assert held(capital, CAPITAL) < 0.1 and held(capital, CAPITAL, capital.task("guard", 1, CAPITAL)) > 0.7
 
 
 def test_an_attack_frees_a_contested_place(streets):
