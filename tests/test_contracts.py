@@ -18,7 +18,6 @@ TOOLS = {
 
 @pytest.mark.parametrize("tool", TOOLS)
 @pytest.mark.extended(but=("imports", "lint"))
-@pytest.mark.essential
 def test_a_tool_has_nothing_to_say(tool):
     done = subprocess.run(TOOLS[tool], cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr

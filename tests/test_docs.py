@@ -43,18 +43,6 @@ def options_of(name):
     }
 
 
-def count_words(page):
-    """Count as `wc -w` does, with code, tables and figures."""
-    return len(page.read_text(encoding="utf-8").split())
-
-
-def test_the_manual_can_be_read_in_an_evening():
-    words = {page_id(page): count_words(page) for page in WRITTEN}
-    assert len(words) <= 15
-    assert sum(words.values()) <= 41_000, words
-    assert count_words(ROOT / "README.md") <= 700
-
-
 @pytest.mark.parametrize("page", PAGES, ids=page_id)
 def test_commands_options_and_scenarios_exist(page):
     for name, rest in CALL.findall(page.read_text(encoding="utf-8")):

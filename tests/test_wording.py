@@ -2,7 +2,6 @@
 
 from pathlib import Path
 
-import pytest
 from bench.count_wording import markdown_lines, terms_in
 
 from sim.cli.app import COMMANDS, Commands
@@ -37,7 +36,6 @@ def test_command_help_uses_standard_terms():
     assert [text for text in texts if forbidden_in(text)] == []
 
 
-@pytest.mark.essential
 def test_manual_uses_standard_terms():
     pages = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *(ROOT / "docs").rglob("*.md")]
     lines = [(page, number, line) for page in pages for number, line in markdown_lines(page)]

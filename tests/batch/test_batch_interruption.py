@@ -69,7 +69,6 @@ def test_a_second_interrupt_ends_it_at_once(tmp_path, reference):
     finish(tmp_path, reference)
 
 
-@pytest.mark.essential
 def test_a_killed_batch_goes_on(tmp_path, reference):
     for shards in (2, 5):
         process = begin("batch", MINIMAL, *OPTIONS, "--out", tmp_path)

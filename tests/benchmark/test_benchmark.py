@@ -196,7 +196,6 @@ def test_bad_arguments_give_one_message_and_write_nothing(agents, tmp_path, monk
     assert message in capsys.readouterr().err and not [*tmp_path.iterdir()]
 
 
-@pytest.mark.essential
 def test_workers_keep_finished_games_and_an_edited_agent_resumes_only_on_request(passed, tmp_path):
     file, out = tmp_path / "mine.py", tmp_path / "out"
     file.write_text(AGENTS)

@@ -72,7 +72,6 @@ def called_from_python():
                     yield attrgetter(ast.unparse(node.args[0]))(module)
 
 
-@pytest.mark.essential
 @only_compiled
 def test_whatever_the_program_asks_has_a_door_in_the_whole_program():
     """A rule that is called without one is compiled on the machine of whoever installs the program, which takes seconds."""

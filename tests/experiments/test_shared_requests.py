@@ -114,7 +114,6 @@ def test_a_cluster_gives_the_same_results(whole):
     ("name", "file"),
     [("sweep", "runs.parquet"), ("sweep", "findings.json"), ("compare", "comparison.json"), ("compare", "stories.json")],
 )
-@pytest.mark.essential
 def test_verification_notices_a_changed_result(whole, name, file):
     path = shutil.copytree(whole / name, Path("out")) / file
     if path.suffix == ".parquet":

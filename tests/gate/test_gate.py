@@ -1,12 +1,10 @@
 """The gate's own plugins, run on a small suite."""
 
 import json
-from pathlib import Path
 
 import pytest
 from gate import cpu_times, tiers
 
-ROOT = Path(__file__).parents[2]
 SUITE = """
 import subprocess, sys
 import pytest
@@ -47,19 +45,6 @@ def test_some_cases_are_exempt_and_must_exist(run, pytester):
     pytester.makepyfile(test_exempt=cases % "two", test_renamed=cases % "three")
     run("test_exempt.py", "-vv").stdout.fnmatch_lines(["*test_it[[]two] PASSED*", "*1 passed, 1 deselected*"])
     run("test_renamed.py").stderr.fnmatch_lines(["*test_it has no case 'three'"])
-
-
-def test_the_schedule_defers_tests_only_in_a_run_of_the_whole_suite(run, pytester, monkeypatch):
-    schedule = {"extended": ["test_suite.py::test_plain"], "release": []}
-    monkeypatch.setattr(tiers, "SCHEDULE", pytester.makefile(".json", schedule=json.dumps(schedule)))
-    run("-k", "plain").assert_outcomes(passed=0)
-    run("-k", "plain", "--extended").assert_outcomes(passed=1)
-    run("-k", "plain", "test_suite.py").assert_outcomes(passed=1)
-
-
-def test_the_schedule_names_files_that_exist():
-    scheduled = [test for tests in json.loads(tiers.SCHEDULE.read_text(encoding="utf-8")).values() for test in tests]
-    assert [test for test in scheduled if not (ROOT / cpu_times.file_of(test)).is_file()] == [], "rename or delete them"
 
 
 def test_a_release_test_runs_when_it_is_named(run):

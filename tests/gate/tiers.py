@@ -1,14 +1,10 @@
-"""Choose which tests run, by their markers and the schedule, and list what was left out."""
+"""Choose which tests run, by their markers alone, and list what was left out."""
 
-import json
 import shutil
 from collections import Counter
-from pathlib import Path
 
 import pytest
 
-SCHEDULE = Path(__file__).with_name("schedule.json")
-"""The unmarked tests that a run of the whole suite leaves to a later tier. `tests/bench/gate/schedule.py` writes it."""
 ALTERNATIVES = {"chromium": ("chromium", "chromium-browser", "google-chrome")}
 """Other names under which a program is installed."""
 LONGEST_TEST = 400
@@ -60,12 +56,8 @@ def pytest_collection_modifyitems(config, items):
     if not named:
         check_exemptions(items)
     tiers, wanted, left_out = excluded_tiers(config), [], []
-    schedule = json.loads(SCHEDULE.read_text(encoding="utf-8"))
-    is_whole_suite = not config.option.file_or_dir
-    deferred = {test for tier in tiers for test in schedule[tier]} if is_whole_suite else set()
     for item in items:
         is_excluded = any(is_marked(item, tier) for tier in tiers)
-        is_excluded |= item.nodeid in deferred and item.get_closest_marker("essential") is None
         if tiers and item.get_closest_marker("timeout") is None:
             item.add_marker(pytest.mark.timeout(LONGEST_TEST))
         (left_out if is_excluded and not item.name.startswith(named) else wanted).append(item)

@@ -101,7 +101,6 @@ def test_the_level_of_a_forecast_is_learned_from_other_organisations_alone(cases
     assert np.allclose(told.mean(axis=0), np.bincount(outcomes, minlength=5) / len(known), atol=0.05), "as often as they come"
 
 
-@pytest.mark.essential
 def test_how_readily_states_ask_is_learned_from_other_organisations_alone(cases, parameters):
     known = [case for case in cases.values() if case.organisation in ("NATO", "Arab League", "ASEAN")][::2]
     made = [origin_of_case(case, parameters) for case in known]

@@ -165,7 +165,6 @@ def test_every_sort_of_the_meaning_layer_that_lint_reports_is_shown_by_a_case():
     assert own == {key for key, _ in CASES}
 
 
-@pytest.mark.essential
 @pytest.mark.parametrize("name", [*shipped(), *sorted((ROOT / "tests/worlds").glob("*.yaml"))], ids=lambda name: Path(name).name)
 def test_a_clean_world_has_no_findings_and_the_shipped_ones_neither(name):
     found = report(name)

@@ -105,7 +105,6 @@ def run_in_process(code: str, *arguments: str, **environment: str) -> str:
     return done.stdout.strip()
 
 
-@pytest.mark.essential
 def test_compiled_and_plain_give_the_same_bytes(tmp_path):
     """Compiled and as plain Python, which also refuses places beyond a table."""
     run = Run(build(load("real-timeline"), crises="both"), 9)

@@ -19,7 +19,6 @@ STEPS = int(os.environ.get("RANDOM_PLAY_STEPS", "150"))
 """For each game of the long form."""
 
 
-@pytest.mark.essential
 def test_random_play_with_several_seats_breaks_nothing(tmp_path):
     done, everything = Counter(), {*CHANCES, *(f"question {kind}" for kind in KINDS), "category fight"}
     for start, wanted in (

@@ -27,7 +27,6 @@ SEEDED = {
 
 
 @pytest.mark.parametrize("name", formats.FORMATS)
-@pytest.mark.essential
 def test_a_changed_format_has_a_new_number(name):
     complaint = formats.complaint(name, RELEASED["formats"][name], formats.describe(name))
     assert not complaint, complaint

@@ -67,7 +67,6 @@ def check_saves(program, corpus):
     assert done.returncode == 0 and "PASS 0 of" not in done.stdout, done.stdout + done.stderr
 
 
-@pytest.mark.essential
 def test_goals_scores_and_meters_stay_as_they_were(later_version, tmp_path):
     """Two saves of 0.2.0, one of them saved again, and a game of this version whose open goals read the meters."""
     released = json.loads((HERE / "7c13c6b.json").read_bytes())["standings"]

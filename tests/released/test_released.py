@@ -38,7 +38,6 @@ def test_no_corpus_is_missing():
 
 
 @pytest.mark.parametrize("release", RELEASES)
-@pytest.mark.essential
 @pytest.mark.extended(but=[LATEST])
 def test_what_a_release_offered_or_wrote_still_works(release, pytestconfig):
     """The default run checks the latest surface and a sample of its files. `--extended` checks `RECENT` and samples the rest."""

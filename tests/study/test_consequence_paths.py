@@ -77,7 +77,6 @@ def test_a_sequel_of_a_moved_war_is_not_said_to_be_averted():
     assert re.search(r"Moved from 2014-02-27 to .* > As a sequel, it moves too, to .*, after the last day", steps)
 
 
-@pytest.mark.essential
 def test_an_exit_names_the_decline_of_the_leading_power():
     steps = path(COLLAPSE, ("membership", "KAZ", "CSTO", "leaves", "1995"), 1)
     assert re.fullmatch(r"Added \(1998-09-01\).* of Russia: .* > Membership motive of Kazakhstan: the decline of Russia.*", steps)

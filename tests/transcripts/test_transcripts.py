@@ -18,7 +18,6 @@ def test_a_transcript_that_is_not_whole_fits_a_page() -> None:
 
 
 @pytest.mark.parametrize("scenario", shipped())
-@pytest.mark.essential
 def test_the_scenario_gives_its_transcript_again(scenario: str) -> None:
     before_all, now_all = path_of(scenario).read_text(encoding="utf-8").split("\n"), transcript(scenario).split("\n")
     for number, (before, now) in enumerate(zip_longest(before_all, now_all), 1):

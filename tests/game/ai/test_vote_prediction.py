@@ -40,7 +40,6 @@ def settled():
     raise AssertionError("no vote of these games is settled by aims")
 
 
-@pytest.mark.essential
 def test_aims_that_settle_a_vote_are_its_strongest_reason_before_and_after(settled):
     game, serial, state, choice = settled
     is_yes = choice == "yes"

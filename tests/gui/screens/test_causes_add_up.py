@@ -17,7 +17,6 @@ MONTHS = 12
 @pytest.mark.parametrize(
     ("bookmark", "seat"), [("bloody-january", "KAZ"), ("forty-four-days", "ARM"), ("four-nights-in-june", "KGZ")]
 )
-@pytest.mark.essential
 def test_what_is_listed_beside_a_level_adds_up_to_its_change(bookmark, seat):
     table = Table.start("real-timeline", seat, bookmark, 7, ask=("hand", "card"))
     player, seen, months = RandomPlayer(7), 0, set()
