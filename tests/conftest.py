@@ -50,7 +50,9 @@ def pytest_collection(session):
     """
     worker = getattr(session.config, "workerinput", None)
     if worker is not None and session.config.args == [TESTS.name] and not session.config.option.markexpr:
-        files = sorted(map(str, TESTS.rglob("test_*.py")))
+        from gate.tiers import is_left_out
+
+        files = sorted(str(path) for path in TESTS.rglob("test_*.py") if not is_left_out(path, session.config))
         first = int(worker["workerid"].removeprefix("gw")) * len(files) // worker["workercount"]
         session.config.args = [*files[first:], *files[:first]]
 

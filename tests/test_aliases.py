@@ -15,6 +15,8 @@ from sim import _aliases
 from sim._aliases import AliasFinder, AliasTable, read_table
 from sim._public import PUBLIC, RELEASED, names_of
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[1]
 FROZEN = (1132, "dede87b959be394f")
 """The number of aliases in release 0.2.0, and the digest of their old names. Never change these."""
@@ -157,7 +159,6 @@ def test_python_m_runs_an_old_module_path():
     assert "May 1992" in python("-c", script).stdout
 
 
-@pytest.mark.extended
 def test_every_old_module_path_still_imports():
     """Runs in its own process, because an imported old path would no longer fail in other tests."""
     script = """

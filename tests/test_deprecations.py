@@ -16,7 +16,7 @@ from sim.scenario.load import load
 from sim.utils import deprecation
 from sim.world.uncertainty import UNCERTAIN
 
-pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated:DeprecationWarning")
+pytestmark = [pytest.mark.extended, pytest.mark.filterwarnings("ignore:.* is deprecated:DeprecationWarning")]
 CHARTER = "organisations.CSTO.charter"
 
 

@@ -16,6 +16,8 @@ from sim.cli.app import LISTED, Commands
 from sim.lint.diagnostic_codes import ENTRIES, link_to
 from sim.scenario.reader.discovery import shipped
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[1]
 DOCS = ROOT / "docs"
 CALL = re.compile(
@@ -89,7 +91,6 @@ def test_the_package_metadata_agrees_with_the_credits():
     assert [path.name for path in texts if path.name not in credits] == []
 
 
-@pytest.mark.extended
 def test_the_site_builds_with_its_generated_reference(tmp_path):
     """A strict build fails on any broken link or anchor."""
     command = [sys.executable, "-m", "mkdocs", "build", "--strict", "--site-dir", tmp_path]

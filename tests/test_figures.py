@@ -14,6 +14,8 @@ from bench.measures.scenario_results import count_content, page_rows
 from sim import __version__
 from sim.engine.compiling import ABOUT_SECONDS
 
+pytestmark = pytest.mark.extended
+
 PAGES = [*ROOT.glob("*.md"), *(page for folder in ("docs", "scenarios") for page in (ROOT / folder).rglob("*.md"))]
 DEALS = GROUPS["bargaining"].pages["deals"]
 

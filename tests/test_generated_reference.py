@@ -9,6 +9,8 @@ import pytest
 from sim.cli.app import LISTED, Commands
 from sim.lint.diagnostic_codes import ENTRIES, link_to
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[1]
 GENERATOR = runpy.run_path(str(ROOT / "docs" / "generate.py"))
 SECTIONS = list(GENERATOR["SECTIONS"])

@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.extended
+
 SOURCES = sorted((Path(__file__).parents[1] / "sim").rglob("*.py"))
 CODE = re.compile(r"[a-z]{2}")
 QUOTED_CODE = re.compile(r"""["'][a-z]{2}["']""")

@@ -8,6 +8,8 @@ import pytest
 
 from sim.compiler.sources import rule_sources
 
+pytestmark = pytest.mark.extended
+
 ALLOWED_MATH = {"sqrt", "ldexp", "frexp", "floor"}
 """IEEE 754 fixes these to the bit; everything else in `math` differs between platforms."""
 ALLOWED_NUMPY = {"float64", "uint64", "int64"}

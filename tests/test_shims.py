@@ -13,7 +13,7 @@ from sim.scenario.load import load
 from sim.scenario.merging.extends import files_of
 from sim.study import archive, html_report
 
-pytestmark = pytest.mark.filterwarnings("ignore:.* is a deprecated alias")
+pytestmark = [pytest.mark.extended, pytest.mark.filterwarnings("ignore:.* is a deprecated alias")]
 
 
 def test_constants_keep_their_values():

@@ -26,6 +26,8 @@ from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.seats.session import SeatSession
 from sim.utils.placeholders import fill_placeholders
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[1]
 MARK = r"§{me}{}%s\1[/b]{"
 """It would break `str.format`, the `%` operator, a pattern or its replacement, and Rich's markup."""

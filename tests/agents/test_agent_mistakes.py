@@ -10,6 +10,8 @@ from sim.engine.replay import replay
 from sim.model import AgentError, AllianceModel, State, start_of
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 DEAL = kinds.EVENT_KINDS[kinds.E_DEAL]
 OFFERED_TREATY = """
 format: 3

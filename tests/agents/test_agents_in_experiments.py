@@ -17,6 +17,8 @@ from sim.experiments.agents import Entry, entries_of
 from sim.model import State
 from sim.utils.user_code import load_object
 
+pytestmark = pytest.mark.extended
+
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 EXAMPLES = DOCS / "examples" / "agents"
 GRUDGE, FREE_RIDER, LEARNER = (
@@ -65,7 +67,6 @@ def tables(folder):
     return {name: pl.read_parquet(file) for name in RUN_TABLES if (file := folder / f"{name}.parquet").exists()}
 
 
-@pytest.mark.release
 def test_agents_that_return_none_give_the_tables_of_a_plain_batch(tmp_path):
     class Idle(State):  # local, so that it has to reach the workers by value
         def decide(self, decision):
@@ -174,7 +175,6 @@ def test_a_sweep_varies_the_parameters_under_the_agents(tmp_path):
 
 
 @pytest.mark.usefixtures("shared_pool")
-@pytest.mark.extended
 def test_a_hindcast_compares_the_agents_with_the_built_in_judgement(capsys):
     class Remembering(State):
         """Changes nothing, but fails unless it has heard of the past."""
@@ -245,7 +245,6 @@ def test_the_forms_of_agents():
 
 
 @pytest.mark.parametrize("name", ["grudge", "free_rider", "learner"])
-@pytest.mark.extended
 def test_the_manual_shows_each_example_as_it_is(name):
     source = (EXAMPLES / f"{name}.py").read_text()
     assert len(source.splitlines()) < 40 and source in (DOCS / "python.md").read_text(encoding="utf-8")

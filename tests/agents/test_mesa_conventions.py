@@ -21,6 +21,8 @@ from sim.model import AgentError, AllianceModel, Organisation, State, start_of
 from sim.orders.order_log import OrderRefused
 from sim.utils.input_warnings import InputWarning
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(scope="module")
 def start():

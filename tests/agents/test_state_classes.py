@@ -18,6 +18,8 @@ from sim.model import AgentError, AllianceModel, State, start_of
 from sim.orders.order_log import Orders
 from sim.vocab import kinds, questions
 
+pytestmark = pytest.mark.extended
+
 END = date(2100, 1, 1)
 
 

@@ -17,6 +17,8 @@ from sim.game.turns.table import Table
 from sim.scenario.models.effects import choice_in
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 
 @cache
 def article_of(world, seed):

@@ -21,6 +21,8 @@ from sim.scenario.evaluate import read_out
 from sim.utils.translation import list_names, names_in
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 RUNS = [("real-timeline", 3), ("siberia", 3), ("preserved-ussr", 2), ("preserved-ussr", 5)]
 DATE = re.compile(rf"\b(?:(\d\d?) )?({'|'.join(calendar.month_name[1:])})(?: (\d{{4}}))?\b")
 

@@ -15,6 +15,8 @@ from sim.cli import main
 from sim.game.session import Game
 from sim.game.storage import saves
 
+pytestmark = pytest.mark.extended
+
 MARKUP = '<b id=x>{who}</b> & <i|j> "Co"'
 SCENARIO = """
 format: 2
@@ -106,7 +108,6 @@ def test_bad_input_gets_one_message(arguments, code, words, capsys):
 
 @pytest.mark.parametrize(("colours", "width"), [(LIGHT, 1280), (DARK, 500)])
 @pytest.mark.needs("chromium")
-@pytest.mark.extended
 def test_the_page_loads_nothing_fits_the_window_and_is_accessible(tmp_path, colours, width):
     browser = find_program("chromium")
     assert main(["article", "siberia", "--seed", "3", "--out", "page.html"]) == 0

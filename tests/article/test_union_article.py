@@ -3,11 +3,15 @@
 from dataclasses import replace
 from functools import cache
 
+import pytest
+
 from sim.game.article.compose import compose
 from sim.game.article.timeline import timeline_of_run
 from sim.game.core.setup import start_of
 from sim.gui.article_map import BESIDE_UNION, UNION, WASTELAND, article_map
 from sim.vocab import kinds
+
+pytestmark = pytest.mark.extended
 
 STANDS = ("taxes=concede", "oath=divide", "presidency=rotation", "russia-alone=stay")
 FALLS = ("taxes=stop", "defiance=yield", "oath=one", "rouble=own", "presidency=rotation", "russia-alone=leave", "empty-till=wait")

@@ -17,6 +17,8 @@ from sim.utils.po_editor import PoError
 from sim.utils.po_files import decode_po, split_blocks
 from sim.utils.translation import read_catalogue
 
+pytestmark = pytest.mark.extended
+
 WORLD = "format: 3\nid: pact\ntitle: Pact\nsummary: Treaty\n"
 USED = ("Pact", "Treaty")
 # Each @ becomes a word of its own, which must survive.

@@ -14,6 +14,8 @@ from sim.scenario.reader.installed import installed
 from sim.scenario.watched_files import WatchedFiles
 from sim.utils.user_folder import user_folder
 
+pytestmark = pytest.mark.extended
+
 VALLEY = "format: 3\nid: valley\ntitle: The valley\nextends: tutorial\nvariables: {rain: 7}\n"
 DRY = "format: 3\nid: dry\ntitle: A dry year\nextends: valley\n"
 PACKAGINGS = {

@@ -25,6 +25,8 @@ from sim.scenario.reader.renamed_keys import KINDS, REUSED
 from sim.scenario.reader.strict_yaml import read_text
 from sim.vocab.hooks import HOOKS
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 SCENARIOS = ROOT / "scenarios"
 HEADER = "# yaml-language-server: $schema="
@@ -90,7 +92,6 @@ def test_the_shipped_schema_is_current():
 
 
 @pytest.mark.parametrize("path", shipped_files(), ids=lambda path: str(path.relative_to(SCENARIOS)))
-@pytest.mark.extended
 def test_every_shipped_file_names_the_schema_and_keeps_to_it(path):
     first = path.read_text(encoding="utf-8").splitlines()[0]
     assert first.startswith(HEADER), f"{path} begins with {first!r}"

@@ -17,6 +17,8 @@ from sim.scenario.models.effects import KEYS
 from sim.scenario.reader.discovery import SCHEMA_FILE, scenario_folder, shipped
 from sim.scenario.reader.formats import FORMAT
 
+pytestmark = pytest.mark.extended
+
 MINIMAL = (Path(__file__).resolve().parents[1] / "worlds/minimal.yaml").read_text(encoding="utf-8")
 
 
@@ -209,7 +211,6 @@ def test_there_is_a_step_from_each_older_format_and_new_names_exist():
         assert name in names, pattern
 
 
-@pytest.mark.extended
 def test_the_shipped_worlds_are_of_the_present_format():
     assert [upgraded(name) for name in shipped()] == [[] for _ in shipped()]
 

@@ -12,6 +12,8 @@ from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import find, shipped
 
+pytestmark = pytest.mark.extended
+
 STRAITS = Path(__file__).resolve().parents[1] / "worlds" / "straits"
 MINIMAL = (Path(__file__).resolve().parents[1] / "worlds/minimal.yaml").read_text(encoding="utf-8")
 

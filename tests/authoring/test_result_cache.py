@@ -98,7 +98,7 @@ def test_a_stored_scenario_equals_the_checked_one(scenario, overrides, checked):
     assert build(first).digest == build(second).digest
 
 
-@pytest.mark.release
+@pytest.mark.extended
 @pytest.mark.parametrize("scenario", sorted(RELEASED.glob("*/worlds/*")), ids=lambda path: f"{path.parts[-3]}-{path.name}")
 def test_every_released_scenario_can_be_stored(scenario, stored):
     assert examine(scenario).loaded is None or list(stored.iterdir())

@@ -15,6 +15,8 @@ from sim.scenario.migration.rewriting import with_edits
 from sim.scenario.models.rungs import WRITTEN
 from sim.scenario.reader.strict_yaml import read_text
 
+pytestmark = pytest.mark.extended
+
 RELEASED = Path(__file__).parents[1] / "released"
 HEAD = """\
 id: old

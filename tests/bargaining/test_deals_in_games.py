@@ -16,6 +16,7 @@ def game():
     return Game.start("real-timeline", 1, {"KAZ": "person"}, bookmark="bloody-january")
 
 
+@pytest.mark.extended
 def test_the_recorded_history_has_no_invented_deals_or_motions():
     overrides = ("parameters.routine_business=2", "parameters.deal_will=5")
     world = Game.start("real-timeline", 1, {"KAZ": "person"}, overrides=overrides, bookmark="bloody-january").space.world
@@ -53,6 +54,7 @@ def test_every_member_shows_one_or_two_wants(game):
     assert len({found[0].kind for found in wants.values()}) >= 3
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("played", "mode", "is_tabled"), [(True, 1, True), (False, 1, False), (False, 2, True), (True, 0, False)]
 )

@@ -125,6 +125,7 @@ def test_a_state_with_a_calendar_has_no_other_currency():
     assert council.space.digest() == before
 
 
+@pytest.mark.extended
 def test_a_featured_start_asks_about_no_deal_or_routine_motion():
     table = Table.start("armenia-2020", "ARM", "ceasefire", seed=1, ask=("decision", "vote"))
     while table.question.day < date(2021, 8, 1):
@@ -146,6 +147,7 @@ def test_ministers_vote_on_routine_business_and_listed_promises_need_no_cash():
     assert promises and not any(one.money for one in promises)
 
 
+@pytest.mark.extended
 def test_a_save_of_older_rules_opens_at_its_routine_vote(tmp_path, monkeypatch):
     game = Game.start("real-timeline", 1, {"KAZ": "person"}, bookmark="bloody-january")
     game.space.world.procedures["rule"][:] = kinds.UNANIMITY

@@ -13,6 +13,8 @@ from sim.batch.folder import Folder
 from sim.batch.runner import Batch
 from sim.cli.app import run_command_line
 
+pytestmark = pytest.mark.extended
+
 RUNS = 30
 
 

@@ -15,6 +15,8 @@ from sim.batch.folder import Folder
 from sim.batch.runner import Batch
 from sim.cli.app import run_command_line
 
+pytestmark = pytest.mark.extended
+
 RUNS = 400
 
 
@@ -91,7 +93,6 @@ def test_a_worker_killed_in_the_middle_changes_no_byte(scheduler, tmp_path):
     assert digests(tmp_path / "cluster") == digests(tmp_path / "home")
 
 
-@pytest.mark.extended
 def test_a_scheduler_that_goes_in_the_middle_is_told_and_what_is_finished_is_kept(scheduler, tmp_path, monkeypatch):
     monkeypatch.setattr("sim.batch.remote.PATIENCE", 1.0)
     start, part = start_of(SIX), worker(scheduler.address)

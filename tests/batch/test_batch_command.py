@@ -10,6 +10,8 @@ from batch_world import MINIMAL, command, digests, surroundings, table
 
 from sim.cli.app import GROUPS
 
+pytestmark = pytest.mark.extended
+
 HEAVY = ("numpy", "numba", "polars", "mesa", "yaml", "sim.scenario", "sim.vocab")
 
 

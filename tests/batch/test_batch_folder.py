@@ -17,6 +17,8 @@ from sim.batch.folder import Folder
 from sim.batch.layout import CARD, SCENARIO_COPY, SHARDS
 from sim.batch.runner import Batch
 
+pytestmark = pytest.mark.extended
+
 RUNS = 12
 
 

@@ -12,6 +12,8 @@ from batch_world import MINIMAL, begin, command, digests, perform, start_of
 
 from sim.compiler import PLAIN
 
+pytestmark = pytest.mark.extended
+
 RUNS, CHUNK = (40, 1) if PLAIN else (300, 4)
 ALONE = ("--runs", RUNS, "--chunk", CHUNK, "--series", "--jobs", 1)
 OPTIONS = (*ALONE[:-1], 2)
@@ -42,7 +44,6 @@ def finish(path, reference):
     return told
 
 
-@pytest.mark.release
 def test_an_interrupt_keeps_what_is_finished(tmp_path, reference):
     process = begin("batch", MINIMAL, *OPTIONS, "--out", tmp_path)
     wait_for_shards(tmp_path, 3, process)
@@ -90,7 +91,6 @@ def duration(tmp_path_factory):
 
 
 @pytest.mark.parametrize("turn", range(MOMENTS))
-@pytest.mark.extended
 def test_an_interrupt_at_any_moment(tmp_path, reference, duration, turn):
     """From the first import to the last file."""
     process = begin("batch", MINIMAL, *OPTIONS, "--out", tmp_path)
@@ -119,7 +119,6 @@ def limited_to(size):
     return lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (size, size))
 
 
-@pytest.mark.extended
 def test_a_full_disk_while_writing_a_shard_loses_nothing(tmp_path, reference):
     process = begin("batch", MINIMAL, *OPTIONS, "--out", tmp_path)
     wait_for_shards(tmp_path, 3, process)

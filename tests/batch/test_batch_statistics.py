@@ -18,6 +18,8 @@ from sim.presentation.tables import as_markdown
 from sim.vocab import kinds
 from sim.world.tables.log import YEARS
 
+pytestmark = pytest.mark.extended
+
 RUNS = 40
 RESTLESS = ("parameters.exit_rate=0.2", "parameters.exit_slope=0.3")
 """So that somebody leaves in these few runs."""

@@ -14,6 +14,8 @@ from sim.scenario.build import build
 from sim.scenario.load import load_text
 from sim.vocab import history, kinds, theatre
 
+pytestmark = pytest.mark.extended
+
 RUNS = 6
 TROOPS = [kinds.INSTRUMENTS[measure] for measure in kinds.TROOPS]
 

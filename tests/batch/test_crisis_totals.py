@@ -12,6 +12,8 @@ from sim.batch.council.recorded_events import common_title, recorded_wars
 from sim.scenario.build import build
 from sim.scenario.load import load
 
+pytestmark = pytest.mark.extended
+
 DAY = date(2020, 9, 27)
 CRISIS = {
     "date": DAY,

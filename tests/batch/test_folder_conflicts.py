@@ -12,6 +12,8 @@ from sim.batch.folder import Folder
 from sim.batch.layout import CARD, FILES, SHARDS
 from sim.batch.runner import Batch
 
+pytestmark = pytest.mark.extended
+
 RUNS = 12
 
 

@@ -20,6 +20,8 @@ from sim.study.exports import with_released_headings
 from sim.study.html_report import notebook_html, page
 from sim.utils.escaping import for_markdown
 
+pytestmark = pytest.mark.extended
+
 RUNS = 30
 VARIANT = """
 format: 4
@@ -147,7 +149,6 @@ def test_an_override_makes_a_crisis_ones_own(tmp_path):
     assert read_summary(tmp_path / "out")["own"] == {"events": ["examination"]}
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize(("scenario", "texts"), [("siberia", ["KSOR is", "drug"]), ("preserved-ussr", ["The Union has ended"])])
 def test_an_invented_world_has_a_source(tmp_path, scenario, texts):
     printed = screen_of(tmp_path, scenario, "--runs", RUNS)

@@ -12,6 +12,8 @@ from sim.batch.limits import LARGEST_SEED
 from sim.engine.run import Run
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 RUNS = 24
 
 

@@ -23,6 +23,8 @@ from sim.game.storage import saves
 from sim.game.turns.table import Table
 from sim.scenario.load import load
 
+pytestmark = pytest.mark.extended
+
 V1, QUICK = SUITES["v1"].cases, SUITES["quick-v1"].cases
 SHORT = Suite("short", "tutorial", (("first-quarter", "VAL"), ("first-quarter", "BRE")), 1, 20_001)
 AGENTS = """
@@ -210,7 +212,6 @@ def test_workers_keep_finished_games_and_an_edited_agent_resumes_only_on_request
     assert worlds[0] == worlds[1] and not [*out.glob("saves/*-failed*")]
 
 
-@pytest.mark.extended
 def test_a_worker_that_crashes_is_reported(agents, tmp_path):
     with pytest.raises(AgentError, match=r"a process crashed .*mine.py:crashes on first-quarter-VAL-20001"):
         run_benchmark(f"{agents}:crashes", tmp_path, games=2, against=[], jobs=2)

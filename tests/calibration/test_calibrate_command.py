@@ -30,6 +30,8 @@ from sim.world.parameters import PARAMETERS
 from sim.world.params.definition import FITTED
 from sim.world.params.judgement import JUDGEMENT_PARAMETERS
 
+pytestmark = pytest.mark.extended
+
 FOLDER = find("real-timeline").parent / RECORD.parent
 FEW = ("vote_habit", "vote_sovereignty", "vote_cost", "appeal_habit", "appeal_need", "vote_overstretch", "mediate_rate")
 
@@ -103,7 +105,6 @@ def test_a_calibration_goes_on_where_it_was(tmp_path):
             checkpoint.CalibrationStore(tmp_path, [subject], parameters, other, fresh=False)
 
 
-@pytest.mark.extended
 def test_the_weights_of_membership_are_fitted_to_who_joined_and_left(few, tmp_path, monkeypatch):
     """In the middle of its range the leaning to sign again keeps Uzbekistan and Georgia in; the record has them leave."""
     monkeypatch.setattr(MembershipSubject, "weights", [one for one in MembershipSubject.weights if one.name == "renew_habit"])

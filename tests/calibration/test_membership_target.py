@@ -8,6 +8,8 @@ from sim.hindcast.questions import record_of, world_with
 from sim.history.recorded_decisions import read_occasions
 from sim.scenario.build import build
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(scope="module")
 def start():

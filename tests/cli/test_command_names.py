@@ -10,6 +10,8 @@ import pytest
 from sim.cli import main
 from sim.cli.app import ALIASES, COMMANDS
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def printed(capsys, tmp_path, monkeypatch):

@@ -18,6 +18,8 @@ from sim.game.storage import saves
 from sim.scenario.load import load, load_text
 from sim.utils.escaping import for_terminal
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 MINIMAL = (ROOT / "tests" / "worlds" / "minimal.yaml").read_text(encoding="utf-8")
 EVIL = "[bold red]X[/nope] :bomb: \u202e <script>alert(1)</script> | \nerror: FORGED"

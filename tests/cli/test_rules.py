@@ -3,9 +3,13 @@
 import json
 import re
 
+import pytest
+
 from sim.cli import main
 from sim.game import Table
 from sim.seats import SeatSession
+
+pytestmark = pytest.mark.extended
 
 
 def told(capsys, *arguments):

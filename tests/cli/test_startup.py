@@ -6,6 +6,8 @@ import sys
 
 import pytest
 
+pytestmark = pytest.mark.extended
+
 TELL = "import atexit, sys; atexit.register(lambda: print(*sys.modules, file=sys.stderr))"
 
 

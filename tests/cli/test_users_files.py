@@ -12,6 +12,8 @@ from sim import lab
 from sim.batch.result_folders.kinds import KINDS
 from sim.cli import main
 
+pytestmark = pytest.mark.extended
+
 TESTS = Path(__file__).resolve().parents[1]
 MINIMAL = (TESTS / "worlds" / "minimal.yaml").read_text(encoding="utf-8")
 RELEASED = TESTS / "released" / "f5acd91"

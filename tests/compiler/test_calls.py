@@ -25,6 +25,8 @@ from sim.scenario.load import load
 from sim.vocab.arithmetic import exp, logistic, ratio
 from sim.vocab.calendar import year_of
 
+pytestmark = pytest.mark.extended
+
 PACKAGE = Path(__file__).resolve().parents[2] / "sim"
 WORLDS = Path(__file__).resolve().parents[1] / "worlds"
 only_compiled = pytest.mark.skipif(PLAIN, reason="nothing is compiled")

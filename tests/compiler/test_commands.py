@@ -5,6 +5,8 @@ import sys
 
 import pytest
 
+pytestmark = pytest.mark.extended
+
 SCRIPT = """
 import sys
 from sim.cli import main

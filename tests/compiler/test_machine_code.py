@@ -16,6 +16,8 @@ from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.utils.cache_dirs import write_checksummed
 
+pytestmark = pytest.mark.extended
+
 BITCODE = binding.parse_assembly("define i64 @twice(i64 %x) {\n %y = add i64 %x, %x\n ret i64 %y\n}").as_bitcode()
 
 
@@ -76,7 +78,6 @@ def test_a_short_command_ends_its_child_and_keeps_the_unoptimised_code(cache, mo
     assert not replaced.is_set() and twice(code, 4) == 8 and suffixes(cache) == [".unoptimised"]
 
 
-@pytest.mark.extended
 @pytest.mark.skipif(PLAIN, reason="nothing is compiled")
 def test_unoptimised_code_gives_the_same_bytes(request, monkeypatch):
     def digests():

@@ -12,7 +12,7 @@ from brief import python
 from sim.compiler import PLAIN
 
 ROOT = Path(__file__).resolve().parents[2]
-pytestmark = pytest.mark.skipif(PLAIN, reason="nothing is compiled")
+pytestmark = [pytest.mark.extended, pytest.mark.skipif(PLAIN, reason="nothing is compiled")]
 if not PLAIN:
     from llvmlite import binding
 

@@ -14,6 +14,8 @@ from sim.cli.app import run_command_line
 from sim.scenario.load import load
 from sim.scenario.merging.resolve import resolve
 
+pytestmark = pytest.mark.extended
+
 MINIMAL = Path(__file__).parents[1] / "worlds" / "minimal.yaml"
 HABIT, DECAY = "parameters.vote_habit", "parameters.decay_unrest"
 EXPERIMENTS = {

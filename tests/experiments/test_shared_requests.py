@@ -15,6 +15,8 @@ from sim import lab
 from sim.cli import batch, compare, sweep
 from sim.cli.app import run_command_line
 
+pytestmark = pytest.mark.extended
+
 HABIT = "parameters.vote_habit"
 CHANGES = [f"B:{HABIT}=-1", "C:parameters.decay_unrest=0.9", f"D:{HABIT}=-1", "D:parameters.decay_unrest=0.9"]
 COMPARE = "compare tutorial tutorial tutorial tutorial --factorial --runs 5 --partings 2 --uncertain coding "

@@ -9,6 +9,8 @@ from features.branching import lives, share
 from sim.game.turns.questions import PASS, Move
 from sim.game.turns.table import Table
 
+pytestmark = pytest.mark.extended
+
 SIBERIA, UNION = ("siberia", "an-ocean-away"), ("preserved-ussr", "the-union-that-stayed")
 PLANS = {
     "SIB": (SIBERIA, "thrift manchuria", """terms:allow-trade guarantee:everywhere oil-clause:grant sugar-clause:grant
@@ -62,7 +64,6 @@ def goals_won(seat: str, seed: int) -> set[str]:
 @pytest.mark.parametrize(
     ("seat", "least"), [*((seat, 1) for seat in HARDEST), *(pytest.param(seat, 4, marks=pytest.mark.release) for seat in PLANS)]
 )
-@pytest.mark.extended
 def test_a_plan_wins_its_two_goals_in_enough_of_twelve_games(seat: str, least: int) -> None:
     wins = (seed for seed in range(1, 13) if goals_won(seat, seed).issuperset(PLANS[seat][1].split()))
     assert len(list(islice(wins, least))) == least

@@ -20,6 +20,8 @@ from sim.scenario.load import examine_text, load
 from sim.scenario.models.effects import choice_in
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 UNION = "preserved-ussr"
 FEDERATION = "preserved-ussr-federation"
 BOOKMARK = "the-union-that-stayed"
@@ -76,7 +78,6 @@ STRATEGIES = {
 
 
 @pytest.mark.parametrize("ending", STRATEGIES)
-@pytest.mark.extended
 def test_one_government_can_steer_to_an_ending(ending: str) -> None:
     reached = share(life.holds(f"ending({ending})") for life in forced(*STRATEGIES[ending].split(), seeds=100))
     assert reached >= 0.5
@@ -183,7 +184,6 @@ def test_an_option_that_is_not_available_is_not_blamed_on_a_treaty() -> None:
 
 
 @pytest.mark.parametrize("seat", ["UNI", "RUS", "KAZ", "UZB", "UKR", "ARM"])
-@pytest.mark.extended
 def test_a_seat_is_busy_for_33_years_mostly_with_its_own_cards_and_they_are_true(seat: str) -> None:
     table = Table.start(UNION, seat, bookmark=BOOKMARK, seed=3, length="evening", ask=("hand", "card", "decision", "vote"))
     table.play_out(judgement)

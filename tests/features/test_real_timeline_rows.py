@@ -45,6 +45,8 @@ from sim.vocab.calendar import NEVER
 from sim.vocab.history import SCRIPTED
 from sim.vocab.law import ATTACK, MEDDLING, SECRETARY
 
+pytestmark = pytest.mark.extended
+
 FOUNDERS = {"ARM", "KAZ", "KGZ", "RUS", "TJK", "UZB"}
 LATE = {"AZE", "GEO", "BLR"}
 INSTRUMENTS_OF_FORCE = (kinds.PEACEKEEPERS, kinds.RAPID_REACTION_FORCE, kinds.COLLECTIVE_DEFENCE)
@@ -86,7 +88,6 @@ def test_r1_six_sign_in_1992_and_three_accede() -> None:
     assert all(acceded[name] > 0.6 * len(lives()) for name in LATE), acceded
 
 
-@pytest.mark.extended
 def test_r1_each_member_decides_whether_to_renew_in_1999() -> None:
     kept, asked = Counter(), 0
     for life in lives():

@@ -10,7 +10,7 @@ from sim.scenario.reader.discovery import shipped
 
 
 @pytest.mark.parametrize("scenario", shipped())
-@pytest.mark.extended(but=["tutorial", "armenia-2021", "afghan-border-2021", "karabakh-2020-article-4"])
+@pytest.mark.extended(but=["tutorial", "afghan-border-2021"])
 def test_its_expectations_hold(scenario, capsys):
     code = main(["check", "--expect", scenario, "--json", "--quiet"])
     results = [json.loads(line) for line in capsys.readouterr().out.splitlines()]

@@ -17,6 +17,8 @@ from sim.scenario.errors import ScenarioError
 from sim.scenario.evaluate import Expression
 from sim.scenario.load import load
 
+pytestmark = pytest.mark.extended
+
 BOOKMARK = "an-ocean-away"
 ASKED = ("hand", "card", "decision", "vote")
 SEATS = ("SIB", "CUB", "DOM", "NIC", "CRI")
@@ -70,7 +72,6 @@ def test_two_brigades_overseas_double_the_wars_in_manchuria() -> None:
     assert overseas >= 2 * at_home > 0.0
 
 
-@pytest.mark.release
 def test_peace_with_china_takes_convoys_and_saves_no_oil() -> None:
     effects = start().scenario.cards["an-envoy-in-yellow"].answers["share"].works.do
     assert "cuba-oil" not in repr(effects)

@@ -5,6 +5,7 @@ from functools import cache
 from typing import NamedTuple
 
 import numpy as np
+import pytest
 from features.branching import mean
 from features.rows import day
 
@@ -17,6 +18,8 @@ from sim.scenario.load import load
 from sim.scenario.models.effects import choice_in
 from sim.vocab import kinds
 from sim.world.layout import Setting, World
+
+pytestmark = pytest.mark.extended
 
 SEEDS = 60
 Edit = Callable[[World, Setting], None]

@@ -10,6 +10,8 @@ from sim.orders.edits import Refusal
 from sim.orders.order import Order
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 WORLD = "real-timeline"
 LATE = date(2010, 6, 1)
 

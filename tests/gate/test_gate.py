@@ -47,6 +47,19 @@ def test_some_cases_are_exempt_and_must_exist(run, pytester):
     run("test_renamed.py").stderr.fnmatch_lines(["*test_it has no case 'three'"])
 
 
+def test_a_file_that_is_extended_as_a_whole_is_imported_only_if_it_runs(run, pytester):
+    lines = ("import pytest", "pytestmark = pytest.mark.extended", "open('imported', 'w').close()", "def test_all(): pass")
+    pytester.makepyfile(test_whole="\n".join(lines))
+    run("-k", "test_all").assert_outcomes(passed=0)
+    assert not (pytester.path / "imported").exists()
+    run("-k", "test_all", "--extended").assert_outcomes(passed=1)
+    run("test_whole.py").assert_outcomes(passed=1)
+
+
+def test_a_named_file_runs_its_extended_tests_but_not_those_of_a_release(run):
+    run("test_suite.py", "-k", "install or long").assert_outcomes(passed=1, deselected=4)
+
+
 def test_a_release_test_runs_when_it_is_named(run):
     run("test_suite.py::test_long").assert_outcomes(passed=1)
 

@@ -1,5 +1,6 @@
 """Choose which tests run, by their markers alone, and list what was left out."""
 
+import re
 import shutil
 from collections import Counter
 
@@ -9,6 +10,7 @@ ALTERNATIVES = {"chromium": ("chromium", "chromium-browser", "google-chrome")}
 """Other names under which a program is installed."""
 LONGEST_TEST = 400
 """Seconds after which a test fails outside `--release`, so that one that hangs is named instead of stopping the run."""
+EXTENDED_FILE = re.compile(r"^pytestmark = \[?pytest\.mark\.extended\b(?!\()", re.MULTILINE)
 LACKS = "this machine lacks "
 
 
@@ -24,12 +26,24 @@ def excluded_tiers(config):
     return ("release",) if config.option.extended else ("extended", "release")
 
 
+def is_left_out(path, config):
+    """Return whether a file is marked `extended` as a whole and not wanted. Importing it would only cost time."""
+    is_wanted = "extended" not in excluded_tiers(config) or path in named_files(config)
+    return not is_wanted and path.match("test_*.py") and EXTENDED_FILE.search(path.read_text(encoding="utf-8")) is not None
+
+
+def named_files(config):
+    """Return the paths on the command line. A file that is named there runs its extended tests too."""
+    return {(config.invocation_params.dir / name.partition("::")[0]).resolve() for name in config.option.file_or_dir}
+
+
+def pytest_ignore_collect(collection_path, config):
+    return is_left_out(collection_path, config) or None
+
+
 def is_marked(item, tier):
     """Return whether a test has a tier's marker. `but=` exempts the cases with these ids."""
-    marker = item.get_closest_marker(tier)
-    if marker is None or "but" not in marker.kwargs:
-        return marker is not None
-    return item.callspec.id not in marker.kwargs["but"]
+    return any("but" not in marker.kwargs or item.callspec.id not in marker.kwargs["but"] for marker in item.iter_markers(tier))
 
 
 def check_exemptions(items):
@@ -55,9 +69,9 @@ def pytest_collection_modifyitems(config, items):
     named = tuple(argument.partition("::")[2] for argument in config.args if "::" in argument)
     if not named:
         check_exemptions(items)
-    tiers, wanted, left_out = excluded_tiers(config), [], []
+    tiers, files, wanted, left_out = excluded_tiers(config), named_files(config), [], []
     for item in items:
-        is_excluded = any(is_marked(item, tier) for tier in tiers)
+        is_excluded = any(is_marked(item, tier) for tier in tiers if tier == "release" or item.path not in files)
         if tiers and item.get_closest_marker("timeout") is None:
             item.add_marker(pytest.mark.timeout(LONGEST_TEST))
         (left_out if is_excluded and not item.name.startswith(named) else wanted).append(item)

@@ -23,6 +23,8 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screenshot import ScreenshotRequest, render_screen
 
+pytestmark = pytest.mark.extended
+
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
 MOUNT = 'mount -t tmpfs -o size=4m tmpfs "$1" && exec "$2" "$3" "$1"'
@@ -37,7 +39,6 @@ def played(command: list[str], **options) -> str:
 
 
 @pytest.mark.needs("unshare")
-@pytest.mark.extended
 def test_on_a_full_disk_the_game_says_so_and_loses_nothing(tmp_path):
     if subprocess.run(["unshare", "-rm", "true"], capture_output=True).returncode != 0:
         pytest.skip("this system lets nobody mount a disk of his own")
@@ -97,7 +98,6 @@ def test_with_the_clock_set_back_the_latest_save_is_still_the_latest(tmp_path, m
 
 
 @pytest.mark.parametrize("panel", ["", *sorted(PANELS)])
-@pytest.mark.extended
 def test_in_the_smallest_window_every_panel_can_be_read_and_closed(panel, tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     stage = stage_on("2022-01-06", size=(800, 600))
@@ -116,7 +116,6 @@ def test_in_the_smallest_window_every_panel_can_be_read_and_closed(panel, tmp_pa
     stage.app.close()
 
 
-@pytest.mark.extended
 def test_in_the_smallest_window_the_council_can_be_read_and_left(tmp_path, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
     app = render_screen(ScreenshotRequest("real-timeline", day="2022-01-06", seat="KAZ", panel="council", size=(800, 600)))

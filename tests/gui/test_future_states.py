@@ -12,6 +12,8 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screens.play.screen import PlayScreen
 
+pytestmark = pytest.mark.extended
+
 LATE = str(Path(__file__).parents[1] / "worlds" / "late-gamma.yaml")
 TOLD = "Gamma is founded on 1 January 2001"
 

@@ -13,6 +13,8 @@ import numpy as np
 import pygame
 import pytest
 
+pytestmark = pytest.mark.extended
+
 FOLDER = Path(__file__).parent / "golden"
 SMALL = (480, 270)
 """Pictures are compared at a quarter of their size: letters blur, layout and colours stay."""

@@ -33,6 +33,8 @@ from sim.utils.messages import Message
 from sim.utils.translation import translate
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 CATALOGUES = [asset("texts", f"{language}.po") for language in translation.languages()[1:]]
 SOURCE = Path(i18n.__file__).parents[1]
 

@@ -9,6 +9,8 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.play.screen import PlayScreen
 
+pytestmark = pytest.mark.extended
+
 PRESSES = 400
 """More presses than any way through a screen takes."""
 

@@ -14,6 +14,8 @@ from sim.gui.kit.theme import PALETTES, SMALLEST_TEXT, Theme
 from sim.gui.kit.tooltips import TooltipStack
 from sim.gui.screens.flow.game_screen import GameScreen
 
+pytestmark = pytest.mark.extended
+
 SIZES = {
     "1920x1080": ((1920, 1080), 1.0),
     "1600x900": ((1600, 900), 0.0),

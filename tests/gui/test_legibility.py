@@ -6,6 +6,8 @@ from gui.games import stage_on
 from sim.gui.screens.common.panel import headline
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):

@@ -21,6 +21,8 @@ from sim.gui.screens.voting.vote_count import ballot_tip
 from sim.orders.order import Order
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):

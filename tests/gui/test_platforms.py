@@ -19,6 +19,8 @@ from sim.gui.save_slots import list_saves
 from sim.gui.settings import Settings
 from sim.gui.sound import RATE, Sounds, waves
 
+pytestmark = pytest.mark.extended
+
 ACCELERATION = "SDL_FRAMEBUFFER_ACCELERATION"
 
 

@@ -12,6 +12,8 @@ from sim.gui.screens.inspectors.organisation import clause_sentence, clause_valu
 from sim.orders.order import Order
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(scope="module")
 def stage():

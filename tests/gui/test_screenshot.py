@@ -15,6 +15,8 @@ from sim.gui.screenshot_subjects import check_subject
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
 
+pytestmark = pytest.mark.extended
+
 WORDS = {
     "start": "Choose your country", "briefing": "Your goals", "tutorial": "Almaty is burning", "handover": "Hand over to",
     "settings": "UI scale", "load": "There are no saved games yet.", "save": "Name of the save", "menu": "Continue",

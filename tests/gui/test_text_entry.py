@@ -19,6 +19,8 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.play.screen import PlayScreen
 
+pytestmark = pytest.mark.extended
+
 WRITTEN = {
     "a raised 2": "²",
     "digits of other scripts": "٣४",

@@ -25,6 +25,8 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen
 
+pytestmark = pytest.mark.extended
+
 TESTS = Path(__file__).parents[1]
 WITHDRAWAL = TESTS / "game" / "turns" / "withdrawal-0.2.0.article4"
 SIZE = (1000, 620)

@@ -14,6 +14,8 @@ from sim.gui.kit.shapes import blend_colour
 from sim.gui.map import lighting
 from sim.gui.memory_tuning import COMPILER, release_memory, untouched
 
+pytestmark = pytest.mark.extended
+
 
 def test_a_keyframe_is_a_tenth_when_packed_and_comes_back_whole():
     from sim.game.session import Game

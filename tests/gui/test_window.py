@@ -9,7 +9,7 @@ import time
 import pytest
 from gui.window import PATIENCE, Player
 
-pytestmark = pytest.mark.needs("Xvfb", "xdotool")
+pytestmark = [pytest.mark.extended, pytest.mark.needs("Xvfb", "xdotool")]
 
 LATER_MONTH = re.compile(r"\d+ (?!January)\w+ 202\d")
 
@@ -38,7 +38,6 @@ def test_menu_save_and_load_in_a_real_window(player, tmp_path):
     player.wait("#play.menu [")
 
 
-@pytest.mark.extended
 def test_the_first_month_in_a_real_window(player):
     """From the first screen to the second month: a day, a card, an answer."""
     player.wait("#opening.free [")
@@ -60,7 +59,6 @@ def test_the_first_month_in_a_real_window(player):
         time.sleep(0.3)
 
 
-@pytest.mark.extended
 def test_leaving_full_screen_restores_the_size_without_a_warning(display):
     script = """
 import pygame

@@ -155,6 +155,7 @@ def test_the_command_forecasts_other_organisations(cases, tmp_path, capsys):
     assert "Results by organisation" in (tmp_path / "out" / "report.html").read_text(encoding="utf-8")
 
 
+@pytest.mark.extended
 def test_one_organisation_alone_is_forecast_as_among_those_that_are_known(cases, parameters):
     known = list(cases.values())[:12]
     own = [place for place, case in enumerate(known) if case.organisation == "OAS"]

@@ -138,6 +138,7 @@ def test_an_answer_of_the_record_is_read_in_plain_classes(occasions):
     assert "RUS" in by_id["kyrgyz_june_2010"].reported
 
 
+@pytest.mark.extended
 def test_a_run_goes_on_from_the_record(capsys):
     asked = ["run", WORLD, "--from", "2022-01-04", "--until", "2022-01-08"]
     assert run_command_line([*asked, "--as-recorded"]) == 0

@@ -70,6 +70,7 @@ def test_a_scored_crisis_is_no_training_crisis(world):
     assert result.differences[0].fitted_on == "3 training crises"
 
 
+@pytest.mark.extended
 def test_the_real_timeline_trains_on_its_own_and_the_fitted_crises():
     unseen = record_of("real-timeline").parent / FURTHER.parent / "unseen"
     start, record = build(world_with("real-timeline", unseen / "events.yaml", ())), unseen / "record.yaml"

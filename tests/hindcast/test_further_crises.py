@@ -8,6 +8,8 @@ from sim.hindcast.questions import FURTHER, record_of, world_with
 from sim.hindcast.scores import scored
 from sim.scenario.build import build
 
+pytestmark = pytest.mark.extended
+
 WORLD, RUNS = "real-timeline", 40
 FOLDER = record_of(WORLD).parent / FURTHER.parent
 

@@ -9,6 +9,8 @@ from sim.cli.app import run_command_line
 from sim.hindcast.page import BEGIN, END
 from sim.hindcast.questions import history_with, read_occasions
 
+pytestmark = pytest.mark.extended
+
 EVENTS = """
 events:
   pamir_2015:

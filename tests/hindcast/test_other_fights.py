@@ -29,7 +29,7 @@ def fights_in(name: str) -> tuple[Fight, ...]:
     return fights_of(forecasts(asked, start.setting, RUNS, 1, lambda *_: None))
 
 
-@pytest.mark.release
+@pytest.mark.extended
 def test_more_of_them_end_as_history_did_than_a_guess_would_have_it():
     found = [one for name in ("decisions", "later", *DRAWN) for one in fights_in(name)]
     right, guessed = np.mean([one.right for one in found]), np.mean([one.guessed for one in found])

@@ -210,6 +210,7 @@ EVENT = {"title": "A raid", "at": "2000-03-01", "crisis": {"kind": "unrest", "ta
 EVENTS = f"events:\n  raid: {json.dumps(EVENT)}\n"
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("name", "content"),
     [
@@ -224,6 +225,7 @@ def test_an_events_file_is_read_like_a_scenario_file(tmp_path, name, content):
     assert world_with("real-timeline", tmp_path / name, ()).scenario.events["raid"].at == date(2000, 3, 1)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("content", [EVENTS.replace("A raid", "Война").encode("cp1251"), EVENTS.replace("KGZ", "KZG").encode()])
 def test_errors_in_an_events_file_name_that_file(tmp_path, content):
     (tmp_path / "own").mkdir()

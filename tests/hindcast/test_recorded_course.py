@@ -6,6 +6,8 @@ import pytest
 
 from sim.cli import main
 
+pytestmark = pytest.mark.extended
+
 
 def course(capsys, *arguments):
     assert main(["run", *arguments, "--as-recorded"]) == 0
@@ -25,7 +27,6 @@ def test_the_union_deploys_and_ends_with_its_sources_members(capsys):
     assert not re.search(r"(Georgia|Azerbaijan) (signs|is a member of) the Collective Security Treaty", told)
 
 
-@pytest.mark.release
 def test_a_scenario_that_diverges_at_once_has_no_course(capsys):
     assert main(["run", "preserved-ussr-federation", "--as-recorded"]) == 1
     assert "has no recorded course" in capsys.readouterr().err

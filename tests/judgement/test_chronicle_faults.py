@@ -19,6 +19,7 @@ def batch(tmp_path_factory):
     return {name: pl.read_parquet(folder / f"{name}.parquet") for name in ("decisions", "deployments")}
 
 
+@pytest.mark.extended
 def test_no_mission_is_moved_without_two_governments_or_trafficking(batch):
     missions = batch["decisions"].filter(instrument="mission")
     assert set(missions["crisis_kind"]) == {"aggression", "border_clash", "trafficking"}

@@ -9,6 +9,8 @@ import pytest
 from sim.lint.check import report
 from sim.lint.trial_options import DynamicCheckOptions
 
+pytestmark = pytest.mark.extended
+
 EXAMPLE = Path(__file__).resolve().parents[2] / "docs" / "examples" / "warsaw-pact"
 CHOICE = """
 events:

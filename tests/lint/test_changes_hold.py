@@ -10,6 +10,8 @@ from sim.lint.trial_options import DynamicCheckOptions
 from sim.scenario.load import examine, load, load_text
 from sim.scenario.merging.resolve import resolve
 
+pytestmark = pytest.mark.extended
+
 MINIMAL = (Path(__file__).resolve().parents[1] / "worlds" / "minimal.yaml").read_text(encoding="utf-8")
 SEAT = "{organisation: PACT, state: GAM}"
 HOSTILE = "pairs: {ALF-GAM: {affinity: -1, grievance: 1, grievance_back: 1}}\n"

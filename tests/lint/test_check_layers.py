@@ -17,6 +17,8 @@ from sim.scenario.errors import Diagnostic, SourceLocation
 from sim.scenario.load import examine, examine_text
 from sim.scenario.reader.discovery import shipped
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 MINIMAL = (ROOT / "tests/worlds/minimal.yaml").read_text(encoding="utf-8")
 CALENDAR = (ROOT / "tests/summits/five.yaml").read_text(encoding="utf-8")

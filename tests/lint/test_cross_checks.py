@@ -12,6 +12,8 @@ from sim.scenario.models.effects import EFFECTS
 from sim.scenario.models.encoder import Lookup
 from sim.scenario.reader.strict_yaml import read_text
 
+pytestmark = pytest.mark.extended
+
 BEFORE = "# Columns of the results"
 """The comment of the world of `article4 new` before which events are put."""
 EXCLUDED = (

@@ -15,6 +15,8 @@ from sim.scenario.load import load, load_text
 from sim.scenario.models.introspection import fields_of
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 
 def findings(text: str, tmp_path) -> list:
     """What check says of a text."""

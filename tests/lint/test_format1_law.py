@@ -18,6 +18,8 @@ from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.world.pools import open_crisis
 
+pytestmark = pytest.mark.extended
+
 INSTRUMENTS = kinds.HELP[1:]
 ALL = [*INSTRUMENTS]
 TASKS = ["repel_aggression", "counter_terror", "crime_and_drugs", "disaster_relief", "guard"]

@@ -1,11 +1,14 @@
 """A world of 200 states is clean, is loaded and built in bounded time, lives to its end, and grows as its pairs do."""
 
+import pytest
 from worlds.many_states import many_states
 
 from sim.engine.run import Run
 from sim.lint.check import report_text
 from sim.scenario.build import build
 from sim.scenario.load import load_text
+
+pytestmark = pytest.mark.extended
 
 STATES = 200
 

@@ -13,6 +13,8 @@ from sim.lint.check import report
 from sim.scenario.build import build
 from sim.scenario.load import load
 
+pytestmark = pytest.mark.extended
+
 STRAITS = Path(__file__).resolve().parents[1] / "worlds" / "straits"
 REQUIRES = "requires: crisis_open(isle-shots)"
 SHIFT = "shift: {opinion: [SAL, LEAGUE], by: -0.05}"

@@ -4,6 +4,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 import yaml
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -12,6 +13,8 @@ from mutants import VALUES, sources
 from sim.lint.check import report_text
 from sim.scenario.reader.strict_yaml import read
 from sim.utils.fast_yaml import DUMPER
+
+pytestmark = pytest.mark.extended
 
 ROOT = Path(__file__).resolve().parents[2]
 MINIMAL = read(ROOT / "tests/worlds/minimal.yaml").data

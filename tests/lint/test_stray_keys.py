@@ -9,6 +9,8 @@ import yaml
 from sim.lint.check import report, report_text
 from sim.scenario.models.charters import merged
 
+pytestmark = pytest.mark.extended
+
 MINIMAL = (Path(__file__).resolve().parents[1] / "worlds" / "minimal.yaml").read_text(encoding="utf-8")
 FOCUS = yaml.safe_load(MINIMAL)["focus"]
 LIVING = "{history: living, reference: own}"

@@ -12,6 +12,8 @@ from sim.engine.run import Run
 from sim.scenario.build import build
 from sim.vocab import history, kinds, theatre
 
+pytestmark = pytest.mark.extended
+
 RUNS = 30
 
 
@@ -20,9 +22,7 @@ def shares(change=""):
     return shares_of_facts(change, RUNS)
 
 
-@pytest.mark.release(but=["Putin stays in 2008"])
 @pytest.mark.parametrize("placebo", what_ifs.PLACEBOS)
-@pytest.mark.extended
 def test_another_person_of_the_same_kind_changes_no_crisis_and_no_deed(placebo):
     changed = shares(what_ifs.PLACEBOS[placebo])
     assert largest_move(shares(), changed) <= 0.15
@@ -30,7 +30,6 @@ def test_another_person_of_the_same_kind_changes_no_crisis_and_no_deed(placebo):
         assert changed[deed] == pytest.approx(shares()[deed], abs=0.15), deed
 
 
-@pytest.mark.release(but=["patrons warmer"])
 @pytest.mark.parametrize("shift", what_ifs.SMALL_SHIFTS)
 def test_a_shift_as_small_as_a_cards_swings_no_war(shift):
     assert largest_move(shares(), shares(what_ifs.SMALL_SHIFTS[shift])) <= 0.15
@@ -41,20 +40,17 @@ def test_a_westward_democrat_has_another_policy():
         assert shares(what_ifs.WESTWARD_DEMOCRAT)[event] <= 0.2 and shares()[event] >= 0.85, event
 
 
-@pytest.mark.extended
 def test_a_late_cause_brings_a_late_war_and_peace_breeds_no_risings():
     late, never = shares(what_ifs.LATE_MAIDAN), shares(NO_MAIDAN)
     assert late["war RUS>UKR"] >= max(0.6, never["war RUS>UKR"] + 0.25) and late["crimea_2014 on its date"] <= 0.2
     assert never["rising RUS"] <= shares()["rising RUS"] + 0.1
 
 
-@pytest.mark.extended
 def test_a_patron_answers_a_defection_but_not_a_mere_fall():
     assert shares(what_ifs.DEFECTION)["BLR out or attacked"] >= 0.25
     assert shares(what_ifs.FALL_WITHOUT_TURN)["BLR out or attacked"] <= 0.1
 
 
-@pytest.mark.extended
 def test_an_alliance_feels_its_leader_collapse():
     assert shares(what_ifs.COLLAPSE)["at most five members"] >= shares()["at most five members"] + 0.3
     assert shares(what_ifs.COLLAPSE)["ksor_signed_2009"] <= 0.7 < shares()["ksor_signed_2009"]
@@ -83,7 +79,6 @@ def test_a_war_that_moves_happens_once_with_its_sequel():
         (what_ifs.shift("KAZ", "USA", 0.6), history.TURNED),
     ],
 )
-@pytest.mark.extended
 def test_a_state_leaves_its_course_only_for_a_reason(effect, reason):
     start = build(variant(on("1993-03-01", effect)))
     rows = np.concatenate([part.events for part in Run(start, 1).live(date(1994, 6, 1).toordinal())])
@@ -100,7 +95,6 @@ def test_a_new_states_interim_government_ends():
     assert regimes.count(history.INTERIM) <= 1
 
 
-@pytest.mark.extended
 def test_a_small_rising_wins_a_settlement_but_not_a_great_power():
     """Russia's troops are made to give up at once, so that the rebels win whenever they can."""
     outcomes = {}

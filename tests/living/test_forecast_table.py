@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.extended
+
 PROGRAM = Path(__file__).parents[1] / "bench" / "forecast_table.py"
 PAIRS = """id,land_border,sea_border,rivals,territorial,peace_years,heat_ab,b_allies_cinc,b_recent_fall,\
 a_major,b_major,a_cinc,b_cinc,a_democracy,b_democracy,a_civil_conflict,b_civil_conflict

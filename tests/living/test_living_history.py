@@ -56,6 +56,7 @@ def test_an_unchanged_world_repeats_the_record_and_adds_little(real):
     assert ((rows["kind"] == kinds.E_RISK_WEIGHED) & (rows["subject"] < 0)).sum() < RUNS
 
 
+@pytest.mark.extended
 def test_the_shipped_reference_matches_the_scenario(real):
     """If this fails, run the command in the first line of scenarios/real-timeline/reference.yaml."""
     shipped, measured = real[0].scenario.reference, measure_reference(real[0])
@@ -63,6 +64,7 @@ def test_the_shipped_reference_matches_the_scenario(real):
     assert measured.events == pytest.approx(shipped.events, rel=0.1)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("what_if", WHAT_IFS, ids=lambda one: one.title)
 def test_a_crisis_is_rarer_without_its_cause_or_with_a_protector(real, what_if):
     start, runs = real
@@ -71,6 +73,7 @@ def test_a_crisis_is_rarer_without_its_cause_or_with_a_protector(real, what_if):
     assert share_of_runs(what_if.change, what_if.event, RUNS) <= before - 0.25
 
 
+@pytest.mark.extended
 def test_a_cancelled_war_leaves_no_traces_in_the_series():
     real, calm = build(load("real-timeline")), build(variant(NO_MAIDAN))
     russia, ukraine = real.names.state("RUS"), real.names.state("UKR")
@@ -88,6 +91,7 @@ def test_the_motives_of_an_attack_are_explained():
     assert "war by RUS against UKR" in describe_risk(risk)[0]
 
 
+@pytest.mark.extended
 def test_an_attacker_weighs_the_voting_rule_of_the_targets_alliance():
     amend = "amend: {{organisation: CSTO, set: {{votes: {{use_of_force: {}}}}}}}"
     peace = '  ukraine_2022: {requires: "false"}\n'  # the rule matters only if Russia is free to help
@@ -97,6 +101,7 @@ def test_an_attacker_weighs_the_voting_rule_of_the_targets_alliance():
     assert ballot.chance < strict.chance
 
 
+@pytest.mark.extended
 def test_land_outside_the_treaty_is_not_protected():
     assert risk_of("", "karabakh_2020").belief_in_help == 0 < risk_of("", "armenia_sept_2022").belief_in_help
 
@@ -143,16 +148,19 @@ def test_a_forecast_does_not_know_this_years_risks(free):
     assert all(listed) and not listed[0] & listed[1]
 
 
+@pytest.mark.extended
 def test_a_scenario_that_does_not_opt_in_generates_nothing():
     rows = chronicle(build(load("real-timeline", ["history=scripted"])), 1)
     assert not np.isin(rows["kind"], (kinds.E_RISK_WEIGHED, kinds.E_AVERTED, kinds.E_REGIME, kinds.E_REALIGNED)).any()
 
 
+@pytest.mark.extended
 def test_a_variant_of_format_2_inherits_living_history_and_its_format():
     scenario = variant("").scenario
     assert (scenario.history, scenario.format) == ("living", 5)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("change", "code"),
     [
@@ -165,6 +173,7 @@ def test_what_living_history_cannot_use_gets_a_warning(change, code):
     assert code in [warning.key for warning in variant(change).warnings]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("lasting", "kept"), [("true", -0.1), ("false", 0.0)])
 def test_only_a_lasting_shift_of_dependence_survives_the_new_year(lasting, kept):
     def dependence(change):
@@ -177,6 +186,7 @@ def test_only_a_lasting_shift_of_dependence_survives_the_new_year(lasting, kept)
     assert shifted - dependence("") == pytest.approx([kept, 0.0])
 
 
+@pytest.mark.extended
 def test_only_a_quantity_with_a_baseline_has_a_lasting_shift():
     with pytest.raises(ScenarioError, match="have a baseline that a change can move"):
         variant(on("2001-01-01", "shift: {legitimacy: KGZ, by: 0.1, lasting: true}"))

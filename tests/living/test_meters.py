@@ -61,6 +61,7 @@ def test_the_scale_can_be_read_backwards():
         assert risk_of(call(meters.points_of, risk)) == pytest.approx(risk)
 
 
+@pytest.mark.extended
 def test_threat_does_not_reveal_a_recorded_war(start):
     without = build(variant(on("2020-09-01", "cancel: {event: karabakh_2020}")))
     eve = date(2020, 9, 20)
@@ -74,6 +75,7 @@ def test_what_is_left_in_a_free_row_does_not_move_trust(start, space):
     assert read(start, space, "KAZ") == before
 
 
+@pytest.mark.extended
 def test_a_settled_dispute_lowers_threat(start, space):
     settled = build(variant(on("2019-05-01", "settle: {between: [ARM, AZE]}")))
     assert read(settled, run_until(settled), "ARM").threat < read(start, space, "ARM").threat - 3
@@ -144,6 +146,7 @@ def test_a_recorded_democratic_leader_is_voted_out_only_for_discontent(start, sp
     assert call(election_defeat_chance, world, start.setting, state) > 0.1
 
 
+@pytest.mark.extended
 def test_an_election_in_the_first_months_of_a_game_is_not_lost():
     game = Game.start("present", 1, {"ARM": "person"}, bookmark="the-empty-chair")
     world, armenia = game.space.fork().world, game.names.state("ARM")

@@ -19,6 +19,8 @@ from sim.world.layout import Setting
 from sim.world.params.history import HISTORY_PARAMETERS
 from sim.world.uncertainty import VALUE, uncertainty_range
 
+pytestmark = pytest.mark.extended
+
 
 @cache
 def start_of(change):

@@ -10,6 +10,8 @@ from sim.scenario.reader.discovery import shipped
 from sim.scenario.validation.risks import has_usable_reference, risk_of
 from sim.vocab import history
 
+pytestmark = pytest.mark.extended
+
 RUNS = 20
 SCRIPTED = (
     "fourteen-votes", "nato", "nicaragua-2012", "siberia-2012", "tutorial", "union-kazakhstan-1995", "union-presidency-1993",

@@ -67,12 +67,14 @@ def vote_no(the_model, decision):
 # --- the same run
 
 
+@pytest.mark.extended
 def test_day_by_day_through_mesa_is_the_engines_run(start):
     run = Run(start, 7)
     run.finish()
     assert lived(AllianceModel(start, rng=7)).digest() == run.space.digest()
 
 
+@pytest.mark.extended
 def test_policies_that_all_defer_change_nothing(start):
     run = Run(start, 8)
     run.finish()
@@ -257,6 +259,7 @@ def test_who_is_asked_by_a_model_cannot_step_it(start, who, way):
         lived(the_model, 60)
 
 
+@pytest.mark.extended
 def test_a_policy_may_look_ahead_with_a_copy(start):
     ahead = []
 
@@ -501,6 +504,7 @@ def test_a_copy_lives_on_alone_to_the_same_end(start, way):
     assert len(twin.datacollector.get_model_vars_dataframe()) == 501
 
 
+@pytest.mark.extended
 def test_a_model_kept_on_disk_goes_on_in_another_process(start, tmp_path):
     the_model = lived(AllianceModel(start, rng=5, collect=False), 30)
     (tmp_path / "model.pickle").write_bytes(pickle.dumps(the_model))
@@ -556,6 +560,7 @@ def test_batch_run_of_mesa_in_one_process():
         assert 0.0 <= row["credibility"] <= 1.0
 
 
+@pytest.mark.extended
 def test_batch_run_of_mesa_in_two_processes(start):
     def by_seed(rows):
         return sorted((row["rng"], *(row[name] for name in model.REPORTERS)) for row in rows)
@@ -575,6 +580,7 @@ def test_only_the_edge_imports_mesa():
     assert sorted(importers) == ["sim/mesa/compat.py", "sim/viz.py"]
 
 
+@pytest.mark.extended
 def test_the_engine_runs_without_mesa():
     code = "import sys, sim.engine.replay, sim.batch.worker, sim.scenario.build; print('mesa' in sys.modules)"
     done = subprocess.run(python(code), cwd=ROOT, capture_output=True, text=True, check=True)

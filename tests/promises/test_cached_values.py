@@ -17,6 +17,8 @@ from sim.vocab import kinds
 from sim.vocab.calendar import NEVER, month_start_from
 from sim.vocab.readings import AT_DAY
 
+pytestmark = pytest.mark.extended
+
 STEP = 5
 """Days between two looks: all weekdays come up in turn."""
 

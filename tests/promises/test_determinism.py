@@ -13,6 +13,8 @@ from sim.engine.run import Run, drain
 from sim.scenario.build import build
 from sim.scenario.load import load
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 SEEDS = (1, 2**63 + 5)
 

@@ -1,9 +1,13 @@
 """No motion against a member comes by itself: what no text of the alliance knows happens only where a scenario writes it down."""
 
+import pytest
+
 from sim.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.vocab import kinds
+
+pytestmark = pytest.mark.extended
 
 SEEDS = 4
 ONE_MORE_CLASH = """

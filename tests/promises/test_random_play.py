@@ -14,6 +14,8 @@ from sim.game.turns.questions import KINDS
 from sim.game.turns.table import Table
 from sim.scenario.reader.discovery import shipped
 
+pytestmark = pytest.mark.extended
+
 SEED = int(os.environ.get("RANDOM_PLAY_SEED", "1"))
 STEPS = int(os.environ.get("RANDOM_PLAY_STEPS", "150"))
 """For each game of the long form."""

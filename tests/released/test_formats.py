@@ -12,6 +12,8 @@ from sim.scenario.merging.resolve import resolve
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.formats import FORMAT
 
+pytestmark = pytest.mark.extended
+
 RELEASED = json.loads(formats.RECORD.read_bytes())
 SEEDED = {
     "save": ("sim/game/cards/ledger.py", r"(?m)^    taken: int = 0$", r"\g<0>\n    seeded: int = 0"),
@@ -61,7 +63,6 @@ def test_every_scenario_key_loads_under_format_3():
     assert set(range(3, FORMAT + 1)) <= set(schema["properties"]["format"]["enum"])
 
 
-@pytest.mark.release
 @pytest.mark.parametrize("name", formats.FORMATS)
 def test_a_seeded_change_is_noticed(name, tmp_path):
     """The installed formats count as released here, because some of them already have their next number."""

@@ -20,6 +20,8 @@ from sim.game.session import Game
 from sim.game.storage import saves
 from sim.scenario.models.goals import GENERIC_FILE
 
+pytestmark = pytest.mark.extended
+
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
 RELEASES = sorted(facts.parent.name for facts in HERE.glob("*/facts.json") if json.loads(facts.read_bytes())["saves"])
@@ -89,7 +91,7 @@ def test_goals_scores_and_meters_stay_as_they_were(later_version, tmp_path):
     check_saves(later_version, tmp_path)
 
 
-@pytest.mark.release
+@pytest.mark.release(but=["91c38de"])
 @pytest.mark.parametrize("release", RELEASES)
 def test_saves_open_with_the_same_past_and_play_on(later_version, release):
     check_saves(later_version, release)

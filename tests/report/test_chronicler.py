@@ -15,6 +15,8 @@ from sim.scenario.load import load
 from sim.utils.translation import names_in
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 SEEDS = range(1, 7)
 ENGINE = re.compile(
     r"\b(intensity|burden|peak|now holds|becomes \d|consideration|scope|limited format|[a-z]+_[a-z]+|CIS|EU)\b|[{}<>|]"

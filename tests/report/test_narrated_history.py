@@ -24,6 +24,8 @@ from sim.scenario.load import load, load_text
 from sim.utils.translation import translate_person
 from sim.vocab import history, kinds, theatre
 
+pytestmark = pytest.mark.extended
+
 DAY = date(2005, 3, 1).toordinal()
 ROW = np.dtype([(name, "f8" if name == "value" else "i8") for name in Row._fields])
 VARIANT = """

@@ -13,6 +13,8 @@ from sim.scenario.build import build
 from sim.scenario.load import load_text
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 ROW = np.dtype([(name, "f8" if name == "value" else "i8") for name in Row._fields])
 VARIANT = """
 format: 3

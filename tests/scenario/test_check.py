@@ -18,6 +18,8 @@ from sim.scenario.validation.checks import CHECKS, NUMBERED
 from sim.scenario.validation.references import KEY, REFERENCES
 from sim.world.rng import hash_id
 
+pytestmark = pytest.mark.extended
+
 TESTS = Path(__file__).resolve().parents[1]
 BAD = TESTS / "bad"
 WORLDS = TESTS / "worlds"

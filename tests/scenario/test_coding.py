@@ -16,6 +16,8 @@ from sim.history.coding.pairs import garrison, latest_known_year
 from sim.history.coding.record import SCENARIO, CodingSources
 from sim.history.coding.regimes import readiness, stability
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(scope="module")
 def record() -> CodingSources:

@@ -4,7 +4,6 @@ import json
 from pathlib import Path
 
 import pytest
-from gate.cases import variants_for_release
 
 from sim.cli import main
 from sim.engine.run import Run
@@ -64,7 +63,7 @@ def test_an_invalid_crisis_is_reported_and_not_derived_from(keys):
         crisis(keys)
 
 
-@variants_for_release
+@pytest.mark.extended
 @pytest.mark.parametrize("name", shipped())
 def test_shipped_crises_have_their_values_written_out(name):
     assert load(name).written.derived == {}

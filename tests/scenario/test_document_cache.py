@@ -18,6 +18,8 @@ from sim.scenario.reader import cache as kept
 from sim.scenario.reader.document import Places
 from sim.scenario.reader.strict_yaml import read as read_anew
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 FILES = sorted(path for path in (ROOT / "scenarios").glob("*/*.yaml") if path.stat().st_size >= kept.WORTH_KEEPING)
 
@@ -32,7 +34,6 @@ def cache(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda path: path.name)
-@pytest.mark.extended
 def test_a_kept_file_is_what_the_reader_gives(path, cache):
     anew = read_anew(path)
     assert kept.read(path) == anew

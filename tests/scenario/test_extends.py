@@ -15,6 +15,8 @@ from sim.scenario.merging.resolve import Resolved, resolve
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.strict_yaml import read_text
 
+pytestmark = pytest.mark.extended
+
 WORLDS = Path(__file__).resolve().parents[1] / "worlds"
 BASE = (WORLDS / "minimal.yaml").read_text(encoding="utf-8")
 RAIN = "events: {rain: {at: 2000-01-02, do: [{leader: {state: BET}}]}}\n"

@@ -14,6 +14,8 @@ from sim.scenario.build import build
 from sim.scenario.load import examine, load, load_for_runs, load_text
 from sim.scenario.merging.resolve import resolve
 
+pytestmark = pytest.mark.extended
+
 DOCS = Path(__file__).parents[2] / "docs"
 FOLLOWER = """
   sequel:

@@ -5,6 +5,8 @@ import pytest
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load_text
 
+pytestmark = pytest.mark.extended
+
 HEAD = "format: 2\nid: mod\ntitle: Mod\nextends: real-timeline\n"
 BRITAIN = (
     "name: Britain, capital: {name: London, latitude: 51, longitude: 0}, population: 5000000, gdp: 1e12, active_military: 1000"

@@ -18,6 +18,8 @@ from sim.scenario.reader import discovery as finding
 from sim.scenario.reader.discovery import find, scenario_folder, shipped
 from sim.scenario.reader.merged_source import MERGED
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 WORLDS = ROOT / "tests" / "worlds"
 SIX = WORLDS / "six.yaml"

@@ -10,6 +10,8 @@ from sim.scenario.reader.amount_suggestions import cut_number, days_meant, numbe
 from sim.utils.escaping import single_line
 from sim.utils.time_limit import time_limit
 
+pytestmark = pytest.mark.extended
+
 LENGTH = 300_000
 PATIENCE = 20
 """Seconds. This stops a hang; the work takes well under one."""

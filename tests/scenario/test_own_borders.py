@@ -21,6 +21,8 @@ from sim.scenario.outline_shapes import land_of
 from sim.scenario.reader import pictures
 from sim.scenario.reader.geojson import Feature
 
+pytestmark = pytest.mark.extended
+
 WORLD = """format: 3
 id: two
 title: Two

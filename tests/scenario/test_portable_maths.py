@@ -3,13 +3,14 @@
 import math
 
 import pytest
-from gate.cases import variants_for_release
 
 from sim.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.battlefields import distance_degrees
 from sim.scenario.reader.discovery import shipped
+
+pytestmark = pytest.mark.extended
 
 FUNCTIONS = ("sin", "cos", "tan", "asin", "acos", "atan", "atan2", "hypot", "exp", "log", "log10", "pow")
 
@@ -27,7 +28,6 @@ def outcome(scenario):
     return start.setting.roads["distance"].tobytes(), run.space.digest()
 
 
-@variants_for_release
 @pytest.mark.parametrize("scenario", shipped())
 def test_a_run_is_the_same_with_another_maths_library(monkeypatch, scenario):
     expected = outcome(scenario)

@@ -12,6 +12,8 @@ from sim.scenario.load import load
 from sim.scenario.models.encoder import Lookup
 from sim.script.interpreter import value
 
+pytestmark = pytest.mark.extended
+
 LOADED = load("tests/worlds/six.yaml")
 START = build(LOADED)
 """Its instructions are written over: they only have to have room."""

@@ -8,6 +8,8 @@ from sim.scenario.merging.extends import ReadContext, read_with_parents
 from sim.scenario.reader import merged_source
 from sim.scenario.reader.discovery import find, shipped
 
+pytestmark = pytest.mark.extended
+
 
 def states_with(text, folder):
     """The states of a world that includes a text, for who wants nothing else."""

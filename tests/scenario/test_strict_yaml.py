@@ -22,6 +22,8 @@ from sim.scenario.reader.strict_yaml import read, read_text
 from sim.scenario.reader.yaml_syntax import MAX_DEPTH
 from sim.scenario.reader.yaml_tree import MAX_SCALAR
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 SHIPPED = sorted((ROOT / "scenarios").rglob("*.yaml"))
 LOADERS = {"libyaml": yaml.CSafeLoader, "python": yaml.SafeLoader}
@@ -254,7 +256,6 @@ def test_there_are_shipped_files():
 
 
 @pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.name)
-@pytest.mark.extended
 def test_every_value_of_a_shipped_file_stands_where_its_place_says(path):
     document = read(path)
     scalars = list(scalars_with_paths(document.data))

@@ -11,6 +11,8 @@ from sim.scenario.reader.discovery import shipped
 from sim.utils.placeholders import measure_text
 from sim.utils.translation import names_in
 
+pytestmark = pytest.mark.extended
+
 ENDS = tuple(".!?…»”")
 SHORT = 16
 """Letters below which a length says nothing."""

@@ -16,6 +16,8 @@ from sim.scenario.merging.resolve import resolve
 from sim.scenario.merging.vanished_entries import collect_keys
 from sim.scenario.reader import discovery
 
+pytestmark = pytest.mark.extended
+
 SAVE = Path(__file__).parents[1] / "released" / "7c13c6b" / "saves" / "tutorial.article4"
 HEAD = "format: 3\nid: mod\ntitle: Mod\nextends: tutorial\n"
 NEWS = "do: [{message: {text: News}}]"
@@ -132,7 +134,6 @@ def test_no_released_scenario_is_dropped():
 
 
 @pytest.mark.skipif("dev" in sim.__version__, reason="the record is written for releases")
-@pytest.mark.extended
 def test_a_release_has_recorded_its_keys():
     for name in discovery.shipped():
         missing = [*list_missing_paths(collect_keys(name), load_released_keys(name))]

@@ -16,6 +16,8 @@ from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load, load_text, outlines
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 INVASION = """format: 5
 extends: real-timeline
 start: 2023-03-01
@@ -23,6 +25,14 @@ play: TJK
 events:
   invasion: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 20000}}
 """
+SMALL = """format: 5
+extends: tutorial
+start: 2001-03-01
+play: VAL
+events:
+  invasion: {at: 2001-05-01, crisis: {kind: aggression, target: VAL, by: ESK, men: 20000}}
+"""
+"""The same six lines on a small parent, for mistakes: a refused file is never cached, and reads its parent each time."""
 
 
 @pytest.fixture(scope="module")
@@ -52,16 +62,16 @@ def test_it_is_named_after_its_file_and_begins_in_the_world_of_its_day(invasion)
 @pytest.mark.parametrize(
     ("old", "new", "line", "told"),
     [
-        ("2023-03-01", "1980-01-01", 3, "write a day from 1992-05-16 to 2024-12-31"),
-        ("2023-03-01", "2025-03-01", 3, "or a later `span"),
-        ("2023-05-01", "2022-05-01", 6, "write a later day, or `start: 2022-05-01`"),
-        ("play: TJK", "play: TJX", 4, 'did you mean "TJK"'),
-        ("play: TJK", "voting: majority", 4, "ballot"),
+        ("2001-03-01", "1980-01-01", 3, "write a day from 2000-10-02 to 2001-12-31"),
+        ("2001-03-01", "2025-03-01", 3, "or a later `span"),
+        ("2001-05-01", "2001-02-01", 6, "write a later day, or `start: 2001-02-01`"),
+        ("play: VAL", "play: VAX", 4, 'did you mean "VAL"'),
+        ("play: VAL", "voting: majority", 4, "ballot"),
     ],
 )
 def test_a_mistake_is_told_with_its_line_and_remedy(old, new, line, told):
     with pytest.raises(ScenarioError) as caught:
-        load_text(INVASION.replace(old, new), "mine.yaml")
+        load_text(SMALL.replace(old, new), "mine.yaml")
     assert any(fault.place.line == line and told in fault.render() for fault in caught.value.faults), str(caught.value)
 
 
@@ -156,9 +166,9 @@ def test_a_voting_rule_does_not_change_the_message_about_a_section_of_the_wrong_
 
 @pytest.mark.parametrize(
     ("day", "written", "key"),
-    [("2023-03-01", "3/1/2023", "start"), ("2023-03-01", "2023-02-30", "start"), ("2023-05-01", "01.05.2023", "at")],
+    [("2001-03-01", "3/1/2001", "start"), ("2001-03-01", "2001-02-30", "start"), ("2001-05-01", "01.05.2001", "at")],
 )
 def test_a_miswritten_day_is_reported_once_where_it_stands(day, written, key):
     with pytest.raises(ScenarioError) as refused:
-        load_text(INVASION.replace(day, written), "a.yaml")
+        load_text(SMALL.replace(day, written), "a.yaml")
     assert [(fault.key, fault.path[-1]) for fault in refused.value.faults if fault.severity == "error"] == [("bad-value", key)]

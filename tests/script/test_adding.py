@@ -116,6 +116,7 @@ def test_the_table_names_the_files_that_change(row):
     assert all(any(fnmatch.fnmatch(path, pattern) for pattern in named) for path in ROWS[row])
 
 
+@pytest.mark.extended
 def test_what_is_added_works_everywhere(tmp_path):
     shutil.copytree(ROOT / "sim", tmp_path / "sim", ignore=shutil.ignore_patterns("*.program"))
     for folder in ("scenarios", "assets"):

@@ -11,6 +11,7 @@ from sim.lint.check import report
 from sim.vocab import kinds
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("effect", "number"),
     [

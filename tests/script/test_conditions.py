@@ -275,6 +275,7 @@ def test_a_condition_reads_the_world(compiled, text):
     assert compiled.value(text) == float(GOOD[text])
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("text", BAD, ids=lambda text: text[:40] or "empty")
 def test_a_bad_condition_is_one_clear_fault(text):
     quoted = text.replace("'", "''").replace("\n", " ")
@@ -455,6 +456,7 @@ conditions = st.recursive(
 )
 
 
+@pytest.mark.extended
 @settings(max_examples=300, deadline=None)
 @given(conditions)
 def test_the_machine_agrees_with_a_plain_reading(compiled, condition):

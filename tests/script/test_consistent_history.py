@@ -93,6 +93,7 @@ UNASKED = UNASKED.replace("use_of_force: consensus", "use_of_force: {rule: major
 )
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("target", ["ARD", "BOR"])
 def test_no_troops_go_unasked_to_the_leading_power_or_against_a_veto(target):
     base = UNASKED.replace("LOWEST", str(next(one.low for one in PARAMETERS if one.name == "appeal_habit")))
@@ -189,6 +190,7 @@ def test_check_warns_when_a_script_can_contradict_an_outcome(tmp_path, text, war
     assert sum(fault.key == "presumed-outcome" for fault in faults_found) == warnings
 
 
+@pytest.mark.extended
 def test_armenia_gives_up_karabakh_only_if_it_lost_the_war():
     start, outcomes = build(load("karabakh-2020-article-4")), set()
     presume_defeat = ("karabakh_2020_ends", "karabakh_peacekeepers_2020", "syunik_2021", "karabakh_2023", "karabakh_2023_ends")

@@ -168,6 +168,7 @@ def test_a_good_example_loads(key):
     assert faults(RIOT + f"  act: {{at: 2000-01-03, do: [{{{key}: {GOOD[key]}}}]}}\n") == []
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("key", KEYS)
 def test_a_bad_example_is_one_clear_fault(key):
     example, message = BAD[key]
@@ -237,6 +238,7 @@ def test_men_join_one_side_of_a_fight():
     assert formations["ready"][0] == 0.8 > formations["ready"][3], "who has only just come cannot attack at once"
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("key", sorted({*KEYS} - {"guests", "enlist"}))
 def test_every_effect_is_carried_out(key):
     before = f", {NEEDED_BEFORE[key]}" if key in NEEDED_BEFORE else ""
@@ -305,6 +307,7 @@ def test_every_quantity_is_tried():
     assert {*SUBJECTS, *RESOURCE_SUBJECTS, *declared, "flag"} == {row.name for row in OPCODES if row.group == "quantity"}
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("name", SUBJECTS)
 def test_shift_adds_and_stays_within_the_range(name):
     subject, read = SUBJECTS[name]
@@ -587,6 +590,7 @@ def attendance(seeds, **seat):
     return held, attended, away
 
 
+@pytest.mark.extended
 def test_an_exercise_is_held_by_those_who_want_it():
     held, attended, away = attendance(40)
     assert held > 30 and attended + away == 3 * held

@@ -98,6 +98,7 @@ def test_a_game_shows_indicators_and_is_named_after_its_ending(file):
     assert headline == "Closed" and words.startswith("The canal is shut.")
 
 
+@pytest.mark.extended
 def test_a_variant_tries_its_own_endings_first_and_inherits_the_rest():
     own = "format: 3\nid: own\ntitle: Own\nextends: real-timeline\nendings: {mine: {title: Mine, condition: 'year > 1'}}\n"
     assert [*load_text(own, "own.yaml").scenario.endings] == ["mine", *load("real-timeline").scenario.endings]

@@ -105,6 +105,7 @@ def test_a_card_enlarges_the_army(answer, is_larger):
     assert value(table.game, "active_military(QAT) > 20000") == is_larger
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("language", "phrases"),
     [

@@ -40,6 +40,7 @@ def count_of(run):
 # --------------------------------------------------------------------------------------------------------------- hooks
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("hook", HOOKS, ids=lambda hook: hook.name)
 def test_every_hook_hears_what_it_names_and_nothing_else(hook):
     play = Play(f"  echo: {{on: {hook.name}, {COUNT}}}\n")
@@ -117,6 +118,7 @@ def times_fired(hazard, seeds, years=5):
     return total / seeds / years
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("hazard", "expected"),
     [
@@ -159,6 +161,7 @@ LEASE = """  lease:
 """
 
 
+@pytest.mark.extended
 def test_the_computer_chooses_by_weight_among_open_options():
     from sim.script.choices import settle_choice
 

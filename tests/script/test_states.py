@@ -211,6 +211,7 @@ WAR = """\
 """
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("seed", range(40))
 def test_nothing_refers_to_a_state_after_it_has_ended(variant, seed):
     run = Run(build(load(variant(*random_turns(random.Random(seed)), more=WAR)), crises="both"), seed)
@@ -293,6 +294,7 @@ def test_a_player_whose_state_ends_gets_an_ending(variant):
     assert shared.give(Order("BOR", "budget", "do", value=1.0)).text == "this state no longer exists"
 
 
+@pytest.mark.extended
 def test_a_game_with_cards_keeps_an_earlier_rename_and_ends_with_the_players_state(tmp_path):
     mark = load("real-timeline").scenario.bookmarks["six-signatures"]
     state = next(name for name in mark.seats if name != "RUS")

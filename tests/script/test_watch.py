@@ -265,6 +265,7 @@ def test_what_an_event_requires_beside_its_condition_is_not_watched():
 STORED = [op for op, row in enumerate(opcodes.OPCODES) if row.stored_in is not None]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("op", STORED, ids=lambda op: opcodes.OPCODES[op].name)
 def test_a_stored_reading_is_what_the_machine_reads(op):
     """A number that stands only there is read by the machine; and what follows from a whole number changes with it alone."""

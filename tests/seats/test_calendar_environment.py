@@ -8,6 +8,8 @@ from gymnasium.utils.env_checker import check_env
 from sim.game import Table, autopilot
 from sim.seats import summits_v0
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(scope="module")
 def env():

@@ -10,6 +10,8 @@ from sim.game import Table, judgement, planner
 from sim.game.view.calendar import Calendar
 from sim.seats import SeatSession
 
+pytestmark = pytest.mark.extended
+
 SEAT = "ARM"
 
 

@@ -19,6 +19,8 @@ from sim.seats import article4_v0
 from sim.seats.pages import MORE
 from sim.vocab import history
 
+pytestmark = pytest.mark.extended
+
 NO_FIGHTS = ("hand", "card", "decision", "vote")
 APPEAL = "the-airport-is-gone:call"
 

@@ -10,6 +10,8 @@ from sim.game import IllegalMove, Table
 from sim.seats import SeatError, SeatSession
 from sim.seats.protocol import Options, SeatServer
 
+pytestmark = pytest.mark.extended
+
 NO_FIGHTS = ("hand", "card", "decision", "vote")
 APPEAL = "the-airport-is-gone:call"
 WORDS = {"text", "title", "condition", "label", "effects", "price", "name", "owner", "place"}

@@ -19,6 +19,8 @@ from sim.seats import json_lines
 from sim.seats.protocol import REQUESTS, Options, SeatServer
 from sim.seats.session import SeatSession
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 JANUARY = ["real-timeline", "--as", "KAZ", "--bookmark", "bloody-january", "--no-fights"]
 APPEAL = "the-airport-is-gone:call"
@@ -143,7 +145,6 @@ def test_json_lines_lose_nothing_at_a_signal_or_at_the_end_of_input(tmp_path):
     assert answers == {"the-airport-is-gone": "call", "the-order": "speak"}
 
 
-@pytest.mark.extended
 def test_an_mcp_client_plays_a_whole_game_with_a_deal(tmp_path):
     from mcp import Client, MCPError, StdioServerParameters  # deferred: it would slow down every collection
 
@@ -183,7 +184,6 @@ def test_an_mcp_client_plays_a_whole_game_with_a_deal(tmp_path):
     assert [message["text"] for message in game.notes["seats"]["messages"]] == ["Nobody reads this."]
 
 
-@pytest.mark.extended
 def test_mcp_answers_a_line_that_is_not_json_and_saves_at_a_signal(tmp_path):
     hello = {"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}}
     calls = [{"name": "start", "arguments": {}}, {"name": "play", "arguments": {"move": APPEAL}}]

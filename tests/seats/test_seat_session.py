@@ -13,6 +13,8 @@ from sim.game.turns.table import Table
 from sim.seats.session import SeatError, SeatSession
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 NO_FIGHTS = ("hand", "card", "decision", "vote")
 APPEAL = "the-airport-is-gone:call"
 

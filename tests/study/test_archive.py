@@ -9,6 +9,8 @@ import pytest
 
 from sim.cli.app import run_command_line
 
+pytestmark = pytest.mark.extended
+
 WORLD = "tutorial"
 
 

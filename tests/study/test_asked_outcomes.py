@@ -20,6 +20,8 @@ from sim.study.factors import Factor, parse_factors, scenario_ranges
 from sim.study.html_report import page
 from sim.study.sweep_results import as_blocks, findings
 
+pytestmark = pytest.mark.extended
+
 MINIMAL = Path(__file__).parents[1] / "worlds" / "minimal.yaml"
 RUNS = 40
 ATTACK = """
@@ -123,7 +125,7 @@ def test_batches_without_a_table_of_crises_still_compare(compared, tmp_path):
         lab.compare(*old, out=tmp_path / "out", outcomes="attack")
 
 
-@pytest.mark.parametrize("crises", [pytest.param("scripted", marks=pytest.mark.release), "drawn"])
+@pytest.mark.parametrize("crises", [pytest.param("scripted", marks=pytest.mark.extended), "drawn"])
 def test_the_tables_count_what_the_chronicles_show(crises, tmp_path):
     seeds, reader = range(1, 7), MilestoneReader(build(load("real-timeline"), crises=crises))
     lab.batch("real-timeline", len(seeds), crises=crises, out=tmp_path, jobs=1)

@@ -48,7 +48,7 @@ def test_every_assumption_is_sampled_within_its_range(sampled):
         assert len(set(values)) > 5 and parameter.low <= min(values) and max(values) <= parameter.high, parameter.name
 
 
-@pytest.mark.release
+@pytest.mark.extended
 @pytest.mark.parametrize("bound", ["low", "high"])
 def test_a_run_completes_with_every_assumption_at_its_bound(bound):
     overrides = tuple(f"parameters.{one.name}={getattr(one, bound)}" for one in HISTORY_ASSUMPTIONS)
@@ -56,7 +56,7 @@ def test_a_run_completes_with_every_assumption_at_its_bound(bound):
     assert not np.isnan(run.finish()[0]["value"]).any() and run.fault is None
 
 
-@pytest.mark.release
+@pytest.mark.extended
 def test_no_sample_of_the_assumptions_breaks_a_run(sampled):
     for draw in range(300):
         run = Run(sampled, draw * uncertainty.RUNS_A_DRAW)
@@ -84,7 +84,7 @@ def test_a_deterred_attack_names_deterrence_and_how_to_sweep_it(tmp_path):
     assert "--vary deterrence_weight --vary deterrence_usual_belief --outcome armenia_sept_2022" in summary
 
 
-@pytest.mark.release
+@pytest.mark.extended
 @pytest.mark.filterwarnings("ignore:.*none of 10 runs has a value")
 @pytest.mark.parametrize(("variant", "outcome"), [("ballot-2010", "troops_to_osh"), ("karabakh-settled-1997", "karabakh_2020")])
 def test_a_vote_or_a_settled_dispute_names_no_assumption(variant, outcome, tmp_path):

@@ -28,6 +28,8 @@ from sim.study.figures import write_figures
 from sim.study.html_report import drawings_of, page
 from sim.utils.input_warnings import InputWarning
 
+pytestmark = pytest.mark.extended
+
 BASE = (
     MINIMAL.read_text(encoding="utf-8")
     .replace("crisis: {kind:", "crisis: {clarity: 0.7, kind:")  # cases so clear that one gets the same answer in every run

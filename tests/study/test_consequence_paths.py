@@ -16,6 +16,8 @@ from sim.study.comparison.pair_search import Term
 from sim.study.comparison.paths import search_pair
 from sim.study.comparison.tracing import about_milestone, commonest
 
+pytestmark = pytest.mark.extended
+
 HEAD = "format: 3\nid: variant\ntitle: Variant\nextends: real-timeline\nremove: [expect]\n"
 LATE_MAIDAN = """events:
   calm: {at: 2013-11-01, do: [{cancel: {event: maidan_2014}}]}
@@ -82,13 +84,11 @@ def test_an_exit_names_the_decline_of_the_leading_power():
     assert re.fullmatch(r"Added \(1998-09-01\).* of Russia: .* > Membership motive of Kazakhstan: the decline of Russia.*", steps)
 
 
-@pytest.mark.release
 def test_an_undated_crisis_names_the_patron_that_its_state_followed():
     steps = path(COLLAPSE, ("crisis", "unrest", "KGZ", ""), 1)
     assert re.fullmatch(r"Added .* > Russia leaves .* > Kyrgyzstan leaves .*patron.* > Off that course.*", steps)
 
 
-@pytest.mark.release
 def test_an_earlier_difference_explains_only_the_gap_that_it_opened():
     search, day = pair(COLLAPSE, 1), date(2022, 9, 13).toordinal()
     assert "Russia invades Ukraine" in search.through_term(Term("engaged", ("RUS",)), day)[-2]  # not the war of 1999
@@ -116,7 +116,6 @@ def test_a_path_needs_most_of_the_examined_pairs():
     assert commonest({1: rare, 2: None}).steps == ()
 
 
-@pytest.mark.release
 @pytest.mark.parametrize(
     ("variant", "key", "side", "expected"),
     [
@@ -131,7 +130,6 @@ def test_the_shipped_variants_name_their_mechanisms(variant, key, side, expected
     assert re.fullmatch(expected, path(variant, key, side))
 
 
-@pytest.mark.release
 @pytest.mark.parametrize(
     "mechanism",
     ["Under the other voting rule", "peacekeepers.* > Kyrgyzstan owes Armenia more .*Osh.* > Vote of Kyrgyzstan.*reciprocity"],
@@ -148,14 +146,12 @@ def compared(variant, folder, runs):
     return lab.compare("real-timeline", folder / "variant.yaml", runs=runs, jobs=1, out=folder / "out")
 
 
-@pytest.mark.release
 @pytest.mark.parametrize("placebo", PLACEBOS)
 def test_a_placebo_has_no_consequence_but_the_successors_of_its_own_ruler(placebo, tmp_path):
     events = compared(PLACEBOS[placebo], tmp_path, 40).events.filter(is_change=False)
     assert {*events["event"]} <= {f"{state} gets a new leader (generated)" for state in ("Russia", "Kazakhstan")}
 
 
-@pytest.mark.release
 def test_a_moved_war_is_reported_as_moved_even_from_finished_folders(tmp_path):
     traced = compared(LATE_MAIDAN, tmp_path, 24).events
     stored = lab.compare(tmp_path / "out" / "real-timeline", tmp_path / "out" / "variant").events

@@ -8,6 +8,8 @@ import pytest
 from sim import lab
 from sim.cli import main
 
+pytestmark = pytest.mark.extended
+
 WORLD = """
 format: 3
 id: world

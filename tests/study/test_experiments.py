@@ -24,6 +24,8 @@ from sim.study.factorial import effects
 from sim.study.factors import Factor
 from sim.study.sweep import Sweep, SweepPlan
 
+pytestmark = pytest.mark.extended
+
 CLOUDY = "parameters.vote_habit=0.5"
 SEEDS = range(1, 9)
 

@@ -17,6 +17,8 @@ from sim.scenario.load import load, load_text
 from sim.study.forecast import estimate, forecast, load_for_forecast
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 UNTIL = date(2035, 12, 31)
 FIRST_DAY = date(2026, 3, 11)
 
@@ -73,7 +75,6 @@ def test_a_forecast_counts_what_the_chronicle_of_its_run_shows():
         assert set(chances.filter(question=question)["state"]) == set(rows["who"]) != set()
 
 
-@pytest.mark.release
 @pytest.mark.parametrize(("how", "falls"), [("ousted", [1.0]), ("resigned", [])])
 def test_a_scripted_overthrow_counts_as_a_fall(how, falls, tmp_path):
     event = f"change: {{at: 2026-03-12, beyond_span: true, do: [{{leader: {{state: FRA, how: {how}}}}}]}}"

@@ -22,6 +22,8 @@ from sim.study.figures import write_figures
 from sim.study.headline import ANSWERS, sentences
 from sim.study.html_report import command_of, drawings_of, page, tables_of
 
+pytestmark = pytest.mark.extended
+
 EVIL = "<script>alert(1)</script> & co"
 WITHOUT_END = {"meta"}
 

@@ -13,6 +13,8 @@ from batch_world import MINIMAL, perform, start_of
 
 from sim import lab
 
+pytestmark = pytest.mark.extended
+
 
 def test_a_run_is_its_chronicle():
     found = lab.run(MINIMAL, 3, until=datetime.date(2000, 12, 31))

@@ -1,8 +1,12 @@
 """What a comparison says about defaults, references and measures that one scenario lacks."""
 
+import pytest
+
 from sim.cli import main
 from sim.scenario.load import load
 from sim.study.changes import scenario_changes
+
+pytestmark = pytest.mark.extended
 
 
 def test_a_default_is_named_by_its_value():

@@ -16,6 +16,8 @@ from sim.batch.folder import Folder
 from sim.cli.app import run_command_line
 from sim.study.sweep import Sweep
 
+pytestmark = pytest.mark.extended
+
 OLD_RULES = "0" * 64
 MINIMAL = Path(__file__).parents[1] / "worlds" / "minimal.yaml"
 RELEASED = Path(__file__).parents[1] / "released"

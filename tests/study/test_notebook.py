@@ -3,6 +3,10 @@
 import json
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.extended
+
 NOTEBOOK = Path(__file__).resolve().parents[2] / "docs" / "example.ipynb"
 
 

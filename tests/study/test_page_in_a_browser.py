@@ -13,7 +13,7 @@ from study.test_html_report import folder  # noqa: F401 - the results that the p
 from sim import lab
 from sim.study.html_report import page
 
-pytestmark = pytest.mark.needs("chromium")
+pytestmark = [pytest.mark.extended, pytest.mark.needs("chromium")]
 
 DARK, LIGHT = (f"--blink-settings=preferredColorScheme={number}" for number in (0, 1))
 ASK = """
@@ -34,7 +34,6 @@ window.onload = () => axe.run(document).then(found => {
 
 
 @pytest.mark.parametrize(("part", "colours"), [("", LIGHT), ("one", LIGHT), ("one", DARK)])
-@pytest.mark.extended
 def test_no_error_no_request_and_nothing_in_the_way_of_a_reader(folder, tmp_path, part, colours):  # noqa: F811
     check_in_a_browser(folder / part, tmp_path, colours)
 

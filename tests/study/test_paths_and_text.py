@@ -17,6 +17,8 @@ from sim.scenario.errors import ScenarioError
 from sim.scenario.reader.zip_archive import unpacked
 from sim.study.exports import write_rows
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.mark.parametrize("name", ["results [2]", "~", "seed=3"])
 def test_a_folder_name_is_not_a_pattern(tmp_path, monkeypatch, name):

@@ -9,6 +9,8 @@ import pytest
 
 from sim.cli.app import run_command_line
 
+pytestmark = pytest.mark.extended
+
 LINES = re.search(r"^```r\n(.*?)^```$", (Path(__file__).parents[2] / "docs/experiments.md").read_text("utf-8"), re.M | re.S)
 
 

@@ -18,6 +18,8 @@ from sim.study.rank_correlation import noise_floor, partial_rank_correlations
 from sim.study.sensitivity import box, influences, is_clear, noise_floors
 from sim.study.sweep_results import findings
 
+pytestmark = pytest.mark.extended
+
 G = np.array([0.0, 1.0, 4.5, 9.0, 99.0])
 G_PARTS = 1.0 / (3.0 * (1.0 + G) ** 2)
 FUNCTIONS = {

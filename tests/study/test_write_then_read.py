@@ -11,6 +11,8 @@ from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import shipped
 
+pytestmark = pytest.mark.extended
+
 
 def run(*arguments):
     assert run_command_line([*map(str, arguments)]) == 0

@@ -61,6 +61,7 @@ def test_paying_russia_first_shows_its_gain_and_turns_the_other_hosts():
     assert game.space.world.events["fired"][event] > idle.space.world.events["fired"][event]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("option", "bill", "kremlin"), [("advance_pay", 8, 1), ("take_pay", 16, -1)])
 def test_kazakhstan_can_pay_the_unions_army_at_the_price_that_the_ledger_shows(option, bill, kremlin):
     overrides = ("events.last-on-the-payroll.do=[{set: {back_pay: steppe-army, to: 3}}]",)

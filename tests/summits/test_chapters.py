@@ -148,6 +148,7 @@ def test_the_computer_plays_as_the_advice_does():
     assert played == unplayed and len(played) > 2
 
 
+@pytest.mark.extended
 def test_a_saved_game_goes_on_alike_from_every_question(tmp_path):
     table = Play(LONG).table
     for move in ("vote:yes", "visit:pledge:EST", "vote:yes", "visit:stay"):

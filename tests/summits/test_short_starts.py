@@ -13,6 +13,8 @@ from sim.game.view.appeals import Appeals
 from sim.game.view.wars import Wars
 from sim.vocab.calendar import NEVER
 
+pytestmark = pytest.mark.extended
+
 CASES = SUITES["quick-v3"].cases[:4]
 
 

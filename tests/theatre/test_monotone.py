@@ -35,7 +35,6 @@ def assert_alike(first, second):
     assert abs(first.mean() - second.mean()) <= 0.05
 
 
-@pytest.mark.release(but=["war-no_caveat", "rising-guard_only", "unrest-no_caveat", "clash-no_combat"])
 @pytest.mark.parametrize("caveat", CAVEATS)
 @pytest.mark.parametrize("fight", FIGHTS)
 def test_more_allies_never_do_worse_and_ten_do_not_matter(fight, caveat):
@@ -44,7 +43,6 @@ def test_more_allies_never_do_worse_and_ten_do_not_matter(fight, caveat):
     assert_never_worse(arms)
 
 
-@pytest.mark.release(but=["war", "rising"])
 @pytest.mark.parametrize("fight", FIGHTS)
 def test_freer_or_earlier_allies_never_do_worse(fight):
     assert_never_worse({caveat: harm(fight, troops=4_000, caveat=caveat) for caveat in CAVEATS})
@@ -70,7 +68,6 @@ def inputs_of(fight):
     return [name for name in INPUTS if "by" in FIGHTS[fight] or not name.startswith("attacker")]
 
 
-@pytest.mark.release(but=["war-army", "war-loyalty", "rising-men", "unrest-holders"])
 @pytest.mark.parametrize(("fight", "name"), [(fight, name) for fight in FIGHTS for name in inputs_of(fight)])
 def test_a_stronger_government_never_does_worse(fight, name):
     assert_never_worse({step: defeats(arena(fight, **INPUTS[name](step)), RUNS) for step in range(4)})

@@ -24,6 +24,7 @@ def order(serial, option, value=0.0, state="KAZ"):
     return Order(state, "command", option, serial, value)
 
 
+@pytest.mark.extended
 def test_the_theatre_is_seen_with_names_sides_and_chances(january):
     game, serial = january
     seen, ends = game.theatre(serial), game.ends(serial)

@@ -80,6 +80,7 @@ def test_unrest_is_in_the_capital_and_the_largest_town_whoever_stirs_it():
     assert set(towns_fought_at("unrest", "RUS", "GEO")) == {"Moscow", "Saint Petersburg"}
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("world", MULTI_FILE_SCENARIOS)
 def test_the_places_of_a_scene_lie_together(world):
     states = load(world).scenario.states
@@ -91,6 +92,7 @@ def test_the_places_of_a_scene_lie_together(world):
                 assert all(distance_degrees(*two) <= 2.1 * REGION for two in combinations(there, 2)), name
 
 
+@pytest.mark.extended
 def test_a_drawn_fight_has_the_places_that_a_scripted_one_would_have():
     game, seen = Game.start("real-timeline", 1, {}, crises="drawn"), set()
     states, called = game.names.states, place_names(game.scenario)

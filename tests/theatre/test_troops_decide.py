@@ -8,6 +8,8 @@ from theatre.arena import arena, defeats, run, write_world
 
 from sim import lab
 
+pytestmark = pytest.mark.extended
+
 RISING = {"kind": "insurgency", "target": "TJK", "aim": "power", "intensity": 0.8, "external": 0.9, "men": 6_000}
 SLOW_LIFT = {"lift_capacity": 50, "lift_others": 10, "lift_speed": 300, "road_capacity": 50, "road_speed": 50}
 

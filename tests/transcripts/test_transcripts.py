@@ -18,6 +18,7 @@ def test_a_transcript_that_is_not_whole_fits_a_page() -> None:
 
 
 @pytest.mark.parametrize("scenario", shipped())
+@pytest.mark.extended(but=["tutorial", "real-timeline", "siberia", "preserved-ussr"])
 def test_the_scenario_gives_its_transcript_again(scenario: str) -> None:
     before_all, now_all = path_of(scenario).read_text(encoding="utf-8").split("\n"), transcript(scenario).split("\n")
     for number, (before, now) in enumerate(zip_longest(before_all, now_all), 1):

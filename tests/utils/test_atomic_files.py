@@ -43,6 +43,7 @@ SHARES = {
 }
 
 
+@pytest.mark.extended
 @posix
 @pytest.mark.parametrize("share", SHARES)
 def test_everything_is_written_on_a_share_that_can_do_less(share, tmp_path, monkeypatch, capsys):

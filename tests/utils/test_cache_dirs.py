@@ -173,6 +173,7 @@ def test_installed_scenarios_survive_a_check_in_a_folder_that_is_cache_and_home(
     cache, _ = own_places
     monkeypatch.setenv("ARTICLE4_HOME", str(cache))
     monkeypatch.setattr(result_cache, "ON_DISK", 1)
+    monkeypatch.setattr(result_cache, "_written", set())  # a process stores only its first few scenarios
     (cache / "scenarios").mkdir(parents=True, mode=0o700)
     essays = [cache / "scenarios" / f"essay-{number}.yaml" for number in range(3)]
     for essay in essays:

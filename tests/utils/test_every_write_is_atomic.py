@@ -56,6 +56,7 @@ def direct_writes(source):
                     yield getattr(top, "name", ""), call.lineno
 
 
+@pytest.mark.extended
 def test_no_module_writes_a_file_directly():
     direct, used = [], set()
     for path in PACKAGE.rglob("*.py"):

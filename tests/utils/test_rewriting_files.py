@@ -40,6 +40,7 @@ def old_scenario(folder: Path, encode=str.encode) -> Path:
     return folder
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("end", "encoding"), [("\r\n", "utf-8"), ("\r", "utf-8"), ("\r\n", "utf-8-sig"), ("\r\n", "utf-16"), ("\n", "utf-32")]
 )
@@ -54,6 +55,7 @@ def test_upgrade_keeps_encoding_and_line_ends(tmp_path, end, encoding):
         assert (other / name).read_bytes() == encode((plain / name).read_bytes().decode())
 
 
+@pytest.mark.extended
 def test_an_old_scenario_from_windows_loads_without_an_upgrade(tmp_path):
     folder = old_scenario(tmp_path / "old", lambda text: text.replace("\n", "\r\n").encode("utf-8-sig"))
     assert load(folder).scenario == load(old_scenario(tmp_path / "plain")).scenario

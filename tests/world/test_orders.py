@@ -411,6 +411,7 @@ LIKELY = st.sampled_from(sorted(OPTIONS)).flatmap(likely)
 ORDERS = st.one_of(LIKELY, LIKELY, WILD)
 
 
+@pytest.mark.extended
 @settings(max_examples=300, deadline=None)
 @given(st.lists(ORDERS, min_size=1, max_size=12))
 def test_any_order_is_either_taken_or_leaves_every_byte_as_it_was(asked):
@@ -435,6 +436,7 @@ EDITS = st.tuples(
 )
 
 
+@pytest.mark.extended
 @settings(max_examples=300, deadline=None)
 @given(EDITS)
 def test_any_edit_is_either_made_or_leaves_every_byte_as_it_was(asked):

@@ -151,6 +151,7 @@ def test_every_pool_is_known():
         assert beside == set(HANDED_OUT[name][1]), name
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("name", HANDED_OUT)
 @given(seed=st.integers(0, 2**32 - 1))
 @settings(max_examples=20)

@@ -72,6 +72,7 @@ def errors(tmp_path_factory):
     return found
 
 
+@pytest.mark.extended
 def test_the_type_checker_accepts_a_correct_rule(errors):
     assert errors["correct"] == set()
 

@@ -25,6 +25,8 @@ from sim.game.forecasting.hidden_information import fork_without_script
 from sim.game.session import Game
 from sim.game.storage import saves
 
+pytestmark = pytest.mark.extended
+
 SIX = str(Path(__file__).resolve().parents[2] / "worlds" / "six.yaml")
 END = date(2003, 6, 1)
 

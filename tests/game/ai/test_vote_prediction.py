@@ -9,6 +9,8 @@ from sim.game.storage.copies import copy_of
 from sim.report.positions.motives import AIMS
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 SEED = 1
 """A game with motions."""
 LOBBIED = 60.0

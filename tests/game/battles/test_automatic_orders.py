@@ -3,6 +3,7 @@
 from datetime import date
 
 import numpy as np
+import pytest
 
 from sim.game.battles.battle import Battle, fights_of, next_turn
 from sim.game.cards.dealing import called
@@ -12,6 +13,8 @@ from sim.game.turns.table import Table
 from sim.orders.order import Order
 from sim.orders.troop_orders import theatre_of
 from sim.vocab import theatre as words
+
+pytestmark = pytest.mark.extended
 
 
 def test_a_player_who_orders_nothing_fights_the_war_of_a_computer_state():

@@ -18,6 +18,8 @@ from sim.orders.troop_orders import theatre_of
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 
+pytestmark = pytest.mark.extended
+
 CAPITAL, AIRPORT = 2, 1
 
 

@@ -12,6 +12,8 @@ from sim.orders.troop_orders import theatre_of
 from sim.report.names import sentence_case
 from sim.vocab import theatre as words
 
+pytestmark = pytest.mark.extended
+
 SEEDS = range(1, 7)
 FIGHTS = [
     ("real-timeline", "forty-four-days", "ARM", 80),

@@ -2,7 +2,11 @@
 
 from datetime import date
 
+import pytest
+
 from sim.game.session import Game
+
+pytestmark = pytest.mark.extended
 
 
 def test_no_end_is_told_of_a_fight_that_goes_on_as_a_larger_one():

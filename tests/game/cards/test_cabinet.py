@@ -13,6 +13,8 @@ from sim.game.storage import saves
 from sim.game.storage.autosaves import dealt_lately
 from sim.vocab import cards as words
 
+pytestmark = pytest.mark.extended
+
 
 def begun(state: str = "KAZ", seed: int = 3) -> Game:
     """A game on the morning of 5 January 2022."""

@@ -11,6 +11,8 @@ from sim.game.turns.table import Table
 from sim.lint.check import report
 from sim.scenario.models.card_logic.card_events import TRIGGER_PREFIX
 
+pytestmark = pytest.mark.extended
+
 OPENED = {"what": "crisis_opened", "state": "me"}
 BOTH = ["ALF", "BET"]
 CASES = {

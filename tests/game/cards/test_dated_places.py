@@ -10,6 +10,8 @@ from sim.game.session import Game
 from sim.gui.place_names import capitals_on
 from sim.scenario.load import examine_text
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.mark.parametrize(
     ("world", "day", "name", "longitude"),

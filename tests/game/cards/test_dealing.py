@@ -19,6 +19,8 @@ from sim.scenario.load import load
 from sim.scenario.presumptions import unsupported_claims
 from sim.vocab.cards import ASKED, ORDERS, asked_kind
 
+pytestmark = pytest.mark.extended
+
 ARM = does({"shift": {"readiness": "me", "by": 0.1}})
 TRIFLE = {"works": {"says": "Done.", "home": 2}}
 

@@ -15,6 +15,8 @@ from sim.game.view.situation import (
 from sim.gui.screens.common.meter_tooltips import meter_tip
 from sim.vocab.cards import LEVELS
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(scope="module")
 def game():

@@ -13,6 +13,8 @@ from sim.orders.order import Order
 from sim.vocab import history
 from sim.world.succession import lose_office
 
+pytestmark = pytest.mark.extended
+
 
 def started(*seats: str) -> Game:
     return Game.start("real-timeline", 1, dict.fromkeys(seats, "person"), bookmark="bloody-january")

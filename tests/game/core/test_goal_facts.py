@@ -14,6 +14,8 @@ from sim.scenario.load import examine, load
 from sim.vocab import deals, kinds
 from sim.world.law import NUMBER
 
+pytestmark = pytest.mark.extended
+
 WORLD = """
 format: 2
 id: goals

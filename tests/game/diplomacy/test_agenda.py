@@ -7,6 +7,8 @@ import pytest
 from sim.game.diplomacy.agenda import LOOKS, WEIGHTS
 from sim.game.session import Game
 
+pytestmark = pytest.mark.extended
+
 SIX = str(Path(__file__).resolve().parents[2] / "worlds" / "six.yaml")
 
 

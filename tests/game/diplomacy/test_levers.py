@@ -8,6 +8,8 @@ from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.session import AN_ANSWER, Game
 from sim.orders.order import Order
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def game() -> Game:

@@ -11,6 +11,8 @@ from sim.orders.order import Order
 from sim.vocab import kinds
 from sim.world.law import procedure_clause
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(scope="module")
 def game() -> Game:

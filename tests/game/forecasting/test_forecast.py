@@ -20,6 +20,8 @@ from sim.scenario.load import load, load_text
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 
+pytestmark = pytest.mark.extended
+
 SIX = Path(__file__).resolve().parents[2] / "worlds" / "six.yaml"
 DAY = date(2003, 1, 1)
 HANGS = 600

@@ -10,6 +10,8 @@ from sim.game.storage.copies import copy_of
 from sim.orders.order import Order
 from sim.report import facts
 
+pytestmark = pytest.mark.extended
+
 ARMENIA = (facts.SEAT, "CSTO", "ARM")
 END = date(2023, 12, 1)
 

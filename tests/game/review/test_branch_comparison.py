@@ -15,6 +15,8 @@ from sim.orders.initiatives import OPTIONS
 from sim.orders.order import Order
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 SIX = str(Path(__file__).resolve().parents[2] / "worlds" / "six.yaml")
 
 

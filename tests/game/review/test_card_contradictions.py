@@ -8,6 +8,8 @@ from game.cards.written_cards import does, in_hand, january
 from sim.game.review.card_contradictions import contradictions
 from sim.game.turns.table import Table
 
+pytestmark = pytest.mark.extended
+
 ARM = does({"shift": {"readiness": "me", "by": 0.1}})
 
 

@@ -12,6 +12,8 @@ from sim.game.review.decision_log import decisions_in
 from sim.game.session import Game
 from sim.game.storage import saves
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def clock(monkeypatch):

@@ -16,6 +16,8 @@ from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import shipped
 
+pytestmark = pytest.mark.extended
+
 RUNS = GAMES = 200
 QUESTIONS = ("hand", "card", "decision", "vote")
 CAMPAIGNS = ("siberia", "preserved-ussr")

@@ -12,6 +12,8 @@ from sim.game.storage.autosaves import RING, autosave
 from sim.game.storage.capture import capture
 from sim.orders.order import Order
 
+pytestmark = pytest.mark.extended
+
 SIX = str(Path(__file__).resolve().parents[2] / "worlds" / "six.yaml")
 
 

@@ -11,6 +11,8 @@ from sim.game.storage import saves
 from sim.orders.card_actions import CHANGES, Act
 from sim.orders.order_log import Orders
 
+pytestmark = pytest.mark.extended
+
 SAVE = Path(__file__).parents[1] / "revision-2-tutorial.article4"
 """Written by commit 4e6dd08f on 1 June 2001. A promise to Costra, postponed twice, is on the table."""
 RELEASED = Path(__file__).parents[2] / "released/e06bd7f/saves/cards-osh.article4"

@@ -25,6 +25,8 @@ from sim.world.tables.history import SPARE
 from sim.world.tables.order import WORLD
 from sim.world.tables.questions import COPY
 
+pytestmark = pytest.mark.extended
+
 RELEASED = Path(__file__).parents[2] / "released"
 
 

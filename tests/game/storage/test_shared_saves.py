@@ -12,6 +12,8 @@ from sim.game.storage.contents import join_content, split_content
 from sim.game.storage.save_file import SaveError
 from sim.orders.order import Order
 
+pytestmark = pytest.mark.extended
+
 SIX = str(Path(__file__).resolve().parents[2] / "worlds" / "six.yaml")
 
 

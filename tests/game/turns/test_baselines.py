@@ -10,6 +10,8 @@ from sim.game.turns.table import Table
 from sim.game.turns.votes import is_worth_asking
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 NO_FIGHTS = ("hand", "card", "decision", "vote")
 
 

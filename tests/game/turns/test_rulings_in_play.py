@@ -26,6 +26,8 @@ from sim.game.session import Game
 from sim.game.turns.table import Table
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 
 def futures(game, runs=300):
     """Yield the decisions of the next ten days under many seeds."""

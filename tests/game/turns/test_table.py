@@ -15,6 +15,8 @@ from sim.game.turns.votes import is_worth_asking
 from sim.orders.order import Order
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 NO_FIGHTS = tuple(kind for kind in KINDS if kind != "fight")
 
 
@@ -42,7 +44,6 @@ def until_vote(table: Table) -> Table:
     return table
 
 
-@pytest.mark.extended
 def test_every_question_has_text_data_and_distinct_moves():
     table, player, seen = january(ask=KINDS), at_random(1), set()
     while (question := table.question) is not None and table.game.today < date(2022, 7, 1):

@@ -9,6 +9,8 @@ from sim.game.turns.table import Table
 from sim.orders.order import Order
 from sim.orders.troop_orders import commands_of, theatre_of
 
+pytestmark = pytest.mark.extended
+
 SAVE = Path(__file__).with_name("withdrawal-0.2.0.article4")
 """Written by release 0.2.0 just after Cuba withdrew, on a day on which the host's commanders had dropped their plan."""
 CRISIS = 22

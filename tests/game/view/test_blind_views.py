@@ -23,6 +23,8 @@ from sim.game.view.subject import Subject
 from sim.game.view.wars import TOPICS
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 SUBJECTS = [name for name, member in vars(SeatView).items() if isinstance(member, property)]
 NOT_COMPARED = {
     "sealed_world": "the input of the queries",

@@ -29,7 +29,7 @@ def read_everything(game, seat, serial):
     ]  # fmt: skip
 
 
-@pytest.mark.parametrize("computer", [{}, pytest.param({"DUN": LOOK_AHEAD, "ESK": LOOK_AHEAD}, marks=pytest.mark.release)])
+@pytest.mark.parametrize("computer", [{}, pytest.param({"DUN": LOOK_AHEAD, "ESK": LOOK_AHEAD}, marks=pytest.mark.extended)])
 def test_nothing_depends_on_the_ballot_of_another_player(monkeypatch, computer):
     monkeypatch.setattr(council_module, "BRANCHES", 2)
     game = Game.start("tutorial", 2, {"VAL": PERSON, "BRE": PERSON, **computer})

@@ -18,9 +18,9 @@ from sim.vocab.calendar import NEVER
 
 FIGHTS = [
     ("real-timeline", "KAZ", "bloody-january", 3),
-    pytest.param("real-timeline", "ARM", "forty-four-days", 12, marks=pytest.mark.release),
-    pytest.param("real-timeline", "RUS", "bloody-january", 12, marks=pytest.mark.release),
-    pytest.param("siberia", "SIB", "an-ocean-away", 6, marks=pytest.mark.release),
+    pytest.param("real-timeline", "ARM", "forty-four-days", 12, marks=pytest.mark.extended),
+    pytest.param("real-timeline", "RUS", "bloody-january", 12, marks=pytest.mark.extended),
+    pytest.param("siberia", "SIB", "an-ocean-away", 6, marks=pytest.mark.extended),
 ]
 
 

@@ -4,7 +4,6 @@ from collections import Counter
 
 import numpy as np
 import pytest
-from gate.cases import variants_for_release
 
 from sim.engine.run import Run
 from sim.game.core.setup import Setup, start_of
@@ -17,6 +16,8 @@ from sim.scenario.load import load, load_text
 from sim.scenario.reader.discovery import shipped
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 WORLDS = ("real-timeline", "siberia", "preserved-ussr")
 
 
@@ -28,7 +29,6 @@ def without_edits(rows):
     return [(row["day"], row["kind"], row["who"], row["whom"], row["value"]) for row in rows if row["kind"] != kinds.E_EDIT]
 
 
-@variants_for_release
 @pytest.mark.parametrize("world", shipped())
 def test_watching_changes_nothing(world):
     history = History(Setup(world, 3))

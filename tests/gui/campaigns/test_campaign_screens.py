@@ -20,6 +20,8 @@ from sim.scenario.models.battlefields import LAYOUTS, OF_TOWNS
 from sim.vocab import kinds
 from sim.world.law import procedure_clause
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):

@@ -22,6 +22,8 @@ from sim.gui.map.sea_lanes import by_sea, course_of, with_sea_lanes
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.scenario.load import load as load_scenario
 
+pytestmark = pytest.mark.extended
+
 PORT = 0.8
 """Degrees around a port or canal within which a course may touch land."""
 

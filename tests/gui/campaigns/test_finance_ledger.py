@@ -13,6 +13,8 @@ from sim.gui.map.garrison_markers import garrison_markers
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.seats import SeatSession
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):

@@ -20,6 +20,8 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
 from sim.orders.order import Order
 
+pytestmark = pytest.mark.extended
+
 OWN = ("menu", "full_screen", "pin")
 """Actions that a dialog may hear: it is closed, confirmed, and the window's own keys work everywhere."""
 

@@ -12,6 +12,8 @@ from sim.gui.kit.textfield import text_field
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import button, drop_down, explain, slider, tabs, tips_of, toggle
 
+pytestmark = pytest.mark.extended
+
 
 class Gallery:
     """A screen with one of each widget."""

@@ -16,6 +16,8 @@ from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.utils.stop_signals import NAMES
 
+pytestmark = pytest.mark.extended
+
 SIGNALS = [getattr(signal, name) for name in NAMES if hasattr(signal, name)]
 
 

@@ -16,6 +16,8 @@ from sim.scenario.models.schema import Scenario
 from sim.utils.grammar import Person
 from sim.vocab.cards import OFFICES
 
+pytestmark = pytest.mark.extended
+
 MEMBERS = ("RUS", "BLR", "ARM", "KAZ", "KGZ", "TJK")
 
 

@@ -17,6 +17,8 @@ from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.vocab.theatre import STATUSES
 
+pytestmark = pytest.mark.extended
+
 NOTHING = ModeResult({}, (), {})
 
 

@@ -5,6 +5,8 @@ import pygame
 import pytest
 from map_golden import FOLDER, drawn, views
 
+pytestmark = pytest.mark.extended
+
 MEAN = 3.0
 """Mean difference of a channel, 0 to 255, that other font and scaling libraries may make."""
 LARGE = 0.02

@@ -15,6 +15,8 @@ from sim.gui.map.camera import Camera, extent_of
 from sim.gui.map.projections import Albers, NaturalEarth
 from sim.gui.map.render import NOWHERE
 
+pytestmark = pytest.mark.extended
+
 VIEWS = [(Albers(), 9600.0), (Albers(), 2500.0), (NaturalEarth(), 0.0)]
 
 

@@ -25,6 +25,8 @@ from sim.orders.prices import open_crisis_index
 from sim.scenario.load import load
 from sim.vocab.calendar import NEVER
 
+pytestmark = pytest.mark.extended
+
 CALENDARS_OF_SUMMITS = [
     "armenia-2020", "union-presidency-1993",
     *(

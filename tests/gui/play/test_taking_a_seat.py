@@ -16,6 +16,8 @@ from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.screen import WatchScreen
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 
 @cache
 def played_until_kazakhstans_crisis(seat):

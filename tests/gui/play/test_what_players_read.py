@@ -3,6 +3,7 @@
 from datetime import date
 from types import SimpleNamespace
 
+import pytest
 from gui.games import game_on
 from gui.scene import blank_maps, seated  # noqa: F401
 from gui.stage import Stage
@@ -18,6 +19,8 @@ from sim.gui.screens.flow.routes import map_screen
 from sim.gui.screens.play.meter_news import record_meters, shifts_between
 from sim.gui.settings import Settings
 from sim.vocab import kinds
+
+pytestmark = pytest.mark.extended
 
 
 def campaign(*seats):

@@ -11,6 +11,8 @@ from sim.gui.screens.common.cause_text import change_tip
 from sim.gui.screens.play.header import header_of
 from sim.vocab.cards import LEVELS
 
+pytestmark = pytest.mark.extended
+
 MONTHS = 12
 
 

@@ -23,6 +23,8 @@ from sim.scenario.models.effects import choice_in
 from sim.scenario.models.name_index import SORTS
 from sim.vocab import deals, kinds
 
+pytestmark = pytest.mark.extended
+
 PLACEHOLDER = re.compile(r"\b[Oo]ption[ _]?\d|^[Cc]hoose$|TODO|\w_\w|\{\w*\}|\bNone\b|\bnan\b")
 """What no sentence for a player holds: a numbered option, a name of the code, a value that was not filled in."""
 TITLE, TEXT, LINE = 32, 260, 60
@@ -119,7 +121,6 @@ def test_every_scripted_choice_is_read_with_its_words_and_what_it_does(world):
 
 
 @pytest.mark.parametrize("world", MULTI_FILE_SCENARIOS)
-@pytest.mark.extended(but=["nato", "armenia-2020", "union-presidency-1993"])
 def test_no_dialog_shows_a_placeholder_or_an_id(world):
     scenario = start_of(world, (), "scripted", False).scenario
     focus = scenario.organisations[scenario.focus]

@@ -13,6 +13,8 @@ from sim.gui.screens.inspectors.action_topics import Topic, categories_of
 from sim.orders.order import Order
 from sim.vocab import deals, kinds
 
+pytestmark = pytest.mark.extended
+
 DAY = "2003-03-03"
 
 

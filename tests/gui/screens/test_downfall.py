@@ -3,6 +3,7 @@
 from datetime import date
 from itertools import combinations
 
+import pytest
 from gui.scene import assert_readable, seated, to_the_question
 from gui.stage import Stage, presses
 
@@ -12,6 +13,8 @@ from sim.gui.screens.flow.ending import Ending, ending_of
 from sim.gui.screens.flow.ending_fall import why_words
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.play.screen import PlayScreen
+
+pytestmark = pytest.mark.extended
 
 
 def doomed(tmp_path, *seats: str) -> Game:

@@ -18,6 +18,8 @@ from sim.gui.screens.flow.records import remember
 from sim.orders.order import Order
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 NOTICE = date(2022, 4, 10)
 
 
@@ -86,7 +88,6 @@ def test_the_goals_reached_are_remembered_for_the_first_screen(stage):
     assert stage.app.settings.won.get("real-timeline/bloody-january/ARM", 0) == won
 
 
-@pytest.mark.extended
 def test_the_ending_writes_the_article_beside_the_saves(stage, tmp_path, monkeypatch):
     opened = []
     monkeypatch.setattr("webbrowser.open", opened.append)

@@ -13,6 +13,8 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.settings import StartRecord, won_on
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):

@@ -25,6 +25,8 @@ from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.settings import StartRecord, won_on
 from sim.vocab import history
 
+pytestmark = pytest.mark.extended
+
 SEAT = "ARM"
 
 

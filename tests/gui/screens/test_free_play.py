@@ -8,6 +8,8 @@ from sim.gui import screenshot
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.play.screen import PlayScreen
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):

@@ -21,6 +21,8 @@ from sim.gui.view_state import View
 from sim.orders.order import Order
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 
 def test_a_spectator_steps_by_day_crisis_and_month_and_returns_to_a_crisis():
     stage, screen = seated(game := Game.start("tutorial", 1, {}))

@@ -14,6 +14,8 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.scenario_loader import ScenarioList
 from sim.scenario.load import load
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):

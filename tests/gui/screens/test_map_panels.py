@@ -8,6 +8,8 @@ from gui.games import stage_on
 from sim.gui.map.blocs import members
 from sim.gui.map.modes import MODES
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(scope="module")
 def stage(tmp_path_factory):

@@ -15,6 +15,8 @@ from sim.gui.screens.common.battle_text import ORDERS
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.orders.troop_orders import theatre_of
 
+pytestmark = pytest.mark.extended
+
 
 def leading(bookmark="bloody-january", seat="KAZ", size=(1600, 900), **settings):
     """A game at a bookmark whose month has begun, at the first turn of its fight."""
@@ -90,7 +92,6 @@ def test_who_leaves_it_to_the_staff_is_not_asked_again():
     stage.app.close()
 
 
-@pytest.mark.extended
 def test_two_people_lead_their_sides_of_the_same_turn():
     game = Game.start("real-timeline", 1, {"ARM": "person", "AZE": "person"})
     game.advance(date(2020, 9, 29), answers=False)

@@ -13,6 +13,8 @@ from sim.gui.place_names import translated
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.routes import game_screen
 
+pytestmark = pytest.mark.extended
+
 EXAMPLE = Path(__file__).parents[3] / "docs" / "examples" / "warsaw-pact"
 
 

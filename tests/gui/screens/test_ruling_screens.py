@@ -1,5 +1,6 @@
 """The council on a ruling, the standoff and the attacker's reaction in the window."""
 
+import pytest
 from game.contested import UNWILLING, WORLD, is_reaction, is_ruling, is_standoff, play_to, table_of
 from gui.scene import seated, to_the_question
 from gui.stage import Stage
@@ -9,6 +10,8 @@ from sim.game.turns.table import Table
 from sim.gui import i18n
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.report.standoffs import Relief
+
+pytestmark = pytest.mark.extended
 
 
 def stage_of(table):

@@ -12,6 +12,8 @@ from sim.gui.save_slots import autosaved, file_name, list_saves, save_game
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.save_dialogs import moment_words
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def stage(tmp_path, monkeypatch):

@@ -15,6 +15,8 @@ from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.watch.screen import WatchScreen
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):

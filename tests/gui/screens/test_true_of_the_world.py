@@ -13,6 +13,8 @@ from sim.gui.kit.painter import CUT
 from sim.gui.map.marker_anchors import land_at
 from sim.gui.screens.flow.game_screen import GameScreen
 
+pytestmark = pytest.mark.extended
+
 Show = Callable[[Game], Stage]
 
 

@@ -24,6 +24,8 @@ from sim.gui.screenshot_games import ScreenshotRequest
 from sim.scenario.reader.discovery import shipped
 from sim.vocab import kinds
 
+pytestmark = pytest.mark.extended
+
 BALLOTS = {kinds.YES: "Yes", kinds.NO: "No", kinds.ABSTAIN: "Abstains", kinds.ABSENT: "Stays away", kinds.BARRED: "Has no vote"}
 
 

@@ -2,7 +2,6 @@
 
 import pytest
 from game.cards.written_cards import card_with
-from gate.cases import variants_for_release
 
 from sim.scenario.load import load
 from sim.scenario.presumptions import unsupported_claims
@@ -38,7 +37,7 @@ def test_the_number_of_men_must_be_that_of_the_effect():
     ]
 
 
-@variants_for_release
+@pytest.mark.extended
 @pytest.mark.parametrize("world", shipped())
 def test_shipped_cards_claim_nothing_that_they_do_not_do(world):
     assert [(name, claim) for name, card in load(world).scenario.cards.items() for claim in unsupported_claims(card)] == []

@@ -16,6 +16,8 @@ from sim.scenario.models.cards import CardEntry
 from sim.scenario.reader.discovery import shipped
 from sim.vocab.cards import ASKED
 
+pytestmark = pytest.mark.extended
+
 
 @cache
 def cards() -> dict[str, CardEntry]:
@@ -111,7 +113,6 @@ EITHER = {"глава", "староста", "судья", "коллега", "с�
 """Russian words that look like a woman's and are anybody's."""
 
 
-@pytest.mark.extended
 def test_a_face_fits_its_caption_in_both_languages():
     wrong = []
     for name, card in cards().items():
