@@ -13,6 +13,8 @@ import pytest
 from sim._aliases import read_table
 from sim._public import PUBLIC, RELEASED, names_of
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[1]
 CORPORA = ROOT / "tests" / "released"
 CHECKER = ("check.py", "freeze.py", "reading.py", "surface.py")
@@ -50,7 +52,6 @@ def test_a_short_path_exports_exactly_its_listed_names(path):
     assert not hasattr(module, "unknown")
 
 
-@pytest.mark.extended
 def test_every_released_path_works_and_agrees_with_its_short_path():
     """Runs in its own process, because an imported old path would no longer fail in other tests."""
     lines = [f"from {path} import {', '.join(names.split())}" if names else f"import {path}" for path, names in RELEASED.items()]

@@ -7,6 +7,8 @@ from test_rule_sources import rules_of
 
 from sim.compiler.sources import rule_sources
 
+pytestmark = pytest.mark.extended
+
 MOST_POSITIONAL = 5
 """Arguments of a call that stand without their names."""
 PLAIN_NUMBERS = {0.0, 0.5, 1.0, 2.0, 100.0}

@@ -9,11 +9,12 @@ from sim.engine.run import Run
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 
+pytestmark = pytest.mark.extended
+
 UKRAINE, GEORGIA, SIBERIA = GUARANTEES[1:]
 
 
 @pytest.mark.parametrize("guarantee", [UKRAINE, GEORGIA, SIBERIA], ids=["Ukraine", "Georgia", "Siberia"])
-@pytest.mark.extended
 def test_an_invaded_member_appeals_and_often_gets_troops(guarantee):
     shares = count_responses(guarantee, 100)
     # Siberia's rate of appeals is 0.85. With about 45 attacks in this sample, 0.75 is two standard errors below it.
@@ -21,7 +22,6 @@ def test_an_invaded_member_appeals_and_often_gets_troops(guarantee):
     assert shares.granted >= 0.5 and shares.arrived > 0.5 * shares.granted
 
 
-@pytest.mark.extended
 def test_crimea_is_seized_almost_without_a_shot_and_annexed_on_its_day():
     seized = [life for life in lives(40) if life.world.events["fired"][event("crimea_2014")]]
     assert len(seized) > 30

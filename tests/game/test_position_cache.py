@@ -10,6 +10,8 @@ from sim.game.storage.copies import copy_of
 from sim.game.turns.table import Table
 from sim.vocab import history
 
+pytestmark = pytest.mark.extended
+
 WITHOUT_FIGHTS = ("hand", "card", "decision", "vote")
 JUMPS = ("days", "rewind", "branch", "replay", "switch", "load")
 

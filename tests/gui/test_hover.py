@@ -11,6 +11,8 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.main_menu import OpeningScreen
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture(autouse=True)
 def own_home(tmp_path, monkeypatch):

@@ -12,6 +12,8 @@ from sim.gui.map.atlas import atlas
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.utils.fast_yaml import DUMPER, LOADER
 
+pytestmark = pytest.mark.extended
+
 STATES = 60
 
 
@@ -35,7 +37,6 @@ def stage(tmp_path_factory):
     stage.app.close()
 
 
-@pytest.mark.extended
 def test_map_and_ledger_hold_sixty_states(stage):
     screen, ui = stage.app.top, stage.ui
     owners = set(screen.ground.map.drawn.picture.ground.owners)

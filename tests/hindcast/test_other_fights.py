@@ -37,6 +37,7 @@ def test_more_of_them_end_as_history_did_than_a_guess_would_have_it():
     assert right > max(0.63, 2.0 * guessed), "0.70 with these rules, 0.66 at the first run of the last draw; a guess has 0.33"
 
 
+@pytest.mark.extended
 def test_a_fight_is_fought_out():
     """None of the wars that took years on record is still undecided in most runs."""
     assert all(one.shares[0] < 0.5 for one in fights_in("decisions"))

@@ -24,6 +24,7 @@ def test_a_syntax_error_is_located_at_the_pasted_character(text, place, words):
     assert refused.value.faults[0].place[1:] == place and words in refused.value.faults[0].message
 
 
+@pytest.mark.extended
 def test_a_no_break_space_in_a_condition_is_named():
     event = "{title: A, when: 'year\xa0> 2000', do: [{leader: {state: RUS}}]}"
     with pytest.raises(ScenarioError, match="no-break space"):

@@ -7,6 +7,8 @@ import pytest
 from sim.scenario.load import examine
 from sim.scenario.reader.discovery import shipped
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.mark.parametrize("world", shipped())
 def test_no_event_waits_for_one_that_was_taken_out(world):

@@ -40,6 +40,7 @@ def test_check_finds_nothing():
     assert [finding.fault.render() for finding in report(GULF).findings] == []
 
 
+@pytest.mark.extended
 def test_the_oil_glut_has_one_headline_and_lasts():
     run, control = (WatchedRun(start).through("1989-06-01") for start in (gulf(), without("oil-glut-OMN")))
     assert run["gdp(OMN)"] == pytest.approx(0.8 * control["gdp(OMN)"])

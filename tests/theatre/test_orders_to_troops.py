@@ -34,6 +34,7 @@ def test_the_theatre_is_seen_with_names_sides_and_chances(january):
     assert seen.places[0].name == "Almaty" and next(iter(ends)) == "held"
 
 
+@pytest.mark.extended
 def test_looking_changes_nothing(january):
     game, serial = january
     before = game.digest()

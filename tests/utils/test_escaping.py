@@ -15,6 +15,7 @@ HOSTILE = [ESCAPE_CODES, TURNED_ROUND, "a\rb", "\x08\x08\x08", "\udc80", "\U000e
 PUZZLES = st.text(st.sampled_from("\\`*_~|<>[]()!#&;:-+=.\"' \n\tab1/"), max_size=20)
 
 
+@pytest.mark.extended
 @given(st.text())
 @example("".join(HOSTILE))
 def test_nothing_shown_on_a_terminal_is_a_command(text):

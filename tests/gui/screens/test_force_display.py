@@ -1,9 +1,12 @@
 """Collective forces as the screen tells them: who is away is not ready at home, and two forces at once are two bars."""
 
+import pytest
 from gui.games import stage_on
 
 from sim.game.session import Game
 from sim.vocab import kinds
+
+pytestmark = pytest.mark.extended
 
 
 def test_units_of_a_contingent_are_with_the_force_until_it_is_home():

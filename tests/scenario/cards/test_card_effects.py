@@ -14,6 +14,8 @@ from sim.scenario.models.cards import CardEntry
 from sim.scenario.reader.discovery import shipped
 from sim.vocab import theatre as words
 
+pytestmark = pytest.mark.extended
+
 CLAIMS = {
     r"at_war\(|crisis_open\(": (
         r"\b(guns|shooting|war|army|Baku|Kyiv) (has |have )?(stopped|fell silent|is over)|it was quiet|hills are quiet",
