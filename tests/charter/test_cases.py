@@ -22,7 +22,6 @@ BY_KEY = ("no_exit", "observers_may", "partners_may", "great_powers_veto", "aggr
 IDENTIFIER = re.compile(r"^((?:\d+|PK|RR)\.\d+)-[a-z0-9-]+$")
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize(("path", "case"), CASES, ids=[case["id"] for _, case in CASES])
 def test_the_law_says_what_the_case_expects(path: Path, case: dict) -> None:
     assert judge(case) == []

@@ -17,7 +17,6 @@ MEMBERS = (LEADER, VICTIM, FRIEND, FAR, SMALL)
 DRAWS = 400
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("rule", range(len(kinds.DECISION_RULES)), ids=kinds.DECISION_RULES)
 @pytest.mark.parametrize("mood", [-1.0, 1.0, 3.0])
 def test_the_count_before_the_vote_is_what_the_law_will_count(rule, mood):

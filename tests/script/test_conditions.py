@@ -275,7 +275,6 @@ def test_a_condition_reads_the_world(compiled, text):
     assert compiled.value(text) == float(GOOD[text])
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("text", BAD, ids=lambda text: text[:40] or "empty")
 def test_a_bad_condition_is_one_clear_fault(text):
     quoted = text.replace("'", "''").replace("\n", " ")

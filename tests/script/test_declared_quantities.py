@@ -57,7 +57,6 @@ def test_no_key_of_a_state_is_forgotten():
     assert declared == {*CHANGES, *WITH_OWN_EFFECTS, *GEOGRAPHY, *NO_FACTS}, "register it in sim/world/tables/quantities.py"
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("key", CHANGES)
 def test_a_change_is_read_at_once_and_years_later(key):
     effect, condition = CHANGES[key]

@@ -23,7 +23,6 @@ def told(effects: str, state: str = "CEL", rest: str = "") -> tuple[str, ...]:
     return scripted_choice(play.space, play.setting, play.start.names, play.start.names.event("ask")).answers[0].effects
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("key", [body.key for body in PLAIN_EFFECTS])
 def test_every_effect_has_words_without_an_id(key):
     written = re.sub(r", (days|vacancy): \d+", "", GOOD[key]).replace("calm", "alarm")

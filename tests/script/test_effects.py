@@ -168,7 +168,6 @@ def test_a_good_example_loads(key):
     assert faults(RIOT + f"  act: {{at: 2000-01-03, do: [{{{key}: {GOOD[key]}}}]}}\n") == []
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("key", KEYS)
 def test_a_bad_example_is_one_clear_fault(key):
     example, message = BAD[key]
@@ -238,7 +237,6 @@ def test_men_join_one_side_of_a_fight():
     assert formations["ready"][0] == 0.8 > formations["ready"][3], "who has only just come cannot attack at once"
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("key", sorted({*KEYS} - {"guests", "enlist"}))
 def test_every_effect_is_carried_out(key):
     before = f", {NEEDED_BEFORE[key]}" if key in NEEDED_BEFORE else ""

@@ -80,7 +80,6 @@ def test_unrest_is_in_the_capital_and_the_largest_town_whoever_stirs_it():
     assert set(towns_fought_at("unrest", "RUS", "GEO")) == {"Moscow", "Saint Petersburg"}
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("world", MULTI_FILE_SCENARIOS)
 def test_the_places_of_a_scene_lie_together(world):
     states = load(world).scenario.states

@@ -75,7 +75,6 @@ def test_the_setting_holds_every_parameter():
     assert setting.parameters.dtype.names == tuple(p.name for p in PARAMETERS)
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("parameter", PARAMETERS, ids=lambda p: p.name)
 def test_parameters_lie_in_their_range_and_name_a_source(parameter):
     assert parameter.low <= parameter.default <= parameter.high
