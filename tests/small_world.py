@@ -113,6 +113,7 @@ def _organisations(small: Small) -> None:
         groups["kind"][place] = KINDS[name]
         leading = LEADING.get(name)
         groups["leading"][place] = small.state(leading) if leading in small.states else -1
+        groups["absent_leader"][place] = -1
     groups["present"] = 1
     groups["in_force"] = date(1994, 4, 20).toordinal()
     for field in ("credibility", "cohesion", "interoperability"):

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The tutorial: one ally's appeal, then your own. Its texts do the teaching. See README.md.
-format: 5
+format: 6
 id: first-appeal
 title: "Tutorial: one good turn"
 summary: "Five minutes: an ally asks for your troops, and then you ask for its."
@@ -25,8 +25,8 @@ bookmarks:
     title: "One Good Turn"
     summary: "Answer an ally's appeal, and see who answers yours."
     briefing: >-
-      You govern Armenia. Troops go to a member of the alliance only if nobody says no. Baku will attack you in September, and
-      Kazakhstan is likely to say no. But first it needs you. The moods and the brigades are invented.
+      You govern Armenia. Troops go to a member only if nobody says no, and Moscow is too busy to come alone. Baku will attack you
+      in September, and Kazakhstan is likely to say no. But first it needs you. The moods and the brigades are invented.
     picture: drones
     difficulty: easy
     generic_cards: false

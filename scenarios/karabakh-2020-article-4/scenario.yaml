@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: in September 2020 the attack falls on the recognised land of Armenia too, so that Article 4 has to be read.
-format: 5
+format: 6
 id: karabakh-2020-article-4
 title: "Karabakh 2020 as a case of Article 4"
 summary: >-
@@ -66,5 +66,6 @@ expect:
   baku_less_bold: {measure: boldness_2021, at_most: 0.15}                                              # -0.06 (0.21)
   helped_is_not_bitter: {measure: armenian_bitterness_2021, at_most: 0.18, if: "granted(karabakh_2020) >= \"defence\""}
   refused_is_bitter: {measure: armenian_bitterness_2021, at_least: 0.20, if: "granted(karabakh_2020) < \"peacekeepers\""}
-  # help in 2020 deters or postpones some attacks
-  attacked_again_in_2022: {measure: attacked_by_2022, at_least: 0.40, at_most: 0.85}
+  # A Russia that has fought Azerbaijan is no longer its friend, and Baku expects it to come again. That deters most attacks, but
+  # not those after a refusal. A bound of 0.40 held only while fighting a state left relations with it unchanged.
+  attacked_again_in_2022: {measure: attacked_by_2022, at_least: 0.10, at_most: 0.50}

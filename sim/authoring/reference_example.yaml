@@ -1,6 +1,6 @@
 # An invented scenario that uses every kind of mapping. The format reference shows the first use of each.
 
-format: 5
+format: 6
 id: every-section
 title: Two rivers and a treaty
 span: {from: 2000-01-01, to: 2003-12-31}
@@ -46,6 +46,7 @@ states:
   OST:
     name: Ostia
     capital: {name: Ost, at: [53, 44]}
+    neighbours: [SUD]
     population: 15000000
     gdp: 80000000000
     active_military: 120000

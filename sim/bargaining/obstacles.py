@@ -5,13 +5,15 @@ from sim.charter.charter_12_decisions import vote_bar
 from sim.charter.charter_19_membership import move_refusal
 from sim.compiler import rule
 from sim.judgement.beneficiary import service
-from sim.judgement.vote import abstention_band, is_away
+from sim.judgement.motives import abstention_band
+from sim.judgement.vote import is_away
 from sim.vocab import deals, kinds
 from sim.world.calendars import has_calendar
 from sim.world.deals import is_base, is_vote
+from sim.world.military.belligerents import at_war_with
 from sim.world.pools import crisis_slot, deployment_slot, proposal_slot
 from sim.world.promises import binds, choice_promised, deals_to_scan, is_aimed_at, owes
-from sim.world.queries import at_war_with, is_in_voting_body, is_member, is_sanction, keeps_troops_home
+from sim.world.queries import is_in_voting_body, is_member, is_sanction, keeps_troops_home
 from sim.world.row_types import SettingRows, WorldRows
 
 SUPPLIER = 0.15

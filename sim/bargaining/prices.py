@@ -11,8 +11,9 @@ from sim.judgement.contribution import chance_at, contribution_utility
 from sim.judgement.headcount import chance_of_adoption
 from sim.judgement.interests import clause_interest
 from sim.judgement.membership import tie
+from sim.judgement.motives import abstention_band
 from sim.judgement.terms import can_block
-from sim.judgement.vote import abstention_band, leader_leaning, leaning_of, weigh
+from sim.judgement.vote import leader_leaning, leaning_of, weigh
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import clamp, exp, log, logistic, ratio
 from sim.world.deals import MILLION, is_base, is_paid_in_money, is_vote

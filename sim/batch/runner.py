@@ -263,6 +263,7 @@ def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
     described: dict[str, Any] = {"focus": start.scenario.focus, "history": start.scenario.history, "charter": charter}
     described["first_day"] = date.fromordinal(int(world.now["day"][0])).isoformat()
     described["wars"] = {name: day.isoformat() for name, day in recorded_wars(start).items()}
+    described["great_powers"] = [name for name, state in start.scenario.states.items() if state.great_power]
     if former_names:
         described["former_names"] = former_names
     return described | {"names": names, "measures": [measure._asdict() for measure in measures]}

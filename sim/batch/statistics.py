@@ -158,7 +158,9 @@ STATISTICS: tuple[Statistic, ...] = (
     _count("withdrawn", "motions withdrawn before a vote", rulings_that(counts.is_withdrawn)),
     _count("withdrawn_force", "motions on force withdrawn before a vote", rulings_that(on_force(counts.is_withdrawn))),
     _count("rapid_force_asked", "requests for the rapid reaction force", requests_for(kinds.RAPID_REACTION_FORCE)),
-    _count("rapid_force_deployed", "arrivals of the rapid reaction force", arrivals_of(kinds.RAPID_REACTION_FORCE)),
+    _count("rapid_force_deployed", "arrivals under the measure `rapid_reaction_force`", arrivals_of(kinds.RAPID_REACTION_FORCE)),
     _count("peacekeepers_asked", "requests for peacekeepers", requests_for(kinds.PEACEKEEPERS)),
     _count("peacekeepers_deployed", "arrivals of peacekeepers", arrivals_of(kinds.PEACEKEEPERS)),
+    _count("rapid_force_served", "arrivals of the rapid reaction force, also in collective defence", counts.rapid_force_arrivals),
+    _count("own_help", "arrivals of a patron's own troops, in any alliance", counts.own_help_arrivals),
 )

@@ -17,6 +17,7 @@ from sim.batch import reliability, yearly_totals
 from sim.batch.agent_records import as_field, stored_agents
 from sim.batch.council.alliance_totals import AllianceTotals
 from sim.batch.council.crisis_totals import crisis_totals
+from sim.batch.council.nuclear_powers import count_nuclear_wars
 from sim.batch.council.own_crisis import count_own_crisis
 from sim.batch.intervals import estimate_to_dict, mean, share
 from sim.batch.measures import MeasureSpec
@@ -114,7 +115,7 @@ class SummaryAccumulator:
             self._take_refusals(frame)
             self._take_promises(frame)
         elif name == "deployments":
-            self._take_forces(frame)
+            self._take_forces(frame.drop_nulls("organisation"))  # a patron's own help is in `crisis_totals`
 
     def _take_runs(self, frame: pl.DataFrame) -> None:
         self.faults.update(frame["fault"].drop_nulls().to_list())
@@ -197,6 +198,8 @@ class SummaryAccumulator:
             summary |= {key: self._labels[key] for key in ("history", "first_day", "charter", "record")}
             summary |= self._alliance.summary(sound, self._labels["record"], self._labels.get("wars", {}))
             totals, own = crisis_totals(runs_file.parent, self._labels["focus"]), self._labels.get("own", {}).get("events", [])
+            if nuclear_wars := count_nuclear_wars(runs_file.parent, self._labels.get("great_powers", ())):
+                totals["runs_with"]["nuclear_powers_fight"] = nuclear_wars
             summary |= totals | count_own_crisis(runs_file.parent, self._labels["focus"], totals["crisis_totals"], own)
         summary |= {key: self._labels[key] for key in ("former_names", "own") if key in self._labels}
         return summary | {"names": display_names(summary, self._labels.get("names", {}))}

@@ -1,7 +1,8 @@
 """The rapid reaction force (agreement of 14 June 2009).
 
 RR.1 The force has four tasks: repelling aggression, countering terrorism, fighting crime and the drug trade, and disaster relief.
-     It is not used where no task applies. A charter may remove tasks or add guard duty.
+     It is not used where no task applies. A charter may remove tasks or add guard duty. In collective defence, its units go
+     first.
 RR.2 Members that signed contribute the units that they assigned; the others are not asked.
 RR.3 A member may reserve the decision on each use of its troops (Belarus), or contribute case by case only (Uzbekistan).
 RR.4 The cost of moving a force is shared: the leading power pays its share whether or not it sends troops, and the other

@@ -20,7 +20,8 @@ assumption. Source: Treaty of 1992, Articles 1 and 8.
 from sim.charter.charter_20_suspension import is_suspended
 from sim.compiler import rule
 from sim.vocab import kinds, law
-from sim.world.queries import at_war_with, is_member
+from sim.world.military.belligerents import at_war_with
+from sim.world.queries import is_member
 
 
 @rule

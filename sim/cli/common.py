@@ -2,6 +2,7 @@
 
 import errno
 import functools
+import os
 import signal
 import threading
 from collections.abc import Callable, Iterator
@@ -14,7 +15,7 @@ import typer
 from sim.cli.output import print_notice
 from sim.experiments.options import OptionError
 from sim.utils.exit_codes import INTERRUPTED
-from sim.utils.input_warnings import showing_input_warnings
+from sim.utils.input_warnings import showing_input_warnings, warn_about_input
 
 DONE, FAULT, USAGE = 0, 1, 2
 """Exit codes: success; invalid input or failed run; usage error. 130 means interrupted, with finished work saved."""
@@ -30,6 +31,8 @@ def telling(function: Callable[..., int | None]) -> Callable[..., None]:
     def command(*arguments: Any, **options: Any) -> None:
         try:
             with showing_input_warnings(print_notice):
+                for name in _scenario_arguments(options):
+                    _warn_of_namesake(name)
                 code = function(*arguments, **options)
         except KeyboardInterrupt:
             print_notice("interrupted")
@@ -43,6 +46,21 @@ def telling(function: Callable[..., int | None]) -> Callable[..., None]:
         raise typer.Exit(code or DONE)
 
     return command
+
+
+def _scenario_arguments(options: dict[str, Any]) -> list[str]:
+    """Return the scenarios that a command was given."""
+    given = (options.get(key) for key in ("scenario", "scenarios", "world", "worlds", "files", "source"))
+    return [name for one in given for name in (one if isinstance(one, list) else [one]) if isinstance(name, str)]
+
+
+def _warn_of_namesake(name: str) -> None:
+    """Warn if a name is taken for a shipped or installed scenario, although a file in this folder has it too."""
+    if any(os.path.isfile(name + ending) for ending in ("/scenario.yaml", ".yaml", ".yml")):  # nothing is imported otherwise
+        from sim.scenario.reader.discovery import namesake_here
+
+        if (own := namesake_here(name)) is not None:
+            warn_about_input(f"warning: {name} is read as the scenario with that id; for the one in this folder, write ./{own}")
 
 
 def report_failure(error: Exception) -> int | None:

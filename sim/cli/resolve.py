@@ -33,13 +33,13 @@ def command(
     resolved = resolve(scenario, tuple(overrides or ()))
     if not why:
         is_measured_what_if = resolved.written.data.get("reference") == "own" and (overrides or len(resolved.layers) > 1)
-        if is_measured_what_if or resolved.written.value(("reference", "fingerprint")):
+        if is_measured_what_if or resolved.written.neighbours or resolved.written.value(("reference", "fingerprint")):
             from sim.scenario.build import with_reference
             from sim.scenario.load import examine
 
             # The flattened file no longer knows the unchanged scenario. One with errors is printed as it is, to find them.
             if (loaded := examine(scenario, resolved.overrides).loaded) is not None:
-                resolved.written.data["reference"] = with_reference(loaded).written.data["reference"]
+                resolved.written.data["reference"] = with_reference(loaded).written.data.get("reference")
         write_text(line_of(resolved.data) if as_json else resolved.text() + "".join(derived_comments(resolved, scenario)))
         return DONE
     for path in why:

@@ -95,6 +95,11 @@ def always_inlined(a_rule: Function) -> Function:
     return a_rule
 
 
+def uncompiled(a_rule: Function) -> Function:
+    """Return a rule that calls no other as plain Python, for a caller that should not have to load the compiled program."""
+    return a_rule.function if isinstance(a_rule, Rule) else a_rule  # type: ignore[return-value]
+
+
 def call(a_rule: Callable[[*Arguments], Result], *arguments: *Arguments) -> Result:
     """Call any compiled function from Python, in any mode, and return its result. Intended for tests and one-off queries.
 

@@ -11,21 +11,31 @@ from sim.vocab import kinds
 from sim.vocab.arithmetic import share
 from sim.world.crises.appeals import has_force, is_losing_rising
 from sim.world.memberships import move_affinity, register_for_decay
+from sim.world.military.belligerents import fighters_sent, is_joined
 from sim.world.pools import ask_for_appeal, end_crisis, help_received
 from sim.world.queries import is_member
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
 
 @rule
-def embitter(world, setting, crisis):
-    """Apply a week of interstate war: raise the victim's grievance and lower the pair's affinity."""
-    p = setting.parameters[0]
-    pair = world.pairs[crisis.target, crisis.aggressor]
+def wound(world: WorldRows, setting: SettingRows, state: int, enemy: int, intensity: float) -> None:
+    """Apply a week of fighting: raise a state's grievance against its enemy, and lower their affinity."""
+    p, pair = setting.parameters[0], world.pairs[state, enemy]
     is_registered = pair.grievance != 0.0
-    pair.grievance = share(pair.grievance + p.wound_grievance * crisis.intensity)
+    pair.grievance = share(pair.grievance + p.wound_grievance * intensity)
     if not is_registered:
-        register_for_decay(world, crisis.target, crisis.aggressor)
-    move_affinity(world, crisis.target, crisis.aggressor, -p.wound_affinity * crisis.intensity)
+        register_for_decay(world, state, enemy)
+    move_affinity(world, state, enemy, -p.wound_affinity * intensity)
+
+
+@rule
+def embitter(world, setting, crisis):
+    """Apply a week of interstate war to the victim, and to each third state whose troops fight."""
+    wound(world, setting, crisis.target, crisis.aggressor, crisis.intensity)
+    for state in range(world.states.shape[0] if is_joined(world, crisis) else 0):
+        _, enemy = fighters_sent(world, crisis, state)
+        if enemy >= 0 and state != crisis.target and state != crisis.aggressor:
+            wound(world, setting, state, enemy, crisis.intensity)
 
 
 @rule

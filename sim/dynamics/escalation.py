@@ -1,10 +1,11 @@
 """An attacker's periodic decision to stand down, hold or escalate."""
 
 from sim.compiler import rule
-from sim.vocab import kinds
+from sim.vocab import history, kinds
 from sim.vocab.arithmetic import share
-from sim.vocab.calendar import WEEK, next_week_start
+from sim.vocab.calendar import NEVER, WEEK, next_week_start
 from sim.world.chronicle import log_event, schedule_wakeup
+from sim.world.crises.origin import is_in_record
 from sim.world.crises.standoff import widen
 from sim.world.pools import close_decision, crisis_slot, open_decision
 from sim.world.queries import may_escalate
@@ -20,8 +21,13 @@ def is_attack(kind):
 
 @rule
 def is_fixed(setting, crisis):
-    """Return True for a crisis scripted as a historical fact, which follows its own decay and end date."""
-    return crisis.event >= 0 and setting.script[crisis.event].decided == 0
+    """Return True for a crisis scripted as a historical fact, which follows its own decay and end date.
+
+    In living history, an author's war without an end is none: its attacker reviews it like a generated one.
+    """
+    if crisis.event < 0 or setting.script[crisis.event].decided == 1:
+        return False
+    return setting.history[0].mode == history.SCRIPTED or crisis.until < NEVER or is_in_record(setting, crisis)
 
 
 @rule

@@ -134,7 +134,7 @@ def update_cohesion(world, setting):
     """Move cohesion and credibility towards their resting levels, and decay interoperability.
 
     Resting credibility depends on cohesion, interoperability and joint air defence, and falls as the leading power's forces are
-    tied down.
+    tied down. One that has left counts as wholly tied down.
     """
     p = setting.parameters[0]
     group = world.organisations[world.now[0].focus]
@@ -146,4 +146,6 @@ def update_cohesion(world, setting):
     worth += p.credibility_of_command * group.interoperability + p.credibility_of_air_defence * group.air_defence
     if group.leading >= 0:
         worth *= 1.0 - p.credibility_overstretch * world.states[group.leading].engaged
+    elif group.absent_leader >= 0:
+        worth *= 1.0 - p.credibility_overstretch
     group.credibility = clamp(group.credibility + p.credibility_pull * MONTH * (worth - group.credibility), 0.0, 1.0)

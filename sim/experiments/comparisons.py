@@ -16,8 +16,8 @@ from sim.experiments.agents import Agents, entries_of
 from sim.experiments.batches import PlannedBatch, connected, plan, run_batch, run_partition
 from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions, OptionError, RunOptions, check_range
+from sim.experiments.periods import aligning_overrides, period_warning
 from sim.presentation.tables import Block, as_markdown
-from sim.scenario.load import load_for_runs
 from sim.scenario.start import Start
 from sim.study.commands import LETTERS, MOST_PARTINGS, PARTINGS, unique_names
 from sim.study.comparison.batches import ComparedBatches
@@ -151,13 +151,12 @@ def _finished_folders(request: ComparisonRequest) -> dict[str, Path]:
 
 
 def _planned(request: ComparisonRequest, display: Display) -> dict[str, PlannedBatch]:
-    """Plan every batch. A scenario without a `start` gets the others', so that only the change tells them apart."""
+    """Plan every batch, over one period where that changes no scenario's meaning, so that only the change tells them apart."""
     worlds = [(world, request.overrides_of(index), request.agents_of(index)) for index, world in enumerate(request.worlds)]
-    starts = [load_for_runs(world, overrides).scenario.start for world, overrides, _ in worlds]
-    shared = [f"start={day}" for day in {*starts} - {None}]
+    aligned = aligning_overrides([(world, overrides) for world, overrides, _ in worlds])
     planned = [
-        plan(world, [*overrides, *(shared if own is None and len(shared) == 1 else ())], request.options, display, agents)
-        for (world, overrides, agents), own in zip(worlds, starts, strict=True)
+        plan(world, [*overrides, *more], request.options, display, agents)
+        for (world, overrides, agents), more in zip(worlds, aligned, strict=True)
     ]
     return dict(zip(unique_names([batch.request.scenario for batch in planned]), planned, strict=True))
 
@@ -256,7 +255,7 @@ def finish_comparison(
 
     with replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
         comparison = compare_folders(out, folders, derived, question)
-        for warning in filter(None, (rules_warning(comparison, name) for name in folders)):
+        for warning in filter(None, (*(rules_warning(comparison, name) for name in folders), period_warning(folders))):
             display.warn(f"warning: {warning}")
         for name in (STORIES_DATA, STORIES_TABLES):  # those of an earlier command would pass for this one's
             (out / name).unlink(missing_ok=True)

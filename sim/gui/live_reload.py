@@ -7,7 +7,6 @@ import threading
 import traceback
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sim.game.core.setup import start_of
 from sim.game.storage.replay_after_edit import Relived, replay_in_current_scenario
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
@@ -106,7 +105,6 @@ class ScenarioWatcher:
             self.ready = None
         elif isinstance(top, OpeningScreen) and self.saved > self.taken_up:
             self.taken_up = self.saved
-            start_of.cache_clear()  # it holds the old files
             self.app.replace(OpeningScreen(self.app, top.chosen, top.seat, self.world))
             self._say(translate("Scenario reloaded."))
         words = self.fault or (self.word if self.app.now < self.until else "")

@@ -31,7 +31,7 @@ FIRST, EVENT = "2000-01-01", "2000-03-01"
 OTHERS = ("MEA", "MEB", "MEC")
 """Generic members added to the target and the leading power."""
 FORCES = 500_000
-"""Total troops of all members. Only the shares matter."""
+"""Total troops of all members. The record has only their shares, so every war here is one between large armies."""
 MIDDLING = {
     "population": 20_000_000,
     "gdp": 100_000_000_000,

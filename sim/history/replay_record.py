@@ -207,6 +207,8 @@ class HistoryReplay:
             return self._vote(subject, state)
         if kind == kinds.CONTRIBUTE:
             return self._contribution(subject, state)
+        if kind == kinds.OWN_HELP:  # the record's own expeditions are events
+            return 0
         return None
 
     def _changes_soon(self, state: int, *statuses: int) -> bool:

@@ -6,6 +6,7 @@ from sim.judgement.consent import judge_consent
 from sim.judgement.contribution import judge_contribution
 from sim.judgement.escalation import judge_escalation, judge_reaction
 from sim.judgement.membership import judge_invitation, judge_renewal
+from sim.judgement.own_help import judge_own_help
 from sim.judgement.pledges import SURELY, pledge
 from sim.judgement.request import sought_by_target
 from sim.judgement.vote import judge_vote, leader_leaning, note_position
@@ -81,6 +82,10 @@ def answer(world, setting, question):
         crisis = deployment_slot(world, decision.subject)
         if crisis >= 0:
             option, probability = judge_contribution(world, setting, crisis, decision.state)
+    elif decision.kind == kinds.OWN_HELP:
+        crisis = crisis_slot(world, decision.subject)
+        if crisis >= 0:
+            option, probability = judge_own_help(world, setting, crisis, decision.state)
     elif decision.kind == kinds.CONSENT:
         option, probability = answer_consent(world, setting, question)
     elif decision.kind == kinds.ESCALATE:

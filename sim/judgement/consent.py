@@ -4,7 +4,7 @@ from sim.compiler import rule
 from sim.vocab import questions
 from sim.vocab.arithmetic import logistic
 from sim.world.consultation import noted
-from sim.world.queries import at_war_with
+from sim.world.military.belligerents import at_war_with
 from sim.world.rng import L_CONSENT, derive_key, random_uniform
 
 

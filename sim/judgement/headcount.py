@@ -10,7 +10,7 @@ from sim.judgement.vote import is_away, leader_leaning, odds, weigh
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import logistic, ratio, square_root
 from sim.world.aid_costs import part_of_bill
-from sim.world.pools import IMAGINED, clear_vote, crisis_slot
+from sim.world.pools import IMAGINED, crisis_slot
 from sim.world.queries import is_in_voting_body, noes_tolerated
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -96,24 +96,6 @@ def chance_of_adoption(world, setting, motion):
         return leads
     tie = HALF if procedure.rule == kinds.SIMPLE_MAJORITY else -HALF  # a tie fails a simple majority but passes the others
     return unstopped * reaches(ratio(mean, whole), ratio(spread, whole * whole), procedure.majority + ratio(tie, voters))
-
-
-@rule
-def imagine_motion(world: WorldRows, crisis: int, measure: int, claim: int) -> int:
-    """Put a motion for troops in a free row and return its index, or -1 if there is none. `chance_of_force` must follow."""
-    record, motion = world.crises[crisis], world.now[0].proposals_used
-    if motion >= world.proposals.shape[0]:
-        return -1
-    proposal = world.proposals[motion]
-    proposal.serial, proposal.organisation, proposal.matter = IMAGINED, record.organisation, kinds.USE_OF_FORCE
-    proposal.instrument, proposal.sought, proposal.crisis = measure, measure, record.serial
-    proposal.target, proposal.proposer, proposal.subject = record.target, record.target, -1
-    proposal.value, proposal.burden, proposal.attempt, proposal.business = 0.0, 1.0, 0, deals.NO_BUSINESS
-    proposal.claim = claim
-    proposal.organ = world.procedures[record.organisation, kinds.USE_OF_FORCE].organ
-    for state in range(world.states.shape[0]):
-        clear_vote(world.votes[motion, state])
-    return motion
 
 
 @rule

@@ -2,7 +2,7 @@
 
 Members often vote yes and leave the bill to the leading power. Each vote on material aid therefore has a separate probability of
 paying, and the verdict depends on the money as well as the votes (`sim.charter.charter_12_decisions`). A member that owes
-its aye always pays (`sim.judgement.vote.weigh`).
+its aye always pays (`sim.judgement.motives`).
 """
 
 from sim.compiler import rule

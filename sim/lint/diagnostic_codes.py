@@ -36,7 +36,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo(
         "change-overridden",
         "meaning",
-        "an inherited voting rule overrides `votes.default`, or an inherited event the date of a base",
+        "an inherited rule overrides `votes.default`, an amendment `--set voting`, or an inherited event the date of a base",
         "write the rule for that matter too, or change the event",
     ),
     CodeInfo("overlapping-borders", "meaning", "two regions of `map.borders` take the same land", "redraw one of them"),
@@ -329,6 +329,9 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("office-of-outsider", "meaning", "an office held by a state that is not a member", "name a member"),
     CodeInfo("outside-span", "meaning", "a date is outside the scenario's span", "move the date or widen the span"),
     CodeInfo("outside-record", "meaning", "`start` is outside the recorded course", "the message gives the possible days"),
+    CodeInfo(
+        "ambiguous-name", "meaning", "a name of a state, a scenario or a rule has two meanings", "write the one that is meant"
+    ),
     CodeInfo("before-start", "meaning", "an event or bookmark is dated before `start`", "move it or `start`"),
     CodeInfo("repeated-neighbour", "meaning", "a neighbour is listed twice", "keep one"),
     CodeInfo("rule-and-majority", "meaning", "a majority that does not fit the rule of the vote", "the message says why"),
@@ -378,6 +381,18 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "the attacker has no army, has a doctrine that keeps its troops at home, or is an armed group that does "
         "not exist on that day",
         "name another attacker or another day, or change `active_military`, `troops_at_home`, or the dates of the group",
+    ),
+    CodeInfo(
+        "ruler-without-policy",
+        "meaning",
+        "a what-if installs a ruler but changes neither the state's regime nor, for good, its relations",
+        "add a `regime`, a shift of `orientation`, or a shift of `affinity` with `lasting: true`",
+    ),
+    CodeInfo(
+        "attack-not-delivered",
+        "meaning",
+        "an attack has more men than its state has, or can bring to a country that it does not border, so fewer arrive",
+        "lower `men`, raise the attacker's `active_military`, or add the border to `neighbours`",
     ),
     CodeInfo(
         "presumed-outcome",

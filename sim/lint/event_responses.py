@@ -91,7 +91,9 @@ def _of_crises(start: Start, run: Run, place: int, day: int, told: np.ndarray) -
         if crisis["serial"] == 0 or crisis["event"] != place or crisis["opened"] != day:
             continue
         victim, organisation = int(crisis["target"]), int(crisis["organisation"])
-        if organisation < 0:
+        if crisis["against"]:
+            yield f"{names.states[victim]} does not appeal: its government is the cause of this crisis"
+        elif organisation < 0:
             seats = _seats(run, start, victim)
             yield f"{names.states[victim]} cannot appeal: it is not a member of any alliance or union in force{seats}"
         else:

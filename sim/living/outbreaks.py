@@ -14,8 +14,9 @@ from sim.vocab.calendar import DAYS_IN_YEAR, NEVER, year_of
 from sim.world.chronicle import log_event
 from sim.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance
 from sim.world.disputes import dispute_between
+from sim.world.military.belligerents import at_war_with
 from sim.world.pools import open_crisis
-from sim.world.queries import at_war_with, can_attack, governs_no_land
+from sim.world.queries import can_attack, governs_no_land
 from sim.world.rng import L_OUTBREAK, derive_key, random_uniform
 from sim.world.row_types import OpeningRow, SettingRows, WorldRows
 

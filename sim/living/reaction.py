@@ -2,7 +2,7 @@
 
 The reaction is an `ESCALATE` decision that names the organisation. It turns on the troops that are coming, never on a ruling or a
 vote as such. There is none while a recorded end holds (`sim.theatre.recorded_end`).
-Expeditions are the script's own doing, and no answer of a council.
+A patron's own troops count as an answer. The script's expeditions do not.
 """
 
 from sim.compiler import rarely_called, rule
@@ -20,6 +20,7 @@ from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
 from sim.world.crises.appeals import is_before_council, next_alliance
+from sim.world.crises.expeditions import is_scripted_expedition
 from sim.world.crises.standoff import withdraw
 from sim.world.pools import close_decision, crisis_slot, deployment_slot, end_crisis, open_decision
 from sim.world.queries import may_escalate, strength
@@ -64,13 +65,13 @@ def weight_of_allies(world: WorldRows, crisis: CrisisRow) -> float:
 
 
 @rule
-def has_council_troops(world: WorldRows, theatre: int) -> bool:
-    """Return True if troops other than expeditions have been sent to a theatre."""
+def has_allied_troops(world: WorldRows, theatre: int) -> bool:
+    """Return True if troops other than the script's expeditions have been sent to a theatre."""
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         if guest.guest == 1 and guest.men > 0.0 and guest.stationed == 0:
             force = deployment_slot(world, guest.deployment)
-            if force < 0 or world.deployments[force].organisation >= 0:
+            if force < 0 or not is_scripted_expedition(world.deployments[force]):
                 return True
     return False
 
@@ -91,7 +92,7 @@ def weigh_reaction(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
     feared = contest.feared * belief_in_announcement(setting, contest.shield) * contest.reach
     contest.feared = backing_of(world, setting, record.theatre) if contest.answered > 0 else 0.0
     faced = feared + weight_of_allies(world, record) * (contest.feared - feared)
-    if contest.has_expedition == 1 and not has_council_troops(world, record.theatre):
+    if contest.has_expedition == 1 and not has_allied_troops(world, record.theatre):
         faced = min(faced, feared)  # expeditions can make up for a refusal, but a refusal is no reason to withdraw
     contest.withdraws, contest.presses = reaction_odds(world, setting, crisis, feared, faced=faced)
     if not may_press_on(world, setting, record):

@@ -97,7 +97,7 @@ class State(Named):
 
     table = STATES
     decides: ClassVar[Collection[str] | None] = None
-    """The kinds of decision for which `decide` is called; None for all. Fewer kinds make a run faster."""
+    """The kinds of decision for which `decide` is called; None for all but "own_help". Fewer kinds make a run faster."""
     motive_name: ClassVar[str] = "own motive"
     """The name of `motive` in explanations and results."""
     time_limit: ClassVar[float | None] = 60.0

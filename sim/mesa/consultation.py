@@ -12,7 +12,7 @@ import numpy as np
 from sim.engine.run import Ruling, Run
 from sim.mesa.access import WorldAccess
 from sim.mesa.agents import METHODS, DailyStep, State, defines
-from sim.mesa.decisions import KINDS, Circumstances, Decision, circumstances
+from sim.mesa.decisions import KINDS, OPT_IN, Circumstances, Decision, circumstances
 from sim.mesa.look_ahead import LookAhead, Question
 from sim.mesa.news import CouncilRuling, News, Offer, news_of
 from sim.orders.ask import Ask
@@ -30,7 +30,8 @@ HOOKS = {"on_ruling": questions.RULINGS, "on_crisis": questions.CRISES, "on_offe
 def decided_kinds(state_class: type[State]) -> frozenset[int]:
     """Return the kinds of decision for which a class's `decide` is called. Raises ValueError if `decides` is invalid."""
     named = state_class.decides
-    names = KINDS if named is None else (named,) if isinstance(named, str) else named
+    usual = [name for name in KINDS if name not in OPT_IN]
+    names = usual if named is None else (named,) if isinstance(named, str) else named
     for name in names:
         if name not in KINDS:
             raise ValueError(f"{state_class.__name__}.decides has {name!r}; the kinds of decision are {', '.join(KINDS)}")

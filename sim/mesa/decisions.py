@@ -21,10 +21,12 @@ KINDS = {
     kinds.DECISION_KINDS[kind]: kind
     for kind in (
         kinds.APPEAL, kinds.VOTE, kinds.CONTRIBUTE, kinds.CONSENT, kinds.ESCALATE, kinds.ATTACK, kinds.DEAL, kinds.KEEP,
-        kinds.CHANGE_MEMBERSHIP, kinds.RENEW, kinds.SIGN_TREATY, kinds.CHOOSE,
+        kinds.CHANGE_MEMBERSHIP, kinds.RENEW, kinds.SIGN_TREATY, kinds.CHOOSE, kinds.OWN_HELP,
     )
 }  # fmt: skip
 """The kinds of decision that an agent can be asked, by name."""
+OPT_IN = ("own_help",)
+"""The kinds that an agent is asked only if it names them in `decides`, so that one written before them behaves as it did."""
 OTHERWISE = {kinds.VOTE: kinds.NO, kinds.ESCALATE: kinds.STAND_DOWN, kinds.CHANGE_MEMBERSHIP: kinds.STAY}
 """The option that has the remaining probability, where it is not the first."""
 
@@ -49,7 +51,7 @@ def circumstances(space: StateBuffer, names: Names, question: Question) -> Circu
         serial, other = int(row["crisis"]), int(row["host"])
     elif kind == kinds.CONSENT and question.organisation < 0:
         other = int(world.bases["holder"][subject])
-    elif kind in (kinds.APPEAL, kinds.CONSENT, kinds.ESCALATE):
+    elif kind in (kinds.APPEAL, kinds.CONSENT, kinds.ESCALATE, kinds.OWN_HELP):
         serial = subject
     elif kind in (kinds.CHOOSE, kinds.ATTACK):
         event = subject if kind == kinds.CHOOSE else subject - 1
@@ -82,7 +84,7 @@ class Decision:
         crisis: The crisis behind the decision, or None.
         event: The id of the scripted event behind it, or None.
         relief: If `escalate` is the reaction to a council's answer, the allied troops that the attacker faces; else None.
-        value: For `contribute`, the troops that are requested.
+        value: For `contribute`, the troops that are requested; for `own_help`, those that would go.
         subject: The serial of its motion, crisis, force or deal, as `AllianceModel.order` takes it.
     """
 

@@ -26,7 +26,7 @@ from sim.world.layout import Setting
 
 ANSWERS = (
     kinds.APPEAL, kinds.VOTE, kinds.CONTRIBUTE, kinds.CONSENT, kinds.ESCALATE, kinds.RENEW, kinds.SIGN_TREATY, kinds.CHOOSE,
-    kinds.DEAL, kinds.KEEP, kinds.VISIT, kinds.CALL, kinds.SUMMIT, kinds.PHONE,
+    kinds.DEAL, kinds.KEEP, kinds.VISIT, kinds.CALL, kinds.SUMMIT, kinds.PHONE, kinds.OWN_HELP,
 )  # fmt: skip
 """Kinds of decision that are opened with a deadline. An invitation to join is answered in the same way."""
 
@@ -222,11 +222,12 @@ def answer(space: StateBuffer, place: int, ask: Ask, by: int) -> Refusal | None:
     if (legal >> ask.option) & 1 == 0:
         name, lawful = OPTIONS[ask.kind][ask.option], ", ".join(option_names(ask.kind, legal))
         return Refusal(None, Message("{} is not available to this state here; available: {}", name, lawful))
-    if ask.kind == kinds.CONTRIBUTE and not 0.0 <= ask.value <= asked:
+    has_size = ask.kind in (kinds.CONTRIBUTE, kinds.OWN_HELP)
+    if has_size and not 0.0 <= ask.value <= asked:
         return Refusal(None, Message("between 0 (the full request) and {:g} troops can be sent, not {:g}", asked, ask.value))
     rows["option"][place] = ask.option
     rows["chosen_by"][place] = by
-    if ask.kind == kinds.CONTRIBUTE and ask.value > 0.0:
+    if has_size and ask.value > 0.0:
         rows["value"][place] = ask.value
     space.world.now["orders"][0] += 1
     return None

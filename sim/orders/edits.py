@@ -28,6 +28,7 @@ REFERS = {
     ("states", "heir"): "states",
     ("states", "front"): "states",
     ("organisations", "leading"): "states",
+    ("organisations", "absent_leader"): "states",
     ("organisations", "chair"): "states",
     ("organisations", "secretary"): "states",
     ("charters", "arbiter"): "organisations",
@@ -45,6 +46,7 @@ REFERS = {
 
 MAY_BE_NOBODY = {
     ("organisations", "leading"),
+    ("organisations", "absent_leader"),
     ("organisations", "chair"),
     ("organisations", "secretary"),
     ("charters", "arbiter"),

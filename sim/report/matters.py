@@ -126,6 +126,8 @@ class MatterGrouper:
         }
         """The members of each organisation that has a single army."""
         self.said: set[tuple[int, int]] = set()
+        self.patrons: set[tuple[int, int]] = set()
+        """The crises in which a patron has sent troops of its own, each with that state."""
         """The (kind, crisis serial) pairs already reported, for kinds shown once per crisis: its end, or the lack of an appeal.
         """
 
@@ -203,6 +205,10 @@ class MatterGrouper:
             return is_known
         if kind == kinds.E_BROUGHT_HOME:  # a republic in a single army has no troops of its own
             return any(int(row.who) in members for members in self.armies.values())
+        if kind == kinds.E_TROOPS_SENT and row.organisation >= 0:
+            self.patrons.add((int(row.subject), int(row.who)))
+        if kind == kinds.E_TROOPS_ARRIVED:  # like a council's force, a patron's own has one line
+            return (int(row.subject), int(row.who)) in self.patrons
         if kind == kinds.E_EXERCISE_CANCELLED:
             return seat in self.frozen
         if kind in (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME):

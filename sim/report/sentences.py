@@ -157,6 +157,11 @@ WORDS: dict[str, Callable[[EventContext], object]] = {
         if context.row.organisation >= 0
         else ""
     ),
+    "rapid_force": lambda context: (
+        context.names.words("rapid_forces", context.names.organisations[int(context.row.organisation)], context.language)
+        if context.row.organisation >= 0
+        else ""
+    ),
     "detail": detail_words,
     "help": detail_words,
     "crisis": crisis_words,

@@ -63,7 +63,7 @@ def fill_organisations(world: World, scenario: Scenario, names: Names) -> None:
         row.present = entry.appears is None or entry.appears <= first
         row.in_force = in_force_day(entry, first)
         row.credibility, row.cohesion, row.interoperability = entry.credibility, entry.cohesion, entry.interoperability
-        row.leading = names.state(entry.leading)
+        row.leading, row.absent_leader = names.state(entry.leading), -1
         row.chair, row.secretary = names.state(entry.chair), names.state(entry.secretary)
         begun = row.in_force <= first.toordinal()  # terms of office start only when the treaty enters into force
         row.chair_until = term_of(entry, "chair", first) if entry.chair and begun else NEVER

@@ -277,13 +277,13 @@ def _examined(
     applied: list[tuple[str, KeyPath]] = []
     faults += overridden(written, overrides, applied) + drop_retired_parameters(written)
     faults += find_misread_values(written, [written] if overrides else [])
-    faults += expand_what_if(written, layers[-1].written)
+    faults += expand_what_if(written, [layer.written for layer in layers])
     if not written.is_saved:
         derive_crisis_defaults(written)
     mark_free_history(written)
     faults += [warning for layer in layers for warning in layer.written.warnings]
     found = diagnose(written, layers[-1].written if len(layers) > 1 else None)
-    told = _told(faults + found.faults, layers)
+    told = _told(_with_state_remedies(faults + found.faults, written, layers), layers)
     if found.scenario is None or found.names is None or found.script is None or any(one.severity == "error" for one in told):
         return ExaminedScenario(told, written, found.scenario, layers=layers)
     loaded = LoadedScenario(found.scenario, found.names, found.script, told, written, file, overrides)
@@ -327,8 +327,10 @@ def _load_unchanged(
 
     It is the first of `parents` that is a whole living scenario and no mere fragment, or else `loaded` with the overrides `kept`.
     """
+    # The neighbours belong to the unchanged history. Any override of theirs brings them in, and this one changes no run.
+    named = tuple(f"states.{code}.playable=false" for code in loaded.written.neighbours)
     for file in (layer.file for layer in parents if layer.file is not None):
-        parent = examine(file, more, is_played=False).loaded
+        parent = examine(file, (*named, *more), is_played=False).loaded
         if (
             parent is not None
             and parent.scenario.history == "living"
@@ -337,7 +339,7 @@ def _load_unchanged(
             return parent
     if (*kept, *more) == loaded.overrides:
         return loaded
-    return _sound(_examine_mod(*read_again(ReadContext()), loaded.file, (*kept, *more, "history=living"), read_again))
+    return _sound(_examine_mod(*read_again(ReadContext()), loaded.file, (*named, *kept, *more, "history=living"), read_again))
 
 
 def _published_land(written: MergedSource, layers: tuple[Layer, ...]) -> list[Diagnostic]:
@@ -352,6 +354,14 @@ def _published_land(written: MergedSource, layers: tuple[Layer, ...]) -> list[Di
         if any(cut.path in (BORDERS, BORDERS[:1]) for cut in layer.cuts):
             break
     return []
+
+
+def _with_state_remedies(faults: list[Diagnostic], written: MergedSource, layers: tuple[Layer, ...]) -> list[Diagnostic]:
+    if all(fault.severity != "error" for fault in faults):
+        return faults
+    from sim.scenario.merging.unknown_states import with_state_remedy  # deferred: a valid scenario needs none of it
+
+    return [with_state_remedy(fault, written, layers[-1].written) if fault.severity == "error" else fault for fault in faults]
 
 
 def _told(faults: Iterable[Diagnostic], layers: tuple[Layer, ...]) -> tuple[Diagnostic, ...]:

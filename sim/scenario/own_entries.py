@@ -1,6 +1,6 @@
 """What a variant's author has written, as opposed to what the variant inherits."""
 
-from pathlib import Path
+from collections.abc import Collection
 
 from sim.scenario.load import LoadedScenario
 from sim.scenario.models.effects import bodies
@@ -10,12 +10,17 @@ OPENS_CRISIS = ("crisis", "war")
 
 
 def own_entries(loaded: LoadedScenario) -> dict[str, list[str]]:
-    """Return the crises and measures that overrides or a variant's own files write. A variant inherits events."""
+    """Return the crises and measures that overrides or a variant's own files write. A variant inherits events.
+
+    A variant without a crisis of its own is about that of the nearest variant which it extends.
+    """
+    found = (_written_in(loaded, files) for files in loaded.written.variants)
+    own = next(found, None) or _written_in(loaded, ())
+    return own if "events" in own else next(({"events": one["events"]} | own for one in found if "events" in one), own)
+
+
+def _written_in(loaded: LoadedScenario, files: Collection[str]) -> dict[str, list[str]]:
     scenario, written = loaded.scenario, loaded.written
-    main = written.origins[()][0]
-    file = Path(main.place(()).file)
-    is_variant = main.data.get("extends") and "events" not in (main.data.get("replace") or ())
-    files = {file, *(file.parent / name for name in main.data.get("include") or ())} if is_variant else set()
     crises = [
         name
         for name, event in scenario.events.items()
@@ -25,6 +30,6 @@ def own_entries(loaded: LoadedScenario) -> dict[str, list[str]]:
     paths = {(section, name) for section, names in entries.items() for name in names}
     origins = {path: written.origin(path) for path in {*paths, *written.origins} if path[:2] in paths}
     # Only the document of an override has a root path.
-    own = {path[:2] for path, (document, root) in origins.items() if root or Path(document.place(()).file) in files}
+    own = {path[:2] for path, (document, root) in origins.items() if root or document.place(()).file in files}
     sections = {section: [name for name in names if (section, name) in own] for section, names in entries.items()}
     return {section: names for section, names in sections.items() if names}

@@ -9,7 +9,8 @@ from sim.world.campaigns.assignments import follow_promise, record_shipments
 from sim.world.chronicle import log_event
 from sim.world.garrisons import change_command, resize_garrison
 from sim.world.lift import assign_lift
-from sim.world.queries import at_war_with, has_ended
+from sim.world.military.belligerents import at_war_with
+from sim.world.queries import has_ended
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.stocks import review_stock
 

@@ -5,7 +5,7 @@ from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.world.bases import set_base
 from sim.world.chronicle import log_event
-from sim.world.memberships import awaits_a_date, set_status
+from sim.world.memberships import awaits_a_date, review_leader, set_status
 from sim.world.pools import close_decision
 from sim.world.queries import belongs, is_member
 from sim.world.row_types import WorldRows
@@ -77,6 +77,8 @@ def pass_offices(world: WorldRows, organisation: int, state: int, successor: int
     """Give the lead and the vetoes to `successor` (-1 for none), and the offices to it or else to the next member in turn."""
     group = world.organisations[organisation]
     group.leading = successor if group.leading == state else group.leading
+    group.absent_leader = successor if group.absent_leader == state else group.absent_leader
+    review_leader(world, organisation)
     for matter in range(world.procedures.shape[1]):
         if world.procedures[organisation, matter].veto == state:
             world.procedures[organisation, matter].veto = successor

@@ -123,7 +123,8 @@ def read_matter(table: Table, question: Question) -> Facts:
     decision = table.schedule.decision_of(question.turn) if question.kind == DECISION else None
     if decision is None:
         return {}
-    return {"decision": decision.kind, "deal": game.deal(decision.subject) if decision.kind in ("deal", "keep") else None}
+    kind = "contribute" if decision.kind == "own_help" else decision.kind  # the features are those of `article4_v0`
+    return {"decision": kind, "deal": game.deal(decision.subject) if decision.kind in ("deal", "keep") else None}
 
 
 def question_features(game: Game, question: Question, matter: Facts) -> Features:

@@ -1,6 +1,6 @@
 """List the differences between two scenarios' definitions: the change whose consequences a comparison measures."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from pydantic import BaseModel
@@ -8,8 +8,11 @@ from pydantic_core import to_jsonable_python
 
 from sim.presentation.numbers import humanise
 from sim.report.event_labels import label_untitled_event
-from sim.scenario.merging.what_if import AMENDMENT
+from sim.scenario.merging.state_mentions import mentions_in
+from sim.scenario.merging.voting import AMENDMENT
 from sim.scenario.models.effects import bodies
+from sim.scenario.models.effects.diplomacy import Leader
+from sim.scenario.models.effects.seats import Join
 from sim.scenario.models.effects.world import Cancel
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.models.translations import remove_translations
@@ -18,9 +21,12 @@ from sim.world.parameters import PARAMETERS
 NOT_SIMULATED = {
     "format", "id", "title", "summary", "briefing", "credit", "extends", "remove", "replace", "include", "templates", "words",
     "measures", "expect", "record", "diverges", "bookmarks", "cards", "portraits", "premise", "threads", "watch", "play",
+    "endings", "indicators", "facts", "groups",
 }  # fmt: skip
 """Sections that do not influence a run."""
-ANNOTATIONS = {"title", "text", "narrative", "in_article", "picture", "name", "source", "note"}
+ANNOTATIONS = {"title", "plain_title", "presumes", "text", "narrative", "in_article", "picture", "name", "source", "note"}
+FOR_PLAYERS = {"briefing", "goals", "playable", "difficulty", "flag"}
+"""The keys of a state that do not influence a run."""
 LONGEST_VALUE = 240
 UNSET = "not set"
 KNOWN_PARAMETERS = {parameter.name: parameter for parameter in PARAMETERS}
@@ -37,12 +43,16 @@ class Change(NamedTuple):
 
 
 def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
-    """Return what `second` defines differently from `first`, events first. Texts and source notes do not count."""
+    """Return what `second` defines differently from `first`, events first. Texts and source notes do not count.
+
+    A state that only one has is one change, with its relations, seats, leaders and whatever else is only about such states.
+    """
     before, after = (
         _simulated(remove_translations(one.model_dump(mode="json", by_alias=True, exclude_defaults=True, exclude=NOT_SIMULATED)))
         for one in (first, second)
     )
-    has_other_reference = before.pop("reference", None) != after.pop("reference", None)
+    has_other_reference = not _agree(before.pop("reference", None), after.pop("reference", None))
+    of_states = [*_whole_states("Added", second, after, before), *_whole_states("Removed", first, before, after)]
     old_events, new_events = before.pop("events", {}), after.pop("events", {})
     changes = []
     if old_events.pop(AMENDMENT, None) != new_events.pop(AMENDMENT, None):
@@ -57,6 +67,7 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
         for path, old, new in _differences(old_events[name], new_events[name], (first.events[name], second.events[name])):
             text = f"Changed: {_event_title(second, name)} ({_from_to('.'.join(path) + ':', old, new)})"
             changes.append(Change(text, ".".join(("events", name, *path))))
+    changes += of_states
     for side, other in ((before, after), (after, before)):
         for name in KNOWN_PARAMETERS.keys() & other.get("parameters", {}).keys():
             side.setdefault("parameters", {}).setdefault(name, KNOWN_PARAMETERS[name].default)
@@ -65,6 +76,50 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     if has_other_reference:  # thousands of computed numbers, which nobody wrote
         changes.append(Change("Living history is conditioned on another reference", "reference"))
     return changes
+
+
+def _agree(first: Any, second: Any) -> bool:
+    """Return whether two references agree on all that both have. One may also have the chances of further states."""
+    if isinstance(first, dict) and isinstance(second, dict):
+        return all(_agree(first[key], second[key]) for key in first.keys() & second.keys())
+    return first == second
+
+
+def _whole_states(verb: str, scenario: Scenario, data: dict[str, Any], other: dict[str, Any]) -> list[Change]:
+    """Return a change for each state that only `data` has, and delete from it what comes with those states."""
+    states = [state for state in scenario.states if state not in other["states"]]
+    changes = [Change(f"{verb} as a state: {english(scenario.states[state].name)}", f"states.{state}") for state in states]
+
+    def is_theirs(path: tuple[str, ...], entry: Any) -> bool:
+        words = {word for one in mentions_in({path[-1]: entry}, path[:-1], path[-2]) for word in (one.word, *one.word.split("-"))}
+        return not words.isdisjoint(states)
+
+    for section in ("states", "pairs", "disputes", "bases", "organisations") if states else ():
+        theirs = [name for name, entry in data.get(section, {}).items() if is_theirs((section, name), entry)]
+        for name in theirs:
+            if name not in other.get(section, {}):
+                del data[section][name]
+            elif section == "organisations":
+                data[section][name]["members"] = {
+                    one: seat for one, seat in data[section][name]["members"].items() if one not in states
+                }
+    for state in other["states"].keys() & data["states"].keys() if states else ():  # the towns that face them
+        towns = data["states"][state].get("towns", {})
+        for town in towns.keys() - other["states"][state].get("towns", {}).keys():
+            del towns[town]
+    for name, event in list(data.get("events", {}).items()) if states else ():
+        if name not in other.get("events", {}) and _is_routine(scenario.events[name], states):
+            del data["events"][name]
+        elif pairs := event.get("explains", {}).get("affinity"):
+            pairs[:] = [pair for pair in pairs if {*pair}.isdisjoint(states)]
+    return changes
+
+
+def _is_routine(event: EventEntry, states: Collection[str]) -> bool:
+    """Return whether an event is only a recorded succession in one of some states, or its accession to an alliance."""
+    effects = list(bodies(event.do))
+    is_recorded = event.occurs == "conditioned" or "on_course(" in (event.requires or "")
+    return is_recorded and event.crisis is None and all(isinstance(one, Leader | Join) and one.state in states for one in effects)
 
 
 def _voting_rule(scenario: Scenario) -> str:
@@ -96,6 +151,10 @@ def _definition(event: EventEntry | None) -> Any:
 
 def _simulated(data: dict[str, Any]) -> dict[str, Any]:
     """Remove annotations below the ids of each section. An id may itself be spelt like an annotation."""
+    data["states"] = {
+        id: {key: one for key, one in state.items() if key not in FOR_PLAYERS} for id, state in data["states"].items()
+    }
+    data["map"] = {key: one for key, one in data.get("map", {}).items() if key in ("pieces", "borders")}
     return {
         section: {name: _annotations_removed(entry) for name, entry in entries.items()} if isinstance(entries, dict) else entries
         for section, entries in data.items()

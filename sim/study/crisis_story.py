@@ -18,8 +18,9 @@ from sim.vocab import kinds
 
 WIDTH = 80
 INDENT = " " * len("2022-09-12  ")
-OF_ITS_COURSE = (*OF_A_CRISIS, kinds.E_ESCALATED, kinds.E_ATTACKER_WITHDREW)
-OF_A_FORCE = (kinds.E_MOBILISED, kinds.E_ARRIVED, kinds.E_GONE)
+OF_OWN_HELP = (kinds.E_TROOPS_SENT, kinds.E_TROOPS_RETURNED, kinds.E_OWN_HELP_REFUSED)
+OF_ITS_COURSE = (*OF_A_CRISIS, *OF_OWN_HELP, kinds.E_ESCALATED, kinds.E_ATTACKER_WITHDREW)
+OF_A_FORCE = (kinds.E_MOBILISED, kinds.E_RAPID_FORCE_FIRST, kinds.E_ARRIVED, kinds.E_GONE)
 
 
 class CrisisChronicler(Chronicler):

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from sim import __version__
 from sim.batch.data_dictionary import TABLES
 from sim.charter.articles import ARTICLES
-from sim.judgement import interests, terms
+from sim.judgement import interests, terms, war_terms
 from sim.report.law import describe_charter_on
 from sim.scenario.build import Start
 from sim.study.schedule import order_of_the_day
@@ -177,7 +177,7 @@ def _submodels(start: Start) -> list[str]:
         ("article", "title", "how well its text is known"), [(a.label, a.title, a.status.replace("_", " ")) for a in ARTICLES]
     )
     found += ["### Decision terms", ""]
-    rules = vars(interests) | vars(terms) | {"opinion": terms.home_opinion, "promises": pull_on_vote}
+    rules = vars(interests) | vars(terms) | vars(war_terms) | {"opinion": terms.home_opinion, "promises": pull_on_vote}
     judged = [(name, _first(rules[name].__doc__)) for name in kinds.VOTE_TERMS]
     found += [*_table(("term", "what it weighs"), judged), "### Parameters", ""]
     values = start.setting.parameters[0]

@@ -7,7 +7,7 @@ from sim.vocab import theatre as words
 from sim.vocab.arithmetic import clamp, ratio, share, square_root
 from sim.vocab.calendar import WEEK
 from sim.world.layout import World
-from sim.world.row_types import FormationRow, SettingRows, WorldRows
+from sim.world.row_types import FormationRow, SettingRows, TheatreSideRow, WorldRows
 from sim.world.troops import side_helped
 
 KILLED = 0.35
@@ -141,6 +141,14 @@ def recruit(side, fed, days):
 
 
 @rule
+def bring_up(setting: SettingRows, side: TheatreSideRow, days: float) -> float:
+    """Take a turn's reinforcements from the troops that stand elsewhere in the country, and return their number."""
+    fresh = min(side.distant, setting.parameters[0].reinforcement * days)
+    side.distant -= fresh
+    return fresh
+
+
+@rule
 def effort_of(world, theatre, formation):
     """Return an assault's effort, from 0 to 1. An easy victory costs little readiness; an even fight costs the most."""
     place = world.theatre_places[theatre, formation.place]
@@ -171,7 +179,7 @@ def reckon(world, setting, theatre, days):
     contest = world.theatres[theatre]
     aid = aid_of(contest)
     is_holders = side_helped(contest) == words.HOLDER
-    fresh0 = recruit(holder, aid if is_holders else 1.0, days)
+    fresh0 = recruit(holder, aid if is_holders else 1.0, days) + bring_up(setting, holder, days)
     fresh1 = recruit(challenger, contest.fed * (1.0 if is_holders else aid), days)
     share0, share1 = fresh0 / max(1, standing(world, theatre, 0)), fresh1 / max(1, standing(world, theatre, 1))
     help0, help1 = 0.0, 0.0

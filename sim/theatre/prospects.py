@@ -15,6 +15,8 @@ OUTMATCHED = 0.8
 
 An assumption: in 2008 Georgia withdrew on the fifth day.
 """
+COMMITTED_A_DAY = 20000.0
+"""Invaders that enter the battle in a day. An invader knows that it is outmatched only when all have. An assumption."""
 STALEMATE = 4
 """Number of turns without an assault that counts as a stalemate."""
 LONG_HELD = 0.55
@@ -39,8 +41,12 @@ OUTSIDE_HAND = 0.5
 
 @rule
 def in_all(side):
-    """Return a side's potential power, including its remaining reserves and the allies who fight for it."""
-    return side.power * (1.0 + ratio(side.reserve, side.men)) + side.allied
+    """Return a side's potential power, including its remaining reserves and the allies who fight for it.
+
+    Reserves count only by the share of its army that has reached the front. The others stand as far away as the rest.
+    """
+    reserve = side.reserve * side.start / (side.start + side.distant) if side.distant > 0.0 else side.reserve
+    return side.power * (1.0 + ratio(reserve, side.men)) + side.allied
 
 
 @rule
@@ -185,6 +191,8 @@ def is_outmatched(contest, holder, challenger):
     This does not apply to rebels, who cannot withdraw from their own country (see `rebel_defeat_probability`).
     """
     if challenger.state < 0 or contest.turn < words.DAILY or contest.taken >= ALL * contest.wanted:
+        return False
+    if float(contest.next_turn - contest.opened) * COMMITTED_A_DAY < challenger.start:
         return False
     return (1.0 - challenger.cause) * in_all(holder) > OUTMATCHED * in_all(challenger)
 

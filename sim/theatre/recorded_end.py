@@ -12,6 +12,7 @@ from sim.vocab.arithmetic import clamp, exp, log, ratio, share
 from sim.vocab.calendar import NEVER, WEEK
 from sim.world.chronicle import log_event
 from sim.world.crises.appeals import is_before_council
+from sim.world.crises.expeditions import is_scripted_expedition
 from sim.world.garrisons import loyal_army
 from sim.world.pools import deployment_slot
 from sim.world.rng import L_COURSE, random_uniform
@@ -90,10 +91,10 @@ def compare_armies(
 
 
 @rule
-def is_councils_fighter(world: WorldRows, guest: FormationRow) -> bool:
-    """Return True for troops that a council has sent and that may attack. Unlike a script's own, they are new to its story."""
+def is_allied_fighter(world: WorldRows, guest: FormationRow) -> bool:
+    """Return True for troops of a council or a patron that may attack. Unlike a script's own, they are new to its story."""
     force = deployment_slot(world, guest.deployment)
-    return guest.may_assault == 1 and force >= 0 and world.deployments[force].organisation >= 0
+    return guest.may_assault == 1 and force >= 0 and not is_scripted_expedition(world.deployments[force])
 
 
 @rule
@@ -102,7 +103,7 @@ def tilt_of_guests(world: WorldRows, setting: SettingRows, theatre: int, day: in
     for_holder, for_challenger = 0.0, 0.0
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
-        if guest.guest == 1 and guest.men > 0.0 and (is_measured or is_councils_fighter(world, guest)):
+        if guest.guest == 1 and guest.men > 0.0 and (is_measured or is_allied_fighter(world, guest)):
             power = troops_by(guest, day) * guest.skill * commitment_under(setting, guest.caveat)
             for_holder += 0.0 if guest.side == words.CHALLENGER else power
             for_challenger += power if guest.side == words.CHALLENGER else 0.0

@@ -802,7 +802,7 @@ E_CONTRIBUTION_RESUMED = event(
 )
 E_TROOPS_SENT = event(
     "troops sent", "forces",
-    "{who} sends {troops|0} troops to {whom}",
+    ("{who} sends {troops|0} troops of its own to {whom}, outside {organisation}", "{who} sends {troops|0} troops to {whom}"),
     Hook("troops_sent", "a state sends troops on its own to help a government", "the sender", "the host"),
 )
 E_FIGHT_JOINED = event(
@@ -890,6 +890,19 @@ E_BRIGADE_RECALLED = event(
 E_BRIGADE_RESTED = event(
     "brigade rested", "forces",
     "{who} brings its brigade back to full strength",
+)
+E_OWN_HELP_WEIGHED = event(
+    "own help weighed", "forces",
+    "{who} weighs sending troops of its own to {whom|an ally}",
+    detail="vote_term", is_quiet=True,
+)
+E_OWN_HELP_REFUSED = event(
+    "own help refused", "forces",
+    "{who} sends no troops of its own to {whom|an ally}",
+)
+E_RAPID_FORCE_FIRST = event(
+    "rapid force goes first", "forces",
+    "{rapid_force|The rapid reaction force} goes first to {who}, with {troops|0} troops",
 )
 # fmt: on
 

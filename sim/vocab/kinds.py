@@ -255,6 +255,7 @@ DECISION_KINDS = (
     "assign",
     "garrison",
     "finance",
+    "own_help",
 )
 """The kinds of decision, which are the only ways in which a government acts.
 
@@ -266,6 +267,7 @@ A user's agent answers in advance with `attack` and with `reply` (to an offer), 
 `visit`, `call`, `summit` and `phone` are the steps of a calendar (`sim.summits`).
 `assign` shares a state's lift between its supply lines and its troops.
 `garrison` and `finance` are the orders for a garrison and for a budget (`sim.vocab.finance`).
+`own_help` answers whether a leading power sends troops to an invaded ally without its council (`sim.dynamics.own_help`).
 """
 (
     NO_DECISION,
@@ -302,7 +304,8 @@ A user's agent answers in advance with `attack` and with `reply` (to an offer), 
     ASSIGN,
     GARRISON,
     FINANCE,
-) = range(34)
+    OWN_HELP,
+) = range(35)
 
 ASSIGNMENTS = ("line", "ministers", "troops")
 """The options of `assign` (`sim.orders.lift_orders`)."""
@@ -454,5 +457,6 @@ DETAILS = {
     "alienation": history.ALIENATIONS,
     "term": deals.TERMS,
     "case": ("none", *law.CASES),
+    "vote_term": ("none", *VOTE_TERMS),
 }
 """The vocabularies that an event's `detail` can index, by the name used in `sim.vocab.events`."""

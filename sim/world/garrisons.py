@@ -7,7 +7,8 @@ from sim.compiler import rarely_called, rule
 from sim.vocab import kinds
 from sim.vocab.arithmetic import ratio, share
 from sim.world.chronicle import log_event
-from sim.world.queries import allied, at_war_with
+from sim.world.military.belligerents import at_war_with
+from sim.world.queries import allied
 from sim.world.row_types import SettingRows, WorldRows
 
 

@@ -4,6 +4,8 @@ from sim.compiler import rule
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import log_event
+from sim.world.queries import in_force, is_member
+from sim.world.row_types import WorldRows
 from sim.world.tables.quantities import LEAST_SUPPORT, MOST_SUPPORT
 
 
@@ -21,6 +23,20 @@ def count_awaited(world):
         for state in range(world.states.shape[0]):
             awaited += awaits_a_date(world.seats[organisation, state].status)
     world.now[0].seats_awaited = awaited
+
+
+@rule
+def review_leader(world: WorldRows, organisation: int) -> None:
+    """Leave an organisation without a leading power while that state is outside it, and restore it when it returns.
+
+    A signatory is on its way in. The lead of a state that has ceased to exist passes with its estate.
+    """
+    group = world.organisations[organisation]
+    leader = group.leading if group.leading >= 0 else group.absent_leader
+    if leader >= 0 and world.seats[organisation, leader].status != kinds.ENDED:
+        is_in = is_member(world, organisation, leader) or world.seats[organisation, leader].status == kinds.SIGNATORY
+        is_absent = not is_in and in_force(world, organisation)
+        group.leading, group.absent_leader = (-1, leader) if is_absent else (leader, -1)
 
 
 @rule
@@ -43,6 +59,7 @@ def set_status(world, organisation, state, status, event):
         seat.attachment = 0.0
     if status != kinds.LEAVING:
         seat.leaves_on = NEVER
+    review_leader(world, organisation)
     log_event(world, event, who=state, organisation=organisation, subject=before, detail=status, value=seat.opinion)
 
 

@@ -18,6 +18,7 @@ from sim.world.params.judgement import JUDGEMENT_PARAMETERS
 from sim.world.params.retired import UNUSED_PARAMETERS
 from sim.world.params.script import SCRIPT_PARAMETERS
 from sim.world.params.theatre import THEATRE_PARAMETERS
+from sim.world.params.wars import WAR_PARAMETERS
 from sim.world.tables.order import setting_tables
 
 PARAMETERS: tuple[Parameter, ...] = (
@@ -32,6 +33,7 @@ PARAMETERS: tuple[Parameter, ...] = (
     *BARGAINING_PARAMETERS,
     *CALENDAR_PARAMETERS,
     *FINANCE_PARAMETERS,
+    *WAR_PARAMETERS,
     *UNUSED_PARAMETERS,
 )
 

@@ -167,6 +167,7 @@ def open_crisis(
             for state in range(world.states.shape[0]):
                 position = world.positions[crisis, state]
                 position.excluded_below, position.excluded_above, position.deed, position.entry = 0.0, 0.0, deeds.NO_DEED, 0.0
+                position.asked_alone = 0
             if kind == kinds.AGGRESSION and aggressor >= 0:
                 end_hospitality(world, target, aggressor)
                 end_hospitality(world, aggressor, target)

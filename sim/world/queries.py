@@ -223,19 +223,6 @@ def is_open_for_signature(world: WorldRows, organisation: int) -> bool:
 
 
 @rule
-def at_war_with(world, first, second):
-    """Return True if two states are in an open aggression or border clash, whichever side started it."""
-    for crisis in range(world.now[0].crises_used):
-        record = world.crises[crisis]
-        if record.stage == kinds.CRISIS_OPEN and (record.kind == kinds.AGGRESSION or record.kind == kinds.BORDER_CLASH):
-            if record.target == first and record.aggressor == second:
-                return True
-            if record.target == second and record.aggressor == first:
-                return True
-    return False
-
-
-@rule
 def has_measure(world, organisation, measure):
     """Return True if a measure is on an organisation's ladder. A force counts only once it has been created."""
     if world.rungs[organisation, measure].rung == 0:

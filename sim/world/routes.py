@@ -5,8 +5,9 @@ Every permission goes through `grants_transit`, so that is the one place in whic
 
 from sim.compiler import rarely_called, rule
 from sim.vocab.theatre import CHALLENGER
+from sim.world.military.belligerents import at_war_with
 from sim.world.pools import crisis_slot
-from sim.world.queries import at_war_with, is_boycotting, is_member
+from sim.world.queries import is_boycotting, is_member
 from sim.world.row_types import SettingRows, WorldRows
 
 NO_ROAD = 1e9

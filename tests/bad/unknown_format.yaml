@@ -1,4 +1,4 @@
-# expect: unknown_format.yaml:2:9: error: format must be from 1 to 5, not the number 7: this version reads no other [unknown-format]
+# expect: unknown_format.yaml:2:9: error: format must be from 1 to 6, not the number 7: this version reads no other [unknown-format]
 format: 7
 id: broken
 title: {en: "Broken"}

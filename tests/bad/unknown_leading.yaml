@@ -1,4 +1,4 @@
-# expect: unknown_leading.yaml:28:14: error: organisations.PACT.leading: there is no state "ALFA" [unknown-state]
+# expect: unknown_leading.yaml:28:14: error: organisations.PACT.leading: there is no state "ALFF" [unknown-state]
 format: 2
 id: broken
 title: {en: "Broken"}
@@ -25,7 +25,7 @@ pairs:
 organisations:
   PACT:
     name: {en: "The Pact"}
-    leading: ALFA
+    leading: ALFF
     members:
       ALF: {dues_share: 0.7}
       BET: {dues_share: 0.3}

@@ -99,6 +99,7 @@ class Tables:
         self.deals = table(path, "deals").filter(pl.col("seed") == seed).to_dicts()
         self.crises = table(path, "crises").filter(seed=seed, organisation=focus).to_dicts()
         self.decisions = [row for row in self.decisions if row["organisation"] == focus]
+        self.own_help = [row for row in self.forces if row["organisation"] is None]
         self.forces = [row for row in self.forces if row["organisation"] == focus and row["troops"] > 0]
 
     def answers(self, *instruments):
@@ -177,6 +178,10 @@ ANEW = {
     "opinion_end": lambda t: t.of_all_members("opinion"),
     "grievance_end": lambda t: t.of_all_members("grievance"),
     "drugs_seized": lambda t: t.told()[1],
+    "own_help": lambda t: sum(bool(row["arrived"]) for row in t.own_help),
+    "rapid_force_served": lambda t: sum(
+        bool(row["arrived"] and (row["instrument"] == "rapid_reaction_force" or row["rapid_force_troops"])) for row in t.forces
+    ),
 }
 """Each statistic worked out another way, by the definition that is printed beside it."""
 
@@ -273,7 +278,7 @@ def test_forces_agree_with_what_was_decided(results):
     path, summary = results
     forces = table(path, "deployments").filter(pl.col("troops") > 0)
     assert forces.height > 0
-    assert sum(entry["forces"] for entry in summary["deployments"]) == forces.height
+    assert sum(entry["forces"] for entry in summary["deployments"]) == forces["organisation"].count()
     assert (forces["arrived"] >= forces["decided"]).all()
     assert (forces["left"].drop_nulls() >= forces.filter(pl.col("left").is_not_null())["arrived"]).all()
     scripted = table(path, "decisions").filter(pl.col("event").is_not_null())["event"].unique()

@@ -94,8 +94,10 @@ def test_troops_are_those_of_the_decisions_and_the_deployments(results):
         return set(frame.select("seed", "crisis").rows())
 
     granted = crises(results.decisions.filter("last", pl.col("granted").is_in(TROOPS)))
-    assert crises(results.crises.filter(pl.col("best_response").is_in(TROOPS))) == granted == crises(results.deployments)
-    assert crises(results.crises.filter("troops_arrived")) == crises(results.deployments.drop_nulls("arrived")) != set()
+    voted, own = results.deployments.drop_nulls("organisation"), results.deployments.filter(pl.col("organisation").is_null())
+    assert crises(results.crises.filter(pl.col("best_response").is_in(TROOPS))) == granted == crises(voted)
+    assert crises(results.crises.filter("troops_arrived")) == crises(voted.drop_nulls("arrived")) != set()
+    assert crises(results.crises.filter("own_help_arrived")) == crises(own.drop_nulls("arrived"))
 
 
 def test_rows_that_run_out_are_enlarged(start, results, monkeypatch):

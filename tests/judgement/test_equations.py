@@ -1,18 +1,20 @@
 """The manual's equations give the model's votes."""
 
+import math
 import re
 from pathlib import Path
 
+import numpy as np
 import pytest
 
 from sim.compiler import call
 from sim.engine.run import Run
 from sim.game.diplomacy.motion_view import MotionFork
-from sim.judgement import appeal
+from sim.judgement import appeal, war_terms
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.vocab import kinds, law, theatre
-from sim.world.queries import is_member
+from sim.world.queries import allied, is_member
 
 PAGE = Path(__file__).parents[2] / "docs" / "model.md"
 EQUATIONS = dict(re.findall(r"<!-- equations: (\w+) -->\s+```py\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL))
@@ -31,7 +33,21 @@ def facts_of(fork, voter):
     is_raid = crisis["theatre"] >= 0 and world.theatres["aim"][crisis["theatre"]] == theatre.RAID
     seat, vote = world.seats[group, voter], world.votes[fork.slot, voter]
     exposure = "collective_defence" if is_war else "peacekeepers" if is_unrest else "rapid_reaction_force"
+    roads, allies = fork.setting.roads, [state for state in members if state != target]
+    might = armies / (1 + distances / p["lift_range"])
+    lift = np.where(np.arange(len(states)) == leader, p["lift_capacity"], p["lift_others"])
+    daily = lift * p["lift_range"] / np.maximum(distances, p["lift_range"]) + p["road_capacity"] * roads["neighbours"][:, target]
+    friends = [state for state in range(len(states)) if is_war and state != attacker and call(allied, world, attacker, state)]
     return p | {
+        "log": math.log,
+        "relief": np.minimum(might, p["relief_days"] * daily * (1 - states["engaged"]))[allies].sum(),
+        "invaders": world.theatre_sides["start"][crisis["theatre"], theatre.CHALLENGER] * states["readiness"][attacker],
+        "tenure": 1,  # every target here is a founder
+        "tie": max(pairs["dependence"][target], world.pairs["dependence"][target, voter]),
+        "is_neighbour": roads["neighbours"][voter, target],
+        "other_allies": might[allies].sum() - might[voter],
+        "faces_great_power": states["great_power"][attacker],
+        "enemies": armies[attacker] + (armies / (1 + roads["distance"][:, attacker] / p["lift_range"]))[friends].sum(),
         **{name: crisis[name] for name in ("intensity", "peak", "clarity", "external")},
         **{name: states[name][voter] for name in ("democracy", "stability", "engaged")},
         **{name: pairs[name][target] for name in ("affinity", "debt", "grievance")},
@@ -61,7 +77,7 @@ def facts_of(fork, voter):
         "defenders": armies[target] + p["tripwire"] * crisis["stationed"] * is_war,
         "own_stationed": crisis["stationed"] * (voter == crisis["stationed_by"]),
         "attackers": armies[attacker],
-        "allies": sum(armies[state] / (1 + distances[state] / p["lift_range"]) for state in members if state != target),
+        "allies": might[allies].sum(),
         "own_army": armies[voter],
         "can_block": True,  # the CSTO decides by consensus
         "word": 0,
@@ -74,6 +90,9 @@ def facts_of(fork, voter):
 
 def computed(fork, voter, leaning):
     values = facts_of(fork, voter) | {"leaning": leaning}
+    fighting = dict(values)
+    exec(EQUATIONS["fighting"], fighting)
+    values |= {name: fighting[name] for name in ("for_stake", "price")}
     exec(EQUATIONS["vote"], values)
     return values
 
@@ -105,6 +124,10 @@ def test_the_equations_of_the_manual_give_every_motive_of_a_vote():
             for name in set(kinds.VOTE_TERMS) - {"anticipation", "promises"}:
                 assert values[name] * values["resolve"] == pytest.approx(vote[f"term_{name}"]), (event, voter, name)
             assert values["utility"] == pytest.approx(vote["utility"]), (event, voter)
+            if values["kind"] == "war":
+                group, crisis = int(fork.proposal["organisation"]), world.crises[fork.crisis]
+                motives = call(war_terms.stake_and_price, world, fork.setting, group, voter, crisis, values["exposure"])
+                assert (values["for_stake"], -values["price"]) == pytest.approx(motives), (event, voter)
     assert events == {"kyrgyz_june_2010", "incursion", "kazakhstan_2022", "armenia_sept_2022"}
 
 

@@ -47,6 +47,7 @@ def opposed(grievance: float = 0.0):
     """A motion for VICTIM, under attack, which FAR will stop; VICTIM has been disappointed so far."""
     small = council(instrument=kinds.PEACEKEEPERS, matter=kinds.USE_OF_FORCE)
     small.world.crises["organisation"][0] = 0
+    small.world.pairs["dependence"][VICTIM, LEADER] = 0.7  # without a stake, the leader would oppose it too
     small.world.pairs["affinity"][FAR, VICTIM], small.world.pairs["affinity"][FAR, FOE] = -1.0, 1.0
     small.world.pairs["grievance"][FAR, VICTIM] = 1.0
     small.world.seats["grievance"][0, VICTIM] = grievance

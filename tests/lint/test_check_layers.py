@@ -88,6 +88,7 @@ CASES = (
         + "reference: {version: 2, since: 2000-01-01, until: 2001-12-31, regimes: {BET: democracy}}\n"),
     ("wrong-unit", re.sub(r"(?m)^    gdp: .*", "    gdp: 20", MINIMAL, count=1)),
     ("absurd-strength", changed("crisis: {kind: unrest,", "crisis: {men: 1000000000000, kind: unrest,")),
+    ("attack-not-delivered", changed("intensity: 0.8, external: 1.0}", "intensity: 0.8, external: 1.0, men: 200000}")),
     ("absurd-strength", changed("active_military: 150000", "active_military: 90000000")),
     ("absurd-strength", re.sub(r"personnel: \d+", "personnel: 90000000", MINIMAL, count=1)),
     ("swapped-coordinates", changed("latitude: 55.0, longitude: 37.0", "latitude: 42, longitude: 47")
@@ -163,7 +164,12 @@ def test_a_card_that_is_never_dealt_is_told_with_the_day_that_it_lacks(tmp_path)
 def test_every_sort_of_the_meaning_layer_that_lint_reports_is_shown_by_a_case():
     begin = list(KEYS).index("flag-never-set")
     own = {key for key in list(KEYS)[begin:] if KEYS[key].layer == "meaning"} - {"pass-failed"}
-    own -= {"not-included", "stale-translation", "bad-font"}  # these need a second file, and have their own tests
+    own -= {
+        "not-included",
+        "stale-translation",
+        "bad-font",
+        "ruler-without-policy",
+    }  # these need a second file, and have their own tests
     assert own == {key for key, _ in CASES}
 
 

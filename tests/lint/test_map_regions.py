@@ -110,5 +110,6 @@ def test_land_that_nobody_gets_is_told():
     assert told(land + asked, WORLD + given) == []
     other = given.replace("by: MIL", "by: POL")
     assert [key for key, *_ in told(land + asked, WORLD + other)] == ["land-never-got"]
-    war = "  war: {at: 2001-01-01, crisis: {kind: aggression, target: POL, by: MIL, places: {a: {kind: town, piece: RU-KGD}}}}\n"
+    crisis = "{kind: aggression, target: POL, by: MIL, men: 2000, places: {a: {kind: town, piece: RU-KGD}}}"
+    war = f"  war: {{at: 2001-01-01, crisis: {crisis}}}\n"
     assert told(land + asked, WORLD + other + war) == []

@@ -105,7 +105,8 @@ SLIPS = (
     ("story", "because: the story}", 'because: "a "good" story"}',
      "syntax", "good", "a quotation mark ends the quotation: put the text in single quotes"),
     ("story", "at_least: 0.1, margin", "at_least: 1000, margin", "bad-value", "at_least", None),
-    ("scenario", "neighbours: [GAL, TOR, SAL]", "neighbours: [Galia, TOR, SAL]", "unknown-state", "Galia", "write GAL"),
+    ("scenario", "neighbours: [GAL, TOR, SAL]", "neighbours: [Gallia, TOR, SAL]", "unknown-state", "Gallia",
+     'did you mean "Galia"?'),
     ("scenario", "focus: LEAGUE", "focus: The League", "bad-id", "The League", "write LEAGUE"),
     ("scenario", "owner: {1990: SAL}", "owner: [SAL]", "wrong-type", "[SAL]", "write SAL"),
     ("scenario", "owner: {1990: SAL}", "owner: [SAL, TOR]", "wrong-type", "[SAL", "a single value, without brackets"),
@@ -128,8 +129,8 @@ SLIPS = (
     ("events", "at: 1991-05-03", "at: 30 February 1991", "bad-value", "30 Feb", None),
     ("events", "occupy: {piece: isle, by: TOR}", "conquer: {piece: isle, by: TOR}",
      "unknown-name", "conquer", 'did you mean "occupy"?'),
-    ("events", "occupy: {piece: isle, by: TOR}", "occupy: {piece: isle, by: Toria}",
-     "unknown-state", "Toria", "write TOR"),
+    ("events", "occupy: {piece: isle, by: TOR}", "occupy: {piece: isle, by: Torria}",
+     "unknown-state", "Torria", 'did you mean "Toria"?'),
     ("events", "occupy: {piece: isle, by: TOR}", "occupy: {piece: isle, by: TOR, if: flag(betrayed)}",
      "unknown-key", "if", "write `if` beside the effect, not inside it: {if: CONDITION, EFFECT: {...}}"),
     ("events", "shift: {variable: insults, by: 1}", "shift: {variable: insults, to: 1}",
@@ -226,8 +227,8 @@ SLIPS = (
     ("scenario", "name: {en: Galia, ru: Галия}", "name: Galia\n    flag: {bands: [#ff0000, #ffffff]}",
      "syntax", "neighbours", "what follows a # is a comment: put a colour in quotes, '#0050a0'"),
     ("scenario", "focus: LEAGUE", "alliance: LEAGUE", "unknown-key", "alliance", "did you mean \"focus\"?"),
-    ("scenario", "format: 2", "format: 6", "unknown-format", "6\n", "it was written for a newer Article 4: install a newer one"),
-    ("scenario", "format: 2", "format: '2'", "unknown-format", "'2'\n", "write 5"),
+    ("scenario", "format: 2", "format: 7", "unknown-format", "7\n", "it was written for a newer Article 4: install a newer one"),
+    ("scenario", "format: 2", "format: '2'", "unknown-format", "'2'\n", "write 6"),
 )  # fmt: skip
 
 

@@ -198,7 +198,7 @@ def test_troops_release_a_scripted_end_unless_it_is_a_fixed_fact(occurs, is_rele
 
 @pytest.mark.parametrize("rule", ["consensus", "majority"])
 @pytest.mark.parametrize("habit", [0, 2])
-def test_the_attacker_expects_what_the_council_does(rule, habit):
+def test_the_attacker_expects_what_the_council_and_the_patron_do(rule, habit):
     start = start_of(
         f"organisations: {{PACT: {{habits: {{help: {habit}}}, charter: {{votes: {{use_of_force: {rule}}}}}}}}}",
         "parameters: {appeal_habit: -2}",
@@ -206,7 +206,12 @@ def test_the_attacker_expects_what_the_council_does(rule, habit):
     run, state = Run(start, 1), start.names.state
     list(run.live(date(2000, 3, 1).toordinal()))
     belief = call(belief_in_help, run.space.world, run.setting, state("RIV"), state("MID"), 0.7, 0.6, 0, 1)
-    came = np.mean([(Run(start, seed).finish()[0]["kind"] == kinds.E_ARRIVED).any() for seed in range(300)])
+    arrivals = (kinds.E_ARRIVED, kinds.E_TROOPS_ARRIVED)
+    runs = [Run(start, seed).finish()[0] for seed in range(300)]
+    # Nobody can come to a raid that is over on its second day.
+    lasting = [rows for rows in runs if (rows["day"][rows["kind"] == kinds.E_OUTCOME] > date(2000, 3, 2).toordinal()).any()]
+    came = np.mean([np.isin(rows["kind"], arrivals).any() for rows in lasting])
+    assert len(lasting) > 200
     assert belief == pytest.approx(came, abs=0.15)
 
 

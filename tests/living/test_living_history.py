@@ -11,6 +11,7 @@ from sim.report.risks import describe_risk, weighed_risks
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load, load_text
+from sim.scenario.reader.formats import FORMAT
 from sim.scenario.reference.measurement import measure_reference
 from sim.vocab import history, kinds, theatre
 
@@ -95,10 +96,11 @@ def test_the_motives_of_an_attack_are_explained():
 def test_an_attacker_weighs_the_voting_rule_of_the_targets_alliance():
     amend = "amend: {{organisation: CSTO, set: {{votes: {{use_of_force: {}}}}}}}"
     peace = '  ukraine_2022: {requires: "false"}\n'  # the rule matters only if Russia is free to help
-    changes = (on("2022-09-01", amend.format(rule)) + peace for rule in ("consensus", "majority"))
-    strict, ballot = (risk_of(change, "armenia_sept_2022") for change in changes)
+    changes = [on("2022-09-01", amend.format(rule)) + peace for rule in ("consensus", "majority")]
+    strict, ballot = (risk_of(change + "parameters: {own_help: 0}\n", "armenia_sept_2022") for change in changes)
     assert 0 < strict.belief_in_help < ballot.belief_in_help
     assert ballot.chance < strict.chance
+    assert risk_of(changes[0], "armenia_sept_2022").belief_in_help >= ballot.belief_in_help, "no veto stops a patron's own help"
 
 
 @pytest.mark.extended
@@ -157,7 +159,7 @@ def test_a_scenario_that_does_not_opt_in_generates_nothing():
 @pytest.mark.extended
 def test_a_variant_of_format_2_inherits_living_history_and_its_format():
     scenario = variant("").scenario
-    assert (scenario.history, scenario.format) == ("living", 5)
+    assert (scenario.history, scenario.format) == ("living", FORMAT)
 
 
 @pytest.mark.extended

@@ -66,7 +66,7 @@ def test_it_is_named_after_its_file_and_begins_in_the_world_of_its_day(invasion)
         ("2001-03-01", "2025-03-01", 3, "or a later `span"),
         ("2001-05-01", "2001-02-01", 6, "write a later day, or `start: 2001-02-01`"),
         ("play: VAL", "play: VAX", 4, 'did you mean "VAL"'),
-        ("play: VAL", "voting: majority", 4, "ballot"),
+        ("play: VAL", "voting: balot", 4, "ballot"),
     ],
 )
 def test_a_mistake_is_told_with_its_line_and_remedy(old, new, line, told):
@@ -107,12 +107,13 @@ def test_a_list_of_scenarios_does_not_give_it_the_summary_of_its_parent(invasion
 
 def test_a_batch_opens_with_the_added_crisis_and_its_copy_repeats_it(invasion, tmp_path, capsys):
     polars = pytest.importorskip("polars")
-    assert main(["batch", invasion, "--runs", "40", "--jobs", "1", "--out", str(tmp_path)]) == 0
+    no_patron = ["--set", "parameters.own_help=0"]  # so that some runs have no troops
+    assert main(["batch", invasion, "--runs", "40", "--jobs", "1", "--out", str(tmp_path), *no_patron]) == 0
     lines = capsys.readouterr().out.splitlines()
     assert len(lines) <= 24 and max(map(len, lines[:-2])) <= 80
     summary = json.loads((tmp_path / "summary.json").read_text())
     crises = polars.read_parquet(tmp_path / "crises.parquet").filter(event="invasion")
-    helped = crises["troops_arrived"].sum()
+    helped = (crises["troops_arrived"] | crises["own_help_arrived"]).sum()
     assert 0 < helped < 40 and f"With troops ({helped} times)" in "\n".join(lines)
     assert sum(summary["own_crisis"]["without_troops"]["outcomes"].values()) == 40 - helped
     votes = polars.read_parquet(tmp_path / "decisions.parquet").filter(event="invasion", instrument="collective_defence")

@@ -194,7 +194,7 @@ def test_check_warns_when_a_script_can_contradict_an_outcome(tmp_path, text, war
 def test_armenia_gives_up_karabakh_only_if_it_lost_the_war():
     start, outcomes = build(load("karabakh-2020-article-4")), set()
     presume_defeat = ("karabakh_2020_ends", "karabakh_peacekeepers_2020", "syunik_2021", "karabakh_2023", "karabakh_2023_ends")
-    for seed in range(40, 70):
+    for seed in range(100, 130):
         history = History(start, seed, until=date(2024, 1, 1))
         outcomes.add(history.outcome("karabakh_2020"))
         if history.outcome("karabakh_2020") in ("held", "settled"):

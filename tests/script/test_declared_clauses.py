@@ -98,7 +98,7 @@ def test_a_bad_order_is_refused_and_changes_nothing(sections, order, reason, tmp
         (clause(level="condition: '1 > 2'"), "no member can table this clause"),
         (clause().replace("organisation: PACT", "organisation: PACK"), 'did you mean "PACT"?'),
         (clause().replace("{tax: 0}", "{}"), "no variable of this id"),
-        (clause("{ISLA: 1}"), 'there is no state "ISLA"'),
+        (clause("{ISLX: 1}"), 'there is no state "ISLX"'),
         (clause("{others: 'stabilty(me)'}"), "stability"),
         ("office_risks: {coup: {state: BIG, title: a coup}}\n", "add `event` or `chance`"),
         ("office_risks: {coup: {state: BIG, title: a coup, event: coup}}\n", "coup"),

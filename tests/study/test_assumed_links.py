@@ -76,7 +76,8 @@ def test_without_a_link_the_baseline_still_repeats_the_record():
 def test_a_deterred_attack_names_deterrence_and_how_to_sweep_it(tmp_path):
     (tmp_path / "majority.yaml").write_text(MAJORITY, encoding="utf-8")
     options = {"runs": 40, "seeds_parted": 3, "as_recorded_until": "2022-01-01", "outcomes": "armenia_sept_2022"}
-    lab.compare("real-timeline", tmp_path / "majority.yaml", change=PEACE, out=tmp_path, jobs=1, **options)
+    change = (*PEACE, "parameters.own_help=0")  # a patron that can come alone deters as much under any rule
+    lab.compare("real-timeline", tmp_path / "majority.yaml", change=change, out=tmp_path, jobs=1, **options)
     named = assumptions(tmp_path)
     assert [parameter for name, parameter in named if name == "armenia_sept_2022"] == ["deterrence_weight"]
     assert named["armenia_sept_2022", "deterrence_weight"]["without"] == pytest.approx(0.0, abs=0.03)

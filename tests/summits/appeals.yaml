@@ -1,5 +1,5 @@
 # The five allies again, with two appeals in place of the summits. Nothing is dealt, so that tests know the course.
-format: 5
+format: 6
 id: appeals
 title: "Two appeals"
 extends: five.yaml

@@ -211,19 +211,20 @@ def test_a_beaten_group_grows_back_faster_while_it_is_paid_and_never_beyond_its_
 
 
 @pytest.mark.parametrize(
-    ("state", "democracy", "dead", "leaves"),
-    [(BLR, 0.5, 90, False), (BLR, 0.5, 110, True), (BLR, 0.1, 110, False), (RUS, 0.5, 190, False), (RUS, 0.5, 210, True)],
+    ("democracy", "tie", "dead", "leaves"),
+    [(0.5, 0.0, 90, False), (0.5, 0.0, 110, True), (0.1, 0.0, 110, False), (0.5, 0.5, 190, False), (0.5, 0.5, 210, True)],
 )
-def test_a_government_brings_its_soldiers_home_when_a_tenth_has_died_an_unfree_or_a_leading_one_later(
-    state, democracy, dead, leaves
+def test_a_government_brings_its_soldiers_home_when_a_tenth_has_died_and_later_if_unfree_or_with_a_stake(
+    democracy, tie, dead, leaves
 ):
     small = fought(words.RUNNING)
     dead *= small.setting.parameters["war_losses"][0]  # a war between armies is expected to cost so much more
-    world, left = small.world, 1000.0 - dead
+    world, left, state = small.world, 1000.0 - dead, BLR
     force = call(open_deployment, world, 0, kinds.PEACEKEEPERS, world.crises["serial"][0], -1, ARM, 0, 1000.0, 60.0, 7)
     guest = world.formations[0, words.FIRST[2]]
     guest.owner, guest.deployment, guest.men, guest.lost = state, world.deployments["serial"][force], left, dead
-    world.states["democracy"][state] = democracy
+    world.states["democracy"][state], world.organisations["credibility"][0] = democracy, 0.0
+    world.pairs["dependence"][ARM, state], world.pairs["dependence"][state, ARM] = tie, 0.0
     world.contingents["troops"][force, state] = world.deployments["troops"][force] = world.states["troops_abroad"][state] = left
     call(allied_forces.lose_patience, world, small.setting, 0)
     assert told(small, kinds.E_BROUGHT_HOME) == [state] * leaves

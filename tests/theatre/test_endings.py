@@ -49,6 +49,7 @@ def test_an_invader_sees_after_days_that_it_is_outmatched_and_rebels_have_no_hom
     theatre, (holder, challenger) = small.world.theatres[0], small.world.theatre_sides[0]
     call(verdict.count_places, small.world, 0)
     holder.power, challenger.power, challenger.cause, challenger.state, theatre.turn = 90_000.0, 900.0, 0.5, state, words.DAILY
+    theatre.next_turn = theatre.opened + 7
     assert bool(call(prospects.is_outmatched, theatre, holder, challenger)) is gives_up
     broken = call(prospects.rebel_defeat_probability, small.world, small.setting, 0)
     assert (broken == 0.0) is gives_up

@@ -31,7 +31,10 @@ def test_a_recorded_war_keeps_its_end_near_the_recorded_balance_only():
     trimmed = crises_of(karabakh({"shift": {"active_military": "AZE", "by": "-10%"}}), "karabakh_2020")
     assert len(trimmed) >= 20 and set(trimmed["outcome"]) == {"territory_lost"}
     assert trimmed["ended"].mode().to_list() == [date(2020, 11, 10)]
-    disarmed = crises_of(karabakh({"set": {"active_military": "AZE", "to": 8_000}}), "karabakh_2020")
+    world = karabakh({"set": {"active_military": "AZE", "to": 8_000}})
+    assert len(crises_of(world, "karabakh_2020")) <= 2, "a state without its army seldom starts its recorded war"
+    world["events"]["change"]["at"] = "2020-09-27"  # the war has begun that morning
+    disarmed = crises_of(world, "karabakh_2020")
     assert len(disarmed) >= 10 and (disarmed["outcome"] == "territory_lost").mean() <= 0.15
 
 

@@ -190,12 +190,13 @@ def test_a_crowd_that_hunts_its_neighbours_is_spent_in_days_and_sooner_where_the
     assert 150 < dead[0] < 1500
 
 
-def test_an_invader_that_is_outmatched_goes_home_unless_it_is_sure_of_its_cause():
+def test_an_invader_that_is_outmatched_goes_home_unless_it_is_sure_of_its_cause_or_has_troops_yet_to_commit():
     small = laid_out("Georgia 2008")
     theatre, sides = small.world.theatres[0], small.world.theatre_sides
-    theatre.turn, theatre.taken, theatre.wanted = words.DAILY, 0.2, 1.0
+    theatre.turn, theatre.taken, theatre.wanted, theatre.next_turn = words.DAILY, 0.2, 1.0, theatre.opened + 7
     sides["target"][0], sides["will"][0], sides["state"][0] = 1, 0.8, (0, 1)
     sides["power"][0], sides["reserve"][0] = (30_000.0, 6_000.0), 0.0
-    for cause, outcome in ((0.6, words.HELD_OUT), (0.95, words.RUNNING)):
+    for cause, men, outcome in ((0.6, 10_000, words.HELD_OUT), (0.95, 10_000, words.RUNNING), (0.6, 500_000, words.RUNNING)):
         sides["cause"][0, words.CHALLENGER] = cause
+        sides["start"][0, words.CHALLENGER] = sides["men"][0, words.CHALLENGER] = men
         assert call(verdict.outcome_of_exhaustion, small.world, small.setting, 0) == outcome

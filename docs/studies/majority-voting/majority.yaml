@@ -1,4 +1,4 @@
-format: 5
+format: 6
 id: majority
 title: Majority voting on force
 extends: real-timeline

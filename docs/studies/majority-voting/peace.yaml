@@ -1,4 +1,4 @@
-format: 5
+format: 6
 id: peace
 title: No invasion of Ukraine
 extends: real-timeline

@@ -1,4 +1,4 @@
-format: 5
+format: 6
 id: placebo
 title: Majority voting on sanctions
 extends: real-timeline

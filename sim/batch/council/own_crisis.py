@@ -6,7 +6,7 @@ from typing import Any
 
 import polars as pl
 
-from sim.batch.council.crisis_totals import CRISIS, TABLES, strength_of
+from sim.batch.council.crisis_totals import CRISIS, TABLES, strength_of, with_own_help
 from sim.batch.parquet import scan_table
 
 Data = dict[str, Any]
@@ -26,18 +26,17 @@ def count_own_crisis(folder: Path, focus: str, totals: list[Data], own: list[str
     if entry is None:
         return {}
     crises, decisions, forces = (scan_table(folder / f"{name}.parquet").filter(~pl.col("faulted")) for name in TABLES)
-    crises = crises.filter(event=entry["event"], kind=entry["kind"], target=entry["target"]).collect().lazy()
-    ends = (
-        crises.drop_nulls("outcome").group_by("troops_arrived", "outcome").len().sort("len", "outcome", descending=[True, False])
-    )
-    dead = crises.drop_nulls("outcome").group_by("troops_arrived").agg(pl.col("dead").median())
+    crises = with_own_help(crises).filter(event=entry["event"], kind=entry["kind"], target=entry["target"])
+    crises = crises.with_columns(is_helped=pl.col("troops_arrived") | pl.col("own_help_arrived")).collect().lazy()
+    ends = crises.drop_nulls("outcome").group_by("is_helped", "outcome").len().sort("len", "outcome", descending=[True, False])
+    dead = crises.drop_nulls("outcome").group_by("is_helped").agg(pl.col("dead").median())
     arrived = forces.filter(pl.col("arrived").is_not_null()).join(crises.select(*CRISIS, "date"), on=CRISIS)
     force = arrived.group_by(CRISIS).agg(pl.col("troops").sum(), days=(pl.col("arrived") - pl.col("date")).dt.total_days().min())
     counted: Data = {"event": entry["event"], "target": entry["target"], "kind": entry["kind"]}
     counted |= force.select(pl.col("troops", "days").median()).collect().row(0, named=True)
     for key, has_help in (("with_troops", True), ("without_troops", False)):
-        outcomes = ends.filter(troops_arrived=has_help).select("outcome", "len").collect()
-        deaths = dead.filter(troops_arrived=has_help).collect()["dead"]
+        outcomes = ends.filter(is_helped=has_help).select("outcome", "len").collect()
+        deaths = dead.filter(is_helped=has_help).collect()["dead"]
         counted[key] = {"outcomes": dict(outcomes.iter_rows()), "dead": next(iter(deaths), None)}
     return {"own_crisis": counted | {"votes": _votes(crises, decisions.filter(organisation=focus))}}
 

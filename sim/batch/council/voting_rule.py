@@ -6,7 +6,7 @@ import numpy as np
 
 from sim.scenario.build import Start
 from sim.scenario.build_law import law_of
-from sim.scenario.merging.what_if import AMENDMENT
+from sim.scenario.merging.voting import AMENDMENT
 from sim.scenario.models.amendments import charter_on
 from sim.scenario.models.charters import amended
 from sim.scenario.models.effects import bodies

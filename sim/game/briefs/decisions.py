@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from sim.game.briefs import wording
+from sim.game.briefs.own_help import own_help_brief
 from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.votes import stands_on
 from sim.game.session import Game
@@ -23,6 +24,7 @@ ASKS = translatable({
     "membership": "Do you apply?", "sign": "Do you sign the treaty?", "deal": "Do you take the deal?",
     "keep": "Do you keep your word?", "visit": "Whom do you visit?", "call": "Do you keep your pledge?",
     "summit": "What do you table?", "phone": "Whom do you telephone?", "choose": "What do you do?",
+    "own_help": "Do you send troops of your own?",
 })  # fmt: skip
 """What each kind of decision asks."""
 TITLES = translatable({
@@ -30,6 +32,7 @@ TITLES = translatable({
     "consent no": "Refuse", "consent yes": "Consent", "renew no": "Do not sign", "renew yes": "Sign",
     "sign no": "Do not sign", "sign yes": "Sign", "deal no": "Refuse the deal", "deal yes": "Accept the deal",
     "keep no": "Break your word", "keep yes": "Keep your word", "membership stay": "Stay outside", "membership apply": "Apply",
+    "own_help no": "Send no troops", "own_help yes": "Send troops",
 })  # fmt: skip
 """The titles of answers, by kind of decision and option. Others are called as their option is."""
 MEANINGS = translatable({
@@ -67,6 +70,8 @@ def decision_brief(game: Game, decision: OpenDecision) -> Brief:
         return _deal(game, decision, brief)
     if kind == "contribute":
         return _request(game, decision, brief)
+    if kind == "own_help":
+        return own_help_brief(game, decision, brief)
     if kind == "consent" and organisation is None:
         return brief._replace(title=names.text("bases", decision.subject), text=translate("It needs your consent.", language))
     if kind in ("appeal", "escalate", "consent"):

@@ -17,7 +17,9 @@ from sim.scenario.load import load, load_saved
 from sim.scenario.merging.resolve import accepting_later_effects
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
+from sim.scenario.reader.discovery import find
 from sim.scenario.reader.text_files import decoded
+from sim.scenario.watched_files import WatchedFiles
 from sim.summits.schedule import take_due_steps
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
@@ -45,10 +47,19 @@ class Setup:
     """Cards dealt to the player in recent games. Other cards are dealt first."""
 
 
-@lru_cache(maxsize=8)
 def start_of(scenario: str, overrides: tuple[str, ...], crises: str, uncertain: bool) -> Start:
-    """Build a scenario's initial state, cached across games. Raises ScenarioError with all diagnostics."""
-    return build_at_start(load(scenario, overrides), crises=crises, uncertain=uncertain)
+    """Return the initial state of a scenario as its files are now. Raises ScenarioError with all diagnostics."""
+    cached = _cache_slot(find(scenario).resolve(), scenario, overrides, crises, uncertain)
+    if not cached or cached[0][0].have_changed():
+        files = WatchedFiles([scenario])
+        cached[:] = [(files, build_at_start(load(scenario, overrides), crises=crises, uncertain=uncertain))]
+    return cached[0][1]
+
+
+@lru_cache(maxsize=8)
+def _cache_slot(*_key: object) -> list[tuple[WatchedFiles, Start]]:
+    """Return the list that holds the last state built for some arguments, with the files that it was built from."""
+    return []
 
 
 class GameStart:

@@ -4,11 +4,13 @@ from datetime import date
 
 import numpy as np
 
+from sim.compiler import call
 from sim.game.core.monthly_samples import are_in
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.world.buffer import StateBuffer
+from sim.world.crises.rapid_force import standing_force
 from sim.world.layout import Setting, World
 
 
@@ -111,12 +113,13 @@ class Snapshot:
         rows, found = self.world.units, dict[int, int]()
         here = self.assigned_units()
         for force in self.open_rows("deployments"):
-            if self.world.deployments["organisation"][force] < 0:  # an expedition takes none of them
+            organisation, instrument = (int(self.world.deployments[column][force]) for column in ("organisation", "instrument"))
+            if organisation < 0:  # an expedition takes none of them
                 continue
+            sort = call(standing_force, self.world, organisation, instrument)
             contingents = self.world.contingents[force]
             for sender in np.flatnonzero((contingents["arrives"] < NEVER) & (contingents["troops"] > 0)):
                 left = float(contingents["troops"][sender])
-                sort = self.world.deployments["instrument"][force]
                 for unit in np.flatnonzero(here & (rows["owner"] == sender) & (rows["force"] == sort)):
                     if left > 0 and int(unit) not in found:
                         found[int(unit)] = int(force)

@@ -110,6 +110,7 @@ def answers(view: AgendaContext) -> Iterator[Matter]:
 ASKED = {
     "appeal": Message("ask for help"),
     "contribute": Message("send troops"),
+    "own_help": Message("send troops of your own"),
     "consent": Message("let them in"),
     "escalate": Message("answer the fighting"),
     "renew": Message("sign for another term"),

@@ -99,7 +99,7 @@ def refusal_of(space: StateBuffer, setting: Setting, names: Names, order: Order)
 
 def answer_order(decision: OpenDecision, option: str, by: str = "person") -> Order:
     """Return the order that answers a decision. A contribution sends the number of troops requested."""
-    value = decision.value if decision.kind == "contribute" and option == "yes" else 0.0
+    value = decision.value if decision.kind in ("contribute", "own_help") and option == "yes" else 0.0
     organisation = str(decision.organisation) if decision.organisation is not None else None
     return Order(str(decision.state), decision.kind, option, decision.subject, value, None, organisation, by)
 

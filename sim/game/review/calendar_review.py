@@ -214,6 +214,8 @@ def _arrivals(game: Game, seat: str) -> Counter[str]:
     for event in game.events:
         if event.day >= first and event.kind == kinds.EVENT_KINDS[kinds.E_MOBILISED] and event.who == seat:
             forces.add(event.subject)
+        elif event.day >= first and event.kind == kinds.EVENT_KINDS[kinds.E_TROOPS_SENT] and event.whom == seat:
+            troops.update({event.who: round(event.value)} if event.who and event.organisation else {})  # a patron's own help
         elif event.kind == kinds.EVENT_KINDS[kinds.E_ARRIVED] and event.subject in forces and event.who:
             troops[event.who] += round(event.value)
     return troops

@@ -61,13 +61,14 @@ def goal_results(cabinet: "Cabinet") -> list[GoalResult]:
 
 
 def troops_arrived(game: "GamePosition") -> dict[tuple[str, str], set[int]]:
-    """Return the years in which a council's troops have arrived during the game, by sender and host.
+    """Return the years in which a council's or a patron's troops have come during the game, by sender and host.
 
-    Observers do not count. Nor do expeditions, which may fight against their host.
+    Observers do not count. Nor do a scenario's expeditions, which may fight against their host.
     """
     states, years = game.names.states, dict[tuple[str, str], set[int]]()
     for row in game.branch.events[: game.seen_events]:
         is_troops = row["kind"] == kinds.E_ARRIVED and row["detail"] in kinds.TROOPS
+        is_troops |= row["kind"] == kinds.E_TROOPS_SENT and row["organisation"] >= 0
         if is_troops and row["day"] >= game.first_day and row["who"] != row["whom"]:
             years.setdefault((states[row["who"]], states[row["whom"]]), set()).add(date.fromordinal(int(row["day"])).year)
     return years

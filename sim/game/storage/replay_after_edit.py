@@ -3,7 +3,7 @@
 from datetime import date
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from sim.game.core.setup import GameStart, start_of
+from sim.game.core.setup import GameStart
 from sim.orders.edits import Refusal
 
 if TYPE_CHECKING:
@@ -29,7 +29,6 @@ def replay_in_current_scenario(old: "Game") -> Relived:
         ScenarioError: The scenario is invalid.
         ValueError: A played state no longer exists.
     """
-    start_of.cache_clear()  # the cache holds the old files
     game = type(old)(GameStart(old.setup))
     game.govern_by_computer()
     orders = old.branch.entries[: old.branch.orders_before(old.day) + old.given_today]

@@ -14,7 +14,7 @@ from sim.world.tables.questions import COPY
 
 REFERENCES = {
     "states": """now.outcome_state states.heir organisations.leading organisations.chair organisations.secretary procedures.veto
-        disputes.first disputes.second crises.target crises.aggressor crises.stationed_by
+        organisations.absent_leader disputes.first disputes.second crises.target crises.aggressor crises.stationed_by
         actors.sponsor actors.refuge theatre_sides.state
         formations.owner proposals.target proposals.proposer decisions.state decisions.whom deployments.host units.owner
         units.home bases.host bases.holder rulings.target rulings.aggressor chronicle.who chronicle.whom pieces.owner

@@ -142,7 +142,7 @@ class Schedule:
     def _is_beside_calendar(self, decision: OpenDecision) -> bool:
         """Return whether a decision is not one of a calendar's steps, while its seat prepares for the crisis."""
         calendar = Calendar(self.game, str(decision.state))
-        return decision.kind not in DECISIONS and calendar.exists and calendar.stage == "open"
+        return decision.kind not in (*DECISIONS, "own_help") and calendar.exists and calendar.stage == "open"
 
     def _is_put(self, vote: Turn) -> bool:
         key = self._key(vote)

@@ -16,13 +16,14 @@ from sim.orders.order import Order
 from sim.orders.troop_orders import BY_MANDATE, free_orders, instrument_of, is_bound
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
-from sim.theatre.losses import lethality
+from sim.theatre.allied_forces import tolerated_losses
 from sim.theatre.outcome import SPENT
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
 from sim.vocab import kinds, law
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
+from sim.world.crises.rapid_force import standing_force
 
 RARE = 0.02
 """The chance below which an outcome is not listed."""
@@ -206,7 +207,9 @@ class Battlefield:
         listed, today = self._world.units, int(self._world.now["day"][0])
         serving = (listed["owner"] == owner) & (listed["since"] <= today) & (listed["until"] >= today)
         if force:
-            serving &= listed["force"] == instrument_of(self.battle.space, force)
+            sent = self._world.deployments[self._world.deployments["serial"] == force]
+            sorts = [call(standing_force, self._world, int(one["organisation"]), int(one["instrument"])) for one in sent]
+            serving &= np.isin(listed["force"], sorts)
             serving &= np.isin(listed["deployment"], (0, force))  # a unit cannot be in two places
         largest = sorted(np.flatnonzero(serving), key=lambda unit: -float(listed["personnel"][unit]))
         rank = 0 if force else row - words.FIRST[2]
@@ -227,15 +230,13 @@ class Battlefield:
 
     def mandate(self, unit: Unit) -> Mandate | None:
         """Return the terms of an allied unit, or None if its force has been dissolved."""
-        world, parameters, troops = self._world, self.battle.setting.parameters[0], self._troops[unit.row]
+        world, troops = self._world, self._troops[unit.row]
         forces = np.flatnonzero((world.deployments["serial"] == troops["deployment"]) & (world.deployments["serial"] > 0))
         if not len(forces):
             return None
         force, contingents, owner, limit = world.deployments[forces[0]], world.contingents[forces[0]], troops["owner"], None
         if owner >= 0:
-            share = parameters["patience"] * (parameters["patience_unfree"] - world.states["democracy"][owner])
-            share *= 2.0 if force["organisation"] >= 0 and world.organisations["leading"][force["organisation"]] == owner else 1.0
-            share *= call(lethality, world, self.battle.setting, self.battle.slot)
+            share = call(tolerated_losses, world, self.battle.setting, self.battle.slot, int(forces[0]), int(owner))
             limit = max(1, round(share * (troops["men"] + troops["lost"])))
         sent = np.flatnonzero((contingents["answer"] == 1) & (contingents["troops"] > 0.0))
         senders = tuple(self.battle.names.states[state] for state in sent)

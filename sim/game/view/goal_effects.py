@@ -86,6 +86,9 @@ class GoalEffects(Subject):
         if (order.kind, order.option) == ("contribute", "yes"):
             forces = space.world.deployments
             return self.of_sending(int(forces["host"][forces["serial"] == order.subject][0]))
+        if (order.kind, order.option) == ("own_help", "yes"):
+            crises = space.world.crises
+            return self.of_sending(int(crises["target"][crises["serial"] == order.subject][0]))
         if order.kind in ("deal", "keep") and order.option == "yes":
             return self._of_promises(space.fork(), space.world.deals["number"].tolist().index(order.subject))
         return []

@@ -36,6 +36,9 @@ class Episode(NamedTuple):
         forces: The rows that mobilised the council's forces.
         contingents: Who came, largest first.
         ending: The row of its outcome, or of its end if it was not fought out. None if it outlasts the logs.
+        patron_sent: The row with which the council's leading power sent troops of its own, or None.
+        own_help: Those troops, if any came. They are no part of `contingents` or of the council's `answer`.
+        has_rapid_force: Whether units of the rapid reaction force led a force for collective defence.
     """
 
     opening: np.record
@@ -45,6 +48,14 @@ class Episode(NamedTuple):
     forces: tuple[np.record, ...]
     contingents: tuple[Contingent, ...]
     ending: np.record | None
+    patron_sent: np.record | None = None
+    own_help: Contingent | None = None
+    has_rapid_force: bool = False
+
+    @property
+    def helpers(self) -> tuple[Contingent, ...]:
+        """All troops that came: the council's contingents, then the patron's own."""
+        return self.contingents if self.own_help is None else (*self.contingents, self.own_help)
 
     @property
     def serial(self) -> int:
@@ -166,14 +177,20 @@ def read_episode(opening: np.record, council: int, events: np.ndarray, rulings: 
     forces = tuple(events[index] for index in np.flatnonzero(is_force & np.isin(events["day"], sent_on)))
     endings = rows_of(events, kinds.E_OUTCOME, serial) or rows_of(events, kinds.E_CRISIS_ENDED, serial)
     appeal = max(appeals, key=lambda row: BY_STRENGTH.index(int(row["detail"])), default=None)
-    return Episode(opening, council, appeal, own, forces, _contingents(forces, events), next(iter(endings), None))
+    arrivals = [row for force in forces for row in rows_of(events, kinds.E_ARRIVED, int(force["subject"]))]
+    sent = next((row for row in rows_of(events, kinds.E_TROOPS_SENT, serial) if row["organisation"] == council), None)
+    alone = [row for row in rows_of(events, kinds.E_TROOPS_ARRIVED, serial) if sent is not None and row["who"] == sent["who"]]
+    return Episode(
+        opening, council, appeal, own, forces, _contingents(arrivals), next(iter(endings), None), patron_sent=sent,
+        own_help=next(iter(_contingents(alone)), None),
+        has_rapid_force=any(rows_of(events, kinds.E_RAPID_FORCE_FIRST, int(force["subject"])) for force in forces),
+    )  # fmt: skip
 
 
-def _contingents(forces: Sequence[np.record], events: np.ndarray) -> tuple[Contingent, ...]:
+def _contingents(rows: Sequence[np.record]) -> tuple[Contingent, ...]:
     arrivals: dict[int, list[np.record]] = {}
-    for force in forces:
-        for row in rows_of(events, kinds.E_ARRIVED, int(force["subject"])):
-            arrivals.setdefault(int(row["who"]), []).append(row)
+    for row in rows:
+        arrivals.setdefault(int(row["who"]), []).append(row)
     found = (
         Contingent(
             state,

@@ -1,6 +1,7 @@
 """A whole run without players, with its grave crises. Any of its days is simulated again when it is needed."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import date
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -22,8 +23,9 @@ from sim.report.leaders import Leaders
 from sim.report.narrator import FOLLOWED
 from sim.report.sentences import EventContext
 from sim.scenario.load import load
-from sim.scenario.merging.what_if import CRISIS_MATTERS
+from sim.scenario.merging.voting import CRISIS_MATTERS
 from sim.scenario.own_entries import own_entries
+from sim.scenario.start import Start
 from sim.vocab import kinds
 
 MOST_ADDED = 20
@@ -63,18 +65,22 @@ class History(Story):
 
     Attributes:
         digest: That of its last day.
+        own: The events with the crises that a variant's author has added.
         ending: The scenario's named ending that holds then, or None.
     """
 
-    def __init__(self, setup: Setup, changes: tuple[RuleChange, ...] = ()) -> None:
+    def __init__(self, setup: Setup, changes: tuple[RuleChange, ...] = (), like: "History | None" = None) -> None:
         """Simulate the whole history. Of `setup`, players and bookmark are ignored.
+
+        It has the scenario of the history `like`, or else that of the files as they are now.
 
         Raises:
             ScenarioError: The scenario is invalid.
             ValueError: The seed is out of range, or the run fails.
         """
         self.setup, self.changes = Setup(setup.scenario, setup.seed, {}, setup.crises, setup.uncertain, setup.overrides), changes
-        self.start = GameStart(self.setup).start
+        self.start: Start = like.start if like else GameStart(self.setup).start
+        self.own: list[str] = like.own if like else own_entries(load(setup.scenario, setup.overrides)).get("events", [])
         run = Run(self.start, setup.seed)
         self.first_day, self.last_day = run.day, run.last_day
         self.focus = int(run.space.world.now["focus"][0])
@@ -88,12 +94,11 @@ class History(Story):
     @cached_property
     def added(self) -> frozenset[int]:
         """The serials of the crises that a variant's author has added. They are shown however slight they are."""
-        own = own_entries(load(self.setup.scenario, self.setup.overrides)).get("events", ())
         happened = self.events[self.events["kind"] == kinds.E_HAPPENED]
-        days = happened["day"][np.isin(happened["subject"], [self.names.event(name) for name in own])].tolist()
+        days = happened["day"][np.isin(happened["subject"], [self.names.event(name) for name in self.own])].tolist()
         crises = (self.morning(day + 1).space.world.crises for day in days[:MOST_ADDED])
         rows = (row for table in crises for row in table if row["serial"] > 0 and 0 <= row["event"] < len(self.names.events))
-        return frozenset(int(row["serial"]) for row in rows if self.names.events[row["event"]] in own)
+        return frozenset(int(row["serial"]) for row in rows if self.names.events[row["event"]] in self.own)
 
     def _occasions(self) -> tuple[Occasion, ...]:
         return history_with(self._source, ())
@@ -123,7 +128,7 @@ class History(Story):
 
     def changed(self, change: RuleChange) -> "History":
         """Return the history with the same draws and another voting rule. Changes from that day on are dropped."""
-        return History(self.setup, (*(one for one in self.changes if one.day < change.day), change))
+        return History(self.setup, (*(one for one in self.changes if one.day < change.day), change), self)
 
     @cached_property
     def _successions(self) -> list[tuple[int, list[Name | None]]]:
@@ -146,10 +151,8 @@ class History(Story):
         Raises:
             ValueError: The seat's game has ended before that day.
         """
-        setup = self.setup
-        game = Game.start(
-            setup.scenario, setup.seed, {seat: PERSON} if seat else {}, setup.crises, setup.uncertain, setup.overrides
-        )
+        game = Game(GameStart(replace(self.setup, governors={seat: PERSON} if seat else {}), self.start))
+        game.govern_by_computer()
         edits = [entry for change in self.changes if change.day <= day for entry in change.edits()]
         if seat:
             edits = [_edit(self.first_day, "states", [seat], "played", 0), *edits, _edit(day, "states", [seat], "played", 1)]

@@ -76,6 +76,18 @@ class PlayedStory(Story):
         is_planned = bool(found) and self.last_day <= max(one.last_day for one in found) < NEVER
         return tuple(sorted(found, key=lambda one: -one.troops)) if is_planned else ()
 
+    def own_help_under_way(self, episode: Episode) -> Contingent | None:
+        """Return a patron's own troops for an open crisis with their planned days, until all of them have arrived."""
+        world, sent = self._today.space.world, episode.patron_sent
+        if episode.ending is not None or sent is None:
+            return None
+        is_its = (world.deployments["crisis"] == episode.serial) & (world.deployments["decided"] == sent["day"])
+        for row in world.contingents[is_its & (world.deployments["organisation"] < 0) & (world.deployments["serial"] > 0)]:
+            troops, arrives, complete = (row[field][sent["who"]] for field in ("troops", "arrives", "complete"))
+            if troops >= 1.0 and self.last_day <= complete < NEVER:
+                return Contingent(int(sent["who"]), float(troops), int(arrives), int(complete))
+        return None
+
     def is_own(self, episode: Episode) -> bool:
         """Return whether a player has given orders in a crisis, or has appealed in it in a game without a calendar."""
         has_appealed = episode.appeal is not None and self.names.states[episode.target] in self._game.seats.people

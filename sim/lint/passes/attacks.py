@@ -1,22 +1,29 @@
-"""Detect crises that can never begin: the attacker has no army, keeps its troops at home, or is a group that is absent."""
+"""Detect attacks that can never begin, or that the attacker cannot deliver in the size that is written."""
 
+import math
 from collections.abc import Iterator
 from datetime import date
 
+from sim.compiler.decorators import uncompiled
 from sim.lint.context import LintContext
 from sim.lint.finding import LIKELY
 from sim.lint.reachability import Reachability
+from sim.scenario.build import great_circle
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects.crises import War, bounds_of
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.models.series import knots, value_on
 from sim.scenario.reader.document import KeyPath
+from sim.world.military.at_hand import reach_at
+from sim.world.military.reach import reach_under_fire
 from sim.world.parameters import PARAMETERS
 
 ATTACKS = ("aggression", "border_clash")
 LAST_FIGHTS = ("settled", "government_fallen")
 """Outcomes after which an armed group becomes a political party or the government."""
+NOTICEABLE = 0.8
+"""The share of an attacking force below which the author is told what arrives."""
 
 
 def crises_that_cannot_begin(view: LintContext) -> None:
@@ -56,16 +63,16 @@ def _of_a_state(view: LintContext, crisis: CrisisEffect, first: date, last: date
     army = knots(state.active_military, scenario.span.first.toordinal())
     if all(value_on(army, day) <= 0 for day in (begin, end, *(knot.day for knot in army if begin < knot.day < end))):
         return f"{name} has no army"
-    is_war = crisis.kind == "aggression" or bounds_of(crisis.intensity)[1] >= _clash_to_war(scenario)
+    is_war = crisis.kind == "aggression" or bounds_of(crisis.intensity)[1] >= _parameter(scenario, "clash_to_war")
     if is_war and state.troops_at_home is not None and state.troops_at_home <= first:
         return f"{name} keeps its troops at home from {state.troops_at_home}, and this is a war"
     return None
 
 
-def _clash_to_war(scenario: Scenario) -> float:
-    """Return the intensity at which a clash counts as a war in this scenario."""
-    given = scenario.parameters.get("clash_to_war")
-    return next(one.default for one in PARAMETERS if one.name == "clash_to_war") if given is None else bounds_of(given)[1]
+def _parameter(scenario: Scenario, name: str) -> float:
+    """Return a parameter's value in this scenario, or the top of its range."""
+    given = scenario.parameters.get(name)
+    return next(one.default for one in PARAMETERS if one.name == name) if given is None else bounds_of(given)[1]
 
 
 def _of_a_group(view: LintContext, crisis: CrisisEffect, first: date, last: date) -> str | None:
@@ -80,3 +87,39 @@ def _of_a_group(view: LintContext, crisis: CrisisEffect, first: date, last: date
             if other.by == crisis.by and other.ends in LAST_FIGHTS and other.until is not None and other.until < first:
                 return f"{crisis.by} no longer exists once {name} has ended as scripted, on {other.until}"
     return None
+
+
+def attacks_that_cannot_be_delivered(view: LintContext) -> None:
+    """Report attacks with more men than the attacker has, or can bring to a country that it does not border."""
+    scenario = view.scenario
+    for name, event in scenario.events.items():
+        for path, crisis in crises_of(event) if event.occurs != "conditioned" else ():
+            state, day = attacker_of(scenario, crisis), (event.at or Reachability.of(view).earliest(name)).toordinal()
+            country = crisis.country or crisis.target
+            is_by_army = crisis.kind == "aggression" and crisis.ends is None and crisis.by not in scenario.actors
+            if not is_by_army or state not in scenario.states or country not in scenario.states or state == country:
+                continue
+            if not view.may_change("active_military", state) and (found := _shortfall(scenario, crisis, state, country, day)):
+                place = ("events", name, *path, *(("men",) if crisis.men else ()))
+                view.tell("attack-not-delivered", place, *found, confidence=LIKELY, at_key=not crisis.men)
+
+
+def _shortfall(scenario: Scenario, crisis: CrisisEffect, state: str, country: str, day: int) -> tuple[str, str] | None:
+    """Return a message and a remedy if `sim.theatre.first_day.limit_attacker` cuts an attack noticeably."""
+    attacker, target = scenario.states[state], scenario.states[country]
+    army, other = (value_on(knots(one.active_military, scenario.span.first.toordinal()), day) for one in (attacker, target))
+    usual = _parameter(scenario, "army_at_front") * min(army, _parameter(scenario, "attack_odds") * other)
+    wanted, most, cause = crisis.men or usual, army, f"{state} has an army of {army:,.0f} on that day"
+    remedy = f"lower `men`, or raise the `active_military` of {state}"
+    if country not in attacker.neighbours and state not in target.neighbours:
+        ends = (math.radians(angle) for one in (attacker, target) for angle in (one.capital.latitude, one.capital.longitude))
+        distance = great_circle(*ends)
+        reach = uncompiled(reach_at)(distance, _parameter(scenario, "lift_range"))
+        most *= uncompiled(reach_under_fire)(reach, attacker.great_power)
+        cause += f", and no land border with {country}, which is {distance:,.0f} km away"
+        remedy = (
+            f"set `men` to at most {math.floor(most)}, or list {country} under the `neighbours` of {state} if they share a border"
+        )
+    if army <= 0.0 or most >= NOTICEABLE * wanted:
+        return None
+    return f"at most {math.floor(most):,} of the {wanted:,.0f} attackers will arrive: {cause}", remedy

@@ -50,7 +50,8 @@ class LeaderIndex:
     def __init__(self, view: LintContext) -> None:
         self.view = view
         self.by_word: dict[tuple[str, str], list[NamedLeader]] = {}
-        for leader in _named_leaders(view.scenario):
+        # The parent's texts were written without the neighbours' leaders, so a shared word there is chance.
+        for leader in (one for one in _named_leaders(view.scenario) if one.state not in view.written.neighbours):
             for language, name in leader.name.items():
                 grammar = get_language(language).grammar
                 forms = grammar.forms - grammar.prepositions.keys()

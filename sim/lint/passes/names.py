@@ -120,9 +120,13 @@ def files_not_included(view: LintContext) -> None:
         return
     included = main.data.get("include") or []
     for file in sorted(path.parent.glob("*.yaml")):
-        if file.name != MAIN_FILE and file.name not in included and _is_a_part(file):
+        if file.name != MAIN_FILE and file.name not in included and not _is_of_neighbours(view, file) and _is_a_part(file):
             message = f"{quote(file.name)} is in the folder but is not included, so it is ignored"
             view.tell("not-included", ("include",), message, f"add it: include: [{', '.join([*included, file.name])}]")
+
+
+def _is_of_neighbours(view: LintContext, file: Path) -> bool:
+    return file.absolute() == Path(view.written.neighbours_file)
 
 
 def _is_a_part(file: Path) -> bool:

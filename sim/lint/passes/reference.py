@@ -28,8 +28,9 @@ def reference_that_does_not_fit(view: LintContext) -> None:
 
         if (warning := staleness_of(loaded, build)) is not None:
             view.findings.append(Finding(warning))
-    unchanged = loaded.load_unchanged(()).scenario
-    for name in weighed_events(view.scenario):
+    measured = loaded.scenario.reference.events if loaded.scenario.reference and loaded.written.neighbours else ()
+    for name in (name for name in weighed_events(view.scenario) if name not in measured):
+        unchanged = loaded.load_unchanged(()).scenario
         if name not in unchanged.events or unchanged.events[name].occurs != "conditioned":
             message = f"the record of {unchanged.id} has no chance for this event, so it happens regardless of its chance"
             view.tell("no-reference", ("events", name, "occurs"), message, UNMEASURED_REMEDY, confidence=CERTAIN)

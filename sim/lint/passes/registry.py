@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable
 
 from sim.lint.context import LintContext
 from sim.lint.finding import CERTAIN, Finding
-from sim.lint.passes.attacks import crises_that_cannot_begin
+from sim.lint.passes.attacks import attacks_that_cannot_be_delivered, crises_that_cannot_begin
 from sim.lint.passes.budgets import payments_in_dollars, payments_to_oneself
 from sim.lint.passes.calendars import cards_without_stakes, occasions_that_never_arise
 from sim.lint.passes.card_timing import cards_between_deals
@@ -39,6 +39,7 @@ from sim.lint.passes.names import (
 )
 from sim.lint.passes.outcomes import presumed_outcomes
 from sim.lint.passes.place_names import unknown_dated_places
+from sim.lint.passes.policies import rulers_without_policy
 from sim.lint.passes.presumptions import cards_with_empty_claims, undeclared_presumptions
 from sim.lint.passes.reference import history_free_by_default, reference_that_does_not_fit
 from sim.lint.passes.rulings import rulings_without_effect
@@ -59,6 +60,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     effects_of_nothing,
     effects_ruled_out,
     crises_that_cannot_begin,
+    attacks_that_cannot_be_delivered,
     presumed_outcomes,
     ends_without_consequence,
     seizures_without_crisis,
@@ -66,6 +68,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     undeclared_presumptions,
     titles_without_effect,
     leaders_without_successor,
+    rulers_without_policy,
     history_free_by_default,
     reference_that_does_not_fit,
     portraits_of_nobody,

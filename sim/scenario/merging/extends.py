@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, quote
 from sim.scenario.foreign_columns import ColumnFilter
+from sim.scenario.merging.authorship import files_in
 from sim.scenario.merging.cuts import TAKEN_OUT, Cut, cut_entries, path_of
 from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_difference, fit_to_span, mark_differences
 from sim.scenario.merging.inherited_states import successions_of
@@ -23,8 +24,9 @@ from sim.scenario.migration.upgrade_keys import upgrade_source
 from sim.scenario.models.translations import find_texts
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.catalogues import Catalogue, catalogues_of
-from sim.scenario.reader.discovery import find_parent, shipped_id, unknown
+from sim.scenario.reader.discovery import find_beside, find_elsewhere, find_parent, shipped_id, unknown
 from sim.scenario.reader.document import FileDocument, KeyPath
+from sim.scenario.reader.main_files import NEIGHBOURS_FILE
 from sim.scenario.reader.merged_source import (
     MAX_NODES_IN_ALL,
     MergedSource,
@@ -164,7 +166,12 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     folder = None if file is None else Path(own.origins[()][0].place(()).file).parent  # an extension lies elsewhere than `file`
     add_borders(own, folder, ColumnFilter.of([*inherited, own.data]))
     upgrade_source(own, inherited)
+    is_shipped = file is not None and shipped_id(file) is not None
     if not parents:
+        if file is not None and is_shipped:
+            own.neighbours_file = str(path.absolute()) if (path := file.with_name(NEIGHBOURS_FILE)).is_file() else ""
+        else:
+            _settle_states(MergedSource({}), own)
         faults = [
             own.fault("nothing-inherited", (key,), _NO_PARENT.format(key), at_key=True) for key in TAKEN_OUT if own.data.get(key)
         ]
@@ -177,19 +184,26 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     base: MergedSource | None = None
     layers: tuple[Layer, ...] = ()
     shipped: list[str] = []
+    variants: tuple[tuple[str, ...], ...] = ()
     for path, name in parents:
         parent, below = _parent(own, path, name, file, way, together)
-        layers += below
+        layers, variants = layers + below, parent.variants + variants
         shipped += [id] if (id := shipped_id(_find(name, file))) else below[-1].shipped_parents
         if base is None:
             base = inheritable_copy(parent)
         else:
-            join(base, inheritable_copy(parent))
+            upper = inheritable_copy(parent)
+            if "span" not in upper.data:  # a fragment, which means the states of the parents before it
+                _settle_states(base, upper)
+                own.warnings += upper.warnings
+            join(base, upper)
         if len(layers) >= MAX_LAYERS:
             raise _too_many_layers(own, path)
     assert base is not None
     # A shipped scenario must fit its parents as they are.
-    shipped = [] if file is not None and shipped_id(file) else shipped
+    shipped = [] if is_shipped else shipped
+    if not is_shipped:
+        _settle_states(base, own)
     repairs = together.repairs if shipped else Repairs()
     ignore_entries(own, repairs.left_out)
     taken = [
@@ -227,7 +241,15 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     mark_differences(base, own, differs)
     drop_dependents(base, own, gone)
     _refuse_too_large(own, layers)
+    if ("events",) not in taken:  # a shipped variant is about what it writes itself
+        base.variants = (tuple(sorted(files_in([own]))), *(() if is_shipped else variants))
     return base, (*layers, Layer(own, cuts, tuple(shipped), catalogues, file))
+
+
+def _settle_states(base: MergedSource, upper: MergedSource) -> None:
+    from sim.scenario.merging.state_names import settle_states  # deferred: a shipped scenario needs neither it nor the schema
+
+    settle_states(base, upper)
 
 
 def _without_game(base: MergedSource, own: MergedSource) -> None:
@@ -298,9 +320,28 @@ def _parent(
             raise ScenarioError([own.fault("endless-extends", path, message)])
     if len(way) >= MAX_LAYERS:
         raise _too_many_layers(own, path)
+    if file is not None and (warning := _second_meaning(own, path, name, file)) and warning not in own.warnings:
+        own.warnings += (warning,)
     if found not in together.parents:
         together.parents[found] = _resolved(together.written(found), found, (*way, step), together)
     return together.parents[found]
+
+
+def _second_meaning(own: MergedSource, path: KeyPath, name: str, file: Path) -> Diagnostic | None:
+    """Return a warning if a parent's name means a file beside `file`, while commands take it for another scenario."""
+    beside = find_beside(name, file)
+    if beside is None or beside == file.parent / name:
+        return None
+    try:
+        other = find_elsewhere(name, file)
+    except ScenarioError:  # a fault of an installed scenario is no concern of a file that does not use it
+        return None
+    if other is None or other.resolve() == beside.resolve():
+        return None
+    written, kind = beside.relative_to(file.parent).as_posix(), "shipped" if shipped_id(other) else "installed"
+    message = f"extends: {quote(name)} is read as {written} beside this file, but is also the id of a {kind} scenario"
+    hint = f"write `extends: {written}` if that is meant; for the {kind} one, rename or move {written.partition('/')[0]}"
+    return own.fault("ambiguous-name", path, message, hint, severity="warning")
 
 
 def _find(name: str, file: Path | None) -> Path:

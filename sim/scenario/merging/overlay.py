@@ -49,7 +49,7 @@ def inheritable_copy(parent: MergedSource) -> MergedSource:
     """Return a copy of what a scenario passes on to those that extend it: all but `OWN_KEYS`."""
     data = {key: _copied(value) for key, value in parent.data.items() if key not in OWN_KEYS}
     origins = {path: found for path, found in parent.origins.items() if not path or path[0] not in OWN_KEYS}
-    return MergedSource(data, origins, set(parent.never))
+    return MergedSource(data, origins, set(parent.never), neighbours_file=parent.neighbours_file, neighbours=parent.neighbours)
 
 
 def join(base: MergedSource, upper: MergedSource) -> None:
@@ -62,6 +62,8 @@ def join(base: MergedSource, upper: MergedSource) -> None:
             left_out.never.discard(name)
     merge_over(base, upper)
     base.never |= upper.never
+    base.neighbours_file = base.neighbours_file or upper.neighbours_file
+    base.neighbours = tuple(dict.fromkeys((*base.neighbours, *upper.neighbours)))
 
 
 def _copied(node: Any) -> Any:

@@ -10,6 +10,8 @@ from dataclasses import replace
 from typing import Any
 
 from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_you_mean, quote
+from sim.scenario.merging.authorship import OPTION
+from sim.scenario.merging.state_names import settle_states
 from sim.scenario.migration.old_overrides import OldOverrideError, OldOverrides
 from sim.scenario.migration.old_paths import rename_draft_keys
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
@@ -26,7 +28,6 @@ from sim.scenario.validation.pydantic_errors import dotted
 from sim.utils.deprecation import warn_deprecated
 from sim.world.parameters import PARAMETERS
 
-OPTION = "--set"
 FIXED = ("format", "include", "extends", "remove", "replace")
 """Keys that control how files are read. They cannot be overridden, because overrides apply after reading."""
 NULLS = ("", "~", "null", "Null", "NULL")
@@ -75,13 +76,31 @@ def _set(written: MergedSource, text: str) -> KeyPath:
     if not sign or not name.strip():
         raise ScenarioError([_fault(text, 0, "bad-override", f"write {OPTION} path=value, not {quote(text)}")])
     document = _read_value(text, value)
-    path = _existing_path(written, text, name.split("."))
+    parts, data = _with_state_ids(written, name.split("."), document)
+    path = _existing_path(written, text, parts)
     holder = _holder(written, text, path)
-    data = deepcopy(document.data)
     apply_changes(find_changes(data, follow_path(path)[1], is_old=True))  # an override declares no format
     holder[int(path[-1]) if isinstance(holder, list) else path[-1]] = data
     _replace_origins(written, path, document)
     return path
+
+
+def _with_state_ids(written: MergedSource, parts: list[str], document: Document) -> tuple[list[str], Any]:
+    """Return an override's path and value with ids for the names of states, and add the neighbours that it names.
+
+    Raises:
+        ScenarioError: A name has two meanings.
+    """
+    data = deepcopy(document.data)
+    for part in reversed(parts):
+        data = {part: data}
+    upper = MergedSource(data, {(): (Document(data, {(): document.place(())}, document.lines, {}), ())})
+    settle_states(written, upper)
+    if upper.warnings:
+        raise ScenarioError(upper.warnings)
+    for depth in range(len(parts)):
+        ((parts[depth], data),) = data.items()
+    return parts, data
 
 
 def _read_value(text: str, value: str) -> Document:

@@ -18,6 +18,8 @@ from sim.scenario.merging.incomplete_crises import incomplete_crises
 from sim.scenario.merging.reference_owner import mark_free_history, settle_reference
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import read_without_vanished
+from sim.scenario.merging.voting import apply_voting
+from sim.scenario.merging.what_if import start_of
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.reader.catalogues import Translations
 from sim.scenario.reader.discovery import find
@@ -228,6 +230,8 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
         from sim.scenario.merging.override import overridden  # deferred: the schema takes longer to import than a file to read
 
         faults += overridden(written, given, applied)
+    about_voting = apply_voting(written, [layer.written for layer in layers], start_of(written))
+    faults += [fault for fault in about_voting if fault.severity == "error"]
     if faults:
         raise ScenarioError(faults)
     if incomplete_crises(written):

@@ -1,26 +1,22 @@
 """The shorthand of a what-if: the id and title that it may omit, and its keys `start` and `voting`."""
 
 import re
-from collections.abc import Iterator
+import unicodedata
+from collections.abc import Iterator, Sequence
 from datetime import date
 from pathlib import Path
-from typing import Any
 
 from sim.scenario.errors import Diagnostic
+from sim.scenario.merging.authorship import OPTION, file_of, files_in
 from sim.scenario.merging.inherited_game import GAME
 from sim.scenario.merging.removals import mapping_entries
-from sim.scenario.reader.discovery import MAIN_FILE
+from sim.scenario.merging.voting import AMENDMENT, apply_voting
+from sim.scenario.reader.discovery import MAIN_FILE, shipped_id
 from sim.scenario.reader.document import IDENTIFIER
 from sim.scenario.reader.merged_source import MergedSource
 
 ABOUT_THE_PAST = (*GAME, "summary", "briefing", "measures", "expect")
 """The inherited sections that a scenario with its own `start` does without, since they are about the parent's whole span."""
-CRISIS_MATTERS = ("use_of_force", "aid", "statement")
-"""The matters on which a council decides in a crisis."""
-RULES = {"consensus": "consensus", "ballot": "majority"}
-"""The charter's rule for each value of `voting`."""
-AMENDMENT = "voting-rule"
-"""The id of the event that brings in the rule of `voting` on the day of `start`."""
 
 
 def name_after_file(own: MergedSource) -> None:
@@ -28,8 +24,8 @@ def name_after_file(own: MergedSource) -> None:
     file = Path(own.origins[()][0].place(()).file).absolute()
     name = file.parent.name if file.name == MAIN_FILE else file.stem
     id = re.sub(r"[^\w-]+", "-", name, flags=re.ASCII).strip("-_")
+    words = " ".join(re.sub("[-_]", " ", str(own.data.get("id", unicodedata.normalize("NFC", name)))).split()) or "what-if"
     own.data.setdefault("id", id if IDENTIFIER.fullmatch(id) else "what-if")
-    words = str(own.data["id"] if own.data["id"] != "what-if" else name).replace("-", " ").replace("_", " ")
     own.data.setdefault("title", words[:1].upper() + words[1:])
 
 
@@ -41,29 +37,32 @@ def drop_the_past(inherited: MergedSource) -> None:
         inherited.drop(("states", state, "briefing"))
 
 
-def expand_what_if(written: MergedSource, own: MergedSource) -> list[Diagnostic]:
+def expand_what_if(written: MergedSource, layers: Sequence[MergedSource]) -> list[Diagnostic]:
     """Write out what `start` and `voting` imply, in place. A value of the wrong type is left for validation to report.
 
     Args:
         written: The merged scenario, with its overrides.
-        own: What its own files write.
+        layers: What each of its main files writes with its includes, base first.
 
     Returns:
-        An error for each of its own events and bookmarks that is dated before its own `start`.
+        The diagnostics about an author's events and bookmarks that are dated before `start`, and about `voting`.
     """
-    start = _valid_day(written.data.get("start"))
+    start = start_of(written)
     faults = []
     if start is not None:
         written.data.setdefault("diverges", start)
-        if "start" in own.data and "extends" in own.data:
-            faults += _dated_too_early(own, start)
-        elif any(str(mark.get("day")) < start for _, mark in mapping_entries(written.data.get("bookmarks"))):
+        faults += dated_too_early(written, layers, start)
+        is_dropped = "start" in layers[-1].data and "extends" in layers[-1].data  # by `drop_the_past`
+        marks = (mark for _, mark in mapping_entries(written.data.get("bookmarks")))
+        if not is_dropped and any(str(mark.get("day")) < start for mark in marks):
             for section in GAME:
                 written.drop((section,))
-    if isinstance(voting := written.data.get("voting"), str) and voting in RULES:
-        _set_rule(written, own, RULES[voting], start)
-        written.drop(("voting",))  # a flat copy has the result, and must not apply it again
-    return faults
+    return faults + apply_voting(written, layers, start)
+
+
+def start_of(written: MergedSource) -> str | None:
+    """Return a scenario's `start`, if it has a valid one."""
+    return _valid_day(written.data.get("start"))
 
 
 def _valid_day(value: object) -> str | None:
@@ -74,45 +73,30 @@ def _valid_day(value: object) -> str | None:
         return None
 
 
-def _dated_too_early(own: MergedSource, start: str) -> Iterator[Diagnostic]:
+def dated_too_early(written: MergedSource, layers: Sequence[MergedSource], start: str) -> Iterator[Diagnostic]:
+    """Yield a diagnostic for each event that an author adds to a history, or bookmark of a late start, dated before `start`.
+
+    It is an error if one file has both. Earlier releases accepted the other cases, so those are warnings.
+    """
+    variants = [layer for layer in layers if "extends" in layer.data and not _is_shipped(layer)]
+    start_file = file_of(written, ("start",))
     for section, key in (("events", "at"), ("bookmarks", "day")):
-        for name, entry in mapping_entries(own.data.get(section)):
-            if (day := _valid_day(entry.get(key))) and day < start:
-                message = f"{section}.{name}.{key}: {day} is before `start`, and history is as recorded until {start}"
-                yield own.fault("before-start", (section, name, key), message, f"write a later day, or `start: {day}`")
+        files = files_in(variants if section == "events" else [one for one in variants[-1:] if "start" in one.data]) | {OPTION}
+        for name, entry in mapping_entries(written.data.get(section)):
+            path, day = (section, name, key), _valid_day(entry.get(key))
+            if (
+                day is None
+                or day >= start
+                or name in (*written.never, AMENDMENT)
+                or (file := file_of(written, path)) not in files
+            ):
+                continue
+            is_together = any({file, start_file} <= files_in([layer]) for layer in variants[-1:])
+            source = "" if is_together else f" ({OPTION if start_file == OPTION else written.where(('start',))})"
+            message = f"{section}.{name}.{key}: {day} is before `start`{source}, and history is as recorded until {start}"
+            hint = f"write a later day, or `start: {day}`" + ("" if is_together else " there")
+            yield written.fault("before-start", path, message, hint, severity="error" if is_together else "warning")
 
 
-def _set_rule(written: MergedSource, own: MergedSource, rule: str, start: str | None) -> None:
-    """Put a rule in force for the crises of the organisation in focus, and make inherited amendments restate it."""
-    focus = written.data.get("focus")
-    own_events = dict(mapping_entries(own.data.get("events"))) if "extends" in own.data else {}
-    for name, event in mapping_entries(written.data.get("events")):
-        if name not in own_events and str(event.get("at") or "9") >= (start or ""):
-            for votes in _amended_votes(event.get("do"), focus):
-                _restate(votes, rule)
-    if start is not None:
-        amendment = {"amend": {"organisation": focus, "set": {"votes": {matter: {"rule": rule} for matter in CRISIS_MATTERS}}}}
-        if isinstance(events := written.data.setdefault("events", {}), dict):
-            events[AMENDMENT] = {"at": start, "do": [amendment]}
-            written.origins[("events", AMENDMENT)] = written.origin(("voting",))
-    elif isinstance(charter := written.value(("organisations", str(focus), "charter")), dict):
-        if isinstance(given := charter.get("votes", {}), dict):
-            charter["votes"] = {matter: {} for matter in CRISIS_MATTERS} | given
-            _restate(charter["votes"], rule, is_forced=True)
-
-
-def _amended_votes(node: Any, focus: Any) -> Iterator[dict[str, Any]]:
-    """Yield the `votes` of every amendment to an organisation among some effects, however deeply they are nested."""
-    if isinstance(node, dict) and node.get("organisation") == focus and isinstance(changes := node.get("set"), dict):
-        yield from (votes for votes in [changes.get("votes")] if isinstance(votes, dict))
-    for child in node.values() if isinstance(node, dict) else node if isinstance(node, list) else ():
-        yield from _amended_votes(child, focus)
-
-
-def _restate(votes: dict[str, Any], rule: str, is_forced: bool = False) -> None:
-    """Give the matters of a crisis the `rule` wherever `votes` would give them one, or everywhere if it `is_forced`."""
-    for matter in CRISIS_MATTERS:
-        given = votes.get(matter)
-        terms = given if isinstance(given, dict) else {}
-        if is_forced or "default" in votes or "rule" in terms or not isinstance(given, dict | None):
-            votes[matter] = {key: value for key, value in terms.items() if key != "majority"} | {"rule": rule}
+def _is_shipped(layer: MergedSource) -> bool:
+    return shipped_id(Path(file_of(layer, ()))) is not None

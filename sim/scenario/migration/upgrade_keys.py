@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from sim.scenario.migration.upgrade_past import GUARDED, combine_guards, has_history
 from sim.scenario.reader.document import KeyPath
-from sim.scenario.reader.formats import FIRST_WITH_NEW_KEYS, FORMAT, FORMATS_WITH_OLD_KEYS
+from sim.scenario.reader.formats import FORMAT, FORMATS_WITH_NEW_KEYS, FORMATS_WITH_OLD_KEYS
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.renamed_keys import KINDS, REUSED, ROOT, follow_path, rename_path, walk
 
@@ -139,7 +139,7 @@ def look_up_in(parents: Sequence[Mapping[str, Any]], replaced: Any) -> Inherited
 def upgrade_source(own: MergedSource, parents: Sequence[Mapping[str, Any]]) -> None:
     """Bring a scenario's own data to the current format in place. A file of that format is warned of deprecated keys."""
     number = own.data.get("format")
-    is_old = number not in (FIRST_WITH_NEW_KEYS, FORMAT)
+    is_old = number not in FORMATS_WITH_NEW_KEYS
     inherited = look_up_in(parents, own.data.get("replace"))
     changes = list(find_changes(own.data, ROOT, is_old, inherited))
     for path, _, old, new, value in () if is_old else changes:
@@ -168,5 +168,5 @@ def upgrade_source(own: MergedSource, parents: Sequence[Mapping[str, Any]]) -> N
             for path, origin in own.origins.items()
         }
     apply_changes(changes)
-    if type(number) is int and number in (*FORMATS_WITH_OLD_KEYS, FIRST_WITH_NEW_KEYS):
+    if type(number) is int and number in (*FORMATS_WITH_OLD_KEYS, *FORMATS_WITH_NEW_KEYS):
         own.data["format"] = FORMAT

@@ -341,6 +341,8 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
             yield ("shorts", name), {first_day_of(since).toordinal(): text for since, text in organisation.short.items()}
         if organisation.kind == "arbiter":
             yield ("arbiters", name), organisation.name
+        if organisation.rapid_force:
+            yield ("rapid_forces", name), {"en": organisation.rapid_force}
         if organisation.treaty:
             yield ("treaties", name), organisation.treaty
     for name, event in scenario.events.items():

@@ -70,7 +70,7 @@ class StateEntry(Strict):
     opinion: Series = Field(0.5, description="domestic support for the organisation in focus, 0 to 1")
     engaged: Share = Field(0.0, description="share of forces committed elsewhere on the first day")
     neutral: bool = Field(False, description="stays out of alliances by law")
-    great_power: bool = Field(False, description="has a veto in the arbiter")
+    great_power: bool = Field(False, description="a nuclear power with global reach; it has a veto in the arbiter")
     territory: bool = Field(True, description="false for a government without land, which has no borders, risings or coups")
     lift: Amount = Field(
         0.0, description="units of transport, such as convoys, that its routes share between supplies and forces"
@@ -155,7 +155,7 @@ class OrganisationEntry(Strict):
     treaty: Text | None = Field(None, description="what its members sign, such as `the North Atlantic Treaty`")
     kind: OrganisationKind = "alliance"
     headquarters: Text | None = Field(None, description="the city of its seat, shown by `article4 article`")
-    rapid_force: str | None = Field(None, description="the short name of its rapid reaction force, shown by `article4 batch`")
+    rapid_force: str | None = Field(None, description="the short name of its rapid reaction force, such as KSOR")
     leading: Identifier | None = None
     appears: Day | None = None
     in_force: Day | None = None
@@ -335,8 +335,8 @@ Dotted = Annotated[str, AfterValidator(_dotted)]
 class Scenario(Strict):
     """A whole scenario."""
 
-    format: Literal[2, 3, 4, 5] = Field(
-        description="version of this file format: write 5. Older files still load, and `article4 upgrade` rewrites them"
+    format: Literal[2, 3, 4, 5, 6] = Field(
+        description="version of this file format: write 6. Older files still load, and `article4 upgrade` rewrites them"
     )
     id: Identifier = Field(description="with `extends`, by default the name of the file or folder")
     title: Text = Field(description="with `extends`, by default its id")
@@ -363,8 +363,10 @@ class Scenario(Strict):
     span: Span
     start: Day | None = Field(None, description="the day on which runs and games begin; until then history is as recorded")
     play: Identifier | None = Field(None, description="the state that a game offers first")
-    voting: Literal["consensus", "ballot"] | None = Field(
-        None, description="how the focus decides on troops, aid and statements from `start` on; `ballot` is a simple majority"
+    voting: str | None = Field(
+        None,
+        description="how the focus decides on troops, aid and statements from `start` on: `consensus`, `ballot` (a simple "
+        "majority), `unanimity` or a fraction such as `2/3`",
     )
     focus: Identifier = Field(description="the organisation in focus")
     history: Literal["scripted", "living"] = Field(

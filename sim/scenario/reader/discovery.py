@@ -6,6 +6,7 @@ them.
 
 import importlib.resources
 import os
+from contextlib import suppress
 from pathlib import Path
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
@@ -63,6 +64,19 @@ def find(name_or_path: str | os.PathLike[str]) -> Path:
         raise ScenarioError([Diagnostic("error", "unreadable-file", None, message)]) from None
 
 
+def namesake_here(name: str) -> str | None:
+    """Return the scenario in the current folder that is called `name`, if `find` takes that name for another one."""
+    own = next((one for one in (name, *(name + ending for ending in ENDINGS)) if _main_file_of(Path(one)).is_file()), None)
+    with suppress(ScenarioError):
+        if own is not None and find(name).resolve() != _main_file_of(Path(own)).resolve():
+            return own
+    return None
+
+
+def _main_file_of(path: Path) -> Path:
+    return path / MAIN_FILE if path.is_dir() else path
+
+
 def path_named(text: str) -> Path:
     """Return the folder, file or archive that an installed id stands for, or else the text as a path.
 
@@ -85,7 +99,12 @@ def find_parent(name: str, file: Path | None) -> Path | None:
     """
     if file is None:
         return find_shipped(name)
-    if found := find_beside(name, file) or find_shipped(name):
+    return find_beside(name, file) or find_elsewhere(name, file)
+
+
+def find_elsewhere(name: str, file: Path) -> Path | None:
+    """Return the main file of the shipped or installed scenario `name`, other than `file`. Raises as `find_parent` does."""
+    if found := find_shipped(name):
         return found
     itself = {file.resolve(), *([file.resolve().parent] if file.name == MAIN_FILE else [])}
     path = installed_as(name, [one for one in installed() if Path(os.path.realpath(one.path)) not in itself])

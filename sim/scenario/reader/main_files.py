@@ -9,6 +9,8 @@ from sim.utils.archives import is_litter
 
 MAIN_FILE = "scenario.yaml"
 """The main file of a scenario folder, which lists the others."""
+NEIGHBOURS_FILE = "neighbours.yaml"
+"""Beside a shipped main file: the states that enter only when they are named."""
 ENDINGS = (".yaml", ".yml")
 WRAPPERS = 3
 """Maximum number of folders around a scenario."""

@@ -87,6 +87,12 @@ class MergedSource:
     """For each value that no file gives, what it was derived from."""
     is_saved: bool = False
     """Whether this is a save's scenario, in which nothing is derived."""
+    neighbours_file: str = ""
+    """The file of a shipped parent with further states, which enter when they are named (`merging.neighbours`)."""
+    neighbours: tuple[str, ...] = ()
+    """The states that have entered from it."""
+    variants: tuple[tuple[str, ...], ...] = ()
+    """The files of this scenario and of each parent in turn, for as long as they inherit their events."""
 
     def value(self, path: KeyPath) -> Any:
         """Return the value at a path, or None."""

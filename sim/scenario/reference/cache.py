@@ -26,31 +26,31 @@ MEASURED_BY = (measurement, record_replay, build_history, recorded_changes, hist
 _memory: OrderedDict[str, ReferenceEntry] = OrderedDict()
 
 
-def cached_reference(start: BuiltScenario, until: date) -> ReferenceEntry:
+def cached_reference(start: BuiltScenario, until: date, runs: int = RUNS) -> ReferenceEntry:
     """Return the reference of a scenario up to a day. Of several processes that lack it, one measures and the others wait.
 
     Raises:
         ValueError: If a run fails.
     """
     # The scenario's digest leaves out the distances.
-    digest = hashlib.sha256(f"{start.digest} {until} {RUNS} {rules_digest()}".encode() + start.setting.roads.tobytes())
+    digest = hashlib.sha256(f"{start.digest} {until} {runs} {rules_digest()}".encode() + start.setting.roads.tobytes())
     for module in MEASURED_BY:
         digest.update(Path(str(module.__file__)).read_bytes())
     key = digest.hexdigest()
-    reference = _memory.pop(key, None) or _from_disk(usable_folder(FOLDER) / key, start, until)
+    reference = _memory.pop(key, None) or _from_disk(usable_folder(FOLDER) / key, start, until, runs)
     _memory[key] = reference
     if len(_memory) > IN_MEMORY:
         _memory.popitem(last=False)
     return reference
 
 
-def _from_disk(path: Path, start: BuiltScenario, until: date) -> ReferenceEntry:
+def _from_disk(path: Path, start: BuiltScenario, until: date, runs: int) -> ReferenceEntry:
     """Read a reference, or measure and store it if its file is missing or damaged."""
     with file_build_lock(path):
         if (stored := read_checksummed(path)) is None:
             if sys.stderr is not None and sys.stderr.isatty():
                 sys.stderr.write(f"measuring the reference of {start.scenario.id}, once after each change\n")
-            stored = measurement.measure_reference(start, RUNS, until).model_dump_json().encode()
+            stored = measurement.measure_reference(start, runs, until).model_dump_json().encode()
             if write_checksummed(path, stored):
                 prune_oldest(path.parent, ON_DISK)
     return ReferenceEntry.model_validate_json(stored)

@@ -14,6 +14,8 @@ from sim.utils.input_warnings import warn_about_input
 Builder = Callable[[LoadedScenario], BuiltScenario]
 """`sim.scenario.build.build`."""
 FINGERPRINT_LENGTH = 16
+RUNS_FOR_NEIGHBOURS = 4
+"""The runs that measure the chances of neighbours. These vary little, because no recorded crisis involves those states."""
 
 
 def last_recorded_day(scenario: Scenario) -> date:
@@ -34,7 +36,7 @@ def fingerprint_of(loaded: LoadedScenario, build: Builder) -> str:
 def staleness_of(loaded: LoadedScenario, build: Builder) -> Diagnostic | None:
     """Return a warning if the scenario for which a written reference was measured has changed since; otherwise None."""
     reference = loaded.scenario.reference
-    if reference is None or loaded.load_unchanged is None:
+    if reference is None or reference.fingerprint is None or loaded.load_unchanged is None:
         return None
     unchanged = loaded.load_unchanged(())
     if reference.fingerprint == fingerprint_of(unchanged, build):
@@ -53,12 +55,13 @@ def with_current_reference(loaded: LoadedScenario, build: Builder) -> LoadedScen
     written = loaded.scenario.reference
     if loaded.load_unchanged is None:
         return loaded
-    if written is not None:
+    is_incomplete = written is not None and written.fingerprint is None and bool(loaded.written.neighbours)
+    if written is not None and not is_incomplete:
         if (warning := staleness_of(loaded, build)) is None:
             return loaded
         place = replace_cache_paths(loaded.written.where(("reference",)))
         warn_about_input(f"{place}: {warning.message}; {warning.suggestion}")
-    from sim.scenario.reference.cache import cached_reference  # deferred: it imports the engine
+    from sim.scenario.reference.cache import RUNS, cached_reference  # deferred: it imports the engine
 
     unchanged = loaded.load_unchanged(())
     span, until = unchanged.scenario.span, last_recorded_day(unchanged.scenario)
@@ -67,11 +70,15 @@ def with_current_reference(loaded: LoadedScenario, build: Builder) -> LoadedScen
     if written is not None and span.first <= written.until < until:
         until = written.until  # its author may have ended the record early
     try:
-        reference = cached_reference(build(without_reference(unchanged)), until)
+        reference = cached_reference(build(without_reference(unchanged)), until, RUNS_FOR_NEIGHBOURS if is_incomplete else RUNS)
     except ValueError as error:
         message = f"the reference of {unchanged.scenario.id} cannot be measured: {error}"
         hint = "if a pool was full, raise it under `capacity` in that scenario; `reference: none` runs without a reference"
         raise ScenarioError([loaded.written.fault("no-reference", ("history",), message, hint)]) from None
+    if written is not None and is_incomplete:  # every chance that it has stays, so the other states keep their history
+        reference = written.model_copy(
+            update={key: getattr(reference, key) | rows for key, rows in written if isinstance(rows, dict)}
+        )
     return replace(
         loaded,
         scenario=loaded.scenario.model_copy(update={"reference": reference}),

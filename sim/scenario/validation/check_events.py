@@ -77,13 +77,17 @@ def _check_crisis(review: ValidationContext, path: KeyPath, event: EventEntry, c
         review.error("self-aggression", (*path, key), f"{crisis.target} cannot be both the aggressor and the target")
     if crisis.until is not None and event.at is not None and crisis.until <= event.at:
         review.error("backward-period", (*path, "until"), f"{crisis.until} is not after the start, {event.at}")
-    if crisis.kind in ("aggression", "border_clash") and attacker is None:
+    if (
+        crisis.kind in ("aggression", "border_clash")
+        and attacker is None
+        and (crisis.by is None or crisis.by in review.scenario.actors)
+    ):
         review.warn("no-aggressor", path, f"a crisis of kind {crisis.kind} needs an aggressor", at_key=True)
     for side, name in (("target", crisis.target), (key, attacker)):
         state = review.scenario.states.get(name or "")
         if state is not None and state.appears is not None and event.at is not None and event.at < state.appears:
             message = f"{name} does not exist until {state.appears}"
-            review.error("early-crisis", (*path, side), message)
+            review.error("early-crisis", (*path, side), message, f"date the event {state.appears} or later")
 
 
 def check_hazards(review: ValidationContext) -> None:

@@ -81,6 +81,8 @@ def is_outdated(scenario: Scenario) -> bool:
 
 def is_kept_current(written: MergedSource) -> bool:
     """Return whether the program measures a scenario's reference, or can tell that the written one is stale."""
+    if written.neighbours and isinstance(written.data.get("reference"), dict):  # it has no chances for them
+        return True
     return written.data.get("reference") == "own" or written.value(("reference", "fingerprint")) is not None
 
 

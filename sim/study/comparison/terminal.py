@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from sim.batch.compare import COMPARISON_TABLES, STORIES_DATA
+from sim.batch.layout import FINDINGS
 from sim.batch.metadata_reader import read_json
 from sim.batch.render import unpaired_blocks
 from sim.presentation.tables import Block
@@ -37,6 +38,7 @@ def comparison_text(out: Path, comparison: dict[str, Any]) -> Iterator[Text | Bl
         for heading, statements in (*answer, ("What was changed", [*map(Statement, one.changes(MOST_CHANGES))]), main):
             yield Text(f"{heading}:")
             yield from _statements(statements)
+    yield from _nuclear_caveat(out, comparison)
     if stories.get("effects"):
         yield titled_effects(comparison, explanation, stories, MOST_OUTCOMES)
     for one in findings:
@@ -44,6 +46,14 @@ def comparison_text(out: Path, comparison: dict[str, Any]) -> Iterator[Text | Bl
             yield from (Text(), Text(one.title, is_heading=True))
         yield from _details(one, stories.get("others", {}).get(one.name))
     yield from (Text(), Text(f"{out / COMPARISON_TABLES} has every outcome, and article4 report writes a page with plots."))
+
+
+def _nuclear_caveat(out: Path, comparison: dict[str, Any]) -> Iterator[Text]:
+    """Yield a warning if two nuclear powers fight in any of the compared batches."""
+    names = [comparison["first"], *(other["scenario"] for other in comparison["others"])]
+    summaries = (read_json(out / comparison.get("folders", {}).get(name, name) / FINDINGS) or {} for name in names)
+    if any(summary.get("runs_with", {}).get("nuclear_powers_fight") for summary in summaries):
+        yield Text("Two nuclear powers fight in some of these runs, but nuclear war is not modelled.")
 
 
 def _statements(statements: Iterable[Statement]) -> Iterator[Text]:

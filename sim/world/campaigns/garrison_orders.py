@@ -8,7 +8,7 @@ from sim.world.chronicle import log_event
 from sim.world.deals import add_favour
 from sim.world.garrisons import change_command, resize_garrison
 from sim.world.memberships import move_credibility, register_for_decay
-from sim.world.queries import at_war_with
+from sim.world.military.belligerents import at_war_with
 from sim.world.row_types import SettingRows, WorldRows
 
 

@@ -29,10 +29,10 @@ def is_pending(world: WorldRows, serial: int) -> bool:
 
 @rule
 def is_before_council(world: WorldRows, serial: int) -> bool:
-    """Return True while `is_pending`, or while the target or an official is deciding what to do about the crisis."""
+    """Return True while `is_pending`, or while the target, an official or a patron is deciding what to do about the crisis."""
     for question in range(world.now[0].decisions_used):
         decision = world.decisions[question]
-        if decision.serial > 0 and decision.subject == serial and (decision.kind == kinds.APPEAL or decision.kind == kinds.SPEAK):
+        if decision.serial > 0 and decision.subject == serial and decision.kind in (kinds.APPEAL, kinds.SPEAK, kinds.OWN_HELP):
             return True
     return is_pending(world, serial)
 

@@ -21,7 +21,7 @@ HISTORY_ASSUMPTIONS: tuple[Parameter, ...] = (
            UNSUPPORTED),
     assumed("election_share", 0.35, 0.05, 0.8, "share", "share of a democracy's successions that are lost elections",
            UNSUPPORTED),
-    assumed("war_lasting_affinity", 0.5, 0.0, 1.0, "index", "affinity that a generated war of full intensity costs for good"),
+    assumed("war_lasting_affinity", 0.5, 0.0, 1.0, "index", "affinity that a new war of full intensity costs for good"),
     assumed("dispute_end_rate", 0.025, 0.0, 0.1, "per year", "mean rate at which a dispute is settled, off the record",
            "judgement: the rate at which strategic rivalries end"),
     assumed("estrangement_force", 4.0, 0.0, 8.0, "logit", "what full estrangement adds to a patron's use of force", UNSUPPORTED),
@@ -54,7 +54,7 @@ HISTORY_ASSUMPTIONS: tuple[Parameter, ...] = (
            "judgement: the data count only leaders who are in office on 1 January"),
     assumed("small_risings_from", 0.6, 0.4, 0.8, "index", "democracy index from which the largest risings are ruled out",
            UNSUPPORTED),
-    assumed("rebels_to_rule", 0.05, 0.0, 0.15, "ratio", "fighters per soldier that a generated rising needs to take power",
+    assumed("rebels_to_rule", 0.05, 0.0, 0.15, "ratio", "fighters per soldier that a rising needs to take power",
            "judgement: a little under the rebels of Cuba in 1958 and of Haiti in 2004; model-labelled, from memory"),
 )  # fmt: skip
 """Links that the data do not establish. `--uncertain parameters` samples them."""

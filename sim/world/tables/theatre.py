@@ -92,6 +92,7 @@ THEATRE_SIDES = Table(
         real("men", "persons", "0..", "strength"),
         real("start", "persons", "0..", "initial strength"),
         real("reserve", "persons", "0..", "recruits left"),
+        real("distant", "persons", "0..", "troops that are still to be brought up from the rest of the country"),
         real("flow", "per week", "0..1", "incoming recruits, as a share of the initial strength"),
         real("lost", "persons", "0..", "killed and wounded"),
         real("strike", "power", "0..", "personnel times skill that it could commit to one place"),

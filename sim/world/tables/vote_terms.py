@@ -3,7 +3,7 @@
 from sim.compiler import rule
 from sim.compiler.row_views import reals_at
 from sim.vocab import kinds
-from sim.world.row_types import RulingVoteRow
+from sim.world.row_types import RulingVoteRow, VoteRow
 from sim.world.tables.polity import VOTES
 
 FIRST_TERM = [field.name for field in VOTES.fields].index(f"term_{kinds.VOTE_TERMS[0]}")
@@ -12,7 +12,7 @@ TERMS = len(kinds.VOTE_TERMS)
 
 
 @rule
-def deciding_term(vote: RulingVoteRow) -> int:
+def deciding_term(vote: RulingVoteRow | VoteRow) -> int:
     """Return the index of the term that explains a cast vote, or -1 if none is on its side.
 
     That is the largest on its side. Habit and anticipation say little about a state, so they give way to another term without

@@ -37,9 +37,9 @@ def variant(events: dict, **options) -> Start:
     return build(load_text(yaml.safe_dump(document)), **options)
 
 
-def september(start: Start, runs: int) -> tuple[float, float, float, float]:
-    """Return the share of runs with the attack and, among those, the claims upheld, the troops expected and the troops sent."""
-    event, upheld, expected, sent = start.names.event(SEPTEMBER), [], [], []
+def september(start: Start, runs: int) -> tuple[float, ...]:
+    """Return the share of runs with the attack; and in those, of upheld claims, the alliance's troops, any, and expected ones."""
+    event, upheld, expected, sent, helped = start.names.event(SEPTEMBER), [], [], [], []
     for seed in range(1, runs + 1):
         run = Run(start, seed)
         rows, rulings = run.finish()
@@ -48,9 +48,10 @@ def september(start: Start, runs: int) -> tuple[float, float, float, float]:
         beliefs = rows["value"][(rows["kind"] == kinds.E_HELP_EXPECTED) & (rows["subject"] == event)]
         expected.append(float(beliefs[0]) if len(beliefs) else 0.0)
         upheld += [one.ruling.verdict == kinds.ADOPTED for one in rulings if one.ruling.event == event and one.ruling.claim]
-        arrivals = rows[(rows["kind"] == kinds.E_ARRIVED) & (rows["whom"] == start.names.state("ARM"))]
-        sent.append(bool((arrivals["day"] >= run.space.world.events["last_day"][event]).any()))
-    return len(sent) / runs, *(fmean(values or [0.0]) for values in (upheld, expected, sent))
+        later = rows[(rows["whom"] == start.names.state("ARM")) & (rows["day"] >= run.space.world.events["last_day"][event])]
+        sent.append(bool((later["kind"] == kinds.E_ARRIVED).any()))
+        helped.append(sent[-1] or bool(((later["kind"] == kinds.E_TROOPS_SENT) & (later["organisation"] >= 0)).any()))
+    return len(sent) / runs, *(fmean(values or [0.0]) for values in (upheld, sent, helped, expected))
 
 
 def measure_september(runs: int) -> Figure:
@@ -60,7 +61,7 @@ def measure_september(runs: int) -> Figure:
         for title, events in WORLDS.items()
         for rule, change in (("Consensus", {}), ("Majority", MAJORITY))
     ]
-    head = ["World", "Rule", "Azerbaijan attacks", "Claim upheld", "Troops expected", "Troops arrive"]
+    head = ["World", "Rule", "Azerbaijan attacks", "Claim upheld", "CSTO troops", "These or Russia's own", "Expected"]
     return Figure(
         table(head, rows),
         f"{runs:,} runs of each. Claims are a share of the rulings, and troops a share of the attacks. The expectation is the "

@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pytest
 
-from sim.game.core.setup import start_of
 from sim.game.session import Game
 from sim.game.storage import save_file, save_header, saves
 from sim.game.storage.contents import join_content, split_content
@@ -105,7 +104,6 @@ def test_a_save_depends_on_no_folder_and_no_file(tmp_path, monkeypatch):
     path = saves.save(one, tmp_path / "one.article4")
     (here / "mine.yaml").unlink()
     monkeypatch.chdir(elsewhere)
-    start_of.cache_clear()
     loaded = saves.load(path)
     assert (loaded.digest(), loaded.scenario) == (one.digest(), one.scenario)
     again = saves.load(saves.save(loaded, tmp_path / "two.article4"))

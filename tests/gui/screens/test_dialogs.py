@@ -171,6 +171,10 @@ def decisions(read: Read, kind: str) -> list[str]:
         world.contingents["asked"][0, state] = 400.0
         world.contingents["unit"][0], world.contingents["lifter"][0] = -1, -1
         return read.words("decision", read.asked(number, 700_000, focus, value=400.0))
+    if kind == "own_help":
+        others = [one for one in range(len(world.states)) if one != state]
+        row.kind, row.target, row.aggressor = kinds.AGGRESSION, *others[:2]
+        return read.words("decision", read.asked(number, crisis, focus, value=4000.0))
     if kind == "consent":
         found = read.words("decision", read.asked(number, crisis, focus))
         for base in range(len(read.game.names.bases)):

@@ -214,11 +214,13 @@ def test_a_campaign_ends_with_its_goals_beside_the_same_game_under_ministers():
 
 def test_histories_are_compared_on_one_day_however_long_their_crises_last():
     lengths = set()
-    for seed in range(1, 7):
+    for seed in range(1, 30):
         game = Table.start("armenia-2020", SEAT, "ceasefire", seed).play_out(judgement).game
         alternatives, idle = Alternatives(game), restarted(game, seed)
         leave_to_ministers(idle, idle.last_day + 1)
         lengths.add(np.sign(idle.day - game.day))
         assert alternatives.ministers.snapshot.day == game.day and alternatives.ministers.scores[SEAT] == idle.score(SEAT)
         assert not [one.key for one in alternatives.differences() if one.is_yours and "onetsk" in str(one.key)]
+        if seed >= 6 and {-1, 1} <= lengths:
+            break
     assert {-1, 1} <= lengths

@@ -16,7 +16,7 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.watching import WatchExits, load_history
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.scene import backdrop
-from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
+from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL, EpisodeBeats
 from sim.gui.screens.watch.programme import OPENING
 from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.screenshot import render_screen
@@ -55,7 +55,12 @@ def assert_true_to_the_log(stage, history, episode, beat):
         rows = events[(events["kind"] == kinds.E_ARRIVED) & (events["organisation"] == episode.council)]
         rows = rows[[subject in {force["subject"] for force in episode.forces} for subject in rows["subject"]]]
         sent = [round(rows["value"][rows["who"] == who].sum()) for who in set(rows["who"])]
-        assert stage.has(f"{sum(sent):,} troops") and stage.has(f"{max(sent):,}")
+        assert not sent or stage.has(f"{sum(sent):,} troops")
+        own = events[(events["kind"] == kinds.E_TROOPS_ARRIVED) & (events["subject"] == episode.serial)]
+        if episode.patron_sent is not None and (own := own[own["who"] == episode.patron_sent["who"]]).size:
+            sent.append(round(own["value"].sum()))
+            assert stage.has(f"{sent[-1]:,} troops")
+        assert stage.has(f"{max(sent):,}")
         assert all(stage.ui.place_of(f"scene.journey.{index}") for index in range(min(8, len(sent)))), "the largest have tags"
     if beat == OUTCOME and episode.ending is not None:
         ended = date.fromordinal(max([episode.ending["day"], *(one.ruling.day for one in episode.rulings)]))
@@ -208,4 +213,39 @@ def test_pins_wait_until_their_map_has_faded_in(monkeypatch):
     assert "pins" not in drawn
     stage.step(seconds=backdrop.FADE)
     assert "pins" in drawn
+    stage.app.close()
+
+
+@pytest.mark.parametrize("is_unasked", [True, False], ids=["alone", "beside the council"])
+def test_a_patrons_own_troops_are_shown_apart_from_the_councils(is_unasked, tmp_path):
+    silence = "parameters: {appeal_habit: -5, appeal_need: 0}" if is_unasked else "parameters: {appeal_habit: 2}"
+    war = "{at: 2018-05-01, crisis: {kind: aggression, target: BLR, by: USA, men: 200000}}"
+    (tmp_path / "war.yaml").write_text(
+        f"format: 6\nextends: real-timeline\nstart: 2018-04-25\n{silence}\nevents: {{war: {war}}}\n"
+    )
+    stage, screen = watch(tmp_path / "war.yaml", seed=1)
+    episode = next(one for one in screen.history.episodes if one.own_help is not None)
+    beats = {beat.name: beat.stage for beat in EpisodeBeats(screen.history, episode, "standard")}
+    text, own = beats[DEPLOYMENT].card.text, beats[DEPLOYMENT].tally[-1]
+    assert bool(episode.contingents) == episode.has_rapid_force == (not is_unasked)
+    if is_unasked:
+        assert text == "Russia sends troops of its own to Belarus, outside the CSTO."
+    else:
+        assert text == "The CSTO sends troops to Belarus. KSOR goes first. Russia adds troops of its own."
+    assert own[:2] == ("Russia on its own", f"{episode.own_help.troops:,.0f} troops")
+    assert len(beats[DEPLOYMENT].journeys) == len(episode.helpers)
+    assert f"{sum(round(one.troops) for one in episode.helpers):,} troops" in beats[OUTCOME].tally[0][1]
+    for name in each_beat(stage, screen):
+        assert_readable(stage)
+        if name == OUTCOME:
+            break
+
+
+def test_escape_gives_the_arrows_back_after_tab():
+    stage, screen = watch("tutorial")
+    screen.is_paused = True
+    for key in ("tab", "escape", "right"):
+        stage.key(key)
+        stage.step()
+    assert stage.app.top is screen and (screen.act, screen.beat) != (OPENING, 0)
     stage.app.close()

@@ -154,6 +154,7 @@ states:
   TC7:
     name: {en: Chad in 1987}
     capital: {name: "N'Djamena", at: [15.0, 12.1]}
+    neighbours: [LB7]
     population: 5200000
     gdp: 1100000000
     active_military: 17000

@@ -98,7 +98,7 @@ def council_words(view: GameQueries, entry: dict[str, Any]) -> str:
 def contingent_words(view: GameQueries, entry: dict[str, Any]) -> str:
     """Describe a logged order that sends or arranges a contingent. Empty for other orders."""
     option, value = str(entry["option"]), float(entry.get("value") or 0.0)
-    if entry["kind"] != "contribute":
+    if entry["kind"] not in ("contribute", "own_help"):
         return ""
     if option in ARRANGEMENTS:
         unit = view.game.names.text("units", int(value) - 1) or translate("Troops from the whole army")

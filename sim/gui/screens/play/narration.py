@@ -264,7 +264,10 @@ class Narration:
                 self._shown |= {(episode.serial, name) for name in due}
                 if episode.roll_call is not None and episode.roll_call.ruling.serial in self._motions:
                     due = [name for name in due if name != ROLL_CALL]
-                episode = episode._replace(contingents=story.under_way(episode) or episode.contingents)
+                episode = episode._replace(
+                    contingents=story.under_way(episode) or episode.contingents,
+                    own_help=story.own_help_under_way(episode) or episode.own_help,
+                )
                 for beat in filter(None, map(EpisodeBeats(story, episode, palette).beat, due)):
                     beat = self._with_reasons(beat._replace(opened=episode.day), episode.target)
                     beats.append(self._with_answer(beat, answer, episode.serial))
@@ -285,7 +288,12 @@ class Narration:
             is_decided = vote.ruling.instrument == episode.appeal["detail"]
         if vote is not None and (is_heard or is_decided):
             yield ROLL_CALL
-        if self.story.under_way(episode) or (episode.contingents and (is_over or today > episode.forces[0]["day"] + PATIENCE)):
+        if (
+            self.story.under_way(episode)
+            or (episode.contingents and (is_over or today > episode.forces[0]["day"] + PATIENCE))
+            or self.story.own_help_under_way(episode)
+            or episode.own_help
+        ):
             yield DEPLOYMENT
         if episode.ending is not None and is_heard:
             yield OUTCOME

@@ -116,7 +116,7 @@ class EpisodeBeats:
         if name == ROLL_CALL:
             return self._roll_call() if self.episode.answer != "no appeal" else None
         if name == DEPLOYMENT:
-            return self._deployment() if self.episode.contingents else None
+            return self._deployment() if self.episode.helpers else None
         return self._appeal() if name == APPEAL else self._outcome()
 
     def _sentence(self, row: np.record) -> str:
@@ -249,16 +249,18 @@ class EpisodeBeats:
             None if episode.roll_call is None else episode.roll_call.ruling,
             translate("Instead, {state} gets", state=self.target),
         )
+        if episode.kind == kinds.AGGRESSION:  # a patron may still come on its own
+            heading = translate("From the council, {state} gets", state=self.target)
         has_majority = row is not None and row.verdict == kinds.OBJECTION and 2 * row.yes > len(self.chamber.members)
         return Block(heading, sentence_case(help), detail=translate("A majority was in favour.") if has_majority else "")
 
     # -- the deployment --
     def _deployment(self) -> Beat:
-        episode, force = self.episode, self.episode.forces[0]
-        day = int(force["day"])
-        chamber = chamber_on(self.history, day + 2, episode.council)  # by then every member has answered
-        last_day = max(contingent.first_day for contingent in episode.contingents)
-        journeys = [self._journey(chamber, one, last_day, index < MOST_FIGURES) for index, one in enumerate(episode.contingents)]
+        episode = self.episode
+        day = int(self._order_of(episode.helpers[0])["day"])
+        seen_on = max(int(self._order_of(one)["day"]) for one in episode.helpers) + 2  # by then every member has answered
+        chamber, last_day = chamber_on(self.history, seen_on, episode.council), max(one.first_day for one in episode.helpers)
+        journeys = [self._journey(chamber, one, day, last_day, index < MOST_FIGURES) for index, one in enumerate(episode.helpers)]
         entry, at_home = (
             self.history.scenario.organisations[chamber.names.organisations[episode.council]],
             translate("Sends none"),
@@ -269,30 +271,58 @@ class EpisodeBeats:
             if not entry.one_army
         }
         stances[chamber.names.states[episode.target]] = Stance(translate("Waits for them"), "hourglass", "blue"), ""
-        for one in episode.contingents:
+        for one in reversed(episode.helpers):  # a patron's seat shows its contingent, if it has one
             when = wait_words(one.first_day - day, is_exact=2 * len(journeys) <= MOST_FIGURES)
-            stances[chamber.names.states[one.state]] = Stance(translate("Sends troops"), "check", "good"), when
-        tips = {chamber.names.states[one.state]: journey.tip for one, journey in zip(episode.contingents, journeys, strict=True)}
+            label = translate("Comes on its own" if one is episode.own_help else "Sends troops")
+            stances[chamber.names.states[one.state]] = Stance(label, "check", "good"), when
+        tips = {chamber.names.states[one.state]: way.tip for one, way in [*zip(episode.helpers, journeys, strict=True)][::-1]}
         seats = tuple(
             seat._replace(tip=tips.get(seat.state, seat.tip))
             for seat in chamber.seats(chamber.attending, {}, worried=episode.target)
         )
-        help = instrument_words(int(force["detail"]), chosen["language"])
-        heading = entry.rapid_force if entry.rapid_force and force["detail"] == kinds.RAPID_REACTION_FORCE else help
-        help = translate("troops", context="instrument") if force["detail"] == kinds.COLLECTIVE_DEFENCE else help
-        if entry.rapid_force and force["detail"] == kinds.RAPID_REACTION_FORCE:
-            help = f"{help} ({entry.rapid_force})"
         picture = in_climate("harbour" if journeys[0].icon == "ship" else "airfield", self.spots[0].at[1])
-        text = translate("{organisation} sends {help} to {state}.", organisation=chamber.called, help=help, state=self.target)
-        card = Card(picture, translate("Deployment"), translate("They are coming"), sentence_case(text), tone="good")
-        tally = Block(sentence_case(heading), results.troops_words(results.troops_of(episode)), "good")
+        texts, tally = zip(*self._forces_told(chamber, entry.rapid_force or ""), strict=True)
+        card = Card(picture, translate("Deployment"), translate("They are coming"), " ".join(texts), tone="good")
         view = chamber.map_of([place for one in journeys for place in one.course], self.palette, episode.target, self.enemy)
-        stage = Stage(card, view, seats, (tally,), (self.spots[0]._replace(detail=""),), tuple(journeys))
+        stage = Stage(card, view, seats, tally, (self.spots[0]._replace(detail=""),), tuple(journeys))
         return Beat(DEPLOYMENT, stage.with_stances(stances), day, last_day)
 
-    def _journey(self, chamber: Chamber, contingent: Contingent, last_day: int, has_number: bool) -> Journey:
-        world, state, day = chamber.space.world, contingent.state, int(self.episode.forces[0]["day"])
-        slots = np.flatnonzero(world.deployments["serial"] == self.episode.forces[0]["subject"])
+    def _forces_told(self, chamber: Chamber, rapid_force: str) -> Iterator[tuple[str, Block]]:
+        """Yield a sentence and a count for the council's force, and then for the patron's own troops."""
+        episode, values = self.episode, {"organisation": chamber.called, "state": self.target}
+        if episode.contingents:
+            measure = int(episode.forces[0]["detail"])
+            heading = help = instrument_words(measure, chosen["language"])
+            if measure == kinds.RAPID_REACTION_FORCE and rapid_force:
+                heading, help = rapid_force, f"{help} ({rapid_force})"
+            elif measure == kinds.COLLECTIVE_DEFENCE:
+                help = translate("troops", context="instrument")
+            text = sentence_case(translate("{organisation} sends {help} to {state}.", help=help, **values))
+            if episode.has_rapid_force:
+                force = rapid_force or instrument_words(kinds.RAPID_REACTION_FORCE, chosen["language"])
+                text += " " + sentence_case(translate("{force} goes first.", force=force))
+            yield text, Block(sentence_case(heading), results.troops_words(results.troops_of(episode)), "good")
+        if episode.own_help is not None:
+            patron = chamber.in_sentence(episode.own_help.state)
+            text = (
+                translate("{patron} adds troops of its own.", patron=patron)
+                if episode.contingents
+                else translate("{patron} sends troops of its own to {state}, outside {organisation}.", patron=patron, **values)
+            )
+            heading = sentence_case(translate("{patron} on its own", patron=patron))
+            yield sentence_case(text), Block(heading, results.troops_words(round(episode.own_help.troops)), "good")
+
+    def _order_of(self, contingent: Contingent) -> np.record:
+        """Return the chronicle's row that sent some troops."""
+        sent = self.episode.patron_sent
+        return sent if sent is not None and contingent is self.episode.own_help else self.episode.forces[0]
+
+    def _journey(self, chamber: Chamber, contingent: Contingent, day: int, last_day: int, has_number: bool) -> Journey:
+        world, state, forces = chamber.space.world, contingent.state, chamber.space.world.deployments
+        is_its = forces["serial"] == self._order_of(contingent)["subject"]
+        if contingent is self.episode.own_help:
+            is_its = (forces["serial"] > 0) & (forces["organisation"] < 0) & (forces["crisis"] == self.episode.serial)
+        slots = np.flatnonzero(is_its)
         route, unit = (int(world.contingents[field][slots[0], state]) if len(slots) else -1 for field in ("route", "unit"))
         home = int(world.units["home"][unit]) if unit >= 0 else -1
         origin = self.episode.target if route == contingents.IN_COUNTRY else home if home >= 0 else state
@@ -357,6 +387,8 @@ class EpisodeBeats:
         vote = self.episode.roll_call if self.episode.answer != "no appeal" else None
         choices = [] if vote is None else vote.votes["choice"].tolist()
         stances = {state: words[choice] for state, choice in enumerate(choices) if choice in words}
+        if self.episode.own_help is not None:
+            stances[self.episode.own_help.state] = Stance(translate("Came on its own"), "plane-landing", "good")
         stances |= {
             contingent.state: Stance(translate("Came"), "plane-landing", "good") for contingent in self.episode.contingents
         }
@@ -375,7 +407,7 @@ class EpisodeBeats:
             memory = translate("{state} will remember the no of {states}.", state=self.target, states=chamber.in_sentence(*noes))
         elif against:
             memory = translate("{state} will remember who voted against it.", state=self.target)
-        elif self.episode.contingents and (is_recent & (ledger["deed"] == deeds.SENT_TROOPS)).any():
+        elif self.episode.helpers and (is_recent & (ledger["deed"] == deeds.SENT_TROOPS)).any():
             memory = translate("{state} will remember who came.", state=self.target)
         else:
             memory = ""

@@ -132,8 +132,8 @@ def opening_of(history: History, palette: str) -> tuple[Beat, ...]:
 def ending_of(history: History, palette: str) -> Beat:
     """Return the last stage of a history: its named ending, how often troops came, and what each member did."""
     chamber, ending = chamber_on(history, history.last_day + 1, history.focus), history.ending
-    asked = [episode for episode in history.episodes if episode.asked in kinds.TROOPS or episode.contingents]
-    came = sum(bool(episode.contingents) for episode in asked)
+    asked = [episode for episode in history.episodes if episode.asked in kinds.TROOPS or episode.helpers]
+    came = sum(bool(episode.helpers) for episode in asked)
     title, text = (_verdict(came, len(asked)), "") if ending is None else map(localised_name, (ending.title, ending.text))
     card = Card("night", translate("The ending"), title, text, tone="gold")
     tally = (Block(translate("When troops were wanted, they came"), translate("{came} of {n} times", came=came, n=len(asked))),)
@@ -164,7 +164,7 @@ def _record_of(history: History, chamber: Chamber, state: int) -> tuple[Stance |
     """Return whether a member has left its chair, and how often it sent troops and refused help."""
     votes = [episode.roll_call for episode in history.episodes if episode.answer != "no appeal"]
     refused = sum(vote is not None and vote.votes["choice"][state] == kinds.NO for vote in votes)
-    came = sum(one.state == state != episode.target for episode in history.episodes for one in episode.contingents)
+    came = sum(state != episode.target and state in (one.state for one in episode.helpers) for episode in history.episodes)
     deeds = [translate("Sent troops {times}", times=_times(came))] if came else []
     deeds += [translate("Said no {times}", times=_times(refused))] if refused else []
     stance = DEPARTURES.get(int(chamber.space.world.seats["status"][chamber.council, state]))

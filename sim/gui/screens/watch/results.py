@@ -90,12 +90,17 @@ def absence_words(episode: Episode) -> str:
 
 def result_of(episode: Episode, heading: str) -> Block:
     """Return what came to the target's help, and how the crisis ended."""
-    if episode.granted in kinds.TROOPS:
-        help = troops_words(troops_of(episode)) if episode.contingents else absence_words(episode)
+    own = 0 if episode.own_help is None else round(episode.own_help.troops)
+    if episode.contingents:
+        help = troops_words(troops_of(episode) + own)
+    elif own:
+        help = translate("{n:,.0f} troops of its patron", n=own)
+    elif episode.granted in kinds.TROOPS:
+        help = absence_words(episode)
     else:
         help = _help_words(episode.granted, episode.appeal is not None)
     detail = "" if episode.outcome is None else outcome_words(episode.outcome, episode.kind)
-    return Block(heading, help, "good" if episode.contingents else "text", detail)
+    return Block(heading, help, "good" if episode.helpers else "text", detail)
 
 
 def recorded_result(occasion: Occasion, kind: int) -> Block:

@@ -237,6 +237,8 @@ class WatchScreen:
         draw_header(ui, format_day(day), subtitle, beats.x - EDGE - 50.0)
         if act is not None and self.is_crisis and (name := draw_beats(ui, beats, [one.name for one in act.beats], beat.name)):
             self.go_to(self.act, name)
+        if ui.focus_shown and not self.question and ui.take("escape"):  # the arrows step through the history again
+            ui.focus_shown = False
         open_map = partial(self.exits.open_map, self.history, day)
         controls = (
             Control("map", "", "map", open_map, ui.keymap.key("minimap"), translate("The full map")),

@@ -1,0 +1,138 @@
+"""A patron's own help: once a council has answered an invasion, or was not asked, its leading power decides for itself.
+
+Alliances are kept or broken by states (Leeds, Alliance Reliability in Times of War, 2003). Another member's veto takes away the
+flag and the other contingents, but not the patron. Its troops are an expedition, and no part of the organisation's answer.
+"""
+
+from sim.compiler import rarely_called, rule
+from sim.dynamics.logistics import dispatch
+from sim.dynamics.rupture import is_invasion
+from sim.vocab import deeds, kinds
+from sim.vocab.calendar import NEVER
+from sim.vocab.theatre import CHALLENGER, HOLDER
+from sim.world.chronicle import log_event, schedule_wakeup
+from sim.world.crises.expeditions import count_troops, open_expedition
+from sim.world.crises.memory import remember_troops
+from sim.world.crises.patrons import able_patron, most_own_help
+from sim.world.military.belligerents import fighters_sent
+from sim.world.pools import close_decision, crisis_slot, open_decision
+from sim.world.row_types import SettingRows, WorldRows
+
+NO_OR_YES = 0b11
+WORTH_ADDING = 0.5
+"""The least reinforcement that a patron sends on its own, relative to its contingent in the council's force."""
+
+
+@rule
+def troops_to_add(world: WorldRows, setting: SettingRows, crisis: int, patron: int) -> float:
+    """Return the troops that the defence lacks to match the attacker, as far as the patron can spare and carry them.
+
+    A patron that has sent nobody yet aims at least at as many as the attacker has, up to a full collective force. The result is 0
+    if it is too few to send.
+    """
+    p, record = setting.parameters[0], world.crises[crisis]
+    holder, challenger = world.theatre_sides[record.theatre, HOLDER], world.theatre_sides[record.theatre, CHALLENGER]
+    sent, lacking = fighters_sent(world, record, patron)[0], challenger.power - holder.power
+    if sent <= 0.0:
+        lacking = max(lacking, min(challenger.start, p.planned_collective_defence * record.intensity))
+    for state in range(world.states.shape[0]):
+        troops, enemy = fighters_sent(world, record, state)
+        lacking -= troops if enemy == record.aggressor else 0.0
+    troops = min(lacking, most_own_help(world, setting, record, patron) - sent)
+    return troops if troops >= max(p.first_echelon, WORTH_ADDING * sent) else 0.0
+
+
+@rarely_called
+@rule
+def ask_patron(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
+    """Ask the leading power, once in an invasion, whether it sends troops of its own by tomorrow. Return True if it was asked.
+
+    One that has itself refused the request or a contingent, or has left the fight, has given its answer.
+    """
+    record = world.crises[crisis]
+    if record.stage != kinds.CRISIS_OPEN or record.theatre < 0 or not is_invasion(setting, record):
+        return False
+    patron = able_patron(world, setting, record)
+    if patron < 0:
+        return False
+    position = world.positions[crisis, patron]
+    has_refused = position.deed in (deeds.VOTED_AGAINST, deeds.STOOD_ASIDE, deeds.LEFT_EARLY)
+    troops = 0.0 if has_refused or position.asked_alone == 1 else troops_to_add(world, setting, crisis, patron)
+    if troops <= 0.0:
+        return False
+    question = open_decision(
+        world, patron, kind=kinds.OWN_HELP, subject=record.serial, organisation=record.organisation,
+        deadline=world.now[0].day + 1, legal=NO_OR_YES,
+    )  # fmt: skip
+    if question >= 0:
+        world.decisions[question].value, world.decisions[question].whom, position.asked_alone = troops, record.target, 1
+    return question >= 0
+
+
+@rule
+def awaits_patron(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
+    """Return True until the leading power has decided on its own help in a crisis whose appeal is concluded."""
+    record = world.crises[crisis]
+    if record.kind != kinds.AGGRESSION:
+        return False
+    for question in range(world.now[0].decisions_used):
+        decision = world.decisions[question]
+        if decision.serial > 0 and decision.kind == kinds.OWN_HELP and decision.subject == record.serial:
+            return True
+    return ask_patron(world, setting, crisis)
+
+
+@rule
+def has_come_alone(world: WorldRows, crisis: int, patron: int) -> bool:
+    """Return True if a patron has sent troops to a crisis in which its council granted none."""
+    is_refused = not kinds.PEACEKEEPERS <= world.crises[crisis].granted <= kinds.COLLECTIVE_DEFENCE
+    return (
+        is_refused
+        and world.positions[crisis, patron].asked_alone == 1
+        and world.positions[crisis, patron].deed == deeds.SENT_TROOPS
+    )
+
+
+@rarely_called
+@rule
+def send_own_troops(world: WorldRows, setting: SettingRows, crisis: int, patron: int, troops: float) -> None:
+    """Send a patron's expedition to the target of a crisis, at its own cost."""
+    record, cost = world.crises[crisis], troops * setting.parameters[0].mobilisation_cost
+    force = open_expedition(world, record.target, serial=record.serial, side=HOLDER, until=NEVER)
+    if force < 0:
+        return
+    deployment, contingent = world.deployments[force], world.contingents[force, patron]
+    deployment.instrument, deployment.task = kinds.COLLECTIVE_DEFENCE, kinds.REPEL_AGGRESSION
+    deployment.event, deployment.cost = record.event, cost
+    contingent.answer, contingent.troops = 1, troops
+    world.states[patron].treasury = max(0.0, world.states[patron].treasury - cost)
+    dispatch(world, setting, force, patron)
+    count_troops(world, force)
+    log_event(
+        world, kinds.E_TROOPS_SENT, who=patron, whom=record.target, organisation=record.organisation, subject=record.serial,
+        value=troops,
+    )  # fmt: skip
+    remember_troops(
+        world, setting, crisis, host=record.target, state=patron, part=min(1.0, troops / setting.parameters[0].first_echelon)
+    )
+    schedule_wakeup(world, world.now[0].day)
+
+
+@rule
+def take_answers(world: WorldRows, setting: SettingRows) -> None:
+    """Apply and close the patrons' decisions that are due. One lapses if the war has ended overnight."""
+    for question in range(world.now[0].decisions_used):
+        decision = world.decisions[question]
+        if decision.serial > 0 and decision.kind == kinds.OWN_HELP and decision.deadline <= world.now[0].day:
+            crisis, patron, is_sent = crisis_slot(world, decision.subject), decision.state, decision.option == 1
+            close_decision(world, question)
+            if crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN or world.states[patron].present == 0:
+                continue
+            record = world.crises[crisis]
+            if is_sent:
+                send_own_troops(world, setting, crisis, patron, decision.value)
+            elif fighters_sent(world, record, patron)[0] <= 0.0:
+                log_event(
+                    world, kinds.E_OWN_HELP_REFUSED, who=patron, whom=record.target, organisation=record.organisation,
+                    subject=record.serial,
+                )  # fmt: skip
