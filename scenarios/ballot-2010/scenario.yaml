@@ -4,7 +4,7 @@ format: 6
 id: ballot-2010
 title: "June 2010 under a ballot"
 summary: >-
-  The law of December 2010 comes in May, and with the ballot that one source reports in place of consensus. Then Osh burns.
+  From May 2010, a month before the violence in Osh, the CSTO may act against unrest at home, by a ballot of two thirds.
 extends: real-timeline
 diverges: 2010-05-08
 remove: [events.amendments_2010]

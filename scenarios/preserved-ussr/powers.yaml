@@ -4,8 +4,8 @@
 events:
 
   nato_1999:
-    title: "NATO takes in Poland, Czechia and Hungary"
-    narrative: "NATO admitted Poland, Czechia and Hungary"
+    title: "NATO expands into Central Europe"
+    narrative: "NATO expanded into Central Europe"
     at: 1999-03-12
     do:
       - shift: {variable: nato_weight, by: 0.12}

@@ -571,6 +571,11 @@ events:
   fin_joins_nato:
     {at: 2023-04-04, if: "on_course(FIN) and not member(FIN, CSTO)", do: [{join: {organisation: NATO, state: FIN}}]}
 
+  # NATO's battle groups go only to its members.
+  no_orzysz: {at: 2017-01-01, if: "not member(POL, NATO)", do: [{base: {base: orzysz, state: close}}]}
+  no_rukla: {at: 2017-01-01, if: "not member(LTU, NATO)", do: [{base: {base: rukla, state: close}}]}
+  no_tapa: {at: 2017-01-01, if: "not member(EST, NATO)", do: [{base: {base: tapa, state: close}}]}
+
   kwasniewski_1995:
     {at: 1995-12-23, occurs: conditioned,
      do: [{leader: {state: POL, born: 1954, name: {en: Aleksander Kwasniewski, ru: Александр Квасьневский}}}]}

@@ -9,6 +9,8 @@ from typing import Any
 import polars as pl
 from polars.io.plugins import register_io_source
 
+from sim.batch.answers.batch import batch_answer
+from sim.batch.answers.markdown import with_answers
 from sim.batch.data_dictionary import Column, metadata
 from sim.batch.files import file_digest, open_sink
 from sim.batch.intervals import Estimate
@@ -81,7 +83,8 @@ def write_frame(path: Path, frame: pl.DataFrame, measures: Mapping[str, Column])
 def write_summary(folder: Path, summary: dict[str, Any]) -> None:
     """Write the summary as JSON and as Markdown. Raises OSError."""
     write_atomically(folder / FINDINGS, json_text(summary).encode())
-    write_atomically(folder / SUMMARY, as_markdown(blocks(summary), headline(summary)).encode())
+    tables = as_markdown(blocks(summary), headline(summary))
+    write_atomically(folder / SUMMARY, with_answers(tables, [batch_answer(summary)]).encode())
 
 
 def write_run_metadata(folder: Path, fields: Mapping[str, Any]) -> None:

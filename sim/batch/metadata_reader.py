@@ -87,6 +87,8 @@ def read_summary(folder: Path) -> Data | None:
     try:
         if "gravest_appeals" in summary and "crisis_totals" not in summary:
             summary |= _added_in_format_4(folder, summary)
+        if "crisis_totals" in summary and "crisis_courses" not in summary:
+            summary |= _added_in_format_5(folder, summary)
         return summary | {"focus": summary.get("focus"), "names": display_names(summary, summary.get("names", {}))}
     except (KeyError, TypeError):
         raise damaged(folder / FINDINGS) from None
@@ -102,6 +104,15 @@ def _added_in_format_4(folder: Path, summary: Data) -> Data:
     return crisis_totals(folder, summary["focus"]) | {"record": record}
 
 
+def _added_in_format_5(folder: Path, summary: Data) -> Data:
+    """Return the courses of an earlier summary's main crises, from its tables. Without those, its answer shows no crisis."""
+    from sim.batch.council.crisis_courses import TABLES, crisis_courses  # deferred: imports Polars
+    from sim.batch.council.findings import FOLLOWED, gravest_crises
+
+    has_tables = all((folder / f"{name}.parquet").is_file() for name in ("runs", *TABLES))
+    return {"crisis_courses": crisis_courses(folder, gravest_crises(summary, FOLLOWED)) if has_tables else []}
+
+
 def display_names(summary: Mapping[str, Any], known: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
     """Return a name for each state and event of a summary: the one in `known`, else its id."""
     appeals = [*summary["appeals"], *summary.get("gravest_appeals", ()), *summary.get("crisis_totals", ())]
@@ -110,6 +121,10 @@ def display_names(summary: Mapping[str, Any], known: Mapping[str, Mapping[str, s
     states |= {entry["host"] for entry in summary.get("deployments", ())}
     states |= summary.get("own_crisis", {}).get("votes", {}).keys()
     events = {entry["event"] for entry in appeals} | {*summary.get("own", {}).get("events", ())}
+    for course in summary.get("crisis_courses", ()):
+        states |= {course["aggressor"], *course["votes"], *course["senders"], *course["opponents"]}
+    variant = summary.get("variant", {})
+    states, events = states | {*variant.get("states", ())}, events | {*variant.get("wars", ())}
     return {
         kind: {name: known.get(kind, {}).get(name) or name for name in sorted(ids - {None})}
         for kind, ids in (("states", states), ("events", events))

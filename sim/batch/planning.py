@@ -1,5 +1,6 @@
 """Build a batch request from a loaded scenario, for both the command line and `sim.lab`."""
 
+from sim.batch.council.variants import describe_variant
 from sim.batch.request import Request
 from sim.batch.scenario_copy import flat_scenario
 from sim.history.late_start import build_at_start
@@ -28,5 +29,6 @@ def plan_batch(
         series=series,
         scenario_files={MAIN_FILE: flat_scenario(loaded)},
         own=own_entries(loaded),
+        variant=describe_variant(loaded),
     )
     return start, request

@@ -52,6 +52,8 @@ class Request:
     """For the summary, by scripted event: whether the target `appealed`, the `response`, and whether these are `historical`."""
     own: Mapping[str, list[str]] = field(default_factory=dict, compare=False, repr=False)
     """For the summary: the ids of the `events` with a crisis and of the `measures` that a variant adds or changes."""
+    variant: Mapping[str, Any] = field(default_factory=dict, compare=False, repr=False)
+    """For the summary: what a variant changes (`sim.batch.council.variants`)."""
 
     def __post_init__(self) -> None:
         if self.runs < 1:

@@ -12,7 +12,7 @@ import polars as pl
 
 from sim.batch.assembly import Stopped, write_summary, years_table
 from sim.batch.background import Background
-from sim.batch.council.recorded_events import common_title, recorded_wars, state_names
+from sim.batch.council.recorded_events import common_title, council_labels, recorded_wars, state_names
 from sim.batch.council.voting_rule import voting_sentence
 from sim.batch.data_dictionary import Column
 from sim.batch.errors import BatchError, Interrupted
@@ -87,6 +87,7 @@ class Batch:
         self._packing = Packing(tuple(folder.tables), tuple(self._measures), folder.mark)
         folder.measures = {measure.column: Column(measure.unit, measure.column_meaning) for measure in self._measures}
         self._labels = labels_of(start, self._measures) | {"record": dict(request.record), "own": dict(request.own)}
+        self._labels["variant"] = dict(request.variant)
         self.timing = Timing()
 
     def perform(self, jobs: int, chunk: int | None = None) -> dict[str, Any]:
@@ -264,6 +265,8 @@ def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
     described["first_day"] = date.fromordinal(int(world.now["day"][0])).isoformat()
     described["wars"] = {name: day.isoformat() for name, day in recorded_wars(start).items()}
     described["great_powers"] = [name for name, state in start.scenario.states.items() if state.great_power]
+    described["councils"] = council_labels(start)
+    described["flags"] = {name: flag for name in start.names.states if (flag := start.names.words("flags", name))}
     if former_names:
         described["former_names"] = former_names
     return described | {"names": names, "measures": [measure._asdict() for measure in measures]}

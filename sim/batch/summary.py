@@ -16,9 +16,12 @@ import polars as pl
 from sim.batch import reliability, yearly_totals
 from sim.batch.agent_records import as_field, stored_agents
 from sim.batch.council.alliance_totals import AllianceTotals
+from sim.batch.council.crisis_courses import crisis_courses
 from sim.batch.council.crisis_totals import crisis_totals
+from sim.batch.council.findings import FOLLOWED, gravest_crises
 from sim.batch.council.nuclear_powers import count_nuclear_wars
 from sim.batch.council.own_crisis import count_own_crisis
+from sim.batch.council.variants import count_fortunes
 from sim.batch.intervals import estimate_to_dict, mean, share
 from sim.batch.measures import MeasureSpec
 from sim.batch.metadata_reader import display_names
@@ -201,8 +204,19 @@ class SummaryAccumulator:
             if nuclear_wars := count_nuclear_wars(runs_file.parent, self._labels.get("great_powers", ())):
                 totals["runs_with"]["nuclear_powers_fight"] = nuclear_wars
             summary |= totals | count_own_crisis(runs_file.parent, self._labels["focus"], totals["crisis_totals"], own)
-        summary |= {key: self._labels[key] for key in ("former_names", "own") if key in self._labels}
-        return summary | {"names": display_names(summary, self._labels.get("names", {}))}
+        summary |= {key: self._labels[key] for key in ("former_names", "own", "councils") if key in self._labels}
+        if variant := self._labels.get("variant"):
+            wars = {war: day for war, day in self._labels["wars"].items() if variant["since"] <= day <= variant["until"]}
+            is_scripted = asked["crises"] != "drawn"
+            summary["variant"] = variant | {
+                "wars": wars if is_scripted else {},
+                "fortunes": count_fortunes(runs_file.parent, variant),
+            }
+        if "crisis_totals" in summary:
+            summary["crisis_courses"] = crisis_courses(runs_file.parent, gravest_crises(summary, FOLLOWED))
+        names = display_names(summary, self._labels.get("names", {}))
+        flags = {state: flag for state, flag in self._labels.get("flags", {}).items() if state in names["states"]}
+        return summary | {"names": names, "flags": flags}
 
     def _appeals(self, sound: int) -> list[Data]:
         """Return the outcomes of each crisis, ordered by the date it was first raised."""

@@ -59,7 +59,7 @@ def command(
 
     A batch can be interrupted at any time; the same command resumes it and produces identical files. The folder receives
     runs.parquet, crises.parquet, decisions.parquet, deployments.parquet, deals.parquet, years.parquet, summary.md,
-    summary.json, card.json (the exact settings) and timing.json (the time taken).
+    summary.json, report.html, card.json (the exact settings) and timing.json (the time taken).
     """
     options = RunOptions(runs, seed, crises.value, uncertainty(uncertain), series, recorded_until(since, as_recorded))
     from sim.cli.batch_screen import Screen
@@ -84,6 +84,6 @@ def command(
         summaries = run_batches(batches, out, 0, False, screen, way)
         if summaries is None:
             return DONE
-        comparison = finish_comparison(out, {name: out / name for name in batches}, {}, range(0), False, screen).comparison
-    screen.results(summaries, comparison, out, (as_json, tables))
+        comparison = finish_comparison(out, {name: out / name for name in batches}, {}, range(0), False, screen)
+    screen.results(summaries, comparison, out, (as_json, tables), scenarios[0])
     return FAULT if any(summary["counts"]["faulted"] == runs for summary in summaries) else DONE

@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn
 
@@ -16,11 +16,13 @@ from sim.batch.render import blocks, comparison_blocks, headline, measures_of
 from sim.batch.request import sampled_inputs
 from sim.cli.common import Wishes, wishes
 from sim.cli.options import compile_first
-from sim.cli.output import TableOutput, console, print_notice, show_command, show_progress, write_json
+from sim.cli.output import TableOutput, console, print_notice, show_progress, write_json
 from sim.engine.compiling import NOTICE
 from sim.experiments.display import Display
 from sim.presentation.tables import Block
-from sim.study.batch_overview import WIDTH, overview_lines
+
+if TYPE_CHECKING:
+    from sim.experiments.comparisons import ComparisonResult
 
 PHASES = {
     "compiling": NOTICE,
@@ -93,42 +95,38 @@ class Screen(Display):
             yield watch
 
     def results(
-        self, summaries: list[dict[str, Any]], comparison: dict[str, Any] | None, out: Path, how: tuple[bool, bool]
+        self,
+        summaries: list[dict[str, Any]],
+        compared: "ComparisonResult | None",
+        out: Path,
+        how: tuple[bool, bool],
+        source: str = "",
     ) -> None:
-        """Print the summaries as JSON, as full tables, or as one screen with pointers to the rest."""
+        """Write the page, and print the summaries as JSON, as full tables, or as their answer. `source` names a lone scenario."""
+        from sim.cli.answers import print_batch, print_comparison, write_page
+
         as_json, tables = how
         for summary in summaries:
             if summary["counts"]["faulted"]:
                 faults = ", ".join(f"{fault} ({count:,})" for fault, count in summary["faults"].items())
                 faulted, runs = summary["counts"]["faulted"], summary["seeds"]["runs"]
                 print_notice(f"WARNING: {summary['scenario']['id']}: {faulted:,} of {runs:,} runs failed: {faults}")
+        page, paper = write_page(out, None if compared else summaries[0], source), TableOutput(WIDEST)
         if as_json:
-            whole = summaries[0] if comparison is None else {"batches": summaries, "comparison": comparison}
-            write_json(whole, indent=2)
-        elif not self._quiet:
-            paper = TableOutput(WIDEST)
-            for summary in summaries:
-                if tables:
-                    print_blocks(paper, headline(summary), blocks(summary))
-                else:
-                    _answer(paper, summary)
-            if comparison is not None:
-                print_blocks(paper, "Compared", comparison_blocks(comparison))
-                paper.line()
-            if not tables:
-                paper.line(f"Means per run and all tables: {out}{'/*' if len(summaries) > 1 else ''}/summary.md, or --tables.")
-                show_command("For a report with charts, run", ["article4", "report", str(out)])
-
-
-def _answer(paper: TableOutput, summary: dict[str, Any]) -> None:
-    """Print the main findings and, if parameters were sampled, how far the measures depend on them."""
-    screen = TableOutput()
-    screen.width = min(screen.width, WIDTH)
-    for line in overview_lines(summary):
-        screen.line(line.text, "bold" if line.is_heading else "")
-    if "parameters" in sampled_inputs(summary) and summary["measures"]:
-        print_blocks(paper, "Sensitivity to parameter uncertainty", [measures_of(summary)])
-    paper.line()
+            write_json(summaries[0] if compared is None else {"batches": summaries, "comparison": compared.comparison}, indent=2)
+        if as_json or self._quiet:
+            return
+        if compared is None:
+            print_batch(summaries[0], page, source)
+        else:
+            print_comparison(out, compared.comparison, compared.consequences, page)
+        for summary in summaries:
+            if tables:
+                print_blocks(paper, headline(summary), blocks(summary))
+            elif "parameters" in sampled_inputs(summary) and summary["measures"]:
+                print_blocks(paper, "Sensitivity to parameter uncertainty", [measures_of(summary)])
+        if tables and compared is not None:
+            print_blocks(paper, "Compared", comparison_blocks(compared.comparison))
 
 
 def print_blocks(paper: TableOutput, title: str, made: list[Block], note: str = "Brackets show 95 % intervals.") -> None:

@@ -22,7 +22,6 @@ from sim.cli.output import TableOutput, write_json
 from sim.experiments.options import ExecutionOptions, RunOptions, recorded_until, uncertainty, usable_cores
 
 if TYPE_CHECKING:
-    from sim.experiments.comparisons import ComparisonResult
     from sim.study.outcome_names import NamedOutcome
 
 
@@ -53,8 +52,11 @@ def command(
     ] = False,
     list_outcomes: ListOutcomesOption = False,
     partings: Annotated[
-        int, typer.Option(min=0, max=100_000, help="Number of seeds traced for the first divergence and its consequences.")
-    ] = 100,
+        int | None,
+        typer.Option(
+            min=0, max=100_000, help="Number of seeds traced for causes; by default 100. If given, the paths are printed."
+        ),
+    ] = None,
     factorial: Annotated[
         bool,
         typer.Option(
@@ -85,12 +87,14 @@ def command(
             help="Run your own subclass of State in all scenarios, or in one (A is the first). Repeatable.",
         ),
     ] = None,
+    tables: Annotated[bool, typer.Option("--tables", help="Also print every outcome and path.")] = False,
 ) -> int:
     """Run several scenarios with the same seeds; report their differences and first divergence.
 
     Run i uses the same random numbers in every scenario, so any difference is caused by the change. A scenario may be named
     twice, with an override for one copy: `compare real-timeline real-timeline --set B:parameters.vote_habit=0.6`
     """
+    from sim.cli.answers import print_comparison, write_page
     from sim.cli.batch_screen import Screen
     from sim.experiments import comparisons
     from sim.study.serialisation import as_data
@@ -99,17 +103,22 @@ def command(
     names, changes = tuple(worlds), tuple(overrides or ())
     if ballot:
         names, changes = comparisons.under_both_voting_rules(names, changes)
-    request = comparisons.ComparisonRequest(names, changes, options, partings, factorial, agents, tuple(outcome or ()))
+    traced = comparisons.PARTINGS if partings is None else partings
+    request = comparisons.ComparisonRequest(names, changes, options, traced, factorial, agents, tuple(outcome or ()))
     if list_outcomes:
         print_outcomes(comparisons.list_outcomes(request, Screen(quiet)), as_json)
         return DONE
     way = ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
     result = comparisons.run_comparison(request, out, Screen(quiet), way)
-    if result is not None and as_json:
+    if result is None:
+        return DONE
+    page = write_page(out)
+    if as_json:
         data = {"comparison": result.comparison, "partings": result.partings, "effects": as_data(result.effects)}
         write_json(data | {"consequences": result.consequences}, indent=2)
-    elif result is not None and not quiet:
-        print_comparison(result, out)
+    elif not quiet:
+        wanted = {"outcomes": bool(outcome), "paths": bool(partings), "tables": tables}
+        print_comparison(out, result.comparison, result.consequences, page, **wanted)
     return DONE
 
 
@@ -122,15 +131,3 @@ def print_outcomes(outcomes: "list[NamedOutcome]", as_json: bool) -> None:
     else:
         block = outcomes_block(outcomes)
         TableOutput().table(block.head, block.rows, note=block.note)
-
-
-def print_comparison(result: "ComparisonResult", out: Path) -> None:
-    """Print the comparison in `out`: the answer, what was changed, the main result, and the chain of consequences."""
-    from sim.study.comparison.terminal import Text, comparison_text
-
-    paper = TableOutput()
-    for part in comparison_text(out, result.comparison):
-        if isinstance(part, Text):
-            paper.line(" " * part.indent + part.text, "bold" if part.is_heading else "", hanging=min(part.indent, 2))
-        else:
-            paper.blocks([part])

@@ -24,8 +24,8 @@ def command(
 
     The results are those of the same command without --shard. If runs are missing, the partitions to rerun are listed.
     """
+    from sim.cli.answers import print_comparison, write_page
     from sim.cli.batch_screen import Screen
-    from sim.cli.compare import print_comparison
     from sim.cli.sweep import print_sweep
     from sim.experiments.comparisons import ComparisonResult
     from sim.experiments.partitions import merge
@@ -34,8 +34,10 @@ def command(
     merged = merge(folder, target, world, screen)
     if isinstance(merged, dict):
         screen.results([merged], None, target, (False, tables))
-    elif not quiet and isinstance(merged, ComparisonResult):
-        print_comparison(merged, target)
-    elif not quiet and not isinstance(merged, ComparisonResult):
+    elif isinstance(merged, ComparisonResult):
+        page = write_page(target)
+        if not quiet:
+            print_comparison(target, merged.comparison, merged.consequences, page, tables=tables)
+    elif not quiet:
         print_sweep(merged)
     return DONE

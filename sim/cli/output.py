@@ -58,6 +58,11 @@ def show(text: str, newline: bool = True) -> None:
     typer.echo(_fitted(text, sys.stdout), nl=newline)
 
 
+def show_wrapped(text: str) -> None:
+    """Like `show`, but also wrap in a file or a pipe if `COLUMNS` gives a width."""
+    typer.echo(wrap_message(for_terminal(text), page_width(sys.maxsize)))
+
+
 def show_line(text: str) -> None:
     """Print a result as one line, even if its text contains line breaks."""
     show(single_line(text))

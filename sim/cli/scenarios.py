@@ -18,10 +18,15 @@ if TYPE_CHECKING:
 INDENT = " " * 4
 MAIN = ("real-timeline", "preserved-ussr", "siberia", "present", "nato", "ecowas", "fourteen-votes", "tutorial")
 """The scenarios that lead the list. The short games and what-ifs that extend them follow by id."""
+FEATURED = {
+    "Worlds, for batch and watch": MAIN[:3],
+    "Short games, for play": ("first-appeal", "armenia-2021", "russia-2021", "siberia-convoy", "union-1996"),
+}
+"""What the start screen offers."""
 
 
 def command(as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False) -> None:
-    """List the shipped and installed scenarios with their span and story."""
+    """List the three worlds, the short games, and the other shipped and installed scenarios."""
     found, faults = rows(), []
     for one in installed():
         try:
@@ -40,13 +45,14 @@ def command(as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")]
         for fault in faults:
             print_notice(fault)
         return
-    page = TableOutput()
-    for scenario in found:
+    page = TableOutput(80)
+    _list_shipped(page, {row.id: row for row in found if not row.path})
+    for scenario in (row for row in found if row.path):
+        page.line()
         page.line(f"{scenario.id}  {scenario.first} to {scenario.last}, {len(scenario.states)} states", "bold")
         for text in filter(None, (scenario.title, scenario.summary, scenario.note)):
             page.line(INDENT + " ".join(text.split()))
-        if scenario.path:
-            show(f"{INDENT}installed: {scenario.path}")
+        show(f"{INDENT}installed: {scenario.path}")
     for fault in faults:
         show(fault)
 
@@ -63,6 +69,17 @@ class ScenarioRow(NamedTuple):
     path: str = ""
     """Where it is installed, unless it is shipped."""
     note: str = ""
+
+
+def _list_shipped(page: TableOutput, by_id: dict[str, ScenarioRow]) -> None:
+    for heading, ids in FEATURED.items():
+        page.line(heading, "bold")
+        for id in ids:
+            page.line(f"  {id:<16}{by_id.pop(id).title}", hanging=16)
+        page.line()
+    page.line("Variants and other alliances", "bold")
+    page.line(f"  {', '.join(by_id)}")
+    page.line("`article4 show scenario ID` describes one.")
 
 
 def rows() -> list[ScenarioRow]:

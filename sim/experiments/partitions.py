@@ -11,7 +11,7 @@ from sim.batch.array_jobs import SHARE, find_partitions, merge_stored, missing, 
 from sim.batch.earlier_results import is_other_program
 from sim.batch.errors import BatchError
 from sim.batch.folder import Folder
-from sim.batch.layout import SCENARIO_COPY
+from sim.batch.layout import LABELS, SCENARIO_COPY, SHARDS
 from sim.batch.metadata_reader import damaged, read_json
 from sim.batch.parquet import scan_table
 from sim.batch.request import differences, installation
@@ -93,6 +93,8 @@ def _planned(share: Path, asked: dict[str, Any], world: str | None, display: Dis
         return plan_again(asked, world, display)
     start, request = plan_again(asked | {"overrides": []}, str(copy), display)
     files = {**request.scenario_files, MAIN_FILE: copy.read_bytes()}
+    labels = read_json(share / SHARDS / LABELS) or {}  # a flat copy no longer shows what its author has added
+    request = replace(request, own=labels.get("own", {}), variant=labels.get("variant", {}))
     return PlannedBatch(start, replace(request, overrides=tuple(asked["overrides"]), scenario_files=files))
 
 

@@ -10,6 +10,7 @@ from typing import Any
 
 import polars as pl
 
+from sim.batch.answers.batch import batch_answer
 from sim.batch.compare import MEMBER
 from sim.batch.earlier_results import no_deals
 from sim.batch.errors import BatchError
@@ -18,7 +19,6 @@ from sim.batch.metadata_reader import read_run_metadata, read_summary
 from sim.batch.parquet import column_names, read_table
 from sim.experiments.comparisons import ComparisonResult
 from sim.study.comparison.findings import chain_name
-from sim.study.headline import sentences
 from sim.study.html_report import notebook_html
 from sim.study.sensitivity import Influence
 from sim.study.survival import Stay, membership_survival
@@ -119,7 +119,7 @@ class Results:
         return summary
 
     def __repr__(self) -> str:
-        return f"{self.summary['scenario']['title']}: {' '.join(sentences(self.summary))}"
+        return f"{self.summary['scenario']['title']}: {batch_answer(self.summary).sentence}"
 
     def _repr_html_(self) -> str:
         return notebook_html(self.folder)

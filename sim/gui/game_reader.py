@@ -14,10 +14,10 @@ from sim.game.view.slow_query import SlowQuery
 from sim.gui.background import BackgroundQueries
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
-from sim.gui.kit.flags import flag_code
 from sim.gui.place_names import localised_name, translated
 from sim.orders.order import Order
 from sim.orders.prices import free_influence, free_money
+from sim.presentation.flags import flag_code
 from sim.report.events import ChronicleEvent
 from sim.report.names import sentence_case
 from sim.scenario.models.capitals import capital_on

@@ -92,6 +92,16 @@ def end_appeals(world: WorldRows, setting: SettingRows, state: int) -> None:
 
 
 @rule
+def last_attacker(world: WorldRows, state: int) -> int:
+    """Return the state that has most recently attacked another in this run, or -1."""
+    attacker, latest = -1, world.now[0].first_day - 1
+    for other in range(world.states.shape[0]):
+        if world.feuds[other, state].last_attack > latest:
+            attacker, latest = other, world.feuds[other, state].last_attack
+    return attacker
+
+
+@rule
 def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer: int) -> None:
     """Draw the regime and orientation of a leader whom the scenario did not script."""
     p, now, government = setting.parameters[0], world.now[0], world.governments[state]
@@ -105,13 +115,17 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
         world.states[state].stability = share(world.states[state].stability - p.fall_stability)
     if follows_record(world, setting, state) and government.regime != history.INTERIM:
         return  # the record says that the course was kept; an interim government, as that of a new state, has none
+    is_beaten = government.lost_on == now.day and government.lost_by == history.BY_DEFEAT
+    is_orderly = is_beaten and government.regime == history.DEMOCRACY  # a lost war ends a cabinet, not the constitution
     if how == kinds.DEPOSED:
         found_regime(world, state, history.MILITARY)
-    elif how == kinds.OUSTED or government.regime == history.INTERIM:
+    elif (how == kinds.OUSTED and not is_orderly) or government.regime == history.INTERIM:
         found_regime(world, state, regime_after_fall(random_uniform(now.seed, L_LEADER, occasion, REGIME, 0)))
     turn = normal(random_uniform(now.seed, L_LEADER, occasion, ORIENTATION, 0))
     if is_patron(setting, backer):
         turn = -abs(turn) if backer == setting.history[0].first_patron else abs(turn)
+    elif is_beaten and is_patron(setting, last_attacker(world, state)):  # no successor turns to the power that took its land
+        turn = abs(turn) if last_attacker(world, state) == setting.history[0].first_patron else -abs(turn)
     spread = p.orientation_after_fall if has_fallen else p.orientation_after_succession
     if how == kinds.VOTED_OUT:  # an opposition breaks with the past, except where both parties share a foreign policy
         spread += (p.orientation_after_fall - spread) * (1.0 - establishment(world.states[state], government, year_of(now.day)))

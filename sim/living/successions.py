@@ -13,6 +13,8 @@ from sim.world.succession import install_leader, lose_office
 
 CAMPAIGN_DAYS = 180
 """Days of a game in which no government loses a regular election, because no player has had a hand in its campaign."""
+USUAL_TERMS = 2
+"""The terms after which an unrecorded leader retires before a late start, where the law sets no limit. An assumption."""
 ELECTION = 6
 """An RNG step."""
 
@@ -123,6 +125,16 @@ def hold_election(world: WorldRows, setting: SettingRows, state: int) -> None:
 
 
 @rule
+def replay_election(world: WorldRows, setting: SettingRows, state: int) -> None:
+    """End a term on the way to a late start. Nobody is voted out, but a leader whom the record does not name still retires."""
+    government = world.governments[state]
+    government.term += 1
+    limit = government.term_limit if government.term_limit > 0 else USUAL_TERMS
+    if government.term > limit and government.named_until == NEVER and has_record(world, setting):
+        replace_leader(world, state, kinds.TERM_ENDED)
+
+
+@rule
 def hold_elections(world: WorldRows, setting: SettingRows) -> None:
     """Hold today's elections. Call this after the script, whose change of leader takes the place of one."""
     now = world.now[0]
@@ -136,6 +148,6 @@ def hold_elections(world: WorldRows, setting: SettingRows) -> None:
         if is_due and government.regime == history.DEMOCRACY and setting.history[0].mode == history.LIVING:
             hold_election(world, setting, state)
         elif is_due and government.regime == history.DEMOCRACY:
-            government.term += 1
+            replay_election(world, setting, state)
         if government.regime == history.DEMOCRACY:
             now.election_due = min(now.election_due, government.next_election)

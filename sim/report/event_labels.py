@@ -10,6 +10,7 @@ from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
+from sim.scenario.models.effects.seats import Join, Leave
 from sim.scenario.models.effects.states import Split
 from sim.scenario.models.schema import Scenario
 from sim.utils.translation import list_names
@@ -18,7 +19,7 @@ from sim.utils.translation import list_names
 def label_untitled_event(scenario: Scenario, name: str) -> str:
     """Return an English label for the event with an id, such as "Moldova: Iurie Leanca takes office".
 
-    It gives the event's crisis, changes of leader and splits. An event without these gets its id and the kinds of its effects.
+    It gives the event's crisis, changes of leader or membership, and splits. Any other gets its id and the kinds of its effects.
     """
     event = scenario.events[name]
     effects = [effect.body() for effect in unconditional(event.do)]
@@ -26,6 +27,14 @@ def label_untitled_event(scenario: Scenario, name: str) -> str:
     labels += filter(None, (_label_effect(scenario, effect) for effect in effects))
     keys = ", ".join(dict.fromkeys(effect.key.replace("_", " ") for effect in effects))
     return "; ".join(labels) or f"Event {name}" + f" ({keys})" * bool(keys)
+
+
+def describe_change(scenario: Scenario, name: str) -> str:
+    """Return a variant's event as a change: its title or label with its year, and whether it has been switched off."""
+    event = scenario.events[name]
+    title = (_english(event.title) if event.title else label_untitled_event(scenario, name)).removesuffix(".")
+    title += f" ({event.at.year})" if event.at and str(event.at.year) not in title else ""
+    return f"without “{title}”" if str(event.requires).lower() == "false" else title
 
 
 def _label_crisis(scenario: Scenario, crisis: CrisisEffect) -> str:
@@ -43,6 +52,8 @@ def _label_effect(scenario: Scenario, effect: object) -> str:
         return f"{_state(scenario, effect.state)}: {leaving}{successor} takes office"
     if isinstance(effect, LeaderExit):
         return f"{_state(scenario, effect.state)}: the leader {LEADER_EXITS[effect.how]}"
+    if isinstance(effect, Join | Leave):
+        return f"{_state(scenario, effect.state)} {effect.key}s {effect.organisation}"
     if isinstance(effect, Split):
         return (
             f"{_state(scenario, effect.state)} splits into {list_names([_state(scenario, one) for one in _parts(effect)], 'en')}"

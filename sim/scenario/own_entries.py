@@ -20,16 +20,22 @@ def own_entries(loaded: LoadedScenario) -> dict[str, list[str]]:
 
 
 def _written_in(loaded: LoadedScenario, files: Collection[str]) -> dict[str, list[str]]:
-    scenario, written = loaded.scenario, loaded.written
+    scenario = loaded.scenario
     crises = [
         name
         for name, event in scenario.events.items()
         if event.crisis is not None or any(type(body).key in OPENS_CRISIS for body in bodies(event.do))
     ]
     entries = {"events": crises, "measures": [*scenario.measures]}
-    paths = {(section, name) for section, names in entries.items() for name in names}
-    origins = {path: written.origin(path) for path in {*paths, *written.origins} if path[:2] in paths}
-    # Only the document of an override has a root path.
-    own = {path[:2] for path, (document, root) in origins.items() if root or document.place(()).file in files}
+    own = written_paths(loaded, files, entries)
     sections = {section: [name for name in names if (section, name) in own] for section, names in entries.items()}
     return {section: names for section, names in sections.items() if names}
+
+
+def written_paths(loaded: LoadedScenario, files: Collection[str], sections: Collection[str]) -> set[tuple[object, ...]]:
+    """Return the section and id of each entry in some sections to which an override or one of some files writes anything."""
+    written = loaded.written
+    paths = {(section, name) for section in sections for name in written.data.get(section) or ()}
+    origins = {path: written.origin(path) for path in {*paths, *written.origins} if path[:2] in paths}
+    # Only the document of an override has a root path.
+    return {path[:2] for path, (document, root) in origins.items() if root or document.place(()).file in files}

@@ -116,8 +116,10 @@ def _whole_states(verb: str, scenario: Scenario, data: dict[str, Any], other: di
 
 
 def _is_routine(event: EventEntry, states: Collection[str]) -> bool:
-    """Return whether an event is only a recorded succession in one of some states, or its accession to an alliance."""
+    """Return whether an event is only a recorded succession in one of some states, or its accession or base."""
     effects = list(bodies(event.do))
+    if [type(one).key for one in effects] == ["base"]:
+        return any(f"member({state}," in (event.requires or "") for state in states)
     is_recorded = event.occurs == "conditioned" or "on_course(" in (event.requires or "")
     return is_recorded and event.crisis is None and all(isinstance(one, Leader | Join) and one.state in states for one in effects)
 

@@ -11,14 +11,12 @@ from typing import Any
 from sim.batch.agent_records import agent_options
 from sim.batch.compare import STORIES_DATA
 from sim.batch.layout import SCENARIO_COPY
-from sim.batch.metadata_reader import read_json
+from sim.batch.metadata_reader import has_current_rules, read_json
 from sim.batch.request import sampled_inputs, seed_span
 from sim.batch.scenario_copy import flat_scenario
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
-from sim.scenario.reader.discovery import MAIN_FILE, find_shipped
-from sim.study.sweep import CARD as SWEEP_CARD
-from sim.study.sweep import OPTIONS, OWN_POINTS
+from sim.scenario.reader.discovery import MAIN_FILE, find, find_beside, find_shipped
 
 Card = Mapping[str, Any]
 LETTERS = "ABCDEFGHIJ"
@@ -54,6 +52,19 @@ def command_of(card: Card, folder: str = "", world: str = "") -> str:
     """Return the command that reproduces a batch from its run metadata, with an optional output folder and scenario path."""
     words = ["batch", _argument(world or card["scenario"]["id"]), *_seeds(card), *_repeated("--set", card["overrides"])]
     return _line([*words, *_repeated("--agents", agent_options(card)), *_modes(card)], folder)
+
+
+def watch_command(card: Card, world: str, seed: int) -> str:
+    """Return the command that shows one run of a batch, or "" if `watch` lacks the batch's options or rules."""
+    is_alike = has_current_rules(card) and not agent_options(card) and not _modes({**card, "series": False})
+    return _line(["watch", _argument(world), "--seed", str(seed)], "") if is_alike else ""
+
+
+def compare_command(parent: str, world: str) -> str:
+    """Return the command that compares a variant with its parent, which it names as seen from its own file."""
+    main = Path(world) / MAIN_FILE if Path(world).is_dir() else Path(world)
+    beside = find_beside(parent, main) if main.is_file() else None
+    return _line(["compare", _argument(beside.as_posix() if beside else parent), _argument(world)], "")
 
 
 def comparison_commands(folder: Path, comparison: Card, cards: Mapping[str, Card], worlds: Mapping[str, str]) -> list[str]:
@@ -117,17 +128,23 @@ def sweep_command(card: Card, options: Card, worlds: Sequence[str], table: str |
     return _line([*words, *(["--crises", options["crises"]] if options["crises"] != "scripted" else [])], folder)
 
 
-def stored_batch(folder: Path, card: Card) -> tuple[Card, str]:
-    """Return a batch's metadata and scenario for a command: the shipped one if that was simulated, else the folder's copy."""
+def stored_batch(folder: Path, card: Card, source: str = "") -> tuple[Card, str]:
+    """Return a batch's metadata and scenario for a command: the shipped one if that was simulated, else the folder's copy.
+
+    `source` is the scenario as the user named it, if it has just been simulated. That saves loading it again.
+    """
     copy = folder / SCENARIO_COPY / MAIN_FILE
-    if _needs_copy(copy, card["scenario"]["id"], card["overrides"]):
+    name = card["scenario"]["id"]
+    if find(source) != find_shipped(name) if source else _needs_copy(copy, name, card["overrides"]):
         return {**card, "overrides": []}, copy.as_posix()
     return card, card["scenario"]["id"]
 
 
 def stored_sweep_command(folder: Path, out: str) -> str | None:
     """Return the command that reproduces the sweep in a folder into `out`, or None if its format lacks the options."""
-    card, options = read_json(folder / SWEEP_CARD), read_json(folder / OPTIONS)
+    from sim.study.sweep import CARD, OPTIONS, OWN_POINTS  # deferred: slow, and every batch writes a page
+
+    card, options = read_json(folder / CARD), read_json(folder / OPTIONS)
     if card is None or options is None:
         return None
     copies, worlds = folder / SCENARIO_COPY, [*card["worlds"]]

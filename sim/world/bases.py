@@ -7,11 +7,14 @@ from sim.world.chronicle import log_event
 
 @rule
 def set_base(world, base, status):
-    """Set a base to `kinds.BASE_OPEN` or `kinds.BASE_CLOSED`, and log an event if its status changes."""
+    """Set a base to `kinds.BASE_OPEN` or `kinds.BASE_CLOSED`, and log an event if it opens or was open."""
     record = world.bases[base]
     if record.status == status:
         return
+    is_called_off = record.status == kinds.BASE_NOT_YET and status == kinds.BASE_CLOSED
     record.status = status
+    if is_called_off:
+        return
     told = kinds.E_BASE_OPENED if status == kinds.BASE_OPEN else kinds.E_BASE_CLOSED
     holder, organisation = record.holder, -1
     if holder < -1:

@@ -88,11 +88,11 @@ def perform(
 
 
 def digests(path: Path) -> dict[str, str]:
-    """What a folder of results holds, by name, without the one file that differs from time to time."""
+    """What a folder of results holds, by name, without the timing, and the page that only commands write."""
     return {
         file.relative_to(path).as_posix(): hashlib.sha256(file.read_bytes()).hexdigest()
         for file in sorted(path.rglob("*"))
-        if file.is_file() and file.name != TIMING
+        if file.is_file() and file.name not in (TIMING, "report.html")
     }
 
 

@@ -116,7 +116,7 @@ def test_another_request_in_the_folder_exits_with_1_unless_replaced(tmp_path):
 
 def test_what_is_printed_is_the_summary(tmp_path):
     told = command("batch", MINIMAL, "--out", tmp_path, "--runs", 5)
-    assert "Three states and an alliance: 5 runs, seeds 1 to 5" in told.stdout and "Voting rule on troops" in told.stdout
+    assert "Three states and an alliance, from 2000: 5 runs, voting by consensus" in told.stdout
     assert len(told.stdout.splitlines()) <= 24  # one screen
     told = command("batch", MINIMAL, "--out", tmp_path, "--runs", 5, "--tables")
     for words in ("Membership by year", "Run statistics", "exits"):

@@ -8,6 +8,8 @@ import polars as pl
 import pytest
 from batch_world import SIX, perform, start_of, table
 
+from sim.batch.answers.batch import batch_answer
+from sim.batch.answers.markdown import with_answers
 from sim.batch.render import CLASSES, blocks, headline
 from sim.batch.summary import STATISTICS
 from sim.batch.tables import YEARLY
@@ -74,7 +76,7 @@ def test_the_summary_is_plain_data_and_readable(results):
     path, summary = results
     assert json.loads((path / "summary.json").read_text(encoding="utf-8")) == summary
     text = (path / "summary.md").read_text(encoding="utf-8")
-    assert text == as_markdown(blocks(summary), headline(summary))
+    assert text == with_answers(as_markdown(blocks(summary), headline(summary)), [batch_answer(summary)])
     for title in ("Membership by year", "Appeals and their outcomes", "Why motions failed", "Run statistics"):
         assert f"## {title}" in text
     assert re.search(r"\bnan\b|-0\.0+\b[^0-9]", text.lower()) is None

@@ -2,12 +2,14 @@
 
 import html
 import json
+import re
 import shutil
 
 import polars as pl
 import pytest
 from batch_world import MINIMAL, ROOT, command, table
 
+from sim.batch.answers.batch import batch_answer
 from sim.batch.council.findings import appeals_block, council_text, crises_block, findings_block, main_crises
 from sim.batch.council.voting_rule import voting_sentence
 from sim.batch.metadata_reader import read_summary
@@ -15,7 +17,6 @@ from sim.batch.render import headline
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import shipped
-from sim.study.batch_overview import overview_lines
 from sim.study.exports import with_released_headings
 from sim.study.html_report import notebook_html, page
 from sim.utils.escaping import for_markdown
@@ -51,32 +52,29 @@ def screen_of(folder, scenario, *options):
 
 
 def assert_one_screen(printed):
-    lines = printed.strip().rpartition("\n\n")[0].splitlines()  # a blank line and two more name the folder, whose path varies
-    assert len(lines) + 3 <= 24 and max(map(len, lines)) <= 80, printed
+    lines = printed.splitlines()  # the last names the folder, whose path varies
+    assert len(lines) <= 24 and max(map(len, lines[:-1])) <= 80, printed
 
 
 def test_it_answers_the_mission_on_one_screen(batch):
     folder, printed, summary = batch
     assert_one_screen(printed)
-    assert "Voting rule on troops: consensus." in printed and "a run" not in printed
+    assert "voting by consensus" in printed
     runs = table(folder, "runs")
     assert summary["runs_with"] == {name: (runs[name] > 0).sum() for name in summary["runs_with"]}
-    lines = printed.splitlines()
-    crises = [lines[place : place + 3] for place, line in enumerate(lines) if line.lstrip("~")[:4].isdigit()]
-    assert [(title[:4], cells.split()[0]) for title, cells, _ in crises] == [("2010", "KGZ"), ("2022", "KAZ"), ("2022", "ARM")]
-    assert all("usual reason: " in detail or "Troops usually come from" in detail for _, _, detail in crises)
-    assert len(lines) + 3 > 24, "there is room for another crisis"
-    assert "on record: " in printed and "source: " not in printed
+    assert re.findall(r"^(\d{4}) .*\n +(\w+) .*asks for troops", printed, re.MULTILINE) == [
+        ("2010", "Kyrgyzstan"), ("2022", "Kazakhstan"), ("2022", "Armenia"),
+    ]  # fmt: skip
+    assert "on record: " in printed and "source" not in printed
 
 
-def test_the_screen_the_summary_the_report_and_the_notebook_say_the_same(batch):
-    folder, printed, summary = batch
-    markdown = (folder / "summary.md").read_text(encoding="utf-8")
-    pages = [text.replace("&nbsp;", " ") for text in (page(folder), notebook_html(folder))]
-    texts = [text for _, text in findings_block(summary).rows]
-    assert len(texts) == 3 and all(text in " ".join(printed.split()) for text in texts)
-    for text in (*texts, *(cell for row in crises_block(summary).rows for cell in row)):
-        assert for_markdown(text) in markdown and all(html.escape(text) in content for content in pages)
+def test_the_summary_and_the_report_keep_the_tables_and_a_notebook_has_the_answer(batch):
+    folder, _, summary = batch
+    markdown, content = (folder / "summary.md").read_text(encoding="utf-8"), page(folder)
+    for text in (cell for block in (findings_block(summary), crises_block(summary)) for row in block.rows for cell in row):
+        assert for_markdown(text) in markdown and html.escape(text) in content
+    answer, notebook = batch_answer(summary), html.unescape(html.unescape(notebook_html(folder)))
+    assert all(text in notebook for text in (answer.sentence, *(one.vote for one in answer.crises)))
 
 
 def test_the_totals_are_those_of_the_tables(batch):
@@ -109,7 +107,7 @@ def test_only_history_is_on_record(batch):
     rows = {row[0][:4] + row[2][:3]: row[-1] for row in reversed(crises_block(summary, 1000).rows)}
     assert [rows[key] for key in ("2022KAZ", "2022ARM", "2020ARM")] == ["troops", "mission", "no appeal"]
     fiction = summary | {"record": {event: row | {"historical": False} for event, row in summary["record"].items()}}
-    assert "on record" not in repr([overview_lines(fiction), crises_block(fiction), appeals_block(fiction)])
+    assert "on record" not in repr([batch_answer(fiction), crises_block(fiction), appeals_block(fiction)])
     assert with_released_headings(appeals_block(fiction)).head[-1] == "on record"
 
 
@@ -124,7 +122,7 @@ def test_a_variants_own_crises_and_measures_always_appear(tmp_path):
     (tmp_path / "mine.yaml").write_text(VARIANT, encoding="utf-8")
     printed = screen_of(tmp_path, tmp_path / "mine.yaml")
     assert_one_screen(printed)
-    for text in ("2000 A small flood", "In no run: A phantom.", "Border kept: 100 % of runs. Size: 3.00 states on average."):
+    for text in ("A small flood, 2000", "In no run: A phantom.", "Border kept: 100 % of runs.\nSize: 3.00 states on average."):
         assert text in printed
     assert read_summary(tmp_path / "out")["own"] == {"events": ["flood", "never"], "measures": ["kept", "size"]}
 
@@ -138,8 +136,8 @@ def test_measures_give_way_to_ones_own_crises_and_are_counted(tmp_path, crises):
     (tmp_path / "mine.yaml").write_text(json.dumps(variant), encoding="utf-8")
     printed = screen_of(tmp_path, tmp_path / "mine.yaml")
     assert_one_screen(printed)
-    assert printed.count("2001 Flood") == crises and ("What comes: " in printed) == (crises == 1)
-    assert f"And {len(measures) - printed.count('Size')} more in summary.md." in " ".join(printed.split())
+    assert len({*re.findall(r"Flood \d", printed)}) == crises and ("Appeal " in printed) == (crises == 1)
+    assert f"The page has {len(measures) - printed.count('Size')} more measures." in " ".join(printed.split())
     markdown = (tmp_path / "out" / "summary.md").read_text(encoding="utf-8")
     assert all(f"{measure['title']}: 3.00" in markdown for measure in measures.values())
 
@@ -153,13 +151,13 @@ def test_an_override_makes_a_crisis_ones_own(tmp_path):
 def test_an_invented_world_has_a_source(tmp_path, scenario, texts):
     printed = screen_of(tmp_path, scenario, "--runs", RUNS)
     assert_one_screen(printed)
-    assert all(text in " ".join(printed.split()) for text in (*texts, "source: ")) and "on record" not in printed
+    assert all(text in " ".join(printed.split()) for text in (*texts, "source story: ")) and "on record" not in printed
 
 
 @pytest.mark.parametrize(
     ("scenario", "votes", "expected"),
     [
-        ("ballot-2010", None, "consensus, or a majority of 67 % once amended in 2010."),
+        ("ballot-2010", None, "consensus, or a majority of two thirds once amended in 2010."),
         ("tutorial", "{default: majority}", "a simple majority."),
         ("tutorial", "{default: {rule: majority, veto: great_powers}}", "a simple majority with a veto."),
     ],
@@ -211,7 +209,7 @@ def test_a_rare_event_does_not_read_as_none(batch):
     text = council_text(
         batch[2] | counts | {"runs_with": {"defence_invoked": 500, "defence_adopted": 1, "rapid_force_deployed": 0}}
     )
-    assert text.endswith("invoked in 50 % of runs and adopted in 0.1 %. KSOR is deployed in no run.")
+    assert text.endswith("invoked in 50 % of runs and adopted in 0.1 %. The rapid reaction force KSOR is deployed in no run.")
 
 
 def test_a_damaged_record_costs_only_its_column(tmp_path):
@@ -220,7 +218,7 @@ def test_a_damaged_record_costs_only_its_column(tmp_path):
     shutil.copy(MINIMAL, tmp_path / "scenario.yaml")
     done = command("batch", tmp_path, "--runs", 2, "--jobs", 1, "--out", tmp_path / "out")
     assert done.returncode == 0 and "omits what really happened; article4 hindcast says why" in done.stderr
-    assert "Who asks for what" in done.stdout and "on record" not in done.stdout
+    assert "states ask for help" in done.stdout and "on record" not in done.stdout
 
 
 @pytest.mark.release

@@ -40,7 +40,7 @@ def run(line):
 
 
 def contents(folder):
-    files = [path for path in Path(folder).rglob("*") if path.is_file() and path.name != "timing.json"]
+    files = [path for path in Path(folder).rglob("*") if path.is_file() and path.name not in ("timing.json", "report.html")]
     return {
         path.relative_to(folder): pl.read_parquet(path).to_dicts() if path.suffix == ".parquet" else path.read_bytes()
         for path in files

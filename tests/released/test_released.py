@@ -28,6 +28,7 @@ def test_no_corpus_is_missing():
     assert all((HERE / release / "results" / "interrupted" / ".shards").is_dir() for release in RELEASES)
 
 
+@pytest.mark.timeout(900)  # the largest corpus takes three minutes on an idle machine
 @pytest.mark.parametrize("release", RELEASES)
 def test_what_a_release_offered_or_wrote_still_works(release):
     done = run("check.py", release, *PARTS, "-v")

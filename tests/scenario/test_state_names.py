@@ -199,3 +199,12 @@ def test_the_declaration_for_another_real_state_can_be_pasted(word, states):
     for placeholder, number in (("DOLLARS", "20000000000"), ("SOLDIERS", "500000"), ("INDEX", "0.1")):
         pasted = pasted.replace(placeholder, number)
     assert "neighbours: [CHN" in pasted and errors(f"{lines}{'  ' * bool(states)}{pasted}\n") == []
+
+
+def test_a_late_start_retires_unrecorded_leaders_and_no_battle_group_comes_to_a_state_outside_nato():
+    joins = "start: 2005-01-01\nevents: {x: {at: 2005-06-01, do: [{leave: {organisation: NATO, state: Poland}}]}}\n"
+    start = build_at_start(load_text(text_of(joins, "preserved-ussr")))
+    for state in ("USA", "FRA", "GBR"):
+        assert start.space.world.states["leader_since"][start.names.state(state)] > date(1994, 1, 1).toordinal()
+    rows = Run(start, 1).finish()[0]
+    assert not np.isin(rows["kind"][rows["who"] == start.names.state("POL")], (kinds.E_BASE_OPENED, kinds.E_BASE_CLOSED)).any()

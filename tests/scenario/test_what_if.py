@@ -114,7 +114,7 @@ def test_a_batch_opens_with_the_added_crisis_and_its_copy_repeats_it(invasion, t
     summary = json.loads((tmp_path / "summary.json").read_text())
     crises = polars.read_parquet(tmp_path / "crises.parquet").filter(event="invasion")
     helped = (crises["troops_arrived"] | crises["own_help_arrived"]).sum()
-    assert 0 < helped < 40 and f"With troops ({helped} times)" in "\n".join(lines)
+    assert 0 < helped < 40 and f"With troops ({helped} runs)" in "\n".join(lines)
     assert sum(summary["own_crisis"]["without_troops"]["outcomes"].values()) == 40 - helped
     votes = polars.read_parquet(tmp_path / "decisions.parquet").filter(event="invasion", instrument="collective_defence")
     votes = votes.filter(polars.col("yes") > 0).sort("motion").group_by("seed").last()

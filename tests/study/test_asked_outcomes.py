@@ -85,7 +85,8 @@ def test_the_question_leads_the_terminal_the_summary_and_the_page(compared, tmp_
     attacked = attacks_in(compared[1].results["half"])
     for text in (capsys.readouterr().out, (tmp_path / "comparison.md").read_text(encoding="utf-8"), page(tmp_path)):
         text = " ".join(text.split())
-        assert text.index("Answer") < text.index("Beta is in: from") < text.index("Other results")
+        assert text.index("Beta is in") < text.index("Answer") < text.index("Beta is in: from")
+        assert "Other results" not in text.partition("Beta is in: from")[0]
         assert "no clear difference" in text and f"in both runs of {attacked} pairs" in text
         assert "Beta is in: no pair of runs has a value" in text
     assert "--outcome attacked_and_in" in page(tmp_path) and "<b>Beta" not in page(compared[0])
@@ -149,7 +150,7 @@ def test_larger_differences_do_not_crowd_out_the_mission():
     other = {"scenario": "b", "runs": 400, "statistics": statistics, "measures": [], "members": []}
     explanation = {"others": {"b": {}}, "titles": {"scenarios": {}, "statistics": {}}}
     results = Findings({"first": "a"}, explanation, other).main_results()
-    assert len(results) == 5 and results[-1].text.startswith("Granted force: from 1.00 to 1.02")
+    assert len(results) == 3 and results[-1].text.startswith("Granted force: from 1.00 to 1.02")
 
 
 def test_a_sweep_counts_a_crisis_and_says_how_many_runs_meet_a_condition(worlds, compared, tmp_path):

@@ -72,8 +72,9 @@ def in_order(text, *parts):
 
 
 def test_the_terminal_opens_with_the_change_and_the_main_result_in_titles(compared, capsys):
-    assert run_command_line(compared[1]) == 0
-    text = capsys.readouterr().out
+    assert run_command_line([*compared[1], "--partings", "100"]) == 0
+    answer, _, text = capsys.readouterr().out.partition("in detail")
+    assert in_order(answer, "Changed: The election is called off", "Beta leaves the Pact", "A rising in <b>Gamma</b>")
     assert in_order(
         text, "Added (2001-02-01): The election is called off", "Cancelled: Beta: a new leader takes office", "Main result"
     )
@@ -150,7 +151,7 @@ def test_a_scripted_crisis_is_one_milestone():
 
 def test_a_consequence_has_its_path_in_the_terminal_on_the_page_and_in_python(compared, capsys):
     steps = ["Cancelled: Beta: a new leader takes office", "Its condition fired(elections) no longer holds"]
-    assert run_command_line(compared[1]) == 0
+    assert run_command_line([*compared[1], "--tables"]) == 0
     assert f"Path (8 of 8 pairs, as seed 1): {' > '.join(steps)}" in " ".join(capsys.readouterr().out.split())
     assert " &gt; ".join(steps) in page(compared[0])
     events = lab.compare(*compared[1][1:3], runs=12, jobs=1, out=compared[0]).events
@@ -159,9 +160,10 @@ def test_a_consequence_has_its_path_in_the_terminal_on_the_page_and_in_python(co
 
 def test_a_clear_difference_without_a_path_is_listed_apart(compared, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr("sim.study.comparison.paths._reasons_missing", lambda *_: iter(()))
-    assert run_command_line([*compared[1][:-1], str(shutil.copytree(compared[0], tmp_path / "out"))]) == 0
+    assert run_command_line([*compared[1][:-1], str(shutil.copytree(compared[0], tmp_path / "out")), "--tables"]) == 0
     text = " ".join(capsys.readouterr().out.split())
-    assert in_order(text, "The change itself", "Differences whose path was not found", "A rising in <b>Gamma</b>")
+    assert "No cause was found." in text
+    assert in_order(text[text.index("The change itself") :], "Differences whose path was not found", "A rising in <b>Gamma</b>")
     assert "Not counted as a consequence: a path from the change was found in none of 8 pairs." in text
     chain = json.loads((tmp_path / "out" / "consequences.json").read_text(encoding="utf-8"))["others"]["postponed"]["chain"]
     assert [one["is_consequence"] for one in chain] == [False] * 3
@@ -172,7 +174,11 @@ def test_a_stored_comparison_without_paths_opens_and_claims_none(compared, tmp_p
     stored = json.loads(file.read_text(encoding="utf-8"))
     del stored["others"]["postponed"]["paths"], stored["others"]["postponed"]["moved"]
     file.write_text(json.dumps(stored), encoding="utf-8")
-    assert in_order(page(file.parent), "Differences whose path was not traced", "Beta leaves the Pact, 2000")
+    assert in_order(
+        page(file.parent).partition("Events before and after")[2],
+        "Differences whose path was not traced",
+        "Beta leaves the Pact, 2000",
+    )
 
 
 def test_a_recorded_attack_that_opens_no_crisis_counts_as_one():

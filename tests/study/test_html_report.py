@@ -14,18 +14,20 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "batch"))
 
 from batch_world import MINIMAL, perform, start_of
 
+from sim.batch.answers.batch import batch_answer
+from sim.batch.answers.words import times
 from sim.batch.compare import compare_folders
 from sim.batch.errors import BatchError
 from sim.presentation.tables import Block, as_csv, as_latex
+from sim.study.commands import command_of
 from sim.study.exports import file_name, write_rows
 from sim.study.figures import write_figures
-from sim.study.headline import ANSWERS, sentences
-from sim.study.html_report import command_of, drawings_of, page, tables_of
+from sim.study.html_report import drawings_of, page, tables_of
 
 pytestmark = pytest.mark.extended
 
 EVIL = "<script>alert(1)</script> & co"
-WITHOUT_END = {"meta"}
+WITHOUT_END = {"meta", "br"}
 
 
 class Nesting(HTMLParser):
@@ -65,7 +67,7 @@ def test_the_page_is_whole_and_asks_for_nothing_outside(folder, part):
     found = Nesting()
     found.feed(text)
     assert (found.open, found.wrong) == ([], [])
-    assert not found.seen & {"script", "img", "link", "iframe"} and not re.search(r"https?://|url\(|@import", text)
+    assert not found.seen & {"script", "img", "link", "iframe"} and not re.search(r"https?://|url\((?!data:)|@import", text)
     assert EVIL not in text and "&lt;script&gt;" in text
 
 
@@ -86,8 +88,10 @@ def test_a_folder_without_results_is_told(tmp_path):
 def test_the_answers_add_up_to_the_appeals(folder):
     summary = perform(start_of(MINIMAL), folder / "three", 12)
     found = {entry["name"]: entry["value"] for entry in summary["statistics"]}
-    assert sum(found[name] for name, _ in ANSWERS) == pytest.approx(found["appeals"])
-    assert f"{found['appeals']:.1f} times" in sentences(summary)[0]
+    answers = ("granted_force", "granted_aid", "granted_mission", "granted_words", "refused")
+    assert sum(found[name] for name in answers) == pytest.approx(found["appeals"])
+    early = {key: one for key, one in summary.items() if key not in ("gravest_appeals", "crisis_totals")}  # as before format 3
+    assert f"answers an appeal {times(found['appeals'])}" in batch_answer(early).sentence
 
 
 def test_tables_for_papers_command_nothing():

@@ -27,7 +27,7 @@ def test_a_batch_is_that_of_the_command(tmp_path):
     found = lab.batch(MINIMAL, 5)
     assert found.runs.equals(pl.read_parquet(tmp_path / "command" / "runs.parquet"))
     assert found.summary["seeds"]["runs"] == 5 and "Three states" in repr(found)
-    assert found._repr_html_().startswith("<p><b>Three states and an alliance: 5 runs")
+    assert found._repr_html_().startswith("<p><b>Three states and an alliance, from 2000: 5 runs")
     changed = lab.batch(MINIMAL, 5, change=["states.BET.stability=0.9"], out=tmp_path / "changed")
     assert lab.batch(MINIMAL, 5, change=["states.BET.stability=0.9"], out=tmp_path / "changed").runs.equals(changed.runs)
 

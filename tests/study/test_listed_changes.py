@@ -25,7 +25,7 @@ def test_a_measure_of_one_scenario_is_reported(tmp_path, capsys):
     variant, out = tmp_path / "calm.yaml", tmp_path / "out"
     measure = "{title: Calm in Valden, unit: index, definition: at the end, expression: stability(VAL)}"
     variant.write_text(f"format: 3\nid: calm\ntitle: Calm\nextends: tutorial\nmeasures:\n  calm: {measure}\n")
-    assert main(["compare", "tutorial", str(variant), "--runs", "2", "--partings", "0", "--out", str(out)]) == 0
+    assert main(["compare", "tutorial", str(variant), "--runs", "2", "--partings", "0", "--tables", "--out", str(out)]) == 0
     assert main(["report", str(out)]) == 0
     for text in (capsys.readouterr().out, *((out / name).read_text("utf-8") for name in ("comparison.md", "report.html"))):
         assert "Measured only in calm" in text and "Calm in Valden" in text

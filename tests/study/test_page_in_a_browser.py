@@ -19,6 +19,7 @@ DARK, LIGHT = (f"--blink-settings=preferredColorScheme={number}" for number in (
 ASK = """
 <script>%s</script>
 <script>
+document.querySelectorAll("details.fold").forEach(one => one.open = true);
 window.onload = () => axe.run(document).then(found => {
   const told = document.createElement("pre");
   told.id = "found";
@@ -42,6 +43,14 @@ def test_the_page_of_a_sweep_loads_cleanly_and_is_accessible(tmp_path):
     lab.sweep("tutorial", ["vote_habit", "decay_unrest"], points=20, runs=2, out=tmp_path / "sweep")
     assert 'class="band"' in page(tmp_path / "sweep") and "Clear: vote_habit" in page(tmp_path / "sweep")
     check_in_a_browser(tmp_path / "sweep", tmp_path, DARK)
+
+
+@pytest.mark.parametrize("colours", [LIGHT, DARK], ids=["light", "dark"])
+def test_the_page_of_an_added_crisis_is_accessible(tmp_path, colours):
+    war = "events.examination.title=Mine"
+    lab.batch("tutorial", 20, change=[war], out=tmp_path / "out")
+    assert "Who agrees, why, and who comes" in page(tmp_path / "out")
+    check_in_a_browser(tmp_path / "out", tmp_path, colours)
 
 
 def check_in_a_browser(results, tmp_path, colours):

@@ -10,6 +10,7 @@ from sim.compiler import call
 from sim.dynamics.escalation import is_fixed
 from sim.engine.run import Run
 from sim.living.attack import means_for
+from sim.living.new_governments import succeed
 from sim.scenario.build import build
 from sim.scenario.load import load_text
 from sim.theatre.first_day import deliverable
@@ -258,3 +259,17 @@ def test_a_government_answers_the_rising_that_it_faces(men):
     list(run.live(date(2019, 5, 2).toordinal()))
     sides = run.space.world.theatre_sides[run.space.world.theatres["event"] == start.names.event("mine")][0]
     assert sides["start"][HOLDER] >= 2 * men == 2 * sides["start"][CHALLENGER]
+
+
+@pytest.mark.parametrize("attacker", ["RUS", "USA"])
+def test_a_beaten_democracy_stays_one_and_does_not_turn_to_its_attacker(attacker):
+    start = start_of("real-timeline")
+    enemy, state = start.names.state(attacker), start.names.state("MDA")
+    for seed in range(20):
+        run = Run(start, seed)
+        world = run.space.world
+        world.governments["regime"][state], world.feuds["last_attack"][enemy, state] = history.DEMOCRACY, run.day
+        world.governments["lost_on"][state], world.governments["lost_by"][state] = run.day, history.BY_DEFEAT
+        before = float(world.pairs["affinity"][state, enemy])
+        call(succeed, world, run.setting, state, kinds.OUSTED, -1)
+        assert world.pairs["affinity"][state, enemy] < before and world.governments["regime"][state] == history.DEMOCRACY

@@ -49,7 +49,7 @@ def test_results_keep_a_patrons_troops_apart_from_the_alliances(unasked, tmp_pat
     assert wars["own_help_arrived"].all() and wars["troops_arrived"].sum() < 5
     assert own["instrument"].is_null().all() and own["sent_RUS"].to_list() == own["troops"].to_list()
     assert own.select("seed", "crisis").equals(wars.select("seed", "crisis")) and (runs["own_help"] >= 1).all()
-    assert "What comes: patron's own troops" in screen and "With troops (20 times)" in screen and "nuclear" not in screen
+    assert "Russia sends troops without the alliance" in screen and "With troops (20 runs)" in screen and "nuclear" not in screen
     summary = json.loads((tmp_path / "summary.json").read_bytes())
     assert all(entry["organisation"] for entry in summary["deployments"])
     assert main(["report", str(tmp_path)]) == 0

@@ -32,6 +32,8 @@ class AppealSums:
     runs: int = 0
     peaks: int = 0
     troops: int = 0
+    alone: int = 0
+    """Appeals after which only a patron's own troops arrived."""
     outdone: int = 0
     """Appeals on which another organisation did more than the one in focus."""
     responses: Counter[str] = field(default_factory=Counter)
@@ -73,6 +75,9 @@ class AllianceTotals:
         for event, kind, target, own, best, count in appeals.group_by(*keys, "response", "best_response").len().iter_rows():
             self._appeals[event, kind, target].responses[best] += count
             self._appeals[event, kind, target].outdone += count * (own != best)
+        alone = appeals.filter("own_help_arrived", troops_arrived=False) if "own_help_arrived" in appeals else appeals.clear()
+        for event, kind, target, count in alone.group_by(keys).len().iter_rows():
+            self._appeals[event, kind, target].alone += count
         wars = appeals.filter(pl.col("event").is_not_null(), risk="war")
         for event, kind, target, day, count in wars.group_by(*keys, "date").len().iter_rows():
             self._appeals[event, kind, target].days[str(day)] += count
@@ -131,6 +136,7 @@ def _appeal_row(key: tuple[str | None, str, str], sums: AppealSums, runs: int, r
         "runs": estimate_to_dict(share(sums.runs, runs)),
         "responses": {word: sums.responses[word] for word in kinds.INSTRUMENTS if sums.responses[word]},
         "troops_arrived": sums.troops,
+        "own_help_only": sums.alone,
         "outdone": sums.outdone,
         "recorded": record.get(event or ""),
     }

@@ -36,3 +36,13 @@ def state_names(start: Start) -> tuple[dict[str, str], dict[str, dict[str, str]]
                 former.setdefault(body.state, {}).setdefault(day.isoformat(), names[body.state])
                 names[body.state] = body.name.get("en") or next(iter(body.name.values()))
     return names, former
+
+
+def council_labels(start: Start) -> dict[str, dict[str, object]]:
+    """Return each organisation's first `leader`, and its short `names` by the ISO date on which each begins ("" at first)."""
+    labels: dict[str, dict[str, object]] = {}
+    for index, (name, entry) in enumerate(start.scenario.organisations.items()):
+        first, *later = sorted(start.names.texts.get(("shorts", name), ())) or [1]
+        days = {"": first} | {date.fromordinal(day).isoformat(): day for day in later}
+        labels[name] = {"leader": entry.leading, "names": {since: start.names.called(index, day) for since, day in days.items()}}
+    return labels

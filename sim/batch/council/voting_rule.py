@@ -56,7 +56,7 @@ def voting_sentence(start: Start) -> str:
 
 def _rule_name(charter: np.record, procedures: np.ndarray, has_veto: bool) -> str:
     row = procedures[kinds.USE_OF_FORCE]
-    name = RULES[row["rule"]].format(percent(float(row["majority"])))
+    name = RULES[row["rule"]].format("two thirds" if abs(row["majority"] - 2 / 3) < 1e-3 else percent(float(row["majority"])))
     if row["rule"] == kinds.CONSENSUS:
         return name + DISSENT[charter["dissent"]]
     is_ballot = kinds.UNANIMITY < row["rule"] < kinds.LEADING_POWER

@@ -1,6 +1,7 @@
 """Keep a folder to one kind of results, and never leave a report beside results that it does not describe.
 
-Nothing is deleted here. What is in the way moves to a subfolder of `earlier-results`.
+Only the page that a command wrote unasked is deleted with its results. Whatever else is in the way
+moves to a subfolder of `earlier-results`.
 """
 
 import itertools
@@ -14,6 +15,7 @@ from sim.batch.files import write_error_message
 from sim.batch.layout import EARLIER, REPORT, REQUEST, SHARDS
 from sim.batch.lock import Lock
 from sim.batch.result_folders.kinds import BATCH, COMPARISON, KINDS, ResultKind, compared_batches
+from sim.batch.result_folders.own_page import is_own_page
 from sim.utils.atomic_files import write_atomically
 from sim.utils.input_files import require_not_input
 from sim.utils.input_warnings import warn_about_input
@@ -86,6 +88,8 @@ def move_to_earlier_results(folder: Path, names: Sequence[str]) -> Path:
 def set_aside_derived(folder: Path) -> None:
     """Move the report and the exports of results that are being replaced, and a comparison of them. Raises OSError."""
     _set_aside_parent(folder)
+    if is_own_page(folder / REPORT):
+        (folder / REPORT).unlink()
     if names := derived_files(folder):
         paths = (folder / EARLIER / f"reports-{number}" for number in itertools.count(1))
         target = next(path for path in paths if not path.exists())

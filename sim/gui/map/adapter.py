@@ -10,7 +10,6 @@ import numpy as np
 from sim.game.core.snapshot import Snapshot
 from sim.gui.date_format import format_with_pattern
 from sim.gui.i18n import translate
-from sim.gui.kit.flags import flag_code
 from sim.gui.map.atlas import SEA, atlas
 from sim.gui.map.base_layer import BaseLayer
 from sim.gui.map.bases import base_place, base_slots, towns_in
@@ -21,6 +20,7 @@ from sim.gui.map.modes import ModeResult
 from sim.gui.map.territory import Territory
 from sim.gui.map.territory_styles import membership
 from sim.gui.number_format import format_number
+from sim.presentation.flags import flag_code
 from sim.report.names import sentence_case
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import bodies

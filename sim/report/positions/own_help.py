@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from sim.report.names import state_in_sentence
-from sim.report.positions.motives import MOTIVES
+from sim.report.positions.reasons import usual_reason
 from sim.report.sentences import sentence
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
@@ -54,20 +54,13 @@ def _decision(weighed: np.record, rows: np.recarray, names: Names) -> OwnHelp:
     answer.kind = kinds.E_TROOPS_SENT if len(sent) else kinds.E_OWN_HELP_REFUSED
     motive = kinds.VOTE_TERMS[int(weighed.detail) - 1] if weighed.detail else None
     ally = state_in_sentence(names.on(int(weighed.day)), int(weighed.whom), names.language)
-    text = sentence(answer, names) + (f": {_reason(motive, bool(len(sent)), ally)}." if motive else ".")
+    parties = {"voter": "its patron", "patron": "its patron", "target": ally, "aggressor": ""}
+    reason = f": {usual_reason(motive.replace('_', ' '), bool(len(sent)), True, **parties)}" if motive else ""
+    text = f"{sentence(answer, names)}{reason}."
     troops = float(answer.value) if len(sent) else 0.0
     state, day = names.states[int(weighed.who)], date.fromordinal(int(weighed.day))
     event = _event_of(int(weighed.subject), rows, names)
     return OwnHelp(day, state, names.states[int(weighed.whom)], event, float(weighed.value), troops, motive, text)
-
-
-def _reason(motive: str, is_for: bool, ally: str) -> str:
-    if motive == "solidarity":
-        return f"it is close to {ally}" if is_for else f"it is no friend of {ally}"
-    if motive == "anticipation" and is_for:
-        return "its standing as leader is at stake"
-    words = MOTIVES[motive.replace("_", " ")]
-    return (words.in_favour if is_for else words.against).format(patron="the others")
 
 
 def _event_of(crisis: int, rows: np.recarray, names: Names) -> str | None:

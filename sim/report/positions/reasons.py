@@ -69,6 +69,29 @@ def reason_for(vote: np.record, terms: Terms, is_for: bool, parties: Parties, na
     return words if lean > 0.0 else translate("{reason} (a surprise)", language, reason=words)
 
 
+def usual_reason(motive: str, is_for: bool, is_attack: bool, *, voter: str, target: str, aggressor: str, patron: str) -> str:
+    """Return in English the most exact of `reason_for`'s clauses that needs no circumstance of a single run.
+
+    The states are given by name; `aggressor` may be empty. A motive that a user's agent has added is its own reason.
+    """
+    exact = {
+        ("merits", True): "it sees an armed attack" if is_attack else "it sees a foreign hand",
+        ("merits", False): "it sees only a border incident" if is_attack else "it sees no foreign hand",
+        ("solidarity", True): f"it is close to {target}",
+        ("solidarity", False): f"it is no friend of {target}",
+        ("promises", True): f"it sides with {target}",
+        ("promises", False): f"it is cool towards {target}",
+        ("anticipation", True): "its standing as leader is at stake" * (voter == patron),
+        ("ties to aggressor", False): "it is the other party"
+        if voter == aggressor
+        else aggressor and f"it has ties to {aggressor}",
+        ("shared threat", True): f"it fears {aggressor} too" * bool(aggressor and is_attack),
+    }
+    if motive not in MOTIVES:
+        return motive
+    return exact.get((motive, is_for)) or (MOTIVES[motive].in_favour if is_for else MOTIVES[motive].against).format(patron=patron)
+
+
 def _motive_words(motive: str, vote: np.record, is_for: bool, parties: Parties, names: Names, language: str) -> str:
     """Return the most exact clause that is true of a motive."""
     if motive not in MOTIVES:

@@ -42,6 +42,9 @@ def add_neighbours(base: MergedSource, codes: Collection[str], upper: MergedSour
         for name, entry in list(added.data[section].items()):
             if not _fit(entry, as_mapping(base.value((section, name))), (section, name), set(new), present):
                 del added.data[section][name]
+    for name, event in list(added.data["events"].items()):
+        if (base_effect := _base_effect(event)) and base_effect["base"] not in added.data["bases"]:
+            del added.data["events"][name]
     organisations = {*as_mapping(base.data.get("organisations")), *added.data["organisations"]}
     first_day, last_day = (str(upper.value(("span", key)) or base.value(("span", key))) for key in ("from", "to"))
     _fit_to_span(added, first_day, last_day, organisations)
@@ -58,8 +61,14 @@ def _fit(entry: dict[str, Any], inherited: dict[str, Any], path: tuple[str, str]
         own = [pair for pair in entry["explains"]["affinity"] if new & {*pair}]
         entry["explains"]["affinity"] = [*as_mapping(inherited.get("explains")).get("affinity", ()), *own]
         return "explains" in inherited
+    if _base_effect(entry):  # it comes with its base
+        return not inherited
     states = set(path[1].split("-") if path[0] == "pairs" else _states_in(entry, path))
     return not inherited and bool(states & new) and states <= present
+
+
+def _base_effect(entry: dict[str, Any]) -> dict[str, Any] | None:
+    return entry["do"][0].get("base") if "do" in entry else None
 
 
 def _states_in(entry: dict[str, Any], path: tuple[str, str]) -> Iterator[str]:
@@ -71,7 +80,7 @@ def _fit_to_span(added: MergedSource, first_day: str, last_day: str, organisatio
     events = added.data["events"]
     for name in sorted((name for name in events if "at" in events[name]), key=lambda name: events[name]["at"]):
         ((effect, body),) = events[name]["do"][0].items()
-        if effect == "join" and body["organisation"] not in organisations:
+        if effect != "leader" and body.get("organisation", "NATO") not in organisations:
             del events[name]
         elif events[name]["at"] > last_day:
             events[name]["beyond_span"] = True
@@ -79,7 +88,7 @@ def _fit_to_span(added: MergedSource, first_day: str, last_day: str, organisatio
             del events[name]
             if effect == "join":
                 added.data["organisations"].setdefault(body["organisation"], {"members": {}})["members"][body["state"]] = {}
-            else:
+            elif effect == "leader":
                 government = added.data["states"][body["state"]]["government"]
                 government |= {"leader": body["name"], "born": body["born"], "regime": body.get("regime", government["regime"])}
                 government["elections"].pop("next", None)

@@ -63,7 +63,8 @@ def _listing(written: MergedSource) -> str:
     listed = [f"{code} ({name})" if (name := next(names_of(entry), "")) else code for code, entry in states.items()]
     listed[MOST_LISTED:] = ["…"] * (len(listed) > MOST_LISTED)
     neighbours = f"; these enter when named: {', '.join(waiting)}" if (waiting := waiting_states(written)) else ""
-    return f"declare it under `states`, or use one of {', '.join(listed)}{neighbours}"
+    keys = "name, capital, neighbours, population, gdp, active_military and democracy"
+    return f"declare it under `states`, with its {keys}, or use one of {', '.join(listed)}{neighbours}"
 
 
 def _declaration(code: str, written: MergedSource, own: MergedSource) -> str:

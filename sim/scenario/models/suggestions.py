@@ -21,6 +21,7 @@ SAID_OTHERWISE: dict[str, tuple[str, ...]] = {
     "alliance": ("focus", "organisation"),
     "amount": ("by",),
     "attacker": ("aggressor",),
+    "sponsor": ("by",),
     "color": ("flag",),
     "colour": ("flag",),
     "chance": ("hazard", "weight", "per_year"),

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from sim.report.risks import WeighedRisk
+from sim.study.comparison.causes import ATTACK_MOTIVES, SO
 from sim.study.comparison.milestones import CRISIS
 from sim.study.comparison.pair_search import Influence, PairSearch, Path, Term, extend, shortest
 from sim.vocab.calendar import NEVER
@@ -61,7 +62,9 @@ def attack_path(search: PairSearch, attack: Attack, event: str = "") -> Path | N
         chances = f"yearly chance {100 * second.chance:.2g} % instead of {100 * first.chance:.2g} %"
         who = f"{search.name(attacker)} against {search.name(target)}"
         if path is not None:
-            return extend(path, f"motive of {who}: {motive} {size}" + f" ({chances})" * (is_logged or attack.is_war))
+            plain = ATTACK_MOTIVES.get(motive, ("", ""))[gap > 0.0].format(search.name(attacker), search.name(target))
+            step = f"motive of {who}: {motive} {size}" + f" ({chances})" * (is_logged or attack.is_war)
+            return extend(path, step, SO + plain if motive in ("deterrence", "prospects") else plain)
     return None
 
 
@@ -123,7 +126,8 @@ def leading_power(search: PairSearch, organisation: str, day: int) -> str | None
 def home_path(search: PairSearch, state: str, day: int, side: int) -> Path | None:
     """Return the path to an uprising, a rising or a coup that only the run on `side` has."""
     if path := search.through_term(Term("on_course", (state,)), day):
-        return extend(path, "off that course, its crises at home lose their recorded dates and are drawn by chance")
+        step = "off that course, its crises at home lose their recorded dates and are drawn by chance"
+        return extend(path, step, f"{search.name(state)} has left its recorded course, so its crises come by chance")
     terms = [Term(word, (state,), -1) for word in ("legitimacy", "stability", "gdp")]
     path = search.through_terms([*terms, Term("democracy", (state,))], day, side)
     path = path or search.recent(day - 1, 2 * YEAR, lambda one: one.side == side and _is_upheaval(one, state))

@@ -7,6 +7,7 @@ import numpy as np
 from sim.engine.run import Ruling
 from sim.presentation.numbers import humanise
 from sim.study.comparison.attack_paths import LEAST_LOGITS, YEAR, law_path, leading_power, strength_terms, turn_terms
+from sim.study.comparison.causes import SO
 from sim.study.comparison.chain import SAME_TIME
 from sim.study.comparison.milestones import CRISIS, HELP, Milestone
 from sim.study.comparison.pair_search import LEAST_GAP, LEAST_PART, PairSearch, Path, Term, extend, shortest
@@ -14,6 +15,8 @@ from sim.study.comparison.run_record import RunRecord
 from sim.vocab import history, kinds
 
 ADOPTED = (kinds.VERDICTS.index("adopted"), kinds.VERDICTS.index("adopted_limited"))
+BALLOTS = {"yes": "votes yes", "no": "votes no", "abstain": "abstains"}
+BY_RULE = ("under the new voting rule, the motion is blocked", "under the new voting rule, objectors no longer block it")
 LEAST_SHIFT = 0.03
 """The smallest difference in the probability of a vote that counts."""
 
@@ -43,7 +46,7 @@ class SharedCrisis:
                     return path
         terms = [term for state in (self.target, self.aggressor) if state for term in strength_terms(state, 0)]
         terms += [Term(word, (self.target,)) for word in ("stability", "legitimacy")]
-        return extend(search.through_terms(terms, self.day, 1), "the fighting takes another course")
+        return extend(search.through_terms(terms, self.day, 1), "the fighting takes another course", "")
 
     def answer_path(self, organisation: str) -> Path | None:
         """Return the path to another answer of a council, through the first of its decisions that differs."""
@@ -70,7 +73,8 @@ class SharedCrisis:
                 or search.edited(["appeal", "sought"])
                 or search.through_terms(terms, day, 1)
             )
-            return extend(path, f"{organisation} considers {_motion(second)} instead of {_motion(first)}")
+            step = f"{organisation} considers {_motion(second)} instead of {_motion(first)}"
+            return extend(path, step, _other_motion(first, second))
         motion = _motion(second)
         if first.ruling["reason"] != second.ruling["reason"]:
             reason = kinds.REASONS[first.ruling["reason"] or second.ruling["reason"]]
@@ -80,8 +84,8 @@ class SharedCrisis:
         passed = second if second.ruling["verdict"] in ADOPTED else first
         result = f"{motion} {'passes' if passed is second else 'fails'}"
         if law is not None and (passed.ruling["no"] > 0 or _choices(search, first, 0) == _choices(search, second, 1)):
-            return extend(law, f"under the other voting rule, {result}")
-        return extend(self._vote_path(organisation, day, first, second) or law, result)
+            return extend(law, f"under the other voting rule, {result}", BY_RULE[passed is second])
+        return extend(self._vote_path(organisation, day, first, second) or law, result, "")
 
     def _rulings(self, organisation: str) -> list[list[Ruling]]:
         return [_rulings(run, organisation, int(row["subject"])) for run, row in zip(self.search.runs, self.rows, strict=True)]
@@ -102,7 +106,8 @@ class SharedCrisis:
             if path is None and abs(new["probability"] - old["probability"]) >= LEAST_SHIFT:
                 path = self._vote_motive_path(organisation, day, voter, motive)
             why = f" (motive {humanise(motive)} {gaps[motive]:+.1f})" * (abs(gaps[motive]) >= LEAST_LOGITS)
-            paths.append(extend(path, f"vote of {search.name(voter)}: {after[voter]} instead of {before[voter]}{why}"))
+            step = f"vote of {search.name(voter)}: {after[voter]} instead of {before[voter]}{why}"
+            paths.append(extend(path, step, f"{SO}{search.name(voter)} {BALLOTS.get(after[voter], 'stays away')}"))
         return shortest(paths)
 
     def _vote_motive_path(self, organisation: str, day: int, voter: str, motive: str) -> Path | None:
@@ -171,6 +176,15 @@ def _motion(ruling: Ruling | None) -> str:
     )
 
 
+def _other_motion(first: Ruling | None, second: Ruling | None) -> str:
+    """Return in plain words that the council considers another motion after the change."""
+    if first is not None and second is not None and first.ruling["claim"]:
+        return "the council can vote on help without first ruling on what the crisis is"
+    if first is None or second is None:
+        return f"{SO}the council is {'now' if first is None else 'no longer'} asked"
+    return f"the council considers {_motion(second)} instead of {_motion(first)}"
+
+
 def _gist(ruling: Ruling) -> tuple[int, int, bool]:
     return int(ruling.ruling["instrument"]), int(ruling.ruling["reason"]), ruling.ruling["verdict"] in ADOPTED
 
@@ -184,10 +198,13 @@ def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | Non
     """Return the path to a change of membership that a state decides on in only one run."""
     _, state, organisation, verb, _ = milestone.key
     day, seat, away = milestone.day, (state, organisation), -1 if verb == "joins" else 1
-    if search.gap(Term("member", seat), day) * away * (1 if side else -1) > 0.0:  # in the other run it has gone or come already
-        return search.through_term(Term("member", seat), day)
     rows = search.runs[side].rows
-    for row in rows[(rows["kind"] == kinds.E_RUPTURE) & (rows["day"] == day)]:
+    ruptures = rows[(rows["kind"] == kinds.E_RUPTURE) & (rows["day"] == day)]
+    if search.gap(Term("member", seat), day) * away * (1 if side else -1) > 0.0:  # in the other run it has gone or come already
+        path = search.through_term(Term("member", seat), day)
+        is_split = away > 0 and search.runs[side].names.state(state) in ruptures["who"]
+        return extend(path, f"another member attacks {search.name(state)}") if is_split else path
+    for row in ruptures:
         war = crisis_of(search.runs[side], int(row["subject"]))
         if search.runs[side].names.states[row["who"]] == state and war is not None and search.is_alone(war):
             return extend(search.path_through(war, side), f"the war between members splits {organisation}")
@@ -201,7 +218,7 @@ def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | Non
         terms = turn_terms(search, state, leader) if is_turn else strength_terms(leader, -1)
         motive = f"its turn from {search.name(leader)}" if is_turn else f"the decline of {search.name(leader)}"
         if path := search.through_terms(terms, int(row["day"]), side):
-            return extend(path, f"membership motive of {search.name(state)}: {motive}, {row['value']:+.1f} in log-odds")
+            return extend(path, f"membership motive of {search.name(state)}: {motive}, {row['value']:+.1f} in log-odds", "")
     terms = [Term("grievance_with", seat, away), Term("opinion", seat, -away), Term("credibility", (organisation,), -away)]
     terms += [
         Term("affinity", (state, leader), -away),
@@ -211,7 +228,7 @@ def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | Non
     path = search.through_terms(terms, day, side) or search.edited(["tie", "exit", "renew", "freeze", "apply"])
     step = f"the tie of {search.name(state)} to {organisation} is {'weaker' if (away > 0) == bool(side) else 'stronger'}"
     if path is not None:
-        return extend(path, step)
+        return extend(path, step, "")
     path = search.recent(day, 3 * YEAR, lambda one: one.side == side and one.reach.subject == state)
     if path is not None:
         return extend(path, "a new leader reconsiders the state's memberships")

@@ -9,6 +9,7 @@ from typing import Any
 import numpy as np
 
 from sim.batch.agent_records import agent_options
+from sim.batch.answers.markdown import with_answers
 from sim.batch.compare import COMPARISON_TABLES, CONSEQUENCES_DATA, MEMBER
 from sim.batch.files import write_error_message
 from sim.batch.metadata_reader import read_json, read_run_metadata, read_summary
@@ -16,6 +17,7 @@ from sim.batch.parquet import read_table
 from sim.batch.request import FORMAT, json_text, sampled_inputs
 from sim.scenario.build import Start
 from sim.study.changes import Change, english, scenario_changes
+from sim.study.comparison.answer import comparison_answers, summaries_of
 from sim.study.comparison.assumptions import AssumptionCheck, Headline
 from sim.study.comparison.batches import ComparedBatches
 from sim.study.comparison.chain import Consequence, Pair, Tally, consequences, tallies, typical_pair, unmatched
@@ -86,7 +88,8 @@ def explain_comparison(
                 entry["is_consequence"] = not entry["is_change"] and bool(traces[chain_name(entry["key"])].steps)
             checked = _assumptions(Findings(comparison, explanation, other), batches, pairs[name], stored)
             explanation["others"][name]["assumptions"] = [*checked]
-    summary = comparison_summary(comparison, all_findings(comparison, explanation))
+    answers = comparison_answers(comparison, explanation, summaries_of(out, comparison))
+    summary = with_answers(comparison_summary(comparison, all_findings(comparison, explanation)), answers)
     for file, text in ((CONSEQUENCES_DATA, json_text(explanation)), (COMPARISON_TABLES, summary)):
         try:
             write_atomically(out / file, text.encode())
@@ -124,7 +127,9 @@ def _described(batches: ComparedBatches) -> Data:
             summary = english(after.summary) if after.summary != before.summary else ""
             described[name] = {"summary": summary, "is_complete": True}
             described[name]["changes"] = as_data([*scenario_changes(before, after), *changes])
-    return {"format": FORMAT, "first": first, "titles": titles, "others": described}
+    totals = (entry for one in reversed(summaries.values()) for entry in one.get("crisis_totals", ()) if entry["event"])
+    crises = {entry["event"]: {key: entry[key] for key in ("kind", "target", "peak")} for entry in totals}
+    return {"format": FORMAT, "first": first, "titles": titles, "crises": crises, "others": described}
 
 
 def _option_changes(first: Data | None, second: Data | None, with_overrides: bool) -> list[Change]:

@@ -6,7 +6,8 @@ from typing import Any, NamedTuple
 from sim.batch.render import rules_warning
 from sim.presentation.numbers import percentage
 from sim.presentation.tables import Block
-from sim.study.comparison.milestones import CRISIS, EVENT, GOVERNMENT, MOVED
+from sim.study.comparison.gravity import PER_STEP, ROUTINE, UNTRACED, weight_of_milestone, weight_of_outcome, without_repeats
+from sim.study.comparison.milestones import EVENT, GOVERNMENT, MEMBERSHIP
 from sim.study.comparison.outcomes import (
     COUNT,
     MISSION,
@@ -22,7 +23,7 @@ from sim.study.tables import is_clear
 Data = Mapping[str, Any]
 Entry = tuple[Data, Outcome]
 """A milestone that clearly differs, as stored and as an outcome."""
-MAIN_RESULTS, MAIN_CRISES = 4, 2
+MAIN_RESULTS, MOST_TOTALS = 6, 2
 THE_CHANGE = " (part of the change)"
 BEFORE_AFTER = ("before", "after", "difference")
 THEN = " > "
@@ -53,6 +54,7 @@ class Findings:
         self.compared = other
         self.warning = rules_warning(comparison, self.name)
         self.explained: Data = explanation["others"][self.name]
+        self.crises: Data = explanation.get("crises", {})
         self.outcomes = ranked_outcomes(other, explanation["titles"])
         self.title, self.baseline = (scenario_title(explanation, name) for name in (self.name, self.first))
         self.question = {name: outcome_named(other, explanation["titles"], name) for name in comparison.get("question", ())}
@@ -118,6 +120,8 @@ class Findings:
                 )
                 notes.append(f"To test it, sweep both scenarios with {' '.join(options)}")
         unclear = "" if outcome.is_clear else ", no clear difference"
+        years = {one.name: f" ({entry['date'][:4]})" for entry, one in self.chain() if entry["key"][0] == EVENT}
+        outcome = outcome._replace(title=outcome.title + years.get(outcome.name, ""))
         return Statement(f"{outcome.sentence()} ({outcome.difference()}{unclear})", tuple(notes))
 
     def path_sentence(self, name: str) -> str:
@@ -131,36 +135,29 @@ class Findings:
         return f"Path ({pairs}{others}): {THEN.join(trace['steps'])}"
 
     def headlines(self) -> list[Outcome]:
-        """Return the largest clear differences that were not asked about, and then those of `MISSION`.
+        """Return the gravest clear differences that were not asked about, each fact once.
 
-        A moved war, crises and the scenario's own measures lead. If no difference is notable, the largest stands alone.
+        Totals over a run mostly repeat its events, so a few stand only where no event differs. If no difference is notable, the
+        largest stands alone, or with those of `MISSION`.
         """
-        answered = {(one.first, one.second) for one in self.asked}
-        clear = [one for one in self.outcomes if one.is_clear and one.name not in self.question]
-        distinct: dict[tuple[float, float], Outcome] = {}
-        for outcome in clear:  # two outcomes with the same values usually count the same thing
-            distinct.setdefault((outcome.first, outcome.second), outcome)
-        notable = [outcome for values, outcome in distinct.items() if outcome.size >= NOTABLE and values not in answered]
-        later = [
-            (entry, one._replace(title=f"{one.title} ({entry['date'][:4]})") if entry["key"][0] == EVENT else one)
-            for entry, one in (self.consequences() if "paths" in self.explained else self.chain())
-            if not entry["is_change"]
-            and not is_routine(entry)
-            and one.unit == SHARE
-            and one.size >= NOTABLE
-            and entry["event"] not in self.question
-        ]
-        crises, moves, governments = (
-            sorted((one for entry, one in later if entry["category"] == category), key=lambda one: -round(one.size, 1))
-            for category in (CRISIS, MOVED, GOVERNMENT)
-        )  # help and exits are among the outcomes already
-        # A crisis that no longer happens explains why the measures about it change, so it goes before them.
-        leading = [*crises[:MAIN_CRISES], *(one for one in notable if one.is_measure)]
-        rest = [*(one for one in notable if not one.is_measure), *governments[:1]]
-        chosen = [one for group in (moves[:1], leading, rest) for one in sorted(group, key=lambda one: -round(one.size, 1))]
-        chosen = chosen[:MAIN_RESULTS]
-        chosen += [one for name in MISSION for one in clear if one.name == name and one not in chosen]
-        return chosen or sorted(clear, key=lambda one: -one.size)[:1]
+        chain = [(entry, one) for entry, one in without_repeats(self.chain()) if not entry["is_change"] and not is_routine(entry)]
+        steps = {name: len(trace["steps"]) or UNTRACED for name, trace in self.explained.get("paths", {}).items()}
+        notable = ((entry, one, steps.get(one.name, 0)) for entry, one in chain if one.size >= NOTABLE)
+        events = [(weight_of_milestone(entry, self.crises) * PER_STEP**length, one) for entry, one, length in notable]
+        seats = {f"member_{entry['key'][1]}" for entry, one in chain if entry["category"] == MEMBERSHIP and one.size >= NOTABLE}
+        clear = [one for one in self.outcomes if one.is_clear and one.name not in (*self.question, *seats)]
+        wholes = [one for one in clear if one.size >= NOTABLE or one.name in MISSION]
+        wholes = [one for one in wholes if not events or one.is_measure or one.name.startswith("member_")]
+        telling = [one for one in wholes if weight_of_outcome(one) > ROUTINE]
+        wholes = telling if self.asked else [*telling, *[one for one in wholes if one not in telling][:MOST_TOTALS]]
+        ranked = sorted([*events, *((weight_of_outcome(one), one) for one in wholes)], key=lambda item: -item[0] * item[1].size)
+        chosen, told = [], {(one.first, one.second) for one in self.asked}
+        asked = set(told)
+        for _, one in ranked:  # an outcome with the values of another usually counts the same thing
+            if (one.first, one.second) not in (told if one in wholes else asked):
+                chosen.append(one)
+                told.add((one.first, one.second))
+        return chosen[:MAIN_RESULTS] or ([] if self.asked else sorted(clear, key=lambda one: -one.size)[:1])
 
     def outcome_block(self, title: str, outcomes: Sequence[Outcome]) -> Block:
         """Return a table of some of the outcomes."""

@@ -10,6 +10,7 @@ from sim.presentation.tables import Block
 from sim.study.comparison.findings import Entry, Findings, Statement, all_findings, first_difference, largest, titled_effects
 from sim.study.comparison.outcomes import COUNT, INDEX, SHARE, Outcome
 from sim.study.comparison.tracing import SAMPLE
+from sim.study.pages.document import folded
 
 Data = Mapping[str, Any]
 RenderTable = Callable[[Block], str]
@@ -24,7 +25,7 @@ def comparison_title(comparison: dict[str, Any], explanation: Data) -> str:
 
 
 def comparison_sections(comparison: dict[str, Any], explanation: Data, stories: Data, render_table: RenderTable) -> list[str]:
-    """Render a comparison: the change and main result of every scenario, the factorial effects, and then the details.
+    """Render what follows a comparison's answers: the factorial effects, and then the folded details.
 
     Args:
         comparison: The contents of `comparison.json`.
@@ -39,11 +40,12 @@ def comparison_sections(comparison: dict[str, Any], explanation: Data, stories: 
         f"from the change. Paths are sought in up to {SAMPLE} of the pairs that differ, and their numbers are those of the seed "
         "named. Intervals cover chance, not errors in the model."
     )
-    parts = [_paragraph("under", intro), *(_summary(one, render_table, len(findings) > 1) for one in findings)]
+    summaries = "".join(_summary(one, render_table, len(findings) > 1) for one in findings)
+    parts = [folded("The exact change, and the paths from it", _paragraph("under", intro) + summaries)]
     if stories.get("effects"):
         short, whole = (titled_effects(comparison, explanation, stories, most) for most in (MOST_EFFECTS, None))
         effects = _with_rest(short, whole, "All effects", render_table)
-        parts.append(f"<section><h2>Effect of each change</h2>{effects}</section>")
+        parts.insert(0, f"<section><h2>Effect of each change</h2>{effects}</section>")
     for one in findings:
         prefix = f"{one.title}: " if len(findings) > 1 else ""
         unpaired = "".join(map(render_table, unpaired_blocks(one.compared)))
@@ -169,7 +171,7 @@ def _with_rest(short: Block, whole: Block, summary: str, render_table: RenderTab
 
 
 def _section(prefix: str, heading: str, markup: str) -> str:
-    return f"<section><h2>{escape(prefix + heading if prefix else heading.capitalize())}</h2>{markup}</section>"
+    return folded(prefix + heading if prefix else heading.capitalize(), markup)
 
 
 def _figure(drawing: str, label: str) -> str:

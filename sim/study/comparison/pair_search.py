@@ -12,6 +12,7 @@ from typing import NamedTuple
 from sim.presentation.numbers import fixed, humanise
 from sim.report.names import sentence_case
 from sim.report.phrases import with_article
+from sim.study.comparison.causes import QUANTITIES, Step
 from sim.study.comparison.chain import Pair, unmatched
 from sim.study.comparison.influences import Reach, TheChange
 from sim.study.comparison.milestones import COURSE, EVENT, MEMBERSHIP, MOVED, Milestone
@@ -68,9 +69,9 @@ def shortest(paths: Iterable[Path | None]) -> Path | None:
     return min(filter(None, paths), key=len, default=None)
 
 
-def extend(path: Path | None, step: str) -> Path | None:
-    """Return a path with one more step, or None if there is no path."""
-    return None if path is None else (*path, sentence_case(step))
+def extend(path: Path | None, step: str, plain: str | None = None) -> Path | None:
+    """Return a path with one more step, or None if there is no path. `plain` is as in `Step`, and by default the step itself."""
+    return None if path is None else (*path, Step(sentence_case(step), step if plain is None else plain))
 
 
 class PairSearch:
@@ -113,8 +114,12 @@ class PairSearch:
         path = path[:-1] if path and path[-1].startswith(CONDITION) else path
         days = [run.events[milestone.event].day for run in self.runs if milestone.event in run.events]
         if milestone.key[0] == EVENT and len(set(days)) > 1:
-            return extend(path, f"moved from {date.fromordinal(days[0])} to {date.fromordinal(days[1])}: {milestone.title}")
-        return extend(path, milestone.text if side else f"does not happen: {milestone.text}")
+            step = f"moved from {date.fromordinal(days[0])} to {date.fromordinal(days[1])}: {milestone.title}"
+            return extend(path, step, f"“{milestone.title}” comes {'later' if days[1] > days[0] else 'earlier'}")
+        plain = milestone.text.replace(" (generated)", "")
+        if side:
+            return extend(path, milestone.text, plain)
+        return extend(path, f"does not happen: {milestone.text}", f"“{plain}” does not happen")
 
     def is_alone(self, milestone: Milestone) -> bool:
         """Return whether the other run has nothing like a milestone at about its time."""
@@ -167,7 +172,9 @@ class PairSearch:
         first, second = (fixed(value, decimals) for value in values)
         name = QUANTITY_NAMES.get(term.word, humanise(term.word))
         owners = (" towards " if term.word in DIRECTED else " and ").join(map(self.name, term.ids))
-        return extend(path, f"{name} of {owners}: {second} instead of {first}")
+        plain = f"the {name} of {owners} is {'higher' if gap > 0.0 else 'lower'}"
+        plain = QUANTITIES[term.word][gap > 0.0].format(*map(self.name, term.ids)) if term.word in QUANTITIES else plain
+        return extend(path, f"{name} of {owners}: {second} instead of {first}", plain)
 
     def name(self, key: str) -> str:
         """Return the name of a state or organisation within a sentence, or any other id as it is."""

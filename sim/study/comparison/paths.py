@@ -65,7 +65,9 @@ def _with_outbreak(path: Path | None, run: RunRecord, war: Milestone) -> Path | 
         return path
     rise, motive = max((value - first.motives.get(name, 0.0), name) for name, value in second.motives.items())
     return (
-        extend(path, f"it breaks out on {second.day}, when the motive {motive} has risen by {rise:.1f}") if rise > 0.0 else path
+        extend(path, f"it breaks out on {second.day}, when the motive {motive} has risen by {rise:.1f}", "")
+        if rise > 0.0
+        else path
     )
 
 
@@ -92,7 +94,7 @@ def _reasons_missing(search: PairSearch, name: str, day: int, side: int) -> Iter
         war, due = lacking.names.events[recorded["sequel_of"]], entry.at.toordinal() + _days_moved(lacking, name, day)
         step = f"as a sequel, it moves too, to {date.fromordinal(due)}, after the last day"
         yield extend(
-            _term_path(search, Term("fired", (war,)), day), step if due > lacking.last_day else "as a sequel, it moves too"
+            _term_path(search, Term("fired", (war,)), day), step if due > lacking.last_day else "as a sequel, it moves too", ""
         )
     if entry.after is not None:
         yield _term_path(search, Term("fired", (entry.after,)), day)
@@ -104,7 +106,7 @@ def _reasons_missing(search: PairSearch, name: str, day: int, side: int) -> Iter
         verb = "no longer holds" if side == 0 else "now holds"
         # A missing event says more than the quantities that it would have moved.
         for parts in ([part for part in failed if any(term.word in OF_EVENTS for term in terms_in(part))], failed):
-            yield shortest(extend(expression_path(search, part, day), f"{CONDITION} {part} {verb}") for part in parts)
+            yield shortest(extend(expression_path(search, part, day), f"{CONDITION} {part} {verb}", "") for part in parts)
         return
     if recorded["risk"] != history.NO_RISK:
         first = lacking.names.states[recorded["first"]]

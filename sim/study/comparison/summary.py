@@ -12,7 +12,8 @@ from sim.utils.escaping import for_markdown
 
 def comparison_summary(comparison: dict[str, Any], findings: Sequence[Findings]) -> str:
     """Return the summary of a comparison as Markdown."""
-    head, *tables = as_markdown(comparison_blocks(comparison), summary_title(comparison)).partition("\n## ")
+    events = [one.chain_block(f"{heading}: {one.name}", chain) for one in findings for heading, chain in one.chain_groups()]
+    head, *tables = as_markdown([*comparison_blocks(comparison), *events], summary_title(comparison)).partition("\n## ")
     lines = []
     for one in findings:
         for heading, statements in one.results():

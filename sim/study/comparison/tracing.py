@@ -5,6 +5,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
+from sim.study.comparison.causes import cause_in
 from sim.study.comparison.influences import TheChange
 from sim.study.comparison.milestones import Key
 from sim.study.comparison.pair_search import PairSearch, Path
@@ -35,6 +36,8 @@ class Trace(NamedTuple):
     """The pairs with any path."""
     alike: int
     """The pairs with these steps, apart from their numbers."""
+    cause: str = ""
+    """The nearest cause among the steps, in plain words."""
 
 
 def about_milestone(key: Key, side: int) -> Callable[[PairSearch], Path | None]:
@@ -73,4 +76,5 @@ def commonest(paths: Mapping[int, Path | None]) -> Trace:
         return Trace((), None, len(paths), len(shapes), 0)
     whole, last = Counter(shapes.values()), Counter(shape[-1] for shape in shapes.values())
     seed = max(shapes, key=lambda one: (last[shapes[one][-1]], whole[shapes[one]], -len(shapes[one])))
-    return Trace(paths[seed] or (), seed, len(paths), len(shapes), whole[shapes[seed]])
+    path = paths[seed] or ()
+    return Trace(tuple(map(str, path)), seed, len(paths), len(shapes), whole[shapes[seed]], cause_in(path))

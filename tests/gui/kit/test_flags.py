@@ -8,10 +8,10 @@ import pygame
 import pytest
 from gate.cases import variants_for_release
 
-from sim.gui.kit.flags import flag_code
 from sim.gui.kit.shapes import flag
 from sim.gui.map.atlas import atlas
 from sim.lint.map_regions import lands
+from sim.presentation.flags import flag_code
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import shipped
 

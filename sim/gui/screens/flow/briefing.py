@@ -12,7 +12,6 @@ from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box, centred
 from sim.gui.kit.core import Ui
-from sim.gui.kit.flags import flag_code
 from sim.gui.kit.scenes import NIGHT, draw_night, draw_scene
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.widgets import button
@@ -24,6 +23,7 @@ from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.flow.tutorial import begin as begin_tutorial
 from sim.gui.screens.scene.text import draw_text, size_within
+from sim.presentation.flags import flag_code
 
 if TYPE_CHECKING:
     from sim.gui.app import App

@@ -8,7 +8,6 @@ from sim.gui.date_format import format_day, short_day
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Hit, Ui
-from sim.gui.kit.flags import flag_code
 from sim.gui.kit.lists import virtual_list
 from sim.gui.kit.modal import dialog
 from sim.gui.kit.textfield import choose_all, text_field
@@ -17,6 +16,7 @@ from sim.gui.kit.widgets import button, explain
 from sim.gui.save_slots import file_name, list_saves, place_of, save_game, title_of
 from sim.gui.screens.common.icons import empty
 from sim.gui.view_state import View
+from sim.presentation.flags import flag_code
 
 if TYPE_CHECKING:
     from sim.gui.app import App

@@ -16,7 +16,6 @@ from sim.gui.game_reader import to_come
 from sim.gui.i18n import chosen, language_name, translate
 from sim.gui.kit.boxes import Box, centred
 from sim.gui.kit.core import Ui
-from sim.gui.kit.flags import flag_code
 from sim.gui.kit.graphemes import digits
 from sim.gui.kit.lists import scroll
 from sim.gui.kit.modal import dialog
@@ -34,6 +33,7 @@ from sim.gui.screens.flow.start_page import EDGE, GAP, LARGEST
 from sim.gui.screens.flow.watching import watching
 from sim.gui.screens.scene.text import draw_text, size_within, text_height
 from sim.gui.settings import won_on
+from sim.presentation.flags import flag_code
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.start_dates import day_of_beginning

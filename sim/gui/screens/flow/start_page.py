@@ -14,7 +14,6 @@ from sim.gui.i18n import translate
 from sim.gui.kit import shapes
 from sim.gui.kit.boxes import Box, centred
 from sim.gui.kit.core import Ui
-from sim.gui.kit.flags import flag_code
 from sim.gui.kit.scenes import NIGHT, draw_night
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
@@ -31,6 +30,7 @@ from sim.gui.screens.flow.settings_dialog import draw_settings
 from sim.gui.screens.flow.watching import watching
 from sim.gui.screens.scene.text import draw_text, size_within
 from sim.gui.settings import won_on
+from sim.presentation.flags import flag_code
 from sim.scenario.errors import ScenarioError
 from sim.utils.asset_paths import asset
 from sim.utils.messages import translatable

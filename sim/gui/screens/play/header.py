@@ -26,7 +26,6 @@ from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.flags import flag_code
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
 from sim.gui.screens.common.icons import dollars
@@ -34,6 +33,7 @@ from sim.gui.screens.common.meter_tooltips import meter_tip
 from sim.gui.screens.play.meter_news import Shift
 from sim.gui.screens.scene.drawing import EDGE, draw_header
 from sim.orders.prices import free_influence, free_money
+from sim.presentation.flags import flag_code
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
 

@@ -8,7 +8,6 @@ from sim.game.briefs.records import Stand
 from sim.game.briefs.wording import article_words, states_words
 from sim.game.core.snapshot import Snapshot
 from sim.gui.i18n import chosen
-from sim.gui.kit.flags import flag_code
 from sim.gui.kit.portrait_drawing import Mood
 from sim.gui.kit.tooltips import Tip
 from sim.gui.leader_portraits import incumbent_in
@@ -24,6 +23,7 @@ from sim.gui.place_names import capitals_on
 from sim.gui.portrait_choice import government_under
 from sim.gui.screens.scene.sites import Site, site_of
 from sim.gui.screens.scene.stage import MapView, Seat, Spot
+from sim.presentation.flags import flag_code
 from sim.report.invented_names import Name, spell
 from sim.report.names import sentence_case
 from sim.scenario.models.name_index import Names

@@ -1,0 +1,136 @@
+"""Lay out an answer on one screen. What does not fit gives way, the least grave first; the page has all of it."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from rich.cells import set_cell_size
+
+from sim.batch.answers.parts import Answer, Change, Crisis, Member, Share, Side
+from sim.batch.answers.words import counted, roughly, short_title
+from sim.cli.layout.wrapping import columns, wrap
+from sim.presentation.numbers import percentage
+from sim.utils.escaping import for_terminal, single_line
+
+WIDTH, HEIGHT = 80, 24
+BAR, LONGEST_NAME = 10, 22
+INDENT = " " * len("2010  ")
+FEWEST_ROWS = 3
+"""The crises, members or changes that are shown before all of an author's measures are."""
+AS_ASCII = str.maketrans("█░“”", '#.""')
+
+
+class Line(NamedTuple):
+    """A line of the screen, already escaped."""
+
+    text: str = ""
+    is_bold: bool = False
+
+
+def answer_lines(answer: Answer, width: int = WIDTH, height: int = HEIGHT) -> list[Line]:
+    """Return the fullest layout of an answer that fits in `height` lines of `WIDTH`. A narrower screen gets the same content."""
+    rows, measures = max(len(answer.crises), len(answer.members), len(answer.changes), 1), len(answer.measures)
+    fewest = max(min(rows, FEWEST_ROWS), sum(one.is_own for one in answer.crises))
+    cuts = [(most, measures, True) for most in range(rows, fewest - 1, -1)]
+    cuts += [(fewest, most, False) for most in range(measures, min(measures, 1) - 1, -1)]
+    cuts += [(most, min(measures, 1), False) for most in range(fewest - 1, -1, -1)]
+    cut = next((cut for cut in cuts if len(_Layout(answer, WIDTH).lines(*cut)) <= height), cuts[-1])
+    return _Layout(answer, min(width, WIDTH)).lines(*cut)
+
+
+def _safe(text: str) -> str:
+    return for_terminal(single_line(text))
+
+
+def _bar(share: float) -> str:
+    cells = round(BAR * share)
+    return "█" * cells + "░" * (BAR - cells)
+
+
+def _largest(shares: Sequence[Share], most: int) -> list[Share]:
+    """Return the largest of some shares, in their order."""
+    kept = sorted(shares, key=lambda one: -one.value)[:most]
+    return [one for one in shares if one in kept]
+
+
+class _Layout:
+    def __init__(self, answer: Answer, width: int) -> None:
+        self.answer, self.width = answer, width
+
+    def lines(self, rows: int, measures: int, has_gaps: bool) -> list[Line]:
+        """Return the screen with so many rows and measures."""
+        answer, gap = self.answer, [Line()] * has_gaps
+        steps = [f"{one.step:<8}{_bar(one.share)} {one.number:>6}  {one.caption}" for one in answer.figures if one.step]
+        body = [*self._members(rows), *self._ends()]
+        body += [line for one in sorted(answer.crises[:rows], key=lambda one: one.day) for line in self._crisis(one)]
+        body += [line for one in answer.changes[:rows] for line in self._change(one)]
+        more = {"more change": len(answer.changes[rows:]), "more measure": len(answer.measures[measures:])}
+        more["more added event"] = sum(one.is_own for one in answer.crises[rows:])
+        rest = " and ".join(counted(count, noun) for noun, count in more.items() if count)
+        return [
+            *self._text(answer.question, 2),
+            *self._text(answer.changed, 2),
+            *gap,
+            *(line._replace(is_bold=True) for line in self._text(answer.sentence, 3)),
+            *(line for step in steps for line in self._text(step, 2, hanging=27)),
+            *self._text(" ".join(filter(None, (answer.figures_text, *answer.facts))), 4),
+            *([*gap, *body] if body else []),
+            *gap,
+            *(line for text in answer.measures[:measures] for line in self._text(text, 2, hanging=2)),
+            *self._text(" ".join([*([f"The page has {rest}."] if rest else []), *answer.closing]), 5),
+            *self._text(answer.chance),
+        ]
+
+    def _text(self, text: str, most: int = HEIGHT, indent: str = "", hanging: int = 0) -> list[Line]:
+        """Wrap a paragraph, and cut it to what `most` lines of a full screen hold."""
+        lines = wrap(indent + _safe(text), self.width, len(indent) + hanging) if text else []
+        most = -(-most * WIDTH // self.width)
+        if lines[most:]:
+            lines[most - 1 :] = [short_title(f"{lines[most - 1]} {lines[most].strip()}", self.width)]
+        return [*map(Line, lines)]
+
+    def _crisis(self, crisis: Crisis) -> Iterator[Line]:
+        title = _safe(f"{crisis.year:<6}{crisis.title}".lstrip() + f" ({crisis.happens})" * bool(crisis.happens))
+        room = self.width - len(crisis.recorded) - 2
+        is_beside = bool(crisis.recorded) and columns(title) <= room
+        yield from [Line(f"{set_cell_size(title, room)}  {crisis.recorded}")] if is_beside else self._text(title, 2, hanging=6)
+        story = [crisis.appeal, crisis.vote, f"({crisis.recorded.capitalize()}.)" * bool(crisis.recorded and not is_beside)]
+        yield from self._text(" ".join(filter(None, story)), 3, INDENT)
+        help = [one for one in crisis.help if one.value >= 0.1] or crisis.help
+        help = [help[0], *_largest(help[1:], 1)]
+        text = f"{_bar(help[0].value * (help[0].tone != 'nothing'))} {', '.join(map(str, help))}" + (
+            f"; {crisis.end}" if crisis.end else ""
+        )
+        yield from self._text(text, 2, INDENT, BAR + 1)
+
+    def _members(self, most: int) -> Iterator[Line]:
+        shown, others = self.answer.members[:most], self.answer.members[most:]
+        if not shown:
+            return
+        rows = [("", "yes", "no", "sends troops", "its usual reason"), *map(_member_cells, shown)]
+        kept = [column for column in zip(*rows, strict=True) if any(column[1:])]
+        widths = [max(map(columns, column)) for column in kept]
+        for row in zip(*kept, strict=True):
+            yield from self._text(
+                "  ".join(map(set_cell_size, row, widths)).rstrip(), 2, hanging=sum(widths[:-1]) + 2 * len(widths[1:])
+            )
+        yield from self._text(f"The page lists {counted(len(others), 'more member')}." if others else "")
+
+    def _ends(self) -> Iterator[Line]:
+        for end in self.answer.ends:
+            yield from self._text(f"{end.title}: {', '.join(map(str, _largest(end.outcomes, 2)))}; {end.dead}", 2, hanging=2)
+
+    def _change(self, change: Change) -> Iterator[Line]:
+        yield from self._text(f"{change.year:<6}{change.title}".lstrip(), 2, hanging=len(INDENT))
+        yield from self._text(f"from {_side(change.before)} to {_side(change.after)}  {change.difference}", 2, INDENT)
+        yield from self._text(change.cause, 2, INDENT)
+
+
+def _member_cells(member: Member) -> tuple[str, ...]:
+    sends = f"{roughly(member.troops)} in {percentage(member.sends)} %" if member.sends else ""
+    shares = {one.label: f"{percentage(one.value)} %" for one in member.ballots}
+    yes, no = (shares.get(ballot, "0 %" if shares else "") for ballot in ("yes", "no"))
+    return short_title(_safe(member.name), LONGEST_NAME), yes, no, sends, _safe(member.reason)
+
+
+def _side(side: Side) -> str:
+    return side.level if side.share is None else f"{_bar(side.share)} {side.level:>5}"
