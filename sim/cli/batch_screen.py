@@ -103,7 +103,7 @@ class Screen(Display):
         source: str = "",
     ) -> None:
         """Write the page, and print the summaries as JSON, as full tables, or as their answer. `source` names a lone scenario."""
-        from sim.cli.answers import print_batch, print_comparison, write_page
+        from sim.cli.batches.answers import print_batch, print_comparison, write_page
 
         as_json, tables = how
         for summary in summaries:

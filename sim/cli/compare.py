@@ -94,8 +94,8 @@ def command(
     Run i uses the same random numbers in every scenario, so any difference is caused by the change. A scenario may be named
     twice, with an override for one copy: `compare real-timeline real-timeline --set B:parameters.vote_habit=0.6`
     """
-    from sim.cli.answers import print_comparison, write_page
     from sim.cli.batch_screen import Screen
+    from sim.cli.batches.answers import print_comparison, write_page
     from sim.experiments import comparisons
     from sim.study.serialisation import as_data
 

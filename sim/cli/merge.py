@@ -24,8 +24,8 @@ def command(
 
     The results are those of the same command without --shard. If runs are missing, the partitions to rerun are listed.
     """
-    from sim.cli.answers import print_comparison, write_page
     from sim.cli.batch_screen import Screen
+    from sim.cli.batches.answers import print_comparison, write_page
     from sim.cli.sweep import print_sweep
     from sim.experiments.comparisons import ComparisonResult
     from sim.experiments.partitions import merge

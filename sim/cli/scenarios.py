@@ -74,7 +74,7 @@ class ScenarioRow(NamedTuple):
 def _list_shipped(page: TableOutput, by_id: dict[str, ScenarioRow]) -> None:
     for heading, ids in FEATURED.items():
         page.line(heading, "bold")
-        for id in ids:
+        for id in (id for id in ids if id in by_id):
             page.line(f"  {id:<16}{by_id.pop(id).title}", hanging=16)
         page.line()
     page.line("Variants and other alliances", "bold")

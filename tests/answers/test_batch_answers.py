@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 from answer_checks import assert_true_of_the_tables, page_text, screen
 
-from sim.cli import answers, main
+from sim.cli import main
+from sim.cli.batches import answers
 from sim.cli.scenarios import FEATURED
 from sim.game.core.setup import Setup
 from sim.game.watch.history import History
@@ -60,7 +61,7 @@ def test_an_added_crisis_is_answered_in_four_steps(runs, capsys):
     printed = screen(capsys, "batch", write(extends="tutorial", events={"war": WAR}), "--runs", runs)
     answer = assert_true_of_the_tables(OUT)
     assert answer.figures[0].step == "Appeal" and answer.figures[-1].step == "Outcome" and not answer.crises
-    assert printed.startswith("Eskaria attacks Valden, 2001") and ("One run says nothing" in printed) == (runs == 1)
+    assert "The crisis: Eskaria attacks Valden, 2001." in printed and ("One run says nothing" in printed) == (runs == 1)
 
 
 @pytest.mark.parametrize(("members", "target"), [(2, None), (2, "S0"), (40, "S2")], ids=["no crisis", "no appeal", "40 members"])
@@ -151,7 +152,7 @@ def test_merged_partitions_answer_the_authors_question(capsys):
     for part in ("1/2", "2/2"):
         assert main(["batch", "mine.yaml", "--runs", "4", "--shard", part]) == 0
     assert not [*OUT.rglob("report.html")] and main(["merge", "out"]) == 0
-    assert capsys.readouterr().out.startswith("Eskaria attacks Valden") and assert_true_of_the_tables(OUT).figures[0].step
+    assert "The crisis: Eskaria" in capsys.readouterr().out and assert_true_of_the_tables(OUT).figures[0].step
 
 
 def test_a_terminal_without_unicode_gets_plain_bars(capsys, monkeypatch):

@@ -16,8 +16,7 @@ UKRAINE, GEORGIA, SIBERIA = GUARANTEES[1:]
 
 @pytest.mark.parametrize("guarantee", [UKRAINE, GEORGIA, SIBERIA], ids=["Ukraine", "Georgia", "Siberia"])
 def test_an_invaded_member_appeals_and_often_gets_troops(guarantee):
-    shares = count_responses(guarantee, 100)
-    # Siberia's rate of appeals is 0.85. With about 45 attacks in this sample, 0.75 is two standard errors below it.
+    shares = count_responses(guarantee, 400 if guarantee is SIBERIA else 100)  # Siberia's arrivals are near the bound
     assert shares.attacked >= 0.15 and shares.appealed >= 0.75
     assert shares.granted >= 0.5 and shares.arrived > 0.5 * shares.granted
 

@@ -109,7 +109,8 @@ def test_the_chain_lists_governments_crises_and_memberships_in_date_order(compar
 def test_finished_folders_still_show_the_change_and_the_crises_and_say_what_is_not_traced(compared, tmp_path):
     folders = [str(compared[0] / name) for name in ("minimal", "postponed")]
     assert run_command_line(["compare", *folders, "--quiet", "--out", str(tmp_path)]) == 0
-    assert in_order(page(tmp_path), "The election is called off", "Gamma&lt;/b&gt; (2001): from 100 % to 0 %", "Beta stays: from")
+    assert in_order(page(tmp_path), "The election is called off", "Gamma&lt;/b&gt; (2001): from 100 % to 0 %", "Beta stays</td>")
+    assert "Beta is a member at the end: from 0 % to 100 %" in page(tmp_path) and "Beta stays: from" not in page(tmp_path)
     assert "Paths, governments, membership and assumed parameters are traced only when" in page(tmp_path)
     assert in_order(page(tmp_path), "none was traced to the change", "result folders do not store", "Events before and after")
     assert "Differences whose path was not traced" in page(tmp_path) and "Consequences, in date order" not in page(tmp_path)
@@ -117,7 +118,7 @@ def test_finished_folders_still_show_the_change_and_the_crises_and_say_what_is_n
 
 def test_a_comparison_from_before_scenario_copies_says_that_the_change_is_unknown(compared, tmp_path):
     old = shutil.copytree(compared[0], tmp_path / "old", ignore=shutil.ignore_patterns("consequences.json", "scenario-used"))
-    assert in_order(page(old), "their differences cannot be listed", "Beta stays: from 0 % to 100 %")
+    assert in_order(page(old), "their differences cannot be listed", "is a member at the end: from 0 % to 100 %")
 
 
 def test_the_first_divergence_is_not_the_change_itself_and_no_line_is_a_placeholder():

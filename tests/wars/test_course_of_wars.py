@@ -268,6 +268,7 @@ def test_a_beaten_democracy_stays_one_and_does_not_turn_to_its_attacker(attacker
     for seed in range(20):
         run = Run(start, seed)
         world = run.space.world
+        world.feuds["last_attack"][:, state] = 0  # the run begins with the war in Transnistria
         world.governments["regime"][state], world.feuds["last_attack"][enemy, state] = history.DEMOCRACY, run.day
         world.governments["lost_on"][state], world.governments["lost_by"][state] = run.day, history.BY_DEFEAT
         before = float(world.pairs["affinity"][state, enemy])

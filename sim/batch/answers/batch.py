@@ -91,7 +91,7 @@ def _about_crisis(answer: Answer, crisis: CrisisWords) -> Answer:
     year = crisis.row().year
     title = f"{crisis.title}, {year}" if year not in crisis.title else crisis.title
     return answer._replace(
-        question=_question(title, crisis.summary),
+        changed=f"The crisis: {title}.",
         sentence=crisis.sentence(),
         figures=[*crisis.steps()],
         facts=[*crisis.facts()],
@@ -118,7 +118,7 @@ def _council_figures(summary: Data) -> Iterator[Figure]:
     captions = {
         "invoked": f"of runs see {article}{', the promise of collective defence,' * article.startswith('Article')} invoked",
         "adopted": "see it adopted",
-        "deployed": f"of runs see {findings.rapid_force_words(summary).replace('The ', 'the ')} deployed",
+        "deployed": f"of runs see the {findings.rapid_force_words(summary)} deployed",
     }
     return (Figure(f"{percentage(count / runs)} %", captions[name]) for name, count in counts.items())
 

@@ -26,7 +26,8 @@ def help_shares(entry: Data, total: int) -> list[Share]:
     """Return what comes in an item of `crisis_totals` from any organisation, strongest first, as shares of `total`."""
     counts = Counter[str]()
     for name, count in entry["answers"].items():
-        counts[name.removeprefix("others_").replace("talks", "nothing")] += count
+        kind = name.removeprefix("others_")
+        counts["nothing" if kind == "talks" else kind] += count
     return [Share(label, counts[name] / total, name) for name, label in words.HELP.items() if counts[name]]
 
 
@@ -75,8 +76,7 @@ class CrisisWords:
             members=self.members(),
             help=self.help(),
             end=next(iter(ends), ""),
-            recorded=recorded
-            and f"{findings.record_label(self.summary).replace('source', 'source story')}: {words.HELP.get(recorded, recorded)}",
+            recorded=recorded and f"{findings.record_label(self.summary, 'source story')}: {words.HELP.get(recorded, recorded)}",
         )
 
     def help(self) -> list[Share]:
@@ -253,7 +253,7 @@ class CrisisWords:
             yield f"The crisis happens {words.in_runs(self.entry['runs'] / runs)}; shares are of those cases."
         yield from self.refusal()
         if count := course["rapid_force"].get(self.summary["focus"]):
-            yield f"{findings.rapid_force_words(self.summary)} is deployed {self._among(count)}."
+            yield f"The {findings.rapid_force_words(self.summary)} is deployed {self._among(count)}."
         voted, alone = (self.entry["answers"].get(name, 0) for name in ("troops", "own_help"))
         if 0 < voted < alone:
             yield f"An alliance's troops come {self._among(voted)}."

@@ -98,7 +98,7 @@ class Answer(NamedTuple):
     Attributes:
         question: What was run.
         sentence: The answer in one sentence.
-        changed: What a variant changes.
+        changed: What a variant changes, or the crisis that it adds.
         figures: A few numbers. For an added crisis, these are its four steps.
         figures_text: The figures as sentences, if they are no steps.
         facts: Further sentences on the question.

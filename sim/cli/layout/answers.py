@@ -30,7 +30,8 @@ def answer_lines(answer: Answer, width: int = WIDTH, height: int = HEIGHT) -> li
     """Return the fullest layout of an answer that fits in `height` lines of `WIDTH`. A narrower screen gets the same content."""
     rows, measures = max(len(answer.crises), len(answer.members), len(answer.changes), 1), len(answer.measures)
     fewest = max(min(rows, FEWEST_ROWS), sum(one.is_own for one in answer.crises))
-    cuts = [(most, measures, True) for most in range(rows, fewest - 1, -1)]
+    gaps = (True, False) if answer.members else (True,)  # a member takes only the line that a gap does
+    cuts = [(most, measures, has_gaps) for most in range(rows, fewest - 1, -1) for has_gaps in gaps]
     cuts += [(fewest, most, False) for most in range(measures, min(measures, 1) - 1, -1)]
     cuts += [(most, min(measures, 1), False) for most in range(fewest - 1, -1, -1)]
     cut = next((cut for cut in cuts if len(_Layout(answer, WIDTH).lines(*cut)) <= height), cuts[-1])
@@ -68,8 +69,8 @@ class _Layout:
         rest = " and ".join(counted(count, noun) for noun, count in more.items() if count)
         return [
             *self._text(answer.question, 2),
+            Line(),
             *self._text(answer.changed, 2),
-            *gap,
             *(line._replace(is_bold=True) for line in self._text(answer.sentence, 3)),
             *(line for step in steps for line in self._text(step, 2, hanging=27)),
             *self._text(" ".join(filter(None, (answer.figures_text, *answer.facts))), 4),

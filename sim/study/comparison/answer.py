@@ -14,7 +14,7 @@ from sim.batch.metadata_reader import read_summary
 from sim.presentation.numbers import humanise
 from sim.study.comparison.findings import Findings, all_findings
 from sim.study.comparison.gravity import crisis_key
-from sim.study.comparison.milestones import CRISIS, DEFEAT, EVENT, GOVERNMENT, HELP, MEMBERSHIP
+from sim.study.comparison.milestones import CRISIS, DEFEAT, EVENT, GENERATED_MARK, GOVERNMENT, HELP, MEMBERSHIP
 from sim.study.comparison.outcomes import COUNT, SHARE, Outcome
 
 Data = dict[str, Any]
@@ -121,11 +121,11 @@ class _Comparison:
             return f"{title} {how}."
         if outcome.name.endswith((".troops", ".lost")):
             crisis, _, clause = title.rpartition(": ")
-            return f"{crisis}: {clause.replace('troops granted', 'troops are granted')} {how}."
+            return f"{crisis}: {'troops are granted' if outcome.name.endswith('.troops') else clause} {how}."
         return f"“{title}” happens {how}." if entry is not None and entry["category"] == CRISIS else f"{title}: {how}."
 
     def _title(self, outcome: Outcome) -> str:
-        title = outcome.title.replace(" (generated)", "")
+        title = outcome.title.replace(GENERATED_MARK, "")
         return re.sub(r", (\d{4}) to (\d{4})$", r" between \1 and \2", title) if outcome.name.startswith(MEMBERSHIP) else title
 
     def _change(self, outcome: Outcome) -> Change:

@@ -41,6 +41,8 @@ READ = (kinds.E_HAPPENED, kinds.E_CRISIS_OPENED, kinds.E_LEADER, kinds.E_ANSWERE
 CAUSES = {kinds.E_COURSE_LEFT: COURSE, kinds.E_DISPUTE_OPENED: DISPUTE, kinds.E_DISPUTE_SETTLED: DISPUTE}
 """Rows that are no milestones, but lie on the paths to them."""
 Key = tuple[str, ...]
+GENERATED_MARK = " (generated)"
+"""Marks an unscripted event in the tables. Plain answers leave it out."""
 
 
 class Milestone(NamedTuple):
@@ -171,14 +173,14 @@ class MilestoneReader:
         # The sentence for a clash does not say who began it, so both directions are one milestone.
         key = (CRISIS, kinds.CRISIS_KINDS[row.detail], *(sorted(parties) if row.detail == kinds.BORDER_CLASH else parties))
         text = format_event(EventContext(row, self.names))
-        return Milestone(key, row.day, CRISIS, f"{text} (generated)", f"{text} (generated)", row=row)
+        return Milestone(key, row.day, CRISIS, f"{text}{GENERATED_MARK}", f"{text}{GENERATED_MARK}", row=row)
 
     def _new_leader(self, row: Row) -> Milestone:
         # A regular succession says so. Every other unscripted change of leader is a lost fight or a coup.
         is_regular = row.detail in (kinds.DIED, kinds.RESIGNED, kinds.TERM_ENDED, kinds.VOTED_OUT)
         state = self._state(row.who)
         text = sentence_case(
-            f"{state} gets a new leader (generated)" if is_regular else f"the government of {state} is overthrown"
+            f"{state} gets a new leader{GENERATED_MARK}" if is_regular else f"the government of {state} is overthrown"
         )
         key = (GOVERNMENT, self._id(row.who), "regular" if is_regular else "fall")
         return Milestone(key, row.day, GOVERNMENT, text, text, row=row)

@@ -15,7 +15,7 @@ from sim.report.phrases import with_article
 from sim.study.comparison.causes import QUANTITIES, Step
 from sim.study.comparison.chain import Pair, unmatched
 from sim.study.comparison.influences import Reach, TheChange
-from sim.study.comparison.milestones import COURSE, EVENT, MEMBERSHIP, MOVED, Milestone
+from sim.study.comparison.milestones import COURSE, EVENT, GENERATED_MARK, MEMBERSHIP, MOVED, Milestone
 from sim.study.comparison.run_record import RunRecord
 
 Path = tuple[str, ...]
@@ -116,7 +116,7 @@ class PairSearch:
         if milestone.key[0] == EVENT and len(set(days)) > 1:
             step = f"moved from {date.fromordinal(days[0])} to {date.fromordinal(days[1])}: {milestone.title}"
             return extend(path, step, f"“{milestone.title}” comes {'later' if days[1] > days[0] else 'earlier'}")
-        plain = milestone.text.replace(" (generated)", "")
+        plain = milestone.text.replace(GENERATED_MARK, "")
         if side:
             return extend(path, milestone.text, plain)
         return extend(path, f"does not happen: {milestone.text}", f"“{plain}” does not happen")

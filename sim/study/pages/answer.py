@@ -54,9 +54,9 @@ def paragraph(css_class: str, *texts: str) -> str:
 
 
 def banner(answer: Answer, level: str = "h1") -> str:
-    """Return the question, its answer in one sentence, and what was changed."""
+    """Return the question, what was changed, and the answer in one sentence."""
     sentence = f"<{level}>{text(answer.sentence)}</{level}>"
-    return paragraph("question", answer.question) + sentence + paragraph("", answer.changed) + paragraph("", answer.chance)
+    return paragraph("question", answer.question) + paragraph("", answer.changed) + sentence + paragraph("", answer.chance)
 
 
 def pictures(answer: Answer, flags: Flags) -> str:

@@ -48,7 +48,7 @@ def test_start_screen_offers_worlds_states_and_begins(tmp_path):
     opening = stage.app.top
     stage.click("opening.world.ballot-2010")
     stage.until(lambda: opening.scenario is not None)
-    assert stage.has("The law of December 2010 comes in May"), "a card says what is changed in its world"
+    assert stage.has("From May 2010, a month before"), "a card says what is changed in its world"
     stage.click("opening.world.real-timeline")
     stage.until(lambda: opening.scenario is not None)
     stage.click("opening.seat.RUS")
