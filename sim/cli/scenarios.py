@@ -1,12 +1,14 @@
 """`article4 scenarios`: list the shipped and installed scenarios."""
 
+import os
+import sys
 from contextlib import suppress
 from textwrap import indent
 from typing import TYPE_CHECKING, Annotated, NamedTuple
 
 import typer
 
-from sim.cli.output import TableOutput, print_notice, show, write_json
+from sim.cli.output import TableOutput, is_terminal, print_notice, show, write_json
 from sim.scenario.errors import ScenarioError
 from sim.scenario.reader.discovery import path_named, shipped
 from sim.scenario.reader.installed import Installed, installed
@@ -45,14 +47,16 @@ def command(as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")]
         for fault in faults:
             print_notice(fault)
         return
-    page = TableOutput(80)
-    _list_shipped(page, {row.id: row for row in found if not row.path})
-    for scenario in (row for row in found if row.path):
-        page.line()
+    page = TableOutput()
+    if is_terminal(sys.stdout) or os.environ.get("COLUMNS"):  # scripts read each id from the start of a line
+        _list_shipped(page, {row.id: row for row in found if not row.path})
+        found = [row for row in found if row.path]
+    for scenario in found:
         page.line(f"{scenario.id}  {scenario.first} to {scenario.last}, {len(scenario.states)} states", "bold")
         for text in filter(None, (scenario.title, scenario.summary, scenario.note)):
             page.line(INDENT + " ".join(text.split()))
-        show(f"{INDENT}installed: {scenario.path}")
+        if scenario.path:
+            show(f"{INDENT}installed: {scenario.path}")
     for fault in faults:
         show(fault)
 

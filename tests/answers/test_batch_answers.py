@@ -163,9 +163,13 @@ def test_a_terminal_without_unicode_gets_plain_bars(capsys, monkeypatch):
 
 
 @pytest.mark.extended
-def test_the_list_of_scenarios_leads_with_the_start_screen_and_fits_one_screen(capsys):
+def test_the_list_of_scenarios_leads_with_the_start_screen_and_fits_one_screen(capsys, monkeypatch):
     from sim.gui.screens.flow.featured_starts import TUTORIAL, featured_starts
 
+    monkeypatch.delenv("COLUMNS", raising=False)
+    assert main(["scenarios"]) == 0
+    assert {line.split()[0] for line in capsys.readouterr().out.splitlines() if line[:1].strip()} == {*shipped()}
+    monkeypatch.setenv("COLUMNS", "80")
     assert main(["scenarios"]) == 0
     lines = capsys.readouterr().out.splitlines()
     assert len(lines) <= 24 and max(map(len, lines)) <= 80 and {*shipped()} <= {*re.findall(r"[\w-]+", " ".join(lines))}

@@ -18,7 +18,7 @@ PARTS = ("surface", "programs", "commands", "settings", "worlds", "results", "sa
 
 def run(script, *arguments):
     """Run a script in a process of its own: it changes the working directory and the environment."""
-    environment = os.environ | {"PYTHONPATH": str(Path(sim.__file__).parents[1]), "PYTHONUTF8": "1"}
+    environment = os.environ | {"PYTHONPATH": str(Path(sim.__file__).parents[1]), "PYTHONUTF8": "1", "COLUMNS": ""}
     command = [sys.executable, str(HERE / script), *arguments]
     return subprocess.run(command, capture_output=True, encoding="utf-8", env=environment, check=False)
 

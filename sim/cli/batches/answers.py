@@ -36,7 +36,9 @@ def write_page(folder: Path, summary: Data | None = None, source: str = "") -> P
     target = folder / REPORT
     try:
         if not (target.exists() or target.is_symlink()) or is_own_page(target):
-            write_atomically(target, sealed(_page(folder, summary, source).encode()))
+            content = sealed(_page(folder, summary, source).encode())
+            if not target.exists() or target.read_bytes() != content:  # repeating a complete batch touches no file
+                write_atomically(target, content)
         if REPORT in derived_files(folder):
             return target
         cause = "another file has that name"
