@@ -84,7 +84,15 @@ def test_the_nearer_file_decides_the_voting_rule(start):
 
 @pytest.mark.parametrize(
     ("written", "rule"),
-    [("2/3", "2/3"), ("two thirds", "2/3"), ("Two-thirds majority", "2/3"), ("majority", "majority"), ("unanimous", "unanimity")],
+    [
+        ("2/3", "2/3"),
+        ("two thirds", "2/3"),
+        ("Two-thirds majority", "2/3"),
+        ("majority", "majority"),
+        ("unanimous", "unanimity"),
+        ("two\xa0thirds", "2/3"),
+        ("two\u2011thirds", "2/3"),
+    ],
 )
 def test_a_voting_rule_is_read_as_people_type_it(written, rule):
     assert resolve(write("a.yaml", "tutorial", f"voting: {written}\n")).written.value(

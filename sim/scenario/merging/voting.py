@@ -41,7 +41,7 @@ def rule_for(voting: str) -> str | None:
 
 
 def _plain(voting: str) -> str:
-    return re.sub(r"[ _-]+", " ", voting.strip().lower())
+    return re.sub(r"[\s_\u2010-\u2015-]+", " ", voting.strip().lower())
 
 
 def apply_voting(written: MergedSource, layers: Sequence[MergedSource], start: str | None) -> list[Diagnostic]:
