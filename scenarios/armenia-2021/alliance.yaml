@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The invented law and the equal brigades. The starts that extend this one keep both.
+# The invented law and the brigades. The starts that extend this one keep both.
 
 parameters:
   planned_odds: 6  # a force takes every brigade that is offered

@@ -90,11 +90,11 @@ events:
       clarity: 0.6
       delimited: false
       enough: 1.0
-      men: 5800
+      men: 5900
       troops: regulars
-      cause: 0.6  # allied troops can break it, unless offers of terms encourage it
+      cause: 0.55  # allied troops can break it, unless offers of terms encourage it
       holders: 2650
-      loyalty: 0.8  # refused offers can break an army that is losing
+      loyalty: 0.7  # refused offers can break an army that is losing
       places:
         sotk: {kind: villages, name: Sotk, at: [45.9, 40.2], worth: 0.2, cover: 1.0, status: held}
         jermuk: {kind: town, name: Jermuk, at: [45.7, 39.8], worth: 0.2, cover: 1.3, status: held, behind: sotk}

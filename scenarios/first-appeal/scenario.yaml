@@ -6,7 +6,7 @@ title: "Tutorial: one good turn"
 summary: "Five minutes: an ally asks for your troops, and then you ask for its."
 briefing: >-
   On record, Armenia sent 100 soldiers to Kazakhstan in January 2022, and got no troops when it was attacked that September.
-  Invented here: the allies' moods, the objector, the equal brigades, the size of the attack, and a law that allows troops in
+  Invented here: the allies' moods, the objector, the brigades, the size of the attack, and a law that allows troops in
   both.
 extends: armenia-2021
 diverges: 2021-04-26

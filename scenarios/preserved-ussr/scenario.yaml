@@ -85,7 +85,8 @@ history: living
 span: {from: 1991-12-09, to: 2024-12-31}
 focus: CSTO
 watch:
-  seed: 51
+  seed: 722
+  news: [empty-till, "*-mutiny", second-putsch, national-armies, one-army, rouble-zone-ends, election-held, union-ends]
   course: >-
     not flag(union-ended) and variable(deployments) >= 2 and members(CSTO) == 6 and member(RUS, CSTO) and member(ARM, CSTO)
     and member(BLR, CSTO) and member(KAZ, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO)

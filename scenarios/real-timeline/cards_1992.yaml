@@ -61,7 +61,7 @@ cards:
     meter: home
     since: 1992-10-01
     until: 1993-02-28
-    place: Ashgabat
+    place: Yerevan
     speaker: {office: minister of energy, line: "I can offer four hours of light. Which four?"}
     title: "A winter without gas"
     text: >-

@@ -85,7 +85,7 @@ events:
     source: "decisions.yaml nakhchivan_1992 (May 1992; day by background). Turkey threatened; Azerbaijan fought"
 
   karabakh_1992_94:
-    title: "Azerbaijani summer offensive in the war over Nagorno-Karabakh"
+    title: "First war over Nagorno-Karabakh"
     in_article: false
     presumes: "month >= 6 and month <= 8"
     plain_title: "Azerbaijani offensive in the war over Nagorno-Karabakh"

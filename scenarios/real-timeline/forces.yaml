@@ -208,7 +208,7 @@ bases:
     combat: 0.5
     source: "ksor.yaml: 3,083 to 10,000 by source; day by background"
   gyumri-before:
-    name: "troops in Armenia before there was a base"
+    name: "Russian garrison at Gyumri"
     host: ARM
     holder: RUS
     since: 1991-08-01
@@ -217,7 +217,7 @@ bases:
     combat: 0.5
     source: "states.yaml: border guards from 1992; judgement: the division that became the base"
   base-201:
-    name: "201st division, from 2004 a base, at Dushanbe, Bokhtar and Kulob"
+    name: "Russian garrison in Tajikistan"  # the 201st division, from 2004 a base, at Dushanbe, Bokhtar and Kulob
     host: TJK
     holder: RUS
     since: 1991-08-01

@@ -52,6 +52,7 @@ span: {from: 1992-05-15, to: 2024-12-31}
 focus: CSTO
 watch:
   seed: 1262
+  variant: karabakh-2020-article-4
   course: >-
     granted(kyrgyz_june_2010) < "peacekeepers" and granted(kazakhstan_2022) >= "peacekeepers" and fired(armenia_sept_2022)
     and granted(armenia_sept_2022) < "peacekeepers" and status(ARM, CSTO) == "frozen" and not member(UZB, CSTO)

@@ -6,7 +6,7 @@ title: "Russia: the last free brigade"
 summary: "The army is bound for Ukraine. Three allies want the one brigade that is not, and then you want theirs."
 briefing: >-
   On record, Russia sent troops to Kazakhstan, refused them to Armenia, and never appealed to the CSTO. Invented here: the Afghan
-  incursion, the attack on Valuyki, the objectors, the equal brigades, and a law that allows troops in every such crisis.
+  incursion, the attack on Valuyki, the objectors, the brigades, and a law that allows troops in every such crisis.
 extends: armenia-2021
 diverges: 2021-04-26
 replace: [bookmarks, calendar, endings, measures, expect, events.ukraine_2022, events.luhansk_2022, events.donetsk_2022]
@@ -75,12 +75,12 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(RUS) >= 50 and granted(valuyki_2022) >= "peacekeepers"'
-    text: "The council voted troops, and the worst did not happen."
+    text: "The council voted troops, and you have held out against the attack."
     narrative: "The council voted troops for Russia, and the attack fell short."
   own-hands:
     title: "With Our Own Hands"
     if: "security(RUS) >= 50"
-    text: "No ally sent troops, and yet the worst did not happen."
+    text: "No ally sent troops, and yet you have held out against the attack."
     narrative: "No ally sent troops to Russia, and yet the attack fell short."
   too-late:
     title: "Too Little, Too Late"

@@ -69,10 +69,11 @@ events:
       delimited: false
       self_inflicted: true
       enough: 1.0
-      men: 10500
+      men: 7200
       troops: regulars
-      holders: 4000
-      loyalty: 0.95
+      cause: 0.6  # allied troops can break it, unless offers of terms encourage it
+      holders: 2700
+      loyalty: 0.75  # refused offers can break an army that is losing
       places:
         posts: {kind: villages, name: Border posts, at: [38.1, 50.0], worth: 0.2, cover: 1.0, status: held}
         urazovo: {kind: villages, name: Urazovo, at: [38.05, 50.08], worth: 0.2, cover: 1.3, status: held, behind: posts}

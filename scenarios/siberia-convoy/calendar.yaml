@@ -54,9 +54,9 @@ calendar:
         days: 60
       visits: [2013-05-06]
   allies:
-    CUB: {lean: 4.9}
-    DOM: {lean: 6.2}
-    NIC: {lean: 5.7}
+    CUB: {lean: 4.5}
+    DOM: {lean: 5.8}
+    NIC: {lean: 5.3}
   asks:
     cuban-general:
       holder: CUB

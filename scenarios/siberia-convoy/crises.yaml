@@ -10,11 +10,11 @@ events:
   songhua-2013:  # each place has more cover than the one before it, so that more defenders stop the attack sooner
     crisis:
       enough: 1.0
-      men: 18000
-      troops: militia  # the Emperor's levies
-      cause: 0.95
+      men: 6000
+      troops: regulars  # against militia, holding fire would do as much as the allies
+      cause: 0.6
       holders: 3000
-      loyalty: 0.95
+      loyalty: 0.7  # refused offers of terms can break an army that is losing
       places:
         songhua: {worth: 0.25, cover: 1.0}
         anda: {worth: 0.25, cover: 1.5, behind: songhua}

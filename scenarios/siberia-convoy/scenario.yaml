@@ -34,13 +34,13 @@ organisations:
 
 parameters:
   calendar_rival: 0.6
-  calendar_outbid: 1
+  calendar_outbid: 2  # with three allies, the one that is courted would otherwise nearly always be worth its price
   calendar_resolve: 40
   calendar_troops_bill: 40
   calendar_safe: 80
   calendar_defeat: 0.5
   calendar_objection: 1.2
-  calendar_gift: 0.8
+  calendar_gift: 1.0
   calendar_applause: 0.4
   talks_offered: 1  # suing for peace does not replace the allies
   favour_of_troops: 2.5
@@ -116,12 +116,12 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(SIB) >= 50 and granted(songhua-2013) >= "peacekeepers"'
-    text: "The council voted troops, and the worst did not happen."
+    text: "The council voted troops, and you have held out against the attack."
     narrative: "The council voted troops for Siberia, and the attack fell short."
   own-hands:
     title: "With Our Own Hands"
     if: "security(SIB) >= 50"
-    text: "No ally sent troops, and yet the worst did not happen."
+    text: "No ally sent troops, and yet you have held out against the attack."
     narrative: "No ally sent troops to Siberia, and yet the attack fell short."
   too-late:
     title: "Too Little, Too Late"

@@ -5,7 +5,7 @@ calendar:
   opens: 1996-06-03
   office: 66
   independence: 72
-  rival: {name: "The Soyuz bloc"}
+  rival: {name: "Moscow's old guard"}
   brigade:
     unit: kazakh-brigade
     share: 0.4

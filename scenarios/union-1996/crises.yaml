@@ -21,9 +21,9 @@ events:
       holders: 1400
       loyalty: 0.9
       places:
-        tavildara: {kind: villages, name: Tavildara, at: [70.5, 38.7], worth: 0.3, cover: 1.0, status: held}
+        tavildara: {kind: town, name: Tavildara, at: [70.5, 38.7], worth: 0.4, cover: 1.0, status: held}
         gharm: {kind: town, name: Gharm, at: [70.4, 39.0], worth: 0.3, cover: 1.5, status: held, behind: tavildara}
-        rogun: {kind: town, name: Rogun, at: [69.8, 38.7], worth: 0.4, cover: 2.2, status: held, behind: gharm}
+        rogun: {kind: town, name: Rogun, at: [69.8, 38.7], worth: 0.3, cover: 2.2, status: held, behind: gharm}
     source: "after the fighting for Tavildara in 1996"
   tavush-war:
     title: "Azerbaijan attacks Armenia's northern border"

@@ -40,7 +40,7 @@ parameters:
   calendar_safe: 80
   calendar_defeat: 0.5
   calendar_objection: 1.2
-  calendar_gift: 0.8
+  calendar_gift: 1.2
   calendar_applause: 0.4
   talks_offered: 1  # suing for peace does not replace the allies
   favour_of_troops: 2.5
@@ -99,12 +99,12 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(KAZ) >= 50 and granted(northern-rising) >= "peacekeepers"'
-    text: "The council voted troops, and the worst did not happen."
+    text: "The council voted troops, and you have held out against the rising."
     narrative: "The council voted troops for Kazakhstan, and the rising fell short."
   own-hands:
     title: "With Our Own Hands"
     if: "security(KAZ) >= 50"
-    text: "No ally sent troops, and yet the worst did not happen."
+    text: "No ally sent troops, and yet you have held out against the rising."
     narrative: "No ally sent troops to Kazakhstan, and yet the rising fell short."
   too-late:
     title: "Too Little, Too Late"

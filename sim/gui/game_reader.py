@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 import numpy as np
 
+from sim.game.core.scripted_crises import plain_title
 from sim.game.core.snapshot import Snapshot
 from sim.game.session import Game
 from sim.game.view.motions import MotionReading
@@ -19,10 +20,8 @@ from sim.orders.order import Order
 from sim.orders.prices import free_influence, free_money
 from sim.presentation.flags import flag_code
 from sim.report.events import ChronicleEvent
-from sim.report.names import sentence_case
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.start_dates import day_of_beginning
-from sim.vocab import kinds
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -177,14 +176,5 @@ class GameQueries:
     def crisis_title(self, place: int) -> str:
         """Return the title of a crisis: its event's title, the two states that fight, or its kind and target."""
         row = self.snapshot.world.crises[place]
-        if (event := int(row["event"])) >= 0:
-            names = self.game.names
-            if names.title(event) or event not in names.plain_events:
-                return names.title(event) or sentence_case(translate_term(names.events[event]))
-        if int(row["aggressor"]) >= 0 and int(row["kind"]) in (kinds.AGGRESSION, kinds.BORDER_CLASH):
-            attacker, target = (self.state_name(self.code(int(row[side]))) for side in ("aggressor", "target"))
-            if int(row["kind"]) == kinds.AGGRESSION:
-                return translate("{attacker} attacks {target}", attacker=attacker, target=target)
-            return translate("{attacker} and {target} clash", attacker=attacker, target=target)
-        kind = sentence_case(translate_term(kinds.CRISIS_KINDS[int(row["kind"])]))
-        return translate("{kind} in {state}", kind=kind, state=self.state_name(self.code(int(row["target"]))))
+        names, parts = self.game.names, (int(row[field]) for field in ("kind", "target", "aggressor"))
+        return names.title(int(row["event"])) or plain_title(names, *parts)

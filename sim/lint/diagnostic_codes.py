@@ -415,7 +415,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo(
         "unused-thread-entry",
         "meaning",
-        "an id in a thread's `includes` matches no event, card or clause",
+        "an id in a thread's `includes` or in `watch.news` matches no event, card or clause",
         "correct the id or remove it",
     ),
     CodeInfo(

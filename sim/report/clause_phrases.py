@@ -48,7 +48,7 @@ SENTENCES = translatable({
     "ratification_needed": "the treaty needs {n} ratifications", "session_month": "the yearly session is held in month {n}",
     "contestable": "the council may rule that {n}", "leader_pays": "the leading power pays {n} of a deployment",
     "observers_may": "observers may ask for {n}", "partners_may": "partners may ask for {n}", "needs": "help {on} requires {n}",
-    "majority": "a ballot {on} needs {n} of the votes", "quorum": "{n} of members must attend a vote {on}",
+    "majority": "a majority vote {on} needs {n} of the votes", "quorum": "{n} of members must attend a vote {on}",
     "veto": "{n} has a veto {on}", "organ": "organ {n} decides {on}", "rung": "{on} is step {n} on the ladder of measures",
 }, context="clause")  # fmt: skip
 """Sentences for clauses that hold a number, a name or a list."""
@@ -81,7 +81,7 @@ OPTIONS = translatable({
     "limited_format": ("a decision {on} binds all members", "{on}, members that agree may act alone"),
     "absence_blocks": ("an absent member does not block a decision {on}", "an absent member blocks a decision {on}"),
     "parties_vote": ("parties to a dispute do not vote {on}", "parties to a dispute vote {on}"),
-    "abstention_counts": ("abstentions are ignored in a ballot {on}", "abstentions count in a ballot {on}"),
+    "abstention_counts": ("abstentions are ignored in a majority vote {on}", "abstentions count in a majority vote {on}"),
     "great_powers_veto": ("great powers have no veto {on}", "each great power has a veto {on}"),
     "aggressor_barred": ("an aggressor keeps its vote {on}", "an aggressor has no vote {on}"),
 }, context="clause")  # fmt: skip

@@ -4,7 +4,7 @@ The wording of each effect is on its class in `sim.scenario.models.effects`. Eff
 (messages, polls) are omitted, as are flags and variables for which the scenario has no `words`.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from typing import NamedTuple
 
 import numpy as np
@@ -13,6 +13,7 @@ from sim.compiler import call
 from sim.report.history_phrases import OF_LIVING_HISTORY
 from sim.report.names import describe_clause, display_name
 from sim.scenario.models.effects import PLAIN_EFFECTS
+from sim.scenario.models.effects.diplomacy import BASES as BASE_STATES
 from sim.scenario.models.effects.wording import EffectDescription, Sentence
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.name_index import Names
@@ -109,7 +110,14 @@ def value_in_turn(space: StateBuffer, setting: Setting, first: int, line: int) -
 
 
 def effects_in_words(
-    space: StateBuffer, setting: Setting, names: Names, first: int, you: int = -1, say: Say = str, is_priced: bool = False
+    space: StateBuffer,
+    setting: Setting,
+    names: Names,
+    first: int,
+    you: int = -1,
+    say: Say = str,
+    is_priced: bool = False,
+    replaced: Collection[int] = (),
 ) -> tuple[str, ...]:
     """Describe a list of effects in order, such as `ties: China +9`. Effects of the same kind are combined.
 
@@ -121,6 +129,7 @@ def effects_in_words(
         you: Index of the state addressed as "you", or -1.
         say: Translates the descriptions.
         is_priced: Omit the sums taken from `you`, because they are shown as a price.
+        replaced: The events whose cancellation is omitted, because the choice at hand takes their place.
     """
     reader, rows, fixed = Viewpoint(names, you, say), setting.instructions, {*fixed_rows(setting, first)}
     certain, today, otherwise = (list[EffectDescription]() for _ in range(3))
@@ -132,10 +141,20 @@ def effects_in_words(
             row.x = min(before.y, max(before.x, value_in_turn(space, setting, first, line - 1)))
         if op.OPCODES[row.op].group == "effect" and not (is_priced and line in fixed and takes_cash(setting, row, you)):
             group = certain if line in fixed else otherwise if line <= skipped_until else today
-            group += filter(None, [effect_of(reader, row, rows[line + 1])])
+            is_replaced = row.op == op.CANCEL and row.a in replaced
+            if not is_replaced and not _is_replaced_base(space, row, (rows[other] for other in fixed)):
+                group += filter(None, [effect_of(reader, row, rows[line + 1])])
         line += 1
     groups = (certain, "{}"), (today, reader.say("{} (as things stand)")), (otherwise, reader.say("{} (only if things change)"))
     return tuple(form.format(text) for group, form in groups for text in together(group, say(YOU)))
+
+
+def _is_replaced_base(space: StateBuffer, row: np.record, others: Iterable[np.record]) -> bool:
+    """Return whether an effect closes a base while another opens one of the same holder and host, so that its troops stay."""
+    if row.op != op.SET_BASE or BASE_STATES[row.b] == "open":
+        return False
+    parties = space.world.bases[["host", "holder"]].tolist()
+    return any(one.op == op.SET_BASE and BASE_STATES[one.b] == "open" and parties[one.a] == parties[row.a] for one in others)
 
 
 def together(effects: Iterable[EffectDescription], you: str = YOU) -> Iterable[str]:

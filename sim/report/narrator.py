@@ -10,6 +10,7 @@ from sim.report.places import Places
 from sim.report.script import effects_of
 from sim.report.secretaries import Secretaries
 from sim.report.sentences import EventContext, describe_event
+from sim.report.wars.fronts import follow_wars, front_words, open_wars
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.utils.translation import list_names, translate
@@ -19,7 +20,7 @@ from sim.world.layout import World
 FOLLOWED = frozenset({
     kinds.E_HAPPENED, kinds.E_CHOSEN, kinds.E_CRISIS_OPENED, kinds.E_OUTCOME, kinds.E_LEADER, kinds.E_LEADER_LEFT,
     kinds.E_RISK_WEIGHED, kinds.E_ATTACK_MOTIVE, kinds.E_RISK_CAUSE, kinds.E_COUP_FAILED, kinds.E_LAND, kinds.E_SPLIT,
-    kinds.E_STATE_ENDED, kinds.E_REGIME, kinds.E_SECRETARY, kinds.E_EFFECT_SKIPPED,
+    kinds.E_STATE_ENDED, kinds.E_REGIME, kinds.E_SECRETARY, kinds.E_EFFECT_SKIPPED, kinds.E_CRISIS_ENDED,
 })  # fmt: skip
 """The kinds of event that the narrator needs or words."""
 STANDING = (history.RANK, history.REACH)
@@ -44,6 +45,7 @@ class Narrator:
         self.scripted_on = 0
         """The last day on which a scripted event could open a crisis."""
         self._headlines: dict[tuple[int, str], int] = {}
+        self._open_wars = {} if world is None else open_wars(world)
 
     def repeats_headline(self, row: np.record, names: Names) -> bool:
         """Return whether an earlier event of the same day has this event's title, as the copies made by `for` may."""
@@ -66,7 +68,8 @@ class Narrator:
         if kind not in FOLLOWED:
             return ""
         context = EventContext(row, names.on(row.day, row.serial), language=language or names.language)
-        text = self.leaders.follow(context) or self.secretaries.follow(context)
+        text = self.leaders.follow(context) or self.secretaries.follow(context) or front_words(self._open_wars, context)
+        follow_wars(self._open_wars, row)
         self.places.follow(row)
         if kind == kinds.E_RISK_WEIGHED:
             self.weighed = [row]

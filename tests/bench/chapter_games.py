@@ -9,11 +9,12 @@ import numpy as np
 from sim.engine import calendar_forecasts
 from sim.engine.day import AT_AN_ERROR, OF_NOBODY, OF_PEOPLE, TO_BE_ANSWERED, simulate_until
 from sim.game import Table
+from sim.game.briefs.wording import help_arrows
 from sim.game.forecasting.chapter_previews import Case, after_ballot, after_visit, help_in_sight
 from sim.orders.calendar_orders import appellant_to_come
 from sim.orders.dispatch import order
 from sim.scenario.load import load
-from sim.vocab import calendars, kinds
+from sim.vocab import calendars, kinds, theatre
 
 BALLOTS = {"send": kinds.YES, "aside": kinds.ABSTAIN, "veto": kinds.NO}
 POSITIONS = tuple(BALLOTS)
@@ -83,8 +84,11 @@ class Games:
             return after_ballot(self.space, self.setting, option.option)
         return after_visit(self.space, self.setting, option.option, option.whom)
 
-    def play(self, seed: int, player: Player, until_crisis: bool = False) -> Result:
-        """Play a game to its end, or to the morning of the crisis."""
+    def play(self, seed: int, player: Player, until_crisis: bool = False, sues_after: int | None = None) -> Result:
+        """Play a game to its end, or to the morning of the crisis.
+
+        With `sues_after`, the player asks for no help, and offers terms once the crisis is that many days old.
+        """
         self.space = self.beginning.world(seed)
         world, setting, last = self.space.world, self.setting, int(self.setting.calendar_steps["day"][-1])
         moves, shown, previewed = [], [], []
@@ -103,7 +107,9 @@ class Games:
         outcomes, plan = world.outcomes[self.me], setting.calendar_plan[0]
         paid = float(plan["office"] + plan["independence"] - outcomes["office"] - outcomes["independence"])
         while not until_crisis and world.calendar["stage"][0] != calendars.CLOSED:
-            self._advance(int(world.now["day"][0]) + 30, OF_NOBODY)
+            if sues_after is not None:
+                self._sue(last + sues_after)
+            self._advance(int(world.now["day"][0]) + (30 if sues_after is None else 1), OF_NOBODY)
         sent = iter(world.chapters["sent"].tolist())
         came = [cases[0 if move not in BALLOTS or next(sent) else -1] for move, cases in zip(moves, previewed, strict=True)]
         return Result(
@@ -111,6 +117,13 @@ class Games:
             bool(world.events["granted"][plan["event"]] >= kinds.PEACEKEEPERS), float(world.calendar["chance"][0]),
             tuple(moves), tuple(shown), tuple(came), world.chapters.copy(),
         )  # fmt: skip
+
+    def _sue(self, first_day: int) -> None:
+        """Decline to appeal, and offer terms from a day on. An order that is not due is refused."""
+        crisis = int(self.space.world.events["crisis"][self.setting.calendar_plan["event"][0]])
+        order(self.space, self.setting, self.me, kinds.APPEAL, crisis, kinds.NO_INSTRUMENT)
+        if self.space.world.now["day"][0] >= first_day:
+            order(self.space, self.setting, self.me, kinds.COMMAND, crisis, theatre.COMMANDS.index("talks"))
 
     def _advance(self, day: int, stop_for: int) -> int:
         why = simulate_until(self.space.world, self.setting, day, stop_for)
@@ -183,6 +196,24 @@ def habit(position: str, visit: str) -> Player:
 def best_odds(games: Games, step: int, options: Sequence[Option]) -> Option:
     """Take the answer with the best printed chance of help, whatever it costs."""
     return max(options, key=lambda option: features(games, option)[2])
+
+
+def tiles(games: Games, options: Sequence[Option]) -> np.ndarray:
+    """Return what each answer's tile shows, so that more is better: arrows, points kept, defenders, and freedom from a pledge."""
+    stay = next((one for one in options if one.name == "stay"), None)
+    before, rows = help_in_sight(games.cases(stay)[0].space if stay else games.space.fork(), games.setting).chance, []
+    for option in options:
+        space = games.cases(option)[0].space
+        arrows, after = help_arrows(before, help_in_sight(space, games.setting).chance), space.world.outcomes[games.me]
+        points = after["office"] + after["independence"]
+        rows.append((arrows.count("↑") - arrows.count("↓"), points, -after["troops_away"], option.name != "pledge"))
+    return np.array(rows, float)
+
+
+def most_arrows(games: Games, step: int, options: Sequence[Option]) -> Option:
+    """Take the answer with the most upward arrows, and of several the cheapest."""
+    rows = tiles(games, options).tolist()
+    return options[rows.index(max(rows))]
 
 
 def rule_of_thumb(games: Games, step: int, options: Sequence[Option]) -> Option:

@@ -14,7 +14,20 @@ import numpy as np
 
 sys.path.insert(0, str(Path(__file__).parents[1]))
 
-from bench.chapter_games import POSITIONS, Fit, Games, Player, Result, best_odds, fitted_player, habit, rule_of_thumb
+from bench.chapter_games import (
+    POSITIONS,
+    Fit,
+    Games,
+    Option,
+    Player,
+    Result,
+    best_odds,
+    fitted_player,
+    habit,
+    most_arrows,
+    rule_of_thumb,
+    tiles,
+)
 from bench.measures.figure import number, percent
 
 from sim.game.briefs.wording import BANDS
@@ -25,6 +38,8 @@ from sim.game.forecasting.hidden_information import fork_without_script
 GAMES = 600
 TRAINING, CHOOSING, TUNING, FRESH = 100_000, 200_000, 300_000, 400_000
 """The first seeds for fitting the players, for choosing the best line, for tuning the scenario, and for published figures."""
+SUING_DAYS = (2, 6, 16)
+"""The days of the last crisis from which terms are offered. The best of them counts."""
 Row = tuple[str, str]
 
 
@@ -63,6 +78,7 @@ class Study:
         """Yield each figure with its name, which has Armenia's target in brackets."""
         yield from self._course()
         yield from self._leads()
+        yield from self._shortcuts()
         yield from self._truth()
         if not self.is_tuning:
             yield from self._controls()
@@ -97,6 +113,26 @@ class Study:
         yield "Lead of always sending over always saying no (0)", lead(self.steady["send"], self.steady["veto"])
         yield "Lead over idling", lead(self.own, self.idle)
         yield "Lead over the computer's rule of thumb", lead(self.own, self.play(rule_of_thumb))
+
+    def _shortcuts(self) -> Iterator[Row]:
+        careful, visits = fitted_player(self.weights), []
+
+        def visits_by_arrows(games: Games, step: int, options: Sequence[Option]) -> Option:
+            best = careful(games, step, options)
+            if best.name in POSITIONS:
+                return best
+            rows, chosen = tiles(games, options), most_arrows(games, step, options)
+            visits.append((chosen == best, (rows == rows.max(axis=0)).all(axis=1).any()))
+            return chosen
+
+        yield "Lead over following the arrows (2)", lead(self.own, self.play(most_arrows))
+        yield "Lead over following them at visits only (1)", lead(self.own, self.play(visits_by_arrows))
+        agreed, dominated = np.mean(visits, axis=0)
+        yield "Visits at which the arrows point to the subject's answer (under 60 %)", percent(agreed)
+        yield "Visits at which one answer is worse in nothing (under 10 %)", percent(dominated)
+        timings = ([self.games.play(seed, habit("veto", "stay"), sues_after=days) for seed in self.seeds] for days in SUING_DAYS)
+        suing = max(timings, key=lambda results: column(results).mean())
+        yield "Lead over vetoing everything, asking nobody and offering terms (5)", lead(self.own, suing)
 
     def _truth(self) -> Iterator[Row]:
         results = [one for results in (self.own, self.idle, *self.steady.values()) for one in results]

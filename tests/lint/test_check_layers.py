@@ -82,6 +82,7 @@ CASES = (
     ("seizure-without-crisis", MINIMAL + "map: {shown_as: {BET: [RU-ROS]}, pieces: {RU-ROS: {control: {2000-02-01: GAM}}}}\n"),
     ("unguarded-leader", changed("  riots:\n", "  riots:\n    title: Riots against Petrov\n", LIVING)),
     ("unused-thread-entry", MINIMAL + "threads: {oil: {includes: [nothing-*]}}\n"),
+    ("unused-thread-entry", MINIMAL + "watch: {seed: 1, news: [nothing-*]}\n"),
     ("unused-portrait", MINIMAL + "portraits: {Nobody: {hair: bald}}\n"),
     ("unused-title", changed("  riots:\n", "  riots:\n    plain_title: Riots\n")),
     ("no-successor", changed("{state: BET, stab", "{state: ALF, stab", LIVING)

@@ -52,7 +52,7 @@ def play_until(player: Player, words: str) -> None:
 def watch(player: Player, folder: Path, density: float) -> None:
     """Watch the real timeline up to a roll call, and return to the start screen."""
     player.click("opening.watch.real-timeline", until="#watch.next [")
-    player.click("watch.next", until="#watch.usual [")
+    player.click("watch.skip", until="#watch.usual [")
     player.wait("Roll call, by consensus")
     check_picture(player, folder / "watch.png", density)
     player.click("watch.leave", until="#opening.tutorial [")

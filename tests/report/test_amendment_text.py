@@ -27,7 +27,7 @@ NAMES = Names.of(load("tests/worlds/minimal.yaml").scenario)
         (charter_clause("needs"), 1.0, "help requires a request"),
         (charter_clause("arbiter"), -1.0, "no organisation issues mandates"),
         (procedure_clause(kinds.AID, "rule"), float(kinds.QUALIFIED_MAJORITY), "a large majority decides on aid"),
-        (procedure_clause(kinds.AID, "majority"), 0.6, "a ballot on aid needs 60 % of the votes"),
+        (procedure_clause(kinds.AID, "majority"), 0.6, "a majority vote on aid needs 60 % of the votes"),
         (procedure_clause(kinds.AID, "veto"), 0.0, "Alfa has a veto on aid"),
     ],
 )

@@ -7,7 +7,7 @@ from sim.report.chronicle import Chronicler
 from sim.report.claims import MERITS
 from sim.report.names import display_name
 from sim.report.positions.motives import AIMS, MOTIVES
-from sim.report.positions.reasons import CLOSE, deciding_motive
+from sim.report.positions.reasons import CLOSE, deciding_motive, stated_motive
 from sim.report.rulings import reasons
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -38,6 +38,12 @@ def test_a_reason_decides_the_lean_or_is_the_largest_on_its_side(history):
             assert is_largest or side * (vote.utility - terms[motive]) < 0 < side * vote.utility
             assert vote.reason.endswith("(a close call)") == (abs(vote.utility) < CLOSE)
         assert vote.reason and "{" not in vote.reason
+
+
+def test_the_charter_is_a_reason_only_if_the_state_has_none_of_its_own():
+    assert stated_motive((("legality", 2.0), ("cost", -1.0), ("anticipation", 0.6), ("solidarity", 0.5)), True) == "solidarity"
+    assert stated_motive((("legality", 2.0), ("cost", -1.0), ("solidarity", 0.01)), True) == "legality"
+    assert stated_motive((("legality", -2.0), ("cost", -0.5)), False) == "legality"
 
 
 def test_the_story_and_the_chronicle_give_the_same_reason(history):

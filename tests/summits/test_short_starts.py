@@ -1,8 +1,10 @@
 """The shipped calendars of appeals put every appeal to their seat, and to programs."""
 
 from datetime import date
+from statistics import fmean
 
 import pytest
+from bench.chapter_games import Games, habit, rule_of_thumb
 
 from sim.benchmark.suites import SUITES
 from sim.game import Table
@@ -118,3 +120,12 @@ def test_a_war_asks_only_where_an_answer_gains_and_words_the_answers_apart():
 def test_only_a_calendar_of_appeals_leaves_out_routine_by_default():
     assert Table.start("first-appeal", "ARM", "one-good-turn", 1).clone().schedule.routine_until == 0
     assert Table.start("armenia-2020", "ARM", "ceasefire", 1).schedule.routine_until == NEVER
+
+
+@pytest.mark.parametrize("scenario", [case.scenario for case in CASES])
+def test_the_odds_of_help_are_true_and_suing_for_peace_does_not_replace_the_allies(scenario):
+    games, seeds = Games(scenario), range(200)
+    careful = [games.play(seed, rule_of_thumb) for seed in seeds]
+    suing = [games.play(seed, habit("veto", "stay"), sues_after=(2, 6, 16)[seed % 3]) for seed in seeds]
+    assert abs(fmean(one.is_helped - one.chance for one in careful)) < 0.07
+    assert fmean(one.score for one in careful) > fmean(one.score for one in suing) + 5

@@ -107,6 +107,8 @@ def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
         effects = _effects(*describe_shifts(shifts, names).split(" · "))
     else:
         changes = _with_source_of_threat(cards, card, offer.name, describe_outcomes(offer, language)[0])
+        if round(offer.works[-1]) < 0 and not entry.works.season and cards.is_trust_from_strength(card.name, offer.name):
+            changes = translate("{change} (you need less help)", language, change=changes)
         meters = (effect._replace(tone=_tone_of(*offer.works)) for effect in _effects(changes))
         effects = (*meters, *_effects(*(split_measures(text, language)[0] for text in offer.effects[int(is_appeal) :])))
         if entry.order is not None and entry.order.kind == "budget":  # the order's own label does not say what it buys

@@ -25,18 +25,19 @@ WITHOUT_YOU = translatable((
     "The others go anyway",
 ))  # fmt: skip
 DEEDS = translatable({
-    "sent": "{place}: you came", "left": "{place}: you left early", "yes": "{place}: you offered troops",
+    "sent": "{place}: you sent troops", "left": "{place}: you left early", "yes": "{place}: you offered troops",
     "abstain": "{place}: you stood aside", "no": "{place}: you said no", "broke": "{place}: you broke your word",
     "obliged": "{place}: you did its bidding", "crossed": "{place}: you defied it",
 })  # fmt: skip
 """What a member remembers, as the appellant or, in the last two, as the objector."""
 NEWS = translatable({
-    "rival courted": "{rival} has courted {state}, which cools towards you.", "brigade pledged": "{state} has your word.",
+    "rival courted": "{rival} has courted {state}, which is now less willing to help you.",
+    "brigade pledged": "{state} has your word.",
     "brigade recalled": "Your brigade comes home, and {state} owes you nothing for it.",
     "brigade rested": "Your brigade is back at full strength.",
 })  # fmt: skip
-WELCOME = ("sent", "yes", "obliged")
-"""The `DEEDS` that a member is glad of."""
+WELCOME = ("sent", "yes", "obliged", "favour")
+"""The deeds that a member is glad of."""
 FELT = 3.0
 """The office, gained or lost by sending, from which people at home are said to take a side."""
 DOUBTED = 0.15
@@ -105,6 +106,16 @@ def _deeds_towards(seen: Appeals, state: str) -> Iterator[tuple[str, AllyAppeal]
             yield "obliged" if appeal.choice == "no" else "crossed", appeal
 
 
+def _has_favour(seen: Appeals, state: str) -> bool:
+    return any(ask.entry.holder == state and ask.status == "kept" for ask in seen.asks())
+
+
+def deeds_for(seen: Appeals, state: str) -> list[str]:
+    """Return what the seat has done that concerns a member: keys of `DEEDS`, and "favour" if it has paid an ask."""
+    deeds = [deed if deed in DEEDS else "abstain" for deed, _ in _deeds_towards(seen, state)]
+    return [*deeds, "favour"] if _has_favour(seen, state) else deeds
+
+
 def memory_of(seen: Appeals, state: str, helps: bool | None = None) -> str:
     """Return the deed of the seat that a member remembers best, or "".
 
@@ -114,11 +125,13 @@ def memory_of(seen: Appeals, state: str, helps: bool | None = None) -> str:
     for deed, appeal in deeds:
         if helps in (None, deed in WELCOME):
             return translate(DEEDS.get(deed, DEEDS["abstain"]), language, place=seen.say(appeal.entry.label))
-    if any(ask.entry.holder == state and ask.status == "kept" for ask in seen.asks()):
+    if _has_favour(seen, state):
         return translate("Your favours are not enough" if helps is False else "You did it a favour", language)
     if not deeds:
         return ""
-    return translate("It forgives you" if helps else "Despite your support", language)
+    if helps:
+        return translate("Willing, despite {place}", language, place=seen.say(deeds[0][1].entry.label))
+    return translate("Despite your support", language)
 
 
 def _own_stand(seen: Appeals, state: str, odds: Odds) -> Stand:
@@ -155,12 +168,12 @@ def _price(seen: Appeals, cases: Sequence[Position], changes: Sequence[Indicator
 
 
 def _help_after(seen: Appeals, after: Position) -> Effect:
-    return wording.help_change(seen.position().help, after.help, seen.game.names.language)
+    return wording.help_change(seen.baseline().help, after.help, seen.game.names.language)
 
 
 def _figures(seen: Appeals, after: Position) -> tuple[tuple[str, str], ...]:
-    """Return the numbers that an answer changes, each as it is and as it will be."""
-    language, positions = seen.game.names.language, (seen.position(), after)
+    """Return the numbers that an answer changes, each at the `baseline` and after the answer."""
+    language, positions = seen.game.names.language, (seen.baseline(), after)
     rows = {
         translate("Chance of help for you", language): [percent(round(one.help, 2)) for one in positions],
         translate("Men who would come", language): [_men(seen, round(one.allied_troops, -2)) for one in positions],
@@ -230,6 +243,7 @@ def _ballot(seen: Appeals, appeal: AllyAppeal, preview: Preview, title: str) -> 
             effects.append(Effect(grudge, "bad", appeal.objector))
         price = _price(seen, preview.cases, seen.changes_on_leaving())
         note = translate("If the council refuses, nobody goes: office moves half as far, and you earn less thanks.", language)
+        note += " " + translate("A tour wears the men out even if they see no fighting.", language)
         return Caption(translate("Send your brigade", language), "send", tuple(effects), price, note=note)
     if appeal.is_pledged:
         effects.append(
@@ -261,7 +275,7 @@ def _sending(seen: Appeals, appeal: AllyAppeal, after: Position) -> Iterator[Eff
         return
     if appeal.is_long:
         month = get_month_names(locale=language)[appeal.until.month]
-        yield Effect(translate("{men} men away until {month}", language, men=men, month=month), "bad")
+        yield Effect(translate("{men} away until {month}, then worn", language, men=men, month=month), "bad")
     else:
         worn = _men(seen, brigade.fit - after.brigade.fit)
         yield Effect(translate("{men} go; {worn}+ come back unfit", language, men=men, worn=worn), "gold")
@@ -277,39 +291,52 @@ def visit_brief(seen: Appeals) -> Brief:
         title = sentence_case(translate("{state} will ask next", language, state=_name(seen, coming[1])))
     if courted := seen.courted():
         values = {"rival": seen.say(seen.entry.rival.name), "state": _name(seen, courted)}
-        note = sentence_case(translate("{rival} turns {state} against you, unless you go there.", language, **values))
+        note = sentence_case(translate("{rival} is courting {state}. Go there, or lose goodwill.", language, **values))
         rival = seen.entry.rival.state or ""
         ways.append(Way(sentence_case(values["rival"]), "hand-coins", "danger", rival, rival, courted))
     captions = {id: _visit(seen, preview) for id, preview in seen.previews().items()}
-    readings, ask = (help_reading(seen), brigade_reading(seen)), translate("What do you do?", language)
+    readings = help_reading(seen), brigade_reading(seen)
+    ask = translate("What beats staying home?", language)
     return Brief(kicker, title, text, ask, captions, note, readings[0].stands, readings, ways=(*ways,), picture="airfield")
 
 
 def _visit(seen: Appeals, preview: Preview) -> Caption:
-    language, (after,), brigade = seen.game.names.language, preview.cases, seen.position().brigade
-    option, whom = preview.order.option, preview.order.whom or ""
-    if option == "pay":
-        title, icon = seen.say(seen.entry.asks[preview.ask].title), "handshake"
-        effect = Effect(sentence_case(translate("{state} will owe you", language, state=_name(seen, whom))), "good", whom)
-    elif option == "pledge":
-        title, icon = translate("Pledge your brigade", language), "signature"
-        effect = Effect(sentence_case(translate("{state} will expect it", language, state=_name(seen, whom))), "gold", whom)
-    elif option == "recall":
-        title, icon = translate("Recall your brigade", language), "rotate-ccw"
-        effect = Effect(translate("{men} men come home", language, men=_men(seen, after.brigade.fit)), "good")
-    elif after.brigade.fit > brigade.fit:
-        title, icon = translate("Rest your brigade", language), "tent"
-        effect = Effect(translate("{men} more men are fit", language, men=_men(seen, after.brigade.fit - brigade.fit)), "good")
-    else:
-        title, icon, effect = translate("Stay at home", language), "house", Effect(translate("You sign nothing", language))
-    effects = [_help_after(seen, after), effect]
-    if option == "pledge" and brigade.host:
-        effects.append(Effect(translate("It would have to leave {state}", language, state=_name(seen, brigade.host)), "danger"))
-    if (courted := seen.courted()) and courted != whom:
-        values = {"rival": seen.say(seen.entry.rival.name), "state": _name(seen, courted)}
-        cooling = Effect(sentence_case(translate("{rival} cools {state}", language, **values)), "bad", courted)
-        effects.insert(1 if effects[0].tone == "bad" else len(effects), cooling)  # a loss needs its cause beside it
+    """Compare an answer with staying at home, so that the rival's move counts against none."""
+    language, (after,), home = seen.game.names.language, preview.cases, seen.baseline()
+    title, icon, effects = _visit_terms(seen, preview)
+    if wording.help_arrows(home.help, after.help):
+        effects.insert(0 if after.help > home.help else 1, _help_after(seen, after))
+    elif preview.order.option != "stay":
+        effects.append(Effect(translate("Help for you: little change", language)))
+    if preview.order.option == "pledge" and effects[1].tone == "good":
+        del effects[1]  # the arrows show its gain, and its risks need the room
+    whom = preview.order.whom
     way = Way(translate("You", language), "plane", "gold", str(seen.seat), str(seen.seat), whom) if whom else None
     caption = Caption(title, icon, tuple(effects), _price(seen, preview.cases, after.changes), way=way)
     note = seen.say(seen.entry.asks[preview.ask].text) if preview.ask else ""
     return caption._replace(reading=help_reading(seen, after), figures=_figures(seen, after), note=note)
+
+
+def _visit_terms(seen: Appeals, preview: Preview) -> tuple[str, str, list[Effect]]:
+    """Return an answer's title and icon, and its gain followed by the costs that its price leaves out."""
+    language, (after,), brigade = seen.game.names.language, preview.cases, seen.position().brigade
+    option, whom = preview.order.option, preview.order.whom or ""
+    if whom:
+        effects = [Effect(sentence_case(translate("{state} will owe you", language, state=_name(seen, whom))), "good", whom)]
+        if option == "pay":
+            return seen.say(seen.entry.asks[preview.ask].title), "handshake", effects
+        effects.append(Effect(translate("Only a yes keeps your word", language), "gold"))
+        if brigade.host:
+            effects.append(
+                Effect(translate("It would have to leave {state}", language, state=_name(seen, brigade.host)), "danger")
+            )
+        return translate("Pledge your brigade", language), "signature", effects
+    if option == "recall":
+        gain = Effect(translate("{men} men come home", language, men=_men(seen, after.brigade.fit)), "good")
+        cost = Effect(translate("It deserts {state}", language, state=_name(seen, brigade.host)), "bad", brigade.host)
+        return translate("Recall your brigade", language), "rotate-ccw", [gain, cost]
+    cost = Effect(translate("No new friends", language), "bad")
+    if after.brigade.fit > brigade.fit:
+        gain = Effect(translate("{men} more men are fit", language, men=_men(seen, after.brigade.fit - brigade.fit)), "good")
+        return translate("Rest your brigade", language), "tent", [gain, cost]
+    return translate("Stay at home", language), "house", [Effect(translate("You give nothing away", language), "good"), cost]

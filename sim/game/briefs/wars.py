@@ -30,6 +30,8 @@ CHANGES = translatable(("Lost: {places}.", "Now contested: {places}.", "Now ours
 """The places that a turn has changed, by their new status for the player's side."""
 UNSETTLED = Effect(Message("A settlement is less likely"), "bad")
 UNPRESSED = Effect(Message("Left alone, they are less likely to settle"), "bad")
+DEADLIER = Effect(Message("More people die"), "bad")
+EMBOLDENED = Effect(Message("They may press on, and more people die"), "bad")
 NOTICED_POINTS = 1.0
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.03, 0.15, 10.0
 """The least differences that are shown: in ground or in a chance, and in deaths, as a share and as a number."""
@@ -42,10 +44,11 @@ def _situation(wars: Wars, crisis: int, kicker: str, ask: str, captions: Mapping
     if theatre_of(game.space, crisis) < 0:
         return brief
     field = Fights(game, wars.seat).battlefield(crisis)
-    own, enemy = (round(men, -1) for men in field.strengths)
+    own, enemy = round(field.strengths[0], -1), float(f"{field.strengths[1]:.2g}")
     ours, theirs = (
         translate("{n:,.0f} more are coming", language, n=round(men, -1)) if men >= 5 else "" for men in field.joining
     )
+    ours = translate("Some are still arriving", language) if field.is_arriving else ours
     count = translate("About {n:,.0f} people" if field.faces_crowd else "About {n:,.0f} troops", language, n=enemy)
     readings = (
         Reading(sentence_case(field.theatre.sides[1 - field.battle.side].name), count, "danger", theirs),
@@ -53,9 +56,10 @@ def _situation(wars: Wars, crisis: int, kicker: str, ask: str, captions: Mapping
     )
     sentences = [field.morale]
     sentences += [Message("Dead so far: {:,.0f}.", field.dead)] if field.dead >= 1.0 else []
-    sentences += [Message("Alliance troops are on their way.")] if field.is_help_coming else []
-    text = translate_message(join_messages(" ", sentences), language)
     stands = {} if field.is_challenger else dict(_allies_in(wars, crisis))
+    is_awaited = field.is_help_coming and not (stands and all(stand.tone == "good" for stand in stands.values()))
+    sentences += [Message("Alliance troops are on their way.")] if is_awaited else []
+    text = translate_message(join_messages(" ", sentences), language)
     return brief._replace(text=text, readings=readings, front=tuple(_front_of(field, language)), stands=stands)
 
 
@@ -73,7 +77,9 @@ def _allies_in(wars: Wars, crisis: int) -> Iterator[tuple[str, Stand]]:
         for state, contingent in zip(names.states, contingents, strict=False):
             if contingent["troops"] >= 1.0 and state != wars.seat:
                 men = translate("{n:,.0f} troops", names.language, n=contingent["troops"])
-                if contingent["arrives"] < wars.game.day:
+                if contingent["arrives"] <= wars.game.day < contingent["complete"]:
+                    yield state, Stand(translate("Arriving", names.language), "plane-landing", "good", figures=men)
+                elif contingent["arrives"] <= wars.game.day:
                     yield state, Stand(translate("Came", names.language), "plane-landing", "good", figures=men)
                 else:
                     yield state, Stand(translate("On its way", names.language), "hourglass", "gold", figures=men)
@@ -114,7 +120,7 @@ def war_brief(wars: Wars, topic: str, crisis: int) -> Brief:
             if is_refusable and all(effect.tone != "bad" for effect in differences):
                 differences.append(Effect(Message("If they refuse, your morale falls"), "bad"))
             if is_refusable:  # without its cause, this reads as the opposite of an offer
-                differences = [UNPRESSED if effect == UNSETTLED else effect for effect in differences]
+                differences = [{UNSETTLED: UNPRESSED, DEADLIER: EMBOLDENED}.get(effect, effect) for effect in differences]
             if topic == "reserves" and answer.office < 0.5:
                 differences.append(Effect(Message("It costs morale at home"), "bad"))
             differences[1:] = sorted(differences[1:], key=lambda effect: effect.tone != "bad")  # a small screen drops the last
@@ -151,11 +157,7 @@ def _differences(usual: WarForecast, other: WarForecast, quarter: WarForecast | 
         if usual.settled - other.settled >= NOTICED:
             yield UNSETTLED
         if abs(other.dead - usual.dead) >= max(FEW_DEATHS, NOTICED_DEATHS * usual.dead):
-            yield (
-                Effect(Message("Fewer people die"), "good")
-                if other.dead < usual.dead
-                else Effect(Message("More people die"), "bad")
-            )
+            yield (Effect(Message("Fewer people die"), "good") if other.dead < usual.dead else DEADLIER)
 
     return [*each()]
 

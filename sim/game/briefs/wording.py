@@ -9,6 +9,7 @@ import numpy as np
 
 from sim.compiler import call
 from sim.game.briefs.records import Effect, Tone
+from sim.game.core.scripted_crises import plain_title
 from sim.judgement.terms import can_block
 from sim.report.law import rule_in_force
 from sim.report.names import instrument_words, sentence_case, state_in_sentence
@@ -109,8 +110,7 @@ def rule_words(space: StateBuffer, names: Names, council: int, matter: int) -> s
 
 
 def crisis_title(space: StateBuffer, names: Names, serial: int) -> str:
-    """Return the title of an open crisis: its event's, or else its kind and its target. Empty once it is over."""
+    """Return the title of an open crisis: its event's, or else a plain one. Empty once it is over."""
     for row in space.world.crises[space.world.crises["serial"] == serial][:1] if serial > 0 else ():
-        kind = translate(kinds.CRISIS_KINDS[int(row["kind"])].replace("_", " "), names.language)
-        return names.title(int(row["event"])) or f"{sentence_case(kind)}: {names.text('states', int(row['target']))}"
+        return names.title(int(row["event"])) or plain_title(names, int(row["kind"]), int(row["target"]), int(row["aggressor"]))
     return ""

@@ -16,6 +16,7 @@ from sim.game.cards.meters import draw_for_cards
 from sim.game.cards.roles import Roles
 from sim.game.core.position import next_month
 from sim.orders.card_actions import KIND, Act
+from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.scenario.models.card_logic.card_conditions import SENT, split_condition
 from sim.scenario.models.cards import CardEntry
 from sim.vocab.calendar import NEVER
@@ -44,6 +45,8 @@ GAP_GUESTS = 6
 def chosen(cabinet: Advisers) -> list[tuple[str, str]]:
     """Return this month's cards, the most pressing first, each with the state that it is about."""
     game, today, names, drawn = cabinet.game, cabinet.game.today, available_cards(cabinet), []
+    if cabinet.bookmark == ADDED_CRISIS and today <= game.scenario.bookmarks[ADDED_CRISIS].until:  # routine waits for the story
+        names = [name for name in names if name in cabinet.own]
     draws = draw_for_cards(game.setup.seed, f"deal {cabinet.state} {cabinet.card_log.month}", names)
     for name, draw in zip(names, draws, strict=True):
         card, chance = cabinet.cards[name], monthly_chance(cabinet, name, today)

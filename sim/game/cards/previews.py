@@ -30,6 +30,8 @@ from sim.report.phrases import with_article
 from sim.report.standoffs import REACTION_MEANINGS, read_relief
 from sim.scenario.bytecode.compile_cards import spot_of
 from sim.scenario.models.cards import CardEntry, SpeakerEntry
+from sim.scenario.models.effects import bodies
+from sim.scenario.models.effects.world import Cancel
 from sim.script.effects import apply_effects
 from sim.utils.messages import Message
 from sim.vocab.cards import ASKED, BASE, WHOM, asked_kind
@@ -119,6 +121,13 @@ def has_initiative(cabinet: Advisers, act: Act) -> bool:
     return entry is not None and entry.order is not None and entry.order.kind in ("pay", "press", "budget")
 
 
+def replaced_events(cabinet: Advisers, name: str) -> set[int]:
+    """Return the events that every answer of a card cancels. The card is then the player's version of those events."""
+    answers = cabinet.cards[name].answers.values()
+    cancelled = [{body.event for body in bodies(answer.works.do) if isinstance(body, Cancel)} for answer in answers]
+    return {cabinet.game.names.event(event) for event in set.intersection(*cancelled)}
+
+
 def effects_of(cabinet: Advisers, act: Act | None, is_priced: bool = False) -> tuple[str, ...]:
     """Describe an outcome's effects from their compiled instructions. With `is_priced`, omit the sums in its price."""
     if act is None:
@@ -126,7 +135,7 @@ def effects_of(cabinet: Advisers, act: Act | None, is_priced: bool = False) -> t
     setting, first = cabinet.script.effects_of(act)
     event = cabinet.script.event_of(act)
     describe = partial(effects_in_words, names=cabinet.game.names, you=cabinet.state_index, say=cabinet.say)
-    own = describe(cabinet.game.space, setting, first=first, is_priced=is_priced)
+    own = describe(cabinet.game.space, setting, first=first, is_priced=is_priced, replaced=replaced_events(cabinet, act.card))
     if event < 0:
         return own
     space = cabinet.game.space.fork()  # the effects of the hidden event come after the others

@@ -10,6 +10,7 @@ from sim.game.cards.roles import Roles
 from sim.game.core.objectives import localised_text
 from sim.game.core.position import GamePosition
 from sim.game.core.protocols import Played
+from sim.game.core.scripted_crises import plain_title
 from sim.orders.dispatch import OpenDecision
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.battlefields import distance_degrees
@@ -104,6 +105,8 @@ def worst_crisis_title(cabinet: Government, state: str) -> str:
     worst = max(rows, key=lambda row: float(row["intensity"]))
     event = int(worst["event"])
     title = game.names.title(event, cabinet.language)
+    if not title and worst["kind"] == kinds.AGGRESSION and worst["aggressor"] >= 0:
+        return plain_title(game.names, kinds.AGGRESSION, place, int(worst["aggressor"]))
     return title or localised_text(generic_crisis_titles()[kinds.CRISIS_KINDS[int(worst["kind"])]], "", cabinet.language)
 
 

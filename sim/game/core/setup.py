@@ -7,14 +7,16 @@ from functools import cached_property, lru_cache
 
 import numpy as np
 
+from sim.game.core.added_crisis import added_crisis_overrides
 from sim.game.core.bookmarks import HOUR, Begun, begun_at, with_seats
 from sim.game.core.card_triggers import CardTriggers
 from sim.game.core.goals import GoalBook
-from sim.game.core.players import Seats
+from sim.game.core.players import PERSON, Seats
 from sim.history.late_start import build_at_start
 from sim.scenario.build import Start
 from sim.scenario.load import load, load_saved
 from sim.scenario.merging.resolve import accepting_later_effects
+from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import find
@@ -62,6 +64,14 @@ def _cache_slot(*_key: object) -> list[tuple[WatchedFiles, Start]]:
     return []
 
 
+def _overrides_of(setup: Setup) -> tuple[str, ...]:
+    """Return a game's overrides, with the one that writes its bookmark if that is `ADDED_CRISIS`."""
+    if setup.bookmark != ADDED_CRISIS:
+        return tuple(setup.overrides)
+    players = [state for state, governor in setup.governors.items() if governor == PERSON]
+    return (*setup.overrides, *added_crisis_overrides(load(setup.scenario, setup.overrides), players))
+
+
 class GameStart:
     """A game's initial state: the scenario's, with the human-controlled states marked (`sim.engine.run.InitialState`)."""
 
@@ -83,7 +93,7 @@ class GameStart:
         if start is None and setup.world:
             loaded = load_saved(decoded(setup.world, setup.scenario), setup.scenario)
             start = build_at_start(loaded, crises=setup.crises, uncertain=setup.uncertain)
-        self.start = start or start_of(setup.scenario, tuple(setup.overrides), setup.crises, setup.uncertain)
+        self.start = start or start_of(setup.scenario, _overrides_of(setup), setup.crises, setup.uncertain)
         self.seats = Seats(self.names.states, setup.governors)
         self.begun = begun
         if setup.bookmark and begun is None:

@@ -6,18 +6,19 @@ from sim.game.battles.battle import next_turn
 from sim.game.briefs.wars import has_choice
 from sim.game.cards import dealing
 from sim.game.core.position import next_month
-from sim.game.core.standing_orders import is_commanded
+from sim.game.core.standing_orders import is_commanded, own_commands
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import AN_ANSWER, AT_THE_DAY, Game
 from sim.game.turns.fights import Fights
 from sim.game.turns.positions import answer_by_position
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn
 from sim.game.turns.votes import is_grave, is_worth_asking
-from sim.game.turns.wars import awaits_contingents, due_question, renew_offer
+from sim.game.turns.wars import awaits_contingents, awaits_vote, due_question, renew_offer
 from sim.game.view.appeals import is_position
 from sim.game.view.calendar import DECISIONS, Calendar
 from sim.game.view.wars import Wars
 from sim.orders.dispatch import OpenDecision
+from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.vocab.calendar import NEVER
 from sim.world.layout import World
 
@@ -48,6 +49,8 @@ class Schedule:
         """The last day on which routine is put. After it, a player takes one position on every appeal, ministers keep the
         routine votes and refuse offers for them, and a war asks only where an answer would gain something. A calendar of appeals
         never puts routine."""
+        self.delegates_wars = False
+        """Whether ministers decide on reserves and terms in every fight in which the player has given no order."""
 
     @property
     def seats(self) -> tuple[str, ...]:
@@ -167,6 +170,8 @@ class Schedule:
     def _war_questions(self, seats: tuple[str, ...]) -> Iterator[Turn]:
         branch, today = self.game.branch.number, self.game.day
         for fight in self._fights_with_staff(seats):
+            if self._is_delegated(fight):
+                continue
             about = [fight._replace(kind=kind) for kind in WAR_KINDS]
             passed = [day for number, day, one in self.fights.asked if number == branch and day <= today and one in about]
             turn = due_question(self.game, fight, passed)
@@ -176,6 +181,16 @@ class Schedule:
                 yield turn
             elif turn is not None:
                 self.close(turn)  # so that the other kind follows
+
+    def _is_delegated(self, fight: Turn) -> bool:
+        """Return whether a fight asks nothing today: it is left to ministers, or a what-if's story comes first."""
+        game, serial = self.game, int(fight.subject)
+        is_story = game.setup.bookmark == ADDED_CRISIS and game.today <= game.scenario.bookmarks[ADDED_CRISIS].until
+        if not (self.delegates_wars or is_story) or own_commands(game, serial, fight.seat):
+            return False
+        crises = game.space.world.crises
+        is_other = not (crises["opened"][crises["serial"] == serial] == game.first_day).any()
+        return self.delegates_wars or is_other or game.day <= game.first_day + 1 or awaits_vote(game, serial)
 
     def _has_choice(self, turn: Turn) -> bool:
         key = self._key(turn)

@@ -170,6 +170,11 @@ class Appeals(Calendar):
         """Return how the seat stands today."""
         return self._position_in(Case(1.0, self.game.space.fork()))
 
+    def baseline(self) -> Position:
+        """Return what the answers are compared with: at a visit the position after staying at home, and otherwise today's."""
+        stay = self.previews().get("visit:stay")
+        return stay.cases[0] if stay else self.position()
+
     def orders(self) -> dict[str, tuple[Order, str]]:
         """Return the orders that answer the open decision by move id, each with the id of its ask or ""."""
         decision, orders = self.decision(), {}

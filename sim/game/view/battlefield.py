@@ -46,7 +46,7 @@ NAMED = {
 MORALE_CAUSES = {
     "moved_by_ground": (Message("lowered by setbacks in the field"), Message("raised by the ground that you have won")),
     "moved_by_losses": (Message("lowered by losses and fear"), Message("recovering")),
-    "moved_by_allies": (Message("lowered by what other states do"), Message("raised by your allies")),
+    "moved_by_allies": (Message("lowered because the help so far is less than was hoped for"), Message("raised by your allies")),
 }
 """What has lowered or raised a side's will, by its field of `theatre_sides`."""
 NOTICED = 0.03
@@ -162,6 +162,12 @@ class Battlefield:
         return sum(unit.men for unit in self.units if not unit.arrives), sum(one.enemies for one in self.locations.values())
 
     @property
+    def is_arriving(self) -> bool:
+        """Whether `strengths` counts an allied contingent of which only the first troops are there."""
+        troops, today = self._troops[[unit.row for unit in self.units if not unit.arrives]], self._world.now["day"][0]
+        return bool(((troops["guest"] == 1) & (today < troops["complete"]) & (troops["complete"] < NEVER)).any())
+
+    @property
     def is_help_coming(self) -> bool:
         """Whether a force of an alliance is on its way."""
         forces = self._world.deployments
@@ -272,6 +278,8 @@ class Battlefield:
         sentence = Message("Your morale is {:.0f} of 100.", 100.0 * own["will"])
         if abs(own[cause]) >= NOTICED:
             why = MORALE_CAUSES[cause][bool(own[cause] > 0.0)]
+            if cause == "moved_by_allies" and own[cause] < 0.0 and (self.is_challenger or enemy["help"] > own["help"]):
+                why = Message("lowered by the help that the enemy gets")
             sentence = Message("Your morale is {:.0f} of 100, {}.", 100.0 * own["will"], why)
         if own["will"] < SPENT and self._theatre["aim"] == words.LAND and not self.is_challenger:
             sentence = join_messages(" ", (sentence, Message("Even a larger army breaks without morale.")))

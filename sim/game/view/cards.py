@@ -16,6 +16,7 @@ from sim.game.view.situation import format_money, localise
 from sim.game.view.slow_query import SlowQuery, slow_query
 from sim.game.view.subject import Subject, cached_until_change
 from sim.orders.dispatch import OpenDecision
+from sim.orders.meter_readings import read_meters
 from sim.report.names import display_name
 from sim.report.phrases import with_article
 from sim.scenario.models.name_index import Names
@@ -104,6 +105,16 @@ class Cards(Subject):
         before, after = (threat_terms(space.world, game.setting, game.names, cabinet.state_index) for space in spaces)
         unrest = sum(after[sort, ""] - before[sort, ""] for sort in ("uprising", "rising"))
         return abs(unrest) > abs(sum(after.values()) - sum(before.values()) - unrest)
+
+    def is_trust_from_strength(self, card: str, answer: str) -> bool:
+        """Return whether an answer lowers Trust mainly because allies think that a readier army needs them less."""
+        game, state = self.game, self._cabinet.state_index
+        before, after = game.space.world, previews.world_after_answer(self._cabinet, card, answer).world
+        if after.states["readiness"][state] <= before.states["readiness"][state]:
+            return False
+        first, last = (read_meters(world, game.setting, state).trust for world in (before, after))
+        after.states["readiness"][state] = before.states["readiness"][state]
+        return 0.0 < first - last < 2.0 * (read_meters(after, game.setting, state).trust - last)
 
     def outlook(self, card: str, answer: str) -> Outlook:
         """Return an answer's chance. For an appeal that takes a forecast; see `appeal_outlook`."""

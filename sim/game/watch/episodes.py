@@ -1,6 +1,6 @@
 """One crisis as its council met it: the appeal, the deciding vote, the troops and the outcome, all read from a run's logs."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Literal, NamedTuple
 
 import numpy as np
@@ -14,10 +14,12 @@ Answer = Literal["troops", "promised", "blocked", "ruled out", "aid", "mission",
 """What came of a crisis at the council. `blocked` is a refusal of troops or a veto; `ruled out` is the charter's refusal."""
 ADOPTED = (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
 LESSER_HELP: dict[int, Answer] = {kinds.MATERIAL_AID: "aid", kinds.MISSION: "mission"}
+MUSTER = 2
+"""Days after a vote within which every member has answered the request for troops."""
 
 
 class Contingent(NamedTuple):
-    """The troops of one state that arrived, with the days on which the first and the last of them did."""
+    """The troops of one state, with the days on which the first and the last of them are due."""
 
     state: int
     troops: float
@@ -34,11 +36,13 @@ class Episode(NamedTuple):
         appeal: The row of the target's strongest appeal to that council, or None.
         rulings: The council's decisions in it, without renewals of a mandate.
         forces: The rows that mobilised the council's forces.
-        contingents: Who came, largest first.
+        contingents: Who sent troops, largest first. The logs alone give those that arrived; a `Story` gives all that set out.
         ending: The row of its outcome, or of its end if it was not fought out. None if it outlasts the logs.
         patron_sent: The row with which the council's leading power sent troops of its own, or None.
-        own_help: Those troops, if any came. They are no part of `contingents` or of the council's `answer`.
+        own_help: Those troops, if any set out. They are no part of `contingents` or of the council's `answer`.
         has_rapid_force: Whether units of the rapid reaction force led a force for collective defence.
+        arrived: The states whose first troops were there before the crisis ended.
+        was_recalled: Whether a force of the council was ordered home, and so had set out.
     """
 
     opening: np.record
@@ -51,10 +55,12 @@ class Episode(NamedTuple):
     patron_sent: np.record | None = None
     own_help: Contingent | None = None
     has_rapid_force: bool = False
+    arrived: frozenset[int] = frozenset()
+    was_recalled: bool = False
 
     @property
     def helpers(self) -> tuple[Contingent, ...]:
-        """All troops that came: the council's contingents, then the patron's own."""
+        """All troops that were sent: the council's contingents, then the patron's own."""
         return self.contingents if self.own_help is None else (*self.contingents, self.own_help)
 
     @property
@@ -66,6 +72,14 @@ class Episode(NamedTuple):
     def day(self) -> int:
         """The day of the outbreak."""
         return int(self.opening["day"])
+
+    @property
+    def asked_on(self) -> int:
+        """The day of the appeal, or of the outbreak if there is none before the council's vote."""
+        vote = self.roll_call
+        if self.appeal is None or (vote is not None and vote.ruling.day < self.appeal["day"]):
+            return self.day
+        return int(self.appeal["day"])
 
     @property
     def target(self) -> int:
@@ -100,6 +114,11 @@ class Episode(NamedTuple):
 
         return max(held, key=rank, default=None)
 
+    def choice_of(self, state: int) -> int:
+        """Return a state's vote in the `roll_call`, or `NO_CHOICE`."""
+        vote = self.roll_call
+        return kinds.NO_CHOICE if vote is None else int(vote.votes["choice"][state])
+
     @property
     def bar(self) -> int:
         """Why the charter ruled out the request (`kinds.REASONS`), or `NO_REASON`."""
@@ -110,7 +129,7 @@ class Episode(NamedTuple):
         """What came of it at the council."""
         vote = self.roll_call
         if self.granted in kinds.TROOPS:
-            return "troops" if self.contingents or self.ending is None else "promised"
+            return "troops" if self.contingents or self.was_recalled or self.ending is None else "promised"
         if vote is not None and is_about_troops(vote) and vote.ruling.verdict not in ADOPTED:
             return "blocked"
         if self.asked in kinds.TROOPS and self.bar:
@@ -184,23 +203,22 @@ def read_episode(opening: np.record, council: int, events: np.ndarray, rulings: 
         opening, council, appeal, own, forces, _contingents(arrivals), next(iter(endings), None), patron_sent=sent,
         own_help=next(iter(_contingents(alone)), None),
         has_rapid_force=any(rows_of(events, kinds.E_RAPID_FORCE_FIRST, int(force["subject"])) for force in forces),
+        arrived=frozenset(int(row["who"]) for row in (*arrivals, *alone) if not endings or row["day"] <= endings[0]["day"]),
+        was_recalled=any(rows_of(events, kinds.E_LEAVING, int(force["subject"])) for force in forces),
     )  # fmt: skip
 
 
 def _contingents(rows: Sequence[np.record]) -> tuple[Contingent, ...]:
-    arrivals: dict[int, list[np.record]] = {}
-    for row in rows:
-        arrivals.setdefault(int(row["who"]), []).append(row)
-    found = (
-        Contingent(
-            state,
-            troops=sum(float(row["value"]) for row in rows),
-            first_day=min(int(row["day"]) for row in rows),
-            last_day=max(int(row["day"]) for row in rows),
-        )
-        for state, rows in arrivals.items()
-    )
-    return tuple(sorted((one for one in found if round(one.troops) > 0), key=lambda one: -one.troops))
+    return merge_contingents(Contingent(int(row["who"]), float(row["value"]), int(row["day"]), int(row["day"])) for row in rows)
+
+
+def merge_contingents(parts: Iterable[Contingent]) -> tuple[Contingent, ...]:
+    """Return one contingent for each state that has troops among some `parts`, largest first."""
+    merged: dict[int, Contingent] = {}
+    for part in parts:
+        state, troops, first_day, last_day = merged.get(part.state, part._replace(troops=0.0))
+        merged[state] = Contingent(state, troops + part.troops, min(first_day, part.first_day), max(last_day, part.last_day))
+    return tuple(sorted((one for one in merged.values() if round(one.troops) > 0), key=lambda one: -one.troops))
 
 
 def find_again(episode: Episode, events: np.ndarray, rulings: Sequence[Ruling]) -> Episode | None:

@@ -13,7 +13,8 @@ from sim.game.core.players import PERSON
 from sim.game.core.setup import GameStart, Setup
 from sim.game.core.story_readings import NamedEnding, named_ending_of
 from sim.game.session import Game
-from sim.game.watch.episodes import Episode
+from sim.game.watch.episodes import Episode, is_about_troops
+from sim.game.watch.folding import asks_little, is_unopposed_relief
 from sim.game.watch.story import Morning, Story
 from sim.hindcast.questions import history_with
 from sim.history.recorded_decisions import Occasion
@@ -100,11 +101,26 @@ class History(Story):
         rows = (row for table in crises for row in table if row["serial"] > 0 and 0 <= row["event"] < len(self.names.events))
         return frozenset(int(row["serial"]) for row in rows if self.names.events[row["event"]] in self.own)
 
+    @cached_property
+    def has_minority_veto(self) -> bool:
+        """Whether troops were refused in one of its crises although more members were for them than against."""
+        votes = (one.roll_call for one in self.episodes if one.answer == "blocked")
+        return any(vote is not None and is_about_troops(vote) and vote.ruling.yes > vote.ruling.no for vote in votes)
+
+    def next_appeal(self, index: int) -> int:
+        """Return the day of the earliest appeal among the episodes from this index on, or else the day after the last."""
+        return min((one.asked_on for one in self.episodes[index:]), default=self.last_day + 1)
+
     def _occasions(self) -> tuple[Occasion, ...]:
         return history_with(self._source, ())
 
     def _is_shown(self, episode: Episode) -> bool:
         return episode.serial in self.added or super()._is_shown(episode)
+
+    def _can_fold(self, episode: Episode) -> bool:
+        """Only a scenario's first history folds relief: a batch's report names other seeds to show a request for troops."""
+        is_first = self.scenario.watch is not None and self.scenario.watch.seed == self.setup.seed
+        return episode.serial not in self.added and (asks_little(episode) or (is_first and is_unopposed_relief(episode)))
 
     def _live(self, run: Run, day: int) -> Iterator[Drained]:
         """Simulate from the first day to the morning of `day`, making the changes of that morning too."""

@@ -5,10 +5,9 @@ import numpy as np
 from sim.game.core.standing_orders import own_commands
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
-from sim.game.watch.episodes import Contingent, Episode
+from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Morning, Story
 from sim.vocab import kinds
-from sim.vocab.calendar import NEVER
 from sim.world.layout import World
 
 
@@ -35,14 +34,15 @@ class PlayedStory(Story):
         self._today = self._read(game)
         world = game.space.world
         events = np.frombuffer(b"".join(row.tobytes() for row in game.branch.events[: game.seen_events]), world.chronicle.dtype)
-        self._before = _outbreaks_before(world, events) if earlier is None else earlier._before
+        self.focus, self.first_day, self.last_day = int(world.now["focus"][0]), since, game.day
+        first = self.morning(since).space.world if earlier is None else world
+        self._before = _outbreaks_before(first, events) if earlier is None else earlier._before
         events = np.concatenate((self._before, events))
         super().__init__(
             game.setup.scenario, game.scenario, game.beginning.names, events, game.branch.rulings[: game.seen_rulings]
         )
-        self.focus, self.first_day, self.last_day = int(world.now["focus"][0]), since, game.day
-        is_open = world.crises["stage"] == kinds.CRISIS_OPEN
-        self._open_at_first: set[int] = {*world.crises["serial"][is_open].tolist()} if earlier is None else earlier._open_at_first
+        is_open = first.crises["stage"] == kinds.CRISIS_OPEN
+        self._open_at_first: set[int] = {*first.crises["serial"][is_open].tolist()} if earlier is None else earlier._open_at_first
 
     def today(self) -> "PlayedStory":
         """Return the story of the same game at its present position."""
@@ -61,32 +61,6 @@ class PlayedStory(Story):
             self._copy.rewind(day)
             self._mornings[day] = self._read(self._copy)
         return self._mornings[day]
-
-    def under_way(self, episode: Episode) -> tuple[Contingent, ...]:
-        """Return the contingents for an open crisis with their planned days, largest first; none until all have set out."""
-        world = self._today.space.world
-        if episode.ending is not None or not episode.forces:
-            return ()
-        found = [
-            Contingent(state, float(row["troops"]), int(row["arrives"]), int(row["complete"]))
-            for rows in world.contingents[world.deployments["serial"] == episode.forces[0]["subject"]]
-            for state, row in enumerate(rows)
-            if row["troops"] >= 1.0
-        ]
-        is_planned = bool(found) and self.last_day <= max(one.last_day for one in found) < NEVER
-        return tuple(sorted(found, key=lambda one: -one.troops)) if is_planned else ()
-
-    def own_help_under_way(self, episode: Episode) -> Contingent | None:
-        """Return a patron's own troops for an open crisis with their planned days, until all of them have arrived."""
-        world, sent = self._today.space.world, episode.patron_sent
-        if episode.ending is not None or sent is None:
-            return None
-        is_its = (world.deployments["crisis"] == episode.serial) & (world.deployments["decided"] == sent["day"])
-        for row in world.contingents[is_its & (world.deployments["organisation"] < 0) & (world.deployments["serial"] > 0)]:
-            troops, arrives, complete = (row[field][sent["who"]] for field in ("troops", "arrives", "complete"))
-            if troops >= 1.0 and self.last_day <= complete < NEVER:
-                return Contingent(int(sent["who"]), float(troops), int(arrives), int(complete))
-        return None
 
     def is_own(self, episode: Episode) -> bool:
         """Return whether a player has given orders in a crisis, or has appealed in it in a game without a calendar."""

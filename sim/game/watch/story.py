@@ -9,6 +9,7 @@ import numpy as np
 
 from sim.engine.run import Ruling
 from sim.game.watch.episodes import Episode, council_of, is_about_troops, read_episode
+from sim.game.watch.senders import with_senders
 from sim.history.late_start import past_of
 from sim.history.recorded_decisions import Occasion, crises_of
 from sim.report.invented_names import Name
@@ -59,13 +60,31 @@ class Story(ABC):
 
     @cached_property
     def episodes(self) -> tuple[Episode, ...]:
+        """The `grave_crises` that are shown beat by beat. If all of them could be folded, none is."""
+        return tuple(one for one in self.grave_crises if not self._can_fold(one)) or self.grave_crises
+
+    @property
+    def folded(self) -> tuple[Episode, ...]:
+        """The other `grave_crises`, each of which is a line of news."""
+        shown = {one.serial for one in self.episodes}
+        return tuple(one for one in self.grave_crises if one.serial not in shown)
+
+    def _can_fold(self, episode: Episode) -> bool:
+        return False
+
+    def with_senders(self, episode: Episode) -> Episode:
+        """Return a crisis of these logs with its contingents as they set out."""
+        return with_senders(episode, lambda day: self.morning(day).space.world, self.last_day)
+
+    @cached_property
+    def grave_crises(self) -> tuple[Episode, ...]:
         """The grave crises of the alliance in focus, in order of their outbreak."""
         found = []
         openings = (self.events[index] for index in np.flatnonzero(self.events["kind"] == kinds.E_CRISIS_OPENED))
         for opening in filter(self._covers, openings):
             episode = read_episode(opening, council_of(opening, self.events, self.rulings, self.focus), self.events, self.rulings)
             if self._is_shown(episode):
-                found.append(episode)
+                found.append(self.with_senders(episode))
         return tuple(found)
 
     def breaches(self, day: int, motion: int) -> dict[int, int]:
@@ -77,7 +96,7 @@ class Story(ABC):
         return {int(one["debtor"]): int(one["creditor"]) for one in broken if one["term"] in (deals.YES, deals.NO)}
 
     def _is_shown(self, episode: Episode) -> bool:
-        return _is_grave(episode) and self._concerns_alliance(episode, self.morning(episode.day).space.world)
+        return is_grave(episode) and self._concerns_alliance(episode, self.morning(episode.day).space.world)
 
     def include(self, episode: Episode) -> None:
         """Count a crisis of this history among its `episodes`, however grave it is."""
@@ -107,7 +126,7 @@ class Story(ABC):
         return past_of(self._source) or past_of(self.scenario.record or self.scenario.id)
 
 
-def _is_grave(episode: Episode) -> bool:
+def is_grave(episode: Episode) -> bool:
     """Return whether troops were at issue in a crisis, or it was a war or a serious fight."""
     if episode.asked in kinds.TROOPS or any(one.ruling.reason == 0 and is_about_troops(one) for one in episode.rulings):
         return True

@@ -30,12 +30,13 @@ def texts_without_words(view: LintContext) -> None:
 
 
 def threads_of_nothing(view: LintContext) -> None:
-    """Report an id in a thread that matches nothing. A variant that drops events need not edit the threads that it inherits."""
+    """Report an id in a thread or in `watch.news` that matches nothing. A variant need not edit the threads that it inherits."""
     scenario = view.scenario
     known = [*scenario.events, *scenario.cards, *scenario.clauses]
-    for name, thread in scenario.threads.items():
-        path = ("threads", name, "includes")
-        for place, pattern in enumerate(thread.includes if (view.own or view.written).value(path) is not None else ()):
+    lists: dict[KeyPath, list[str]] = {("threads", name, "includes"): one.includes for name, one in scenario.threads.items()}
+    lists["watch", "news"] = [] if scenario.watch is None else scenario.watch.news
+    for path, patterns in lists.items():
+        for place, pattern in enumerate(patterns if (view.own or view.written).value(path) is not None else ()):
             if not any(fnmatchcase(one, pattern) for one in known):
                 hint = did_you_mean(pattern, known) or "correct the id or remove it"
                 view.tell("unused-thread-entry", (*path, place), f"no event, card or clause matches {quote(pattern)}", hint)

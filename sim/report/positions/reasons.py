@@ -1,6 +1,7 @@
 """The one reason for a state's position, in words that a person can repeat.
 
 A reason is true of the model: without its motive the state would lean the other way, or the motive is the largest on its side.
+Where that motive is the same for every member, the largest one that is about the state takes its place.
 """
 
 from datetime import date
@@ -21,6 +22,10 @@ CLOSE = 0.5
 """The utility, in logits either way, within which a position is a close call: a chance of a yes from 38 to 62 %."""
 GENERIC = ("habit", "anticipation")
 """Motives that say little about a state, so that any other which decides its position is preferred."""
+IMPERSONAL = (("legality", True), ("habit", True), ("habit", False))
+"""The motives, each with whether it is for a yes, that are about the motion and not about the voter. They are a last resort."""
+LEAST_MOTIVE = 0.1
+"""The logits that a motive needs to take the place of an impersonal one."""
 DEEDS = translatable({
     deeds.SENT_TROOPS: "{state} sent it troops in {year}",
     deeds.BACKED: "{state} backed its appeal in {year}",
@@ -49,6 +54,15 @@ def deciding_motive(terms: Terms, is_for: bool) -> str | None:
     return telling or (own[0][0] if own else None)
 
 
+def stated_motive(terms: Terms, is_for: bool) -> str | None:
+    """Return the `deciding_motive` or, if that is impersonal, the largest on the same side that is about the state."""
+    motive, side = deciding_motive(terms, is_for), 1.0 if is_for else -1.0
+    if (motive, is_for) not in IMPERSONAL:
+        return motive
+    own = [name for name, value in terms if side * value >= LEAST_MOTIVE and name not in ("legality", "habit")]
+    return min(own, key=lambda name: name in GENERIC, default=motive)
+
+
 def reason_for(vote: np.record, terms: Terms, is_for: bool, parties: Parties, names: Names, language: str) -> str:
     """Return a state's reason as a clause, such as "its army is in Ukraine", and say so if the call was close.
 
@@ -60,7 +74,7 @@ def reason_for(vote: np.record, terms: Terms, is_for: bool, parties: Parties, na
         names: The names of the day.
         language: The language of the clause.
     """
-    motive, lean = deciding_motive(terms, is_for), sum(value for _, value in terms) * (1.0 if is_for else -1.0)
+    motive, lean = stated_motive(terms, is_for), sum(value for _, value in terms) * (1.0 if is_for else -1.0)
     if motive is None:
         return translate("it keeps its reasons to itself", language)
     words = _motive_words(motive, vote, is_for, parties, names, language)
@@ -112,9 +126,11 @@ def _of_crisis(motive: str, vote: np.record, is_for: bool, parties: Parties, lan
     """Return a clause on the voter's own part in a crisis, or on what it makes of a claim; otherwise ""."""
     if motive == "solidarity" and is_for and parties.kind != kinds.NO_CRISIS and vote["beneficiary"] == parties.voter:
         return translate("it is the one in need" if parties.voter == parties.target else "the proposal is its own", language)
-    if motive == "merits" and parties.kind in (kinds.AGGRESSION, kinds.BORDER_CLASH):
+    is_bound = motive == "anticipation" and vote["on_claim"] == (kinds.YES if is_for else kinds.NO)
+    is_finding = motive == "merits" or is_bound  # a vote on the claim is given as what it found, since it may not have been shown
+    if is_finding and parties.kind in (kinds.AGGRESSION, kinds.BORDER_CLASH):
         return translate("it sees an armed attack" if is_for else "it sees only a border incident", language)
-    if motive == "merits":
+    if is_finding:
         return translate("it sees a foreign hand" if is_for else "it sees no foreign hand", language)
     return ""
 
@@ -135,8 +151,6 @@ def _of_circumstances(motive: str, vote: np.record, is_for: bool, voter: int, na
         return translate("it sides with {state}" if is_for else "it is cool towards {state}", language, state=state)
     if motive == "reciprocity" and deed in DEEDS:
         return translate(DEEDS[deed], language, state=state, year=date.fromordinal(int(vote["deed_day"])).year)
-    if motive == "anticipation" and vote["on_claim"] == (kinds.YES if is_for else kinds.NO):
-        return translate("it stands by its vote on the claim", language)
     if motive == "anticipation" and vote["patron"] == voter and is_for:
         return translate("its standing as leader is at stake", language)
     return ""

@@ -16,6 +16,7 @@ from sim.scenario.migration.old_overrides import OldOverrideError, OldOverrides
 from sim.scenario.migration.old_paths import rename_draft_keys
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.migration.upgrade_keys import apply_changes, find_changes
+from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.scenario.models.common import first_day_of
 from sim.scenario.models.introspection import SCENARIO, Shape, describe_value
 from sim.scenario.reader.document import Document, KeyPath
@@ -163,6 +164,8 @@ def _may_be_new(written: MergedSource, path: KeyPath, shape: Shape, part: str) -
     """Return whether a key may be new: a pair of known states, a date of a series, a forced choice or a retired parameter."""
     if path == ("parameters",):
         return part in RETIRED_PARAMETERS
+    if path == ("bookmarks",):
+        return part == ADDED_CRISIS  # a game writes it
     if path == ("choices",):
         return True  # an unknown event is reported with the other references
     states = written.value(("states",))

@@ -17,6 +17,9 @@ if TYPE_CHECKING:
 else:
     Office = Literal[words.OFFICES]
 
+ADDED_CRISIS = "added-crisis"
+"""The id of the bookmark that a what-if has on the day of its author's crisis (`sim.game.core.added_crisis`)."""
+
 
 class Levels(Strict):
     """The three meters of a country."""

@@ -117,6 +117,10 @@ class WatchEntry(Strict):
     seed: Annotated[int, Field(ge=0, lt=2**63)] = Field(description="its seed")
     course: Expression | None = Field(None, description="condition that holds in a history that follows the source")
     at: Day | None = Field(None, description="the day on whose morning `course` is read; defaults to the end")
+    news: list[str] = Field([], description="ids of events to tell between crises, each once; `*` stands for any characters")
+    variant: Identifier | None = Field(
+        None, description="a shipped scenario in which the voting rule decides; a replay that changes nothing points to it"
+    )
 
 
 class ExpectEntry(Strict):

@@ -41,9 +41,10 @@ def at_most_letters(most: int) -> AfterValidator:
     return AfterValidator(fits)
 
 
+LINE_LETTERS, SAID_LETTERS, STORY_LETTERS = 60, 110, 260
 Label = Annotated[Text, at_most_letters(14), MaxLength(14)]
 Title = Annotated[Text, at_most_letters(32), MaxLength(32)]
 AnswerTitle = Annotated[Text, at_most_letters(44), MaxLength(44)]
-Line = Annotated[Text, at_most_letters(60), MaxLength(60)]
-Said = Annotated[Text, at_most_letters(110), MaxLength(110)]
-Story = Annotated[Text, at_most_letters(260), MaxLength(260)]
+Line = Annotated[Text, at_most_letters(LINE_LETTERS), MaxLength(LINE_LETTERS)]
+Said = Annotated[Text, at_most_letters(SAID_LETTERS), MaxLength(SAID_LETTERS)]
+Story = Annotated[Text, at_most_letters(STORY_LETTERS), MaxLength(STORY_LETTERS)]

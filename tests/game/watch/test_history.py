@@ -82,7 +82,7 @@ def test_continuations_differ_and_agree_with_whole_runs():
     own, continued = [], []
     for seed in range(1, 41):
         history = History(Setup("real-timeline", seed))
-        for almaty in (one for one in history.episodes if history.names.states[one.target] == "KAZ"):
+        for almaty in (one for one in history.grave_crises if history.names.states[one.target] == "KAZ"):
             own.append(almaty.answer == "troops")
             continued.append(np.mean([one.answer == "troops" for one in continuations(history, almaty, 10)]))
     assert any(0.0 < share < 1.0 for share in continued) and np.mean(continued) == pytest.approx(np.mean(own), abs=0.12)

@@ -2,11 +2,14 @@
 
 import pytest
 
+from sim.game.briefs.cards import card_briefs
 from sim.game.briefs.votes import bearing_of, split_measures, vote_brief
+from sim.game.session import Game
 from sim.game.turns.briefing import bargain_captions
 from sim.game.turns.questions import DECISION, PASS, VOTE
 from sim.game.turns.table import Table
 from sim.game.turns.votes import is_grave
+from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.watch.played import PlayedStory
 from sim.gui.screens.play.narration import roll_call_of
@@ -111,3 +114,21 @@ def test_suspending_one_of_four_members_harms_the_goal_of_four():
         rows[field][rows["serial"] == motion.serial] = value
     assert bearing_of(council, motion) < 0.0
     assert council.goal_bearing(motion.serial) <= 0.0, "ministers have no wish to lose it either"
+
+
+def effects_on(game, seat, name):
+    game.cabinets[seat].put(name)
+    (brief,) = card_briefs(Cards(game, seat), name)
+    return {caption.title: " ".join(effect.text for effect in caption.effects) for caption in brief.captions.values()}
+
+
+def test_a_lease_does_not_say_that_the_garrison_closes():
+    game = Game.start("real-timeline", 1, {"ARM": "person"}, bookmark="six-signatures")
+    effects = effects_on(game, "ARM", "a-garrison-for-gyumri")
+    assert "closed" not in effects["Sign for 25 years"] and "Gyumri: closed" in effects["Send the division home"]
+
+
+def test_a_card_that_replaces_an_event_does_not_say_that_it_will_not_happen():
+    game = Game.start("real-timeline", 1, {"BLR": "person"}, bookmark="five-days-in-august")
+    assert "will not happen" in effects_on(game, "BLR", "a-third-of-the-budget")["Sell the pipelines"]
+    assert {"will not happen" in text for text in effects_on(game, "BLR", "it-was-your-turn").values()} == {False}

@@ -10,10 +10,12 @@ from game.cards.card_world import card, write_world
 from gui.games import THREE_CARDS, game_on, under_consensus
 from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_kind, to_the_question  # noqa: F401
 
+from sim.game.briefs.chapters import help_reading
 from sim.game.session import Game
 from sim.game.storage.copies import restarted
 from sim.game.turns.questions import DECISION, FIGHT, HAND, PASS, RESERVES, VOTE
 from sim.game.turns.table import Table
+from sim.game.view.appeals import Appeals
 from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.featured_starts import featured_starts, tutorial_start
 from sim.gui.screens.flow.game_screen import GameScreen
@@ -69,7 +71,7 @@ def test_a_start_with_a_calendar_is_readable_to_its_ending(world, language):
     stage.app.close()
 
 
-def test_pointing_at_a_visit_shows_its_journey_and_the_stands_that_the_next_screen_has():
+def test_pointing_at_a_visit_shows_its_journey_and_the_stands_that_it_brings():
     stage, screen = seated(start("armenia-2021", "ARM", "one-brigade"))
     (page,) = to_the_kind(stage, screen, DECISION).pages
     id = next(tile.id for tile in page.tiles if tile.id.startswith("visit:pay"))
@@ -77,9 +79,9 @@ def test_pointing_at_a_visit_shows_its_journey_and_the_stands_that_the_next_scre
     assert [journey.troops for journey in page.previews[id].journeys] == ["Baku", "You"]
     promised = page.previews[id].tally[0]
     screen.answer(id)
-    news = to_the_question(stage, screen)[0].stage
-    assert news.aftermath[0].result == promised.result
-    assert {seat.flag: seat.stance for seat in news.seats if seat.state != "ARM"} == {one[0]: one[1] for one in promised.flags}
+    after = help_reading(Appeals(screen.game, "ARM"))
+    assert after.result == promised.result
+    assert [stand[:3] for stand in after.stands.values()] == [one[1] for one in promised.flags]
     stage.app.close()
 
 
@@ -311,16 +313,16 @@ def test_every_answer_of_a_short_start_shows_what_it_is_for(featured):
 
 def test_a_force_is_shown_before_any_question_that_finds_it_on_its_way(monkeypatch):
     monkeypatch.setattr("sim.game.turns.schedule.has_choice", lambda *_: True)
-    stage, screen = seated(begin())
+    stage, screen = seated(begin(), is_loaded=True)  # a new game would leave terms to ministers
     told, found = [], 0
     while stage.app.top is screen:
         question = screen.round.prompt.question
         if question.kind == "terms":
-            assert told.count("deployment") == 2 and question.briefs[0].stands["KAZ"].label in ("On its way", "Came")
+            assert told.count("deployment") == 1 and question.briefs[0].stands["KAZ"].label in ("On its way", "Arriving", "Came")
             found += 1
         screen.answer(screen.round.prompt.pages[0].tiles[0].id)
         told += [beat.name for beat in to_the_question(stage, screen)]
-    assert found and told.count("deployment") == 2
+    assert found and told.count("deployment") == 1
     stage.app.close()
 
 

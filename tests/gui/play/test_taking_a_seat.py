@@ -89,6 +89,8 @@ def test_going_back_to_watching_saves_the_game(tmp_path):
     stage.key("t")
     stage.until(lambda: stage.app.top is not watching and hasattr(stage.app.top, "table"), 60)
     to_the_question(stage, stage.app.top)
+    stage.app.top.answer("pass")  # a game that has not moved is not saved
+    to_the_question(stage, stage.app.top)
     day = stage.app.top.game.day
     stage.key("escape")
     stage.click(next(note.id for note in stage.ui.notes if note.id and note.text == "Back to watching"))

@@ -136,7 +136,7 @@ def test_a_fight_that_outlasts_the_government_is_counted_as_it_stands():
     game = copy_of(eve_of_crisis())
     stage, screen = seated(game)
     depose(game)
-    assert "this front is what counts" in to_the_question(stage, screen)[-1].stage.card.text
+    assert "counts the front as it stands" in to_the_question(stage, screen)[-1].stage.card.text
     stage.app.close()
 
 

@@ -10,18 +10,35 @@ from gui.stage import Stage
 from gui.test_keyboard import press
 
 from sim.game.core.position import next_month
+from sim.game.core.setup import GameStart, Setup
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.questions import VOTE
+from sim.gui.kit.painter import CUT
 from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.playing import open_replay
+from sim.gui.screens.flow.routes import map_screen
 from sim.gui.screens.play.motion import StillScreen
 from sim.gui.screens.watch.beats import ROLL_CALL
 from sim.gui.view_state import View
 from sim.orders.order import Order
+from sim.scenario.load import load
 from sim.vocab import kinds
 
 pytestmark = pytest.mark.extended
+
+
+@pytest.mark.parametrize("day", [date(1993, 4, 20), date(1994, 8, 1)], ids=str)
+def test_the_timeline_has_a_war_that_began_before_the_game_and_the_log_is_not_cut(day):
+    game = Game(GameStart(Setup("real-timeline", 956819481, {"ARM": "person"}, bookmark="six-signatures")))
+    game.pass_time(day, answers=False)
+    stage = Stage(lambda app: map_screen(app, game), (1280, 720))
+    timeline = stage.app.stack[0].timeline
+    timeline.follow(is_patient=True)
+    assert any(stop.code == "ARM" and stop.day < game.first_day for stop in timeline.stops)
+    first = stage.ui.place_of("log.list.0")
+    assert not [note.text for note in stage.ui.notes if note.state == CUT and note.box.x >= first.x and note.box.y >= first.y]
+    stage.app.close()
 
 
 def test_a_spectator_steps_by_day_crisis_and_month_and_returns_to_a_crisis():
@@ -107,7 +124,8 @@ def test_the_map_gives_no_vote_away_and_a_player_without_cards_can_stop_every_mo
     ("kind", "title"), [(kinds.AGGRESSION, "Russia attacks Moldova"), (kinds.BORDER_CLASH, "Russia and Moldova clash")]
 )
 def test_a_generated_attack_is_titled_with_both_states(kind, title):
-    crisis = {"event": -1, "kind": kind, "aggressor": 0, "target": 1}
+    names = load("real-timeline").names
+    crisis = {"event": -1, "kind": kind, "aggressor": names.state("RUS"), "target": names.state("MDA")}
     snapshot = SimpleNamespace(world=SimpleNamespace(crises=[crisis]))
-    reader = SimpleNamespace(snapshot=snapshot, code=("Russia", "Moldova").__getitem__, state_name=str)
+    reader = SimpleNamespace(snapshot=snapshot, game=SimpleNamespace(names=names))
     assert View.crisis_title(reader, 0) == title

@@ -28,7 +28,7 @@ def test_the_council_shows_a_ruling_and_its_count():
     while not (beats := to_the_question(stage, screen)):
         screen.answer("pass")
     verdict, sequel = next(beat for beat in beats if beat.name == "roll call").stage.tally
-    assert verdict.result == "Claim upheld" and "Next, the council votes on sending them" in sequel.detail
+    assert verdict.result == "Claim upheld" and "if the council agrees to send them" in sequel.detail
     stage.app.close()
 
 

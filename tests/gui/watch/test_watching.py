@@ -1,6 +1,7 @@
 """The spectator's scene shows the run's own log within its limits of words, and its controls work by keyboard alone."""
 
 import re
+from collections import Counter
 from datetime import date
 
 import pytest
@@ -45,20 +46,32 @@ def each_beat(stage, screen):
         stage.step()
 
 
+def set_out(history, episode):
+    """Return each state's troops in the council's forces: the most that any morning of the crisis has on the way."""
+    most, sent = Counter(), Counter()
+    for force in episode.forces:
+        run, _ = history.morning_of(int(force["day"]) + 1)
+        world = run.space.world
+        while run.day <= history.last_day and (world.deployments["serial"] == force["subject"]).any():
+            (rows,) = world.contingents[world.deployments["serial"] == force["subject"]]
+            most |= Counter({(force["subject"], who): rows["troops"][who] for who in rows["route"].nonzero()[0]})
+            [*run.live(run.day + 1)]
+    for (_, who), troops in most.items():
+        sent[who] += troops
+    return sent
+
+
 def assert_true_to_the_log(stage, history, episode, beat):
-    events, states = history.events, history.names.states
+    states = history.names.states
     if beat == ROLL_CALL and episode.roll_call.ruling.verdict != kinds.WITHDRAWN:
         (logged,) = (one for one in history.rulings if one.ruling.serial == episode.roll_call.ruling.serial)
         shown = {note.id.removeprefix("scene.seat."): note.state for note in stage.ui.notes if note.id.startswith("scene.seat.")}
         assert shown == {states[voter]: BALLOTS[choice] for voter, choice in enumerate(logged.votes["choice"]) if choice}
     if beat == DEPLOYMENT:
-        rows = events[(events["kind"] == kinds.E_ARRIVED) & (events["organisation"] == episode.council)]
-        rows = rows[[subject in {force["subject"] for force in episode.forces} for subject in rows["subject"]]]
-        sent = [round(rows["value"][rows["who"] == who].sum()) for who in set(rows["who"])]
+        sent = [round(troops) for troops in set_out(history, episode).values()]
         assert not sent or stage.has(f"{sum(sent):,} troops")
-        own = events[(events["kind"] == kinds.E_TROOPS_ARRIVED) & (events["subject"] == episode.serial)]
-        if episode.patron_sent is not None and (own := own[own["who"] == episode.patron_sent["who"]]).size:
-            sent.append(round(own["value"].sum()))
+        if episode.patron_sent is not None:
+            sent.append(round(episode.patron_sent["value"]))
             assert stage.has(f"{sent[-1]:,} troops")
         assert stage.has(f"{max(sent):,}")
         assert all(stage.ui.place_of(f"scene.journey.{index}") for index in range(min(8, len(sent)))), "the largest have tags"
@@ -127,9 +140,12 @@ def test_the_keyboard_alone_watches_asks_what_if_and_takes_a_seat():
     stage.until(lambda: isinstance(stage.app.top, WatchScreen))
     screen, first = stage.app.top, stage.app.top.history
     assert screen.act == OPENING and stage.has("Follows the record") and stage.has("% of simulated histories")
-    for key in ("space", "return", "return", "backspace", "]"):
+    for key in ("space", "n", "n", "backspace", "]"):
         stage.key(key)
     assert (screen.act, screen.is_paused) == (0, True) and stage.has("Fast pace")
+    appeal = screen.beat
+    stage.key("return")
+    assert (screen.act, screen.beat) == (0, appeal + 1), "Enter skips no vote"
     screen.go_to(next(act for act, one in enumerate(first.episodes) if one.asked == kinds.COLLECTIVE_DEFENCE), APPEAL)
     stage.step()
     stage.key("u")
@@ -137,10 +153,10 @@ def test_the_keyboard_alone_watches_asks_what_if_and_takes_a_seat():
     stage.key("escape")
     stage.key("r")
     stage.step(count=2)
-    assert stage.has("Roll call, by ballot")
+    assert stage.has("Roll call, by majority")
     stage.key("right")
     stage.step()
-    assert stage.has("Under consensus") and stage.has("Under a majority ballot") and stage.has("Nothing changes: too few")
+    assert stage.has("Under consensus") and stage.has("Under majority vote") and stage.has("Nothing changes: too few")
     assert_readable(stage)
     stage.key("r")
     assert screen.history is first
@@ -152,6 +168,24 @@ def test_the_keyboard_alone_watches_asks_what_if_and_takes_a_seat():
     stage.key("t")
     stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     assert stage.app.top.view.seat == "ARM" and stage.app.top.game.day >= first.episodes[screen.act].day
+    stage.app.close()
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+def test_the_real_timelines_replay_leads_to_a_variant_in_which_the_rule_decides(language):
+    stage, screen = watch("real-timeline", language=language)
+    screen.go_to(next(act for act, one in enumerate(screen.history.episodes) if one.answer == "blocked"), APPEAL)
+    for key in ("r", "right"):
+        stage.step(count=2)
+        stage.key(key)
+    stage.step()
+    assert language == "ru" or "had a majority in favour" in " ".join(stage.ui.texts())
+    assert_readable(stage)
+    stage.key("v")
+    stage.until(lambda: isinstance(stage.app.top, WatchScreen) and stage.app.top is not screen)
+    variant = stage.app.top
+    replay = variant.programme.replay(variant.history, variant.act)
+    assert (replay.before.answer, replay.after.answer) == ("blocked", "troops") and replay.before.outcome != replay.after.outcome
     stage.app.close()
 
 

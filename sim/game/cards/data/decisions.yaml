@@ -4,9 +4,7 @@ asked-appeal:
   meter: threat
   speaker: {office: foreign minister, line: "The treaty is on the table. Do we call?"}
   title: "Call the council?"
-  text: >-
-    {trouble}. You can ask your allies for help ({alliance}). The more you ask for, the likelier a refusal, and a refusal is
-    public.
+  text: "{trouble}. You can ask your allies for help ({alliance}). A refusal would be public."
   stake: "Who comes"
   answers:
     defence:

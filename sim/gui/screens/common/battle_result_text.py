@@ -5,11 +5,11 @@ from sim.gui.i18n import translate
 from sim.vocab import theatre as words
 
 STORY_WORDS = {
-    "held": "The attack failed. The old flag still flies, with a few holes in it.",
+    "held": "The attack failed.",
     "settled": "Both sides have signed a settlement. It is over.",
     "frozen_line": "The fighting stopped along the front line. No settlement was signed.",
-    "territory_lost": "Territory was ceded to end the fighting. The school maps will be redrawn.",
-    "government_fallen": "The guards changed sides at noon. A new government is in power.",
+    "territory_lost": "Territory was ceded to end the fighting.",
+    "government_fallen": "A new government is in power.",
     "protest held": "The streets are empty and the glass is being swept up. Nothing has been promised.",
     "protest settled": "You made concessions, and the protesters went home.",
     "power held": "They got as far as the stairs. You are still in power.",
@@ -27,15 +27,15 @@ TAKER_STORY_WORDS = {
 
 
 LAST_WORDS = {
-    "held": "Their last attack, on {place}, was repelled.",
-    "contested": "Their last attack, on {place}, reached the gates.",
-    "lost": "Their last attack captured {place}.",
+    "held": "The enemy's last attack, on {place}, was repelled.",
+    "contested": "The enemy's last attack, on {place}, reached the gates.",
+    "lost": "The enemy's last attack captured {place}.",
 }
 """The result of the last attack, by the location's final status."""
 GAVE_UP_WORDS = {
-    "worn": "Hardly any of them were left.", "heart": "Their morale had broken.",
-    "streets": "They no longer held any streets.", "guarded": "A policeman stood on every corner.",
-    "outmatched": "They had seen the forces against them.", "enough": "They had had enough.",
+    "worn": "Hardly any attackers were left.", "heart": "The attackers' morale had broken.",
+    "streets": "The crowds no longer held any streets.", "guarded": "A policeman stood on every corner.",
+    "outmatched": "The attackers saw that they were outmatched.", "enough": "The attackers had had enough.",
 }  # fmt: skip
 """Why they gave up (`sim.game.battles.battle_summary.Last`)."""
 
@@ -49,10 +49,10 @@ def last_words(after: Aftermath) -> str:
     if 0 <= last.target < len(places):
         place = places[last.target]
         if place.status == "lost" and after.fates[last.target] == "returned":
-            return f"{translate('They captured {place}, but could not keep it.', place=place.name)} {gave_up}"
+            return f"{translate('The enemy captured {place}, but could not keep it.', place=place.name)} {gave_up}"
         return f"{translate(LAST_WORDS[place.status], place=place.name)} {gave_up}"
     if 0 <= last.reported < len(places):
-        never = translate("They were reported heading for {place}, but never arrived.", place=places[last.reported].name)
+        never = translate("The enemy was reported heading for {place}, but never arrived.", place=places[last.reported].name)
         return f"{never} {gave_up}"
     return gave_up
 

@@ -96,6 +96,8 @@ class Briefing(Loading[Game]):
         story, part = panel.inset(10).columns(2, GAP)
         with body(ui, "briefing.story", story, story.y + 10, story.bottom) as flow:
             flow.words(translate("The situation"), 23, c.gold)
+            if self.start.warning:
+                flow.words(self.start.warning, 18, c.bad)
             has_story = self.start.mark.story != self.start.mark.title
             rule = translate("The members of an alliance ask each other for help, vote on each appeal, and remember who came.")
             flow.words(story_text(self.start.mark) if has_story else rule, 20, c.text)

@@ -35,7 +35,7 @@ from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.play.answers import GAP, Tile, draw_tiles, words_drawn
 from sim.gui.screens.play.header import Gauge, Header, draw_player, header_of
 from sim.gui.screens.play.prompts import stage_of
-from sim.gui.screens.play.screen import FOOT, MOST_TILES, STARTLED, foot_of
+from sim.gui.screens.play.screen import FOOT, MOST_TILES, UNREAD, foot_of
 from sim.gui.screens.scene.controls import Control, draw_corner, draw_row, width_of
 from sim.gui.screens.scene.drawing import CouncilScene, Moment
 from sim.gui.screens.scene.stage import Block, Stage
@@ -84,8 +84,8 @@ class Ending:
         self.chosen, self.fault, self.is_closed = 0, "", False
         self.threads: dict[Callable[[], None], Thread] = {}
         self.turn_to(page)
-        if page == "fall":
-            app.ui.deaf_until = app.ui.instant + STARTLED
+        if game.is_over or page == "fall":
+            app.ui.deaf_until = app.ui.instant + UNREAD
 
     def _header(self) -> Header:
         if not self.seat:
@@ -179,7 +179,8 @@ class Ending:
         verdict = self.files.status or self.fault or verdict
         draw_text(ui, room, verdict, size_within(ui, verdict, room.w, 1, 20.0, "bold"), ui.colours.gold, "bold")
         last = row.columns(MOST_TILES, GAP)[-1]
-        if button(ui, f"ending.{onward.id}", last, onward.label, onward.icon, primary=True, default=True, size=18):
+        is_harmless = onward.id in ("result", "back")  # Enter may still be meant for the game's last Continue
+        if button(ui, f"ending.{onward.id}", last, onward.label, onward.icon, primary=True, default=is_harmless, size=18):
             onward.act()
         return row._replace(w=row.w - last.w - GAP)
 

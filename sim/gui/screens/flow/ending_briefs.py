@@ -1,16 +1,20 @@
 """What an ending says: its name, what each ally did for the player, and what it remembers."""
 
 from sim.game.briefs.records import Brief, Reading, Stand, Tone
+from sim.game.core.bookmarks import HOUR
 from sim.game.review.calendar_review import AllyRecord, CalendarReview
 from sim.game.review.epilogue import deadliest_war, remembered_deed, troops_arrived
 from sim.game.session import Game
+from sim.game.view.appeals import Appeals
 from sim.game.view.situation import goal_text
 from sim.gui.i18n import translate
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import scenario_text
+from sim.gui.screens.flow.ending_choices import defence_words, repayment_words
 from sim.gui.screens.flow.records import record_with
 from sim.gui.settings import Settings
 from sim.report.phrases import with_article
+from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.utils.messages import translatable
 from sim.vocab import deeds
 
@@ -96,7 +100,8 @@ def own_headline(game: Game, state: str) -> tuple[str, str]:
     named = max(decided, key=lambda goal: (goal.headline is not None, goal.is_won, goal.weight), default=None)
     closing = None if named is None else named.won if named.is_won else named.lost
     words = goal_text(game.names, named, closing) if named is not None and closing is not None else ""
-    if place >= 0 and not game.is_calendar_over and (war := deadliest_war(game, place)) is not None:
+    has_own_story = game.is_calendar_over or (game.setup.bookmark, game.setup.length) == (ADDED_CRISIS, HOUR)
+    if place >= 0 and not has_own_story and (war := deadliest_war(game, place)) is not None:
         is_mine = war.by == place
         other = with_article(game.names.text("states", war.on if is_mine else war.by), game.names.language)
         headline = translate("Your war in {state}", state=other) if is_mine else translate("War with {state}", state=other)
@@ -123,6 +128,9 @@ def calendar_brief(game: Game, review: CalendarReview, settings: Settings) -> Br
         return Brief(translate("The ending"), translate("Out of office"), text, "", {}, readings=(*readings,))
     ending = game.named_ending
     words = [scenario_text(ending.text)] if ending is not None and ending.text else []
+    if review.has_appeals:
+        seen = Appeals(game, review.seat)
+        words += [repayment_words(seen, review.allies), defence_words(seen)]
     if review.yours.has_fallen:
         words.append(translate("Your government fell in the crisis: office counts 0. The other two still count."))
     title = scenario_text(ending.title) if ending is not None else translate("The history you made")

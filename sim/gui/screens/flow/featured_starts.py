@@ -1,12 +1,16 @@
 """What the start screen leads with. It is read from each scenario's own files, without loading or building the scenario."""
 
 import re
+from datetime import date
 from functools import cache
 from typing import Any, NamedTuple
 
-from sim.game.core.bookmarks import with_seats
+from sim.game.core.bookmarks import FIRST_DAY, HOUR, last_day, with_seats
+from sim.game.core.scripted_crises import wars_begun_by
+from sim.gui.i18n import translate
+from sim.gui.place_names import localised_name
 from sim.scenario.merging.extends import Layer, translate_texts
-from sim.scenario.models.bookmarks import BookmarkEntry
+from sim.scenario.models.bookmarks import BookmarkEntry, SeatStart
 from sim.scenario.models.calendars import ActEntry, AnnouncedCrisis, RivalEntry
 from sim.scenario.models.flags import FlagEntry, svg_of
 from sim.scenario.models.schema import Scenario
@@ -37,6 +41,7 @@ class FeaturedStart(NamedTuple):
         campaign: The one of `CAMPAIGNS` that it extends, or "" for a start in the real timeline.
         departures: What happened on record or in the source, and what the start invents.
         flag: The state's flag as SVG, if the scenario itself draws one, or "".
+        warning: Its `war_warning`.
     """
 
     world: WorldTitle
@@ -50,6 +55,7 @@ class FeaturedStart(NamedTuple):
     departures: Any = ""
     campaign: str = ""
     flag: str = ""
+    warning: str = ""
 
 
 def _read(id: str, sections: tuple[str, ...]) -> dict[str, Any]:
@@ -107,11 +113,28 @@ def tutorial_start() -> FeaturedStart:
     return start
 
 
-def start_in(scenario: Scenario, bookmark: str, state: str) -> FeaturedStart:
-    """Return any start of a loaded scenario."""
+def war_warning(scenario: Scenario, state: str, first: date, last: date) -> str:
+    """Return which wars the scenario may begin in a state's name between two days, or "" if there is none."""
+    wars = []
+    for war in wars_begun_by(scenario, state, first, last):
+        target = localised_name(scenario.states[war.target].name)
+        title = localised_name(scenario.events[war.event].title) or translate("War: {state}", state=target)
+        wars.append(f"{title} ({war.day.year})" if war.day else title)
+    warning = translate("This history may start a war in your name, even without your order: {wars}.", wars="; ".join(wars))
+    return warning if wars else ""
+
+
+def start_in(scenario: Scenario, bookmark: str, state: str, length: str = HOUR) -> FeaturedStart:
+    """Return any start of a loaded scenario, for a game of some length."""
     world = WorldTitle(scenario.id, scenario.title, scenario.summary, scenario.credit)
     mark, calendar = with_seats(scenario, bookmark, [state]).bookmarks[bookmark], scenario.calendar
     start = FeaturedStart(world, state, bookmark, mark, flag=svg_of(scenario.states[state].flag))
     if calendar is None or calendar.state != state or not any(act.appeal for act in calendar.acts):
-        return start
+        return start._replace(warning=war_warning(scenario, state, mark.day, last_day(scenario, mark, length)))
     return start._replace(rival=calendar.rival, crisis=calendar.crisis, acts=tuple(calendar.acts), departures=scenario.briefing)
+
+
+def seat_taken(scenario: Scenario, state: str, day: date) -> FeaturedStart:
+    """Return the start of a spectator who takes a seat. It has none of the texts about the scenario's first day."""
+    start, seat = start_in(scenario, FIRST_DAY, state), SeatStart.model_construct(line=scenario.states[state].name, aims={})
+    return start._replace(mark=start.mark.model_copy(update={"day": day, "story": start.mark.title, "seats": {state: seat}}))

@@ -4,17 +4,34 @@ from functools import partial
 
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
+from sim.game.watch.episodes import Episode
 from sim.game.watch.played import PlayedStory
-from sim.game.watch.story import Morning
+from sim.game.watch.story import Morning, is_grave
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.map.worker import Worker, raise_if_cancelled
 from sim.gui.screens.watch.timeline import Stop, draw_timeline, stops_of
 from sim.gui.view_state import View
+from sim.vocab import kinds
+
+MANY_DEAD = 1000.0
+"""The deaths that make a crisis grave, however slight it was at its outbreak."""
 
 
-class _CancellableStory(PlayedStory):
+class _TimelineStory(PlayedStory):
+    """A story that can be cancelled, with every grave crisis of a player or a signatory, even before the treaty takes effect."""
+
+    def _is_shown(self, episode: Episode) -> bool:
+        dead = 0.0 if episode.ending is None or episode.outcome is None else float(episode.ending["value"])
+        return ((is_grave(episode) or dead >= MANY_DEAD) and self._is_near(episode)) or super()._is_shown(episode)
+
+    def _is_near(self, episode: Episode) -> bool:
+        world, enemy = self.morning(episode.day).space.world, int(episode.opening["whom"])
+        if world.states["played"][episode.target] or (enemy >= 0 and world.states["played"][enemy]):
+            return True
+        return world.seats["status"][self.focus, episode.target] in (*kinds.BELONGING, kinds.SIGNATORY)
+
     def morning(self, day: int) -> Morning:
         raise_if_cancelled()
         return super().morning(day)
@@ -48,7 +65,7 @@ class Timeline:
         if copy.is_past:
             copy.switch(branch)
         earlier = self._story[1] if self._story is not None and self._story[0] == branch else None
-        self._story = branch, _CancellableStory(copy, copy.first_day, earlier)
+        self._story = branch, _TimelineStory(copy, copy.first_day, earlier)
         return stops_of(self._story[1])
 
     def draw(self, ui: Ui, box: Box) -> None:
@@ -57,7 +74,9 @@ class Timeline:
         ui.block("timeline", box)
         if not stops:
             ui.panel(box, 10)
-            ui.middle_text(box, "…" if stops is None else translate("No grave crisis so far"), 15, ui.colours.second)
+            ui.middle_text(
+                box, "…" if stops is None else translate("No grave crisis in the alliance so far"), 15, ui.colours.second
+            )
             return
         under_way = view.snapshot.world.crises["serial"][view.snapshot.open_rows("crises")]
         present = sum(stop.day < view.game.day for stop in stops) - 1

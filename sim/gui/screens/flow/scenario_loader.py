@@ -8,6 +8,7 @@ from pathlib import Path
 
 import yaml
 
+from sim.game.core.added_crisis import with_added_crisis
 from sim.game.core.bookmarks import bookmarks_of
 from sim.game.core.setup import start_of
 from sim.gui.background import start_background_thread
@@ -73,7 +74,8 @@ class ScenarioList:
     def _load(self, id: str) -> None:
         try:
             # Building a user's scenario may measure its reference, for which the picker should not wait.
-            self.loaded[id] = (start_of(id, (), "scripted", False) if id in self.shipped else load(id)).scenario
+            built = start_of(id, (), "scripted", False).scenario if id in self.shipped else None
+            self.loaded[id] = built if built is not None and built.start is None else with_added_crisis(load(id))
         except (ScenarioError, RecordError, ValueError, OSError) as error:
             self.errors[id] = str(error)
         except Exception as error:

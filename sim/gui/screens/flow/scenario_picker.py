@@ -34,6 +34,7 @@ from sim.gui.screens.flow.watching import watching
 from sim.gui.screens.scene.text import draw_text, size_within, text_height
 from sim.gui.settings import won_on
 from sim.presentation.flags import flag_code
+from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.start_dates import day_of_beginning
@@ -184,7 +185,7 @@ class ScenarioPicker:
 
     def _draw_scenario(self, ui: Ui, scenario: Scenario, card: Box) -> None:
         c, inner, marks = ui.colours, card.inset(GAP, 16.0), bookmarks_of(scenario)
-        self.chosen = next(id for id in (self.chosen, USUAL_START, *marks) if id in marks)
+        self.chosen = next(id for id in (self.chosen, ADDED_CRISIS, USUAL_START, *marks) if id in marks)
         draw_scene(ui, marks[self.chosen].scene, card.inset(1.0)._replace(h=160.0), 9, 0.6, c.panel, 0.74)
         title, summary, credit = map(localised_name, (scenario.title, scenario.summary, scenario.credit))
         ui.text(inner.x, inner.y, title, ui.fitting(title, 30, inner.w, "bold"), c.text, "bold", most=inner.w)
@@ -289,5 +290,5 @@ class ScenarioPicker:
         states, seed = tuple(scenario.states), int(self.seed) if self.seed else secrets.randbelow(10**9)
         governors = seats_for(states, self.people, self.difficulty, states).governors
         make = partial(Game.start, self.world, seed, governors, CRISES_MODES[self.crises], self.uncertain, length=self.length)
-        start, *others = (start_in(scenario, self.chosen, state) for state in self.people)
+        start, *others = (start_in(scenario, self.chosen, state, self.length) for state in self.people)
         self.app.push(Briefing(self.app, start, lambda: make(bookmark=start.bookmark, known=cards_seen()), others))

@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING
 from sim.game.core.setup import Setup, start_of
 from sim.game.watch.history import History
 from sim.gui.kit.core import Ui
+from sim.gui.screens.flow.briefing import Briefing
+from sim.gui.screens.flow.featured_starts import seat_taken, war_warning
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.routes import game_screen, map_screen
 from sim.gui.screens.flow.settings_dialog import draw_settings
@@ -33,17 +35,19 @@ def load_history(setup: Setup, has_seed: bool) -> History:
     return history
 
 
-def watching(app: "App", setup: Setup, has_seed: bool = True, since: date = date.min) -> Loading[History]:
+def watching(app: "App", setup: Setup, has_seed: bool = True, since: date | None = date.min) -> Loading[History]:
     """Return the screen that loads a history, as `load_history` does, and then shows it.
 
     It opens on the first crisis from `since` on, or else on the first that the scenario adds to its parent's.
+    None stands for the day on which a variant diverges.
     """
 
     def show(history: History) -> WatchScreen:
         screen = WatchScreen(app, history, WatchExits(app))
-        if past := sum(episode.day < since.toordinal() for episode in history.episodes):
+        first = since or history.scenario.diverges or date.min
+        if past := sum(episode.day < first.toordinal() for episode in history.episodes):
             screen.go_to(past)
-        elif history.added and since == date.min:
+        elif history.added and first == date.min:
             screen.go_to(next(act for act, episode in enumerate(history.episodes) if episode.serial in history.added))
         return screen
 
@@ -61,12 +65,20 @@ class WatchExits:
         self.app.push(Loading(self.app, partial(history.game_on, day), partial(map_screen, self.app, is_over_scene=True)))
 
     def take_seat(self, history: History, day: int, state: str) -> None:
-        """Let the spectator play a state from a day on."""
-        self.app.push(Loading(self.app, partial(history.game_on, day, state), partial(game_screen, self.app)))
+        """Let the spectator play a state from a day on. If the script has wars for that state, a briefing says so first."""
+        make, first = partial(history.game_on, day, state), date.fromordinal(day)
+        if warning := war_warning(history.scenario, state, first, date.fromordinal(history.last_day)):
+            self.app.push(Briefing(self.app, seat_taken(history.scenario, state, first)._replace(warning=warning), make))
+        else:
+            self.app.push(Loading(self.app, make, partial(game_screen, self.app)))
 
     def watch_another(self, history: History) -> None:
         """Show the same scenario with a random seed."""
         self.app.replace(watching(self.app, replace(history.setup, seed=secrets.randbelow(10**6))))
+
+    def watch_variant(self, scenario: str) -> None:
+        """Show a variant's own history, from the day on which it diverges."""
+        self.app.push(watching(self.app, Setup(scenario), has_seed=False, since=None))
 
     def open_settings(self, ui: Ui) -> bool:
         """Draw the settings, and return whether they were closed."""

@@ -6,7 +6,8 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Hit, Ui
 from sim.gui.kit.lists import virtual_list
 from sim.gui.kit.textfield import text_field
-from sim.gui.kit.widgets import button, choice_chip
+from sim.gui.kit.tooltips import Tip
+from sim.gui.kit.widgets import button, choice_chip, explain
 from sim.gui.screens.common.icons import LANE_ICONS, empty, lane_colour
 from sim.gui.view_state import View
 from sim.report.events import COUNTED, ChronicleEvent
@@ -14,7 +15,8 @@ from sim.report.events import COUNTED, ChronicleEvent
 FILTER_TITLES = ("All", "Council", "Crises", "Forces", "Members")
 FILTERS: tuple[tuple[str, ...], ...] = ((), ("council",), ("crises",), ("forces",), ("membership", "offices"))
 """The event lanes that each filter shows. The first filter shows all."""
-ROW = 22.0
+LINES, LINE, GAP = 2, 17.0, 5.0
+"""The lines of an event, the height of each, and the room between two events."""
 
 
 class Log:
@@ -80,37 +82,47 @@ def event_log(ui: Ui, view: View, log: Log, box: Box) -> None:
     if not rows:
         empty(ui, area, translate("No events of this type yet.") if not log.words else translate("No matches."))
         return
-    events = view.events()
+    events, high = view.events(), LINES * (LINE + 2 * ui.growth(13)) + GAP
     clicked = virtual_list(
-        ui, "log.list", area, len(rows), ROW, lambda p, b, h: row(ui, view, rows[p], b, h), text=lambda p: events[rows[p]].text
+        ui,
+        "log.list",
+        area,
+        len(rows),
+        high,
+        lambda p, b, h: row(ui, view, f"log.list.{p}", rows[p], b, h),
+        text=lambda p: events[rows[p]].text,
     )
     if clicked >= 0:
         go_to(view, rows[clicked])
 
 
-def row(ui: Ui, view: View, place: int, box: Box, hit: Hit) -> None:
-    """Draw one event: date, icon and text."""
+def row(ui: Ui, view: View, id: str, place: int, box: Box, hit: Hit) -> None:
+    """Draw one event: date, icon and text. A text that is too long for its lines has a tooltip."""
     c, event = ui.colours, view.events()[place]
     if hit.hovered:
         ui.box(box, c.bar, 4)
-    when = event.date
-    ui.text(box.x + 6, box.y + 2, format_with_pattern(when, "d MMM yy"), 13, c.third)
+    when, step, top = format_with_pattern(event.date, "d MMM yy"), LINE + 2 * ui.growth(13), box.y + 2 + ui.growth(13)
+    ui.text(box.x + 6, top, when, 13, c.third)
     left = max(70.0, ui.text_width("28 Nov 88", 13) + 12)
-    ui.icon(LANE_ICONS[event.lane], box.x + left, box.y + 4, 14, lane_colour(ui, event.lane))
-    words = Box(box.x + left + 21, box.y + 2, box.w - left - 26, ROW - 4)
-    ui.text(words.x, words.y, event.text, 13, c.text if not event.is_quiet else c.second, most=words.w)
-    links(ui, view, event, words)
+    ui.icon(LANE_ICONS[event.lane], box.x + 6, top + step + 2, 14, lane_colour(ui, event.lane))
+    words = Box(box.x + left, top, box.w - left - 2, LINE)
+    lines = ui.lines_within(LINES, event.text, words.w, 13)
+    for index, line in enumerate(lines):
+        ui.text(words.x, top + index * step, line, 13, c.text if not event.is_quiet else c.second, most=words.w)
+        links(ui, view, event, line, words._replace(y=top + index * step), " ".join(lines[:index]))
+    if hit.hovered and lines and ui.text_width(lines[-1], 13) > words.w:
+        explain(ui, id, box, lambda: Tip(when, event.text))
 
 
-def links(ui: Ui, view: View, event: ChronicleEvent, box: Box) -> None:
-    """Underline the visible state names in an event as links to their panels."""
+def links(ui: Ui, view: View, event: ChronicleEvent, line: str, box: Box, above: str) -> None:
+    """Underline the visible state names in a line of an event as links to their panels, unless the text `above` has them."""
     for state in event.states:
         name = view.state_name(state)
-        start = event.text.find(name)
-        if start < 0:
+        start = line.find(name)
+        if start < 0 or name in above:
             continue
-        x, wide = ui.text_width(event.text[:start], 13), ui.text_width(name, 13)
-        if x + wide > box.w - 14 and ui.text_width(event.text, 13) > box.w:
+        x, wide = ui.text_width(line[:start], 13), ui.text_width(name, 13)
+        if x + wide > box.w - 14 and ui.text_width(line, 13) > box.w:
             continue
         word = Box(box.x + x, box.y, wide, box.h)
         hit = ui.hit(f"log.state.{event.serial}.{state}", word, focusable=False, text=name)

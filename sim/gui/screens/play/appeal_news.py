@@ -22,8 +22,17 @@ class AppealNews:
         if self._calendar.stage != "open":
             return beat
         help, brigade = help_reading(self._calendar), brigade_reading(self._calendar)
+        if self._was_bloodless():
+            brigade = brigade._replace(detail=f"{translate('Worn by the tour; nobody fell')}\n{brigade.detail}".strip())
         blocks = Block(*help[:3], self._change(), level=help.level), Block(*brigade[:4])
         return beat._replace(stage=beat.stage._replace(aftermath=blocks))
+
+    def _was_bloodless(self) -> bool:
+        """Return whether the answer sent the brigade to a crisis that has since closed without casualties for it."""
+        if not self._promised or self._calendar.game.space.world.calendar["chapter"].item(0) == self._appeal:
+            return False
+        tour = self._calendar.appeals()[self._appeal]
+        return tour.sent > 0.0 and not tour.casualties
 
     def _change(self) -> str:
         """Repeat the answer's preview. The vote, the fight and the passing weeks move the chance too, and stand apart."""

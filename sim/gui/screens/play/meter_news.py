@@ -1,6 +1,6 @@
 """How a player's Threat, Home and Trust have changed between two questions, each with its main cause as a sentence."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -19,7 +19,7 @@ from sim.vocab import kinds
 from sim.vocab.cards import ASKED, LEFT, LEVELS
 
 NOTABLE = 5
-"""The points from which a change is shown in a beat. A smaller one is in its gauge's tooltip."""
+"""The points from which a change is shown in the scene. A smaller one is in its gauge's tooltip."""
 BETTER = translatable({
     "invasion": "An attack by {state} is less likely.", "deterrence": "Your allies deter attackers more.",
     "uprising": "Mass protests are less likely.", "rising": "An armed rising is less likely.",
@@ -60,6 +60,12 @@ class Shift(NamedTuple):
         """Return it as the scene shows it."""
         tone = "good" if (self.after < self.before) == (self.level == "threat") else "danger"
         return Block("", f"{translate(METER_NAMES[self.level])} {self.before} → {self.after}", tone, self.cause)
+
+
+def shifts_block(shifts: Sequence[Shift]) -> Block:
+    """Return some changes as one block, with the cause of the largest. The gauges' tooltips have the other causes."""
+    largest, *others = (shift.block() for shift in sorted(shifts, key=lambda shift: -shift.size))
+    return largest._replace(detail="\n".join((largest.detail, *(other.result for other in others))))
 
 
 class MeterRecord(NamedTuple):

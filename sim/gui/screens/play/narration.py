@@ -5,7 +5,6 @@ from itertools import groupby
 from typing import NamedTuple
 
 from sim.engine.run import Ruling
-from sim.game.briefs.chapters import help_reading
 from sim.game.briefs.records import Brief
 from sim.game.core.goals import Goal
 from sim.game.review.calendar_review import graded_seat
@@ -20,9 +19,9 @@ from sim.game.watch.story import Story
 from sim.gui.headlines import CHOSEN, HAPPENED, headlines
 from sim.gui.i18n import translate
 from sim.gui.screens.play import news
+from sim.gui.screens.play.answers import count_words
 from sim.gui.screens.play.appeal_news import AppealNews, with_memories
-from sim.gui.screens.play.header import GAUGES
-from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between
+from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between, shifts_block
 from sim.gui.screens.play.prompts import stage_of
 from sim.gui.screens.scene.roll_call import roll_call_stage, sequel_words
 from sim.gui.screens.scene.stage import Block
@@ -47,10 +46,12 @@ NEWS = "news"
 """The name of a beat that belongs to no crisis."""
 HEADLINE_WORDS, ASIDE_WORDS = 20, 26
 """The room beside a card for the scenario's events, or else for a result."""
+LINE_WORDS = 10
+"""The room beside any question for a single line of news."""
 RECENT = 31
 """Days for which the outcome of a crisis can still carry today's meters."""
 PATIENCE = 7
-"""Days after which a crisis is shown without waiting for a late appeal, and a force without its last contingents."""
+"""Days after which a crisis is shown without waiting for a late appeal."""
 
 
 class Report(NamedTuple):
@@ -58,7 +59,7 @@ class Report(NamedTuple):
 
     Attributes:
         current: The index of the first beat for which today's gauges are true.
-        aside: A result that stands beside the next question, since it is too slight for a beat.
+        aside: News that stands beside the next question, since it is too slight for a beat.
         shifts: How the meters of the seat that is asked have moved since its last question.
     """
 
@@ -82,6 +83,8 @@ class Narration:
         """The serials of the motions that were put to a player."""
         self._shown: set[tuple[int, str]] = set()
         """The beats that need not be shown any more, by the serial of their crisis."""
+        self._forces = {episode.serial: _forces_of(episode) for episode in self.story.episodes}
+        """What each crisis's deployment has shown. It is shown again when the other kind of force follows."""
         self._results = {state: len(cabinet.ledger.told) for state, cabinet in game.cabinets.items()}
         self._goals = {key for key, _ in self._decided_goals()}
         self._asked: tuple[str, int, int] | None = None
@@ -90,6 +93,8 @@ class Narration:
         self._earlier: AppealNews | None = None
         """What the open question and the one before have promised, in a calendar of appeals."""
         self._has_account = game.is_over
+        self._visit = ""
+        """What the last answer has done, if it was a visit. Its preview has shown the rest."""
         self._meters = {seat: record_meters(game, seat) for seat, cabinet in game.cabinets.items() if not cabinet.has_calendar}
         self._question: Question | None = None
         """The question that the last report led up to."""
@@ -112,10 +117,12 @@ class Narration:
         if asked is None or asked[1] != self.game.day:
             return []
         calendar = calendar_of(self.game, asked[0])
-        brief = news.calendar_news(calendar, calendar.consequences()[asked[2] :])
-        if brief is not None and isinstance(calendar, Appeals):
-            brief = brief._replace(stands=help_reading(calendar).stands)
-        return [] if brief is None else [self._with_aftermath(self._news_beat(asked[0], brief, palette))]
+        followed = calendar.consequences()[asked[2] :]
+        if isinstance(calendar, Appeals):
+            self._visit = news.visit_text(calendar, followed)
+            return []
+        brief = news.calendar_news(calendar, followed)
+        return [] if brief is None else [self._news_beat(asked[0], brief, palette)]
 
     def _with_aftermath(self, beat: Beat) -> Beat:
         return beat if self._earlier is None else self._earlier.with_aftermath(beat)
@@ -194,13 +201,23 @@ class Narration:
                 aside = (Block(translate("What came of it"), last.title, "gold", last.text),)
                 happenings.pop()
         beats = [*self._gathered(happenings, palette)]
-        if self._day < game.day and (bridge := bridge_between(self.story, self._day, game.day, palette)):
-            beats.append(bridge)
-        if question is not None and notable:
-            beats = self._with_shifts(beats, question.seat, notable, palette)
-        current = len(beats) - bool(beats and (notable or beats[-1].name == NEWS))
+        if self._visit and question is not None and Calendar(game, question.seat).exists:
+            aside, self._visit = (Block(translate("Earlier"), detail=self._visit),), ""
+        account = [*self._account_beats(palette)]
+        if self._day < game.day and not account and (bridge := bridge_between(self.story, self._day, game.day, palette)):
+            lines = bridge.stage.card.lines
+            if question is not None and len(lines) == 1 and not notable and count_words(lines[0][1]) <= LINE_WORDS:
+                aside = (*aside, Block("", detail=lines[0][1]))
+            else:
+                beats.append(bridge)
+        is_current = bool(beats) and beats[-1].name == NEWS and beats[-1].day == game.day
+        if notable and beats and beats[-1].name in (NEWS, BRIDGE, OUTCOME) and beats[-1].day >= game.day - RECENT:
+            beats[-1], is_current = _with_shifts(beats[-1], notable), True
+        elif notable:
+            aside = (shifts_block(notable),)
+        told = [*_in_sequence([*beats, *account], self._day, game.day)]
         self._day, self._question = game.day, question
-        return Report([*beats, *self._account_beats(palette)], current, aside, shifts)
+        return Report(told, len(beats) - is_current, aside, shifts)
 
     def _shifts(self, question: Question | None) -> tuple[Shift, ...]:
         if question is None or (before := self._meters.get(question.seat)) is None:
@@ -214,11 +231,12 @@ class Narration:
             yield from news.result_items(cabinet, results)
 
     def _fits_beside(self, question: Question | None, item: news.Item) -> bool:
-        """Return whether a question of the same seat in a campaign begins with a card that leaves room for a result."""
+        """Return whether a question of the same seat in a campaign leaves room for a result."""
         if question is None or question.seat != item.seat or item.seat not in self._meters:
             return False
         brief = question.briefs[0]
-        return bool(brief.card) and not brief.readings and len(f"{item.title} {item.text}".split()) <= ASIDE_WORDS
+        room = 0 if brief.readings else ASIDE_WORDS if brief.card else LINE_WORDS
+        return len(f"{item.title} {item.text}".split()) <= room
 
     def _gathered(self, happenings: Sequence[Beat | news.Item], palette: str) -> Iterator[Beat]:
         """Yield the beats, and between them one for every few consecutive results of a seat."""
@@ -228,20 +246,8 @@ class Narration:
             items = [one for one in run if isinstance(one, news.Item)]
             for first in range(0, len(items), news.MOST_RESULTS):
                 few = items[first : first + news.MOST_RESULTS]
-                day = self.game.day if few[-1] is happenings[-1] else few[-1].day
+                day = self.game.day if few[-1] is happenings[-1] and not self.game.is_over else few[-1].day
                 yield self._news_beat(seat, news.results_news(few), palette)._replace(day=day, last_day=day)
-
-    def _with_shifts(self, beats: list[Beat], seat: str, shifts: Sequence[Shift], palette: str) -> list[Beat]:
-        """Return the beats with changes of the meters at the foot of the last, which is a new one if none has room."""
-        if beats and beats[-1].name in (NEWS, BRIDGE, OUTCOME) and beats[-1].day >= self.game.day - RECENT:
-            *beats, last = beats
-        else:
-            cause = max(shifts, key=lambda shift: shift.size).cause
-            title, _, text = cause.partition(". ")
-            last = self._news_beat(seat, Brief(translate("Meanwhile"), title.rstrip("."), text, "", {}, about=seat), palette)
-            shifts = [one._replace(cause=translate(GAUGES[one.level])) if one.cause == cause else one for one in shifts]
-        blocks = [shift.block() for shift in shifts]
-        return [*beats, last._replace(stage=last.stage._replace(aftermath=(*last.stage.aftermath, *blocks)[-len(LEVELS) :]))]
 
     def _with_answer(self, beat: Beat, answer: str, crisis: int, motion: int = -1) -> Beat:
         """Return a beat of a campaign with the last answer at its foot, if that was about its crisis or its motion."""
@@ -260,19 +266,29 @@ class Narration:
                 beat = self._with_reasons(roll_call_of(story, vote, palette), int(vote.ruling.target))
                 beats.append(self._with_answer(beat, answer, -1, int(vote.ruling.serial)))
         for episode in story.episodes:
+            if self._forces.get(episode.serial) != _forces_of(episode):
+                self._forces[episode.serial] = _forces_of(episode)
+                self._shown.discard((episode.serial, DEPLOYMENT))
             if due := [name for name in self._due(episode) if (episode.serial, name) not in self._shown]:
                 self._shown |= {(episode.serial, name) for name in due}
                 if episode.roll_call is not None and episode.roll_call.ruling.serial in self._motions:
                     due = [name for name in due if name != ROLL_CALL]
-                episode = episode._replace(
-                    contingents=story.under_way(episode) or episode.contingents,
-                    own_help=story.own_help_under_way(episode) or episode.own_help,
-                )
+                due = [name for name in due if name != self._superfluous(episode, due)]
                 for beat in filter(None, map(EpisodeBeats(story, episode, palette).beat, due)):
                     beat = self._with_reasons(beat._replace(opened=episode.day), episode.target)
                     beats.append(self._with_answer(beat, answer, episode.serial))
         self._rulings = len(story.rulings)
         return [self._with_aftermath(one) if one.name == OUTCOME else one for one in beats]
+
+    def _superfluous(self, episode: Episode, due: Sequence[str]) -> str:
+        """Return the beat of a crisis that the next one would repeat in a game with a calendar, or ""."""
+        game, seat = self.game, graded_seat(self.game)
+        if not seat or OUTCOME not in due:
+            return ""
+        calendar = Calendar(game, seat)
+        if calendar.stage != "open" and episode.serial == calendar.crisis():
+            return OUTCOME if game.is_over and account_of(game, seat) else ""
+        return DEPLOYMENT if calendar.entry.appeals else ""  # the outcome says who came
 
     def _due(self, episode: Episode) -> Iterator[str]:
         """Yield the beats of a crisis that later days can no longer change."""
@@ -288,15 +304,28 @@ class Narration:
             is_decided = vote.ruling.instrument == episode.appeal["detail"]
         if vote is not None and (is_heard or is_decided):
             yield ROLL_CALL
-        if (
-            self.story.under_way(episode)
-            or (episode.contingents and (is_over or today > episode.forces[0]["day"] + PATIENCE))
-            or self.story.own_help_under_way(episode)
-            or episode.own_help
-        ):
+        if episode.helpers:
             yield DEPLOYMENT
         if episode.ending is not None and is_heard:
             yield OUTCOME
+
+
+def _forces_of(episode: Episode) -> tuple[bool, bool]:
+    return bool(episode.contingents), episode.own_help is not None
+
+
+def _in_sequence(beats: Sequence[Beat], since: int, until: int) -> Iterator[Beat]:
+    """Yield the beats between two questions with dates that run forward. Late news has the date on which it is shown."""
+    for beat, following in zip(beats, [*(one.day for one in beats[1:]), until], strict=False):
+        day = max(since, min(beat.day, until))
+        since = max(day, min(beat.last_day, following, until))
+        yield beat._replace(day=day, last_day=since)
+
+
+def _with_shifts(beat: Beat, shifts: Sequence[Shift]) -> Beat:
+    """Return a beat with changes of the meters at its foot."""
+    blocks = (*beat.stage.aftermath, *(shift.block() for shift in shifts))
+    return beat._replace(stage=beat.stage._replace(aftermath=blocks[-len(LEVELS) :]))
 
 
 def answer_block(title: str) -> Block:
@@ -313,4 +342,4 @@ def roll_call_of(story: Story, vote: Ruling, palette: str) -> Beat:
     view = chamber.map_of([spots[0].at], palette, target, enemy) if spots else chamber.alliance_map(palette)
     ruling = shown_ruling(vote, chamber.names)
     follows = Block(translate("What follows"), detail=sequel_words(chamber.names, ruling))
-    return Beat(ROLL_CALL, roll_call_stage(chamber, ruling, view, spots, follows), day, day)
+    return Beat(ROLL_CALL, roll_call_stage(chamber, ruling, view, spots, follows), day, day, crisis=max(0, crisis))

@@ -24,6 +24,7 @@ from sim.gui.screens.scene.roll_call import BALLOTS
 from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch.results import dead_words
 from sim.report.names import sentence_case
+from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.utils.messages import translatable
 from sim.vocab import theatre
 from sim.vocab.cards import ASKED, LEFT
@@ -86,8 +87,9 @@ def opening_news(game: Game, cabinet: Cabinet) -> Brief:
     """Return what a government is playing for."""
     names, mark = game.names, game.scenario.bookmarks[cabinet.bookmark]
     lines = tuple(("target", goal_text(names, goal, goal.title)) for goal in game.goals(cabinet.state)[:MOST_GOALS])
-    news = _news(localise(names, mark.title), translate("Your goals"), localise(names, mark.seats[cabinet.state].line))
-    note = translate("They decide your score. Point at their marks in the header for the deadlines.")
+    title = localise(names, mark.line) if cabinet.bookmark == ADDED_CRISIS else translate("Your goals")
+    news = _news(localise(names, mark.title), title, localise(names, mark.seats[cabinet.state].line))
+    note = translate("These goals decide your score. Point at their marks in the header for the deadlines.")
     return news._replace(lines=lines, note=note, picture=mark.scene, about=cabinet.state)
 
 
@@ -119,6 +121,12 @@ def calendar_news(calendar: Calendar, followed: Sequence[Consequence]) -> Brief 
         for state, ballot in votes.items()
     }
     return _news(translate("What came of it"))._replace(lines=lines, stands=stands) if lines else None
+
+
+def visit_text(calendar: Calendar, followed: Sequence[Consequence]) -> str:
+    """Return what the player's own visit has done, or "". The rival's move was announced beforehand."""
+    lines = (_consequence_line(calendar, one)[1] for one in followed if not one.kind.startswith("rival"))
+    return next(filter(None, lines), "")
 
 
 def _consequence_line(calendar: Calendar, one: Consequence) -> tuple[str, str]:
@@ -161,7 +169,7 @@ def account_news(calendar: Calendar, account: CrisisAccount, office_before: floa
         title = (
             translate("You have lost {n} of {all} places", n=lost, all=len(account.fates)) if lost else translate("You hold on")
         )
-        sentences.append(translate("There is no peace yet, and this front is what counts."))
+        sentences.append(translate("The fighting goes on. Your score counts the front as it stands."))
     else:
         # A place that is held at the end may have been lost and retaken, so the headline names none as having held.
         fates = tuple("returned" if fate == "held" else fate for fate in after.fates)
@@ -182,7 +190,7 @@ def account_news(calendar: Calendar, account: CrisisAccount, office_before: floa
     stands = {state: came if state in senders else stayed for state in calendar.members()}
     if senders:
         allies = states_words(calendar.game.names, *map(calendar.game.names.state, sorted(senders)))
-        sentences.insert(0, translate("Troops were sent by {states}.", states=allies))
+        sentences.append(translate("Troops were sent by {states}.", states=allies))
     front = []
     for place, fate in zip((place for place in account.seen.places if place.worth > 0.0), account.fates, strict=True):
         stand = STANDS[STATUSES.get(fate, theatre.HELD)]

@@ -47,6 +47,8 @@ class Prompt(NamedTuple):
     question: Question
     pages: tuple[Page, ...]
     partners: frozenset[str]
+    fight: int = 0
+    """The serial of the crisis whose fight the player can command from here, or 0."""
 
 
 def partner_of(question: Question, move: Move) -> str:
@@ -87,7 +89,8 @@ def prompt_of(game: Game, question: Question, palette: str, headlines: str = "")
     if question.kind == VOTE and sum(not tile.caption.whom for tile in pages[0].tiles) == 1:
         ask = translate("Do you bargain before the vote?" if partners - {question.seat} else "Only the vote is left")
         pages = (pages[0]._replace(ask=ask),)
-    return Prompt(question, pages, partners)
+    fight = next((brief.crisis for brief in briefs if brief.front), 0)
+    return Prompt(question, pages, partners, fight)
 
 
 def _page_of(game: Game, question: Question, brief: Brief, palette: str) -> Page:

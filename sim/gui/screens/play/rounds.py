@@ -76,9 +76,10 @@ class Rounds:
             narration.note(question)
         report, prompt = narration.catch_up(question, answer, palette), None
         if question is not None:
-            prompt = prompt_of(game, question, palette, "" if report.aside else narration.headlines(question.seat))
+            has_result = any(block.heading for block in report.aside)
+            prompt = prompt_of(game, question, palette, "" if has_result else narration.headlines(question.seat))
             first, *others = prompt.pages
-            first = first._replace(stage=first.stage._replace(tally=(*report.aside, *first.stage.tally)))
+            first = first._replace(stage=first.stage._replace(tally=(*first.stage.tally, *report.aside)))
             prompt = prompt._replace(pages=(first, *others))
         header = header_of(game, question.seat if question else seat, report.shifts)
         current = len(beats) + report.current if report.beats else 0

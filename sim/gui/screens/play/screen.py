@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, Protocol
 
 from sim.game.session import Game
 from sim.game.turns.briefing import bargain_captions
-from sim.game.turns.questions import FIGHT, HAND, PASS, WAR_KINDS, IllegalMove
+from sim.game.turns.questions import FIGHT, HAND, PASS, IllegalMove
 from sim.gui.i18n import text_languages, translate
-from sim.gui.kit.boxes import Box
+from sim.gui.kit.boxes import Box, centred
 from sim.gui.kit.core import Ui
 from sim.gui.kit.scenes import NIGHT
 from sim.gui.kit.widgets import button
@@ -36,8 +36,8 @@ HEADING, TILES = 38.0, 112.0
 FOOT = HEADING + TILES + 12.0
 MOST_TILES, MOST_BARGAINS, HASTE = 4, 3, 1.5
 """The answers and the bargains that are shown at a time, and how much faster than for a spectator a beat plays."""
-STARTLED = 0.35
-"""Seconds for which a new round or question ignores input, which was meant for what came before."""
+STARTLED, UNREAD = 0.35, 1.2
+"""Seconds for which a new screen ignores input that was meant for the last, and those if answers take the place of answers."""
 BEAT_SOUNDS = {APPEAL: "drum", DEPLOYMENT: "engines"}
 
 
@@ -54,6 +54,12 @@ def foot_of(ui: Ui) -> tuple[Box, Box]:
     """Return the boxes of the heading and of the answers."""
     heading = Box(EDGE, ui.screen.h - FOOT, ui.screen.w - 2 * EDGE, HEADING - 6.0)
     return heading, heading._replace(y=heading.y + HEADING, h=TILES)
+
+
+def onward_box(ui: Ui) -> Box:
+    """Return the box of Continue. A question has its heading there, so one click too many answers nothing."""
+    heading, row = foot_of(ui)
+    return heading._replace(w=row.columns(MOST_TILES, GAP)[0].w, h=HEADING - 3.0)
 
 
 class PlayScreen:
@@ -173,7 +179,8 @@ class PlayScreen:
                 self._begin_round(ui)
                 self._collect(self.app.waits_for_queries)
             if self.round is not None and self._prepared_for is None:
-                self._prepared_for, ui.deaf_until = self._position(ui), ui.instant + STARTLED
+                self._prepared_for = self._position(ui)
+                ui.deaf_until = ui.instant + (STARTLED if self.round.beats or self.round.prompt is None else UNREAD)
         if (shown := self.round) is None:
             self._draw_waiting(ui)
         elif not self._is_busy and self.exits.show_fall(self.table.game):
@@ -237,7 +244,7 @@ class PlayScreen:
         ui.middle_text(foot_of(ui)[1], translate("Time passes …"), 18, ui.colours.second)
 
     def _draw_onward(self, ui: Ui, control: Control, box: Box | None = None) -> None:
-        box = box or Box(ui.screen.centre[0] - 150.0, ui.screen.h - 58.0, 300.0, 44.0)
+        box = box or onward_box(ui)
         if button(ui, f"play.{control.id}", box, control.label, control.icon, primary=True, default=True, size=18) or ui.take(
             control.key
         ):
@@ -251,30 +258,27 @@ class PlayScreen:
         steps = len(stage.call_order) + 1
         moment = Moment(min(steps, int(played / ballot_seconds(stage))), min(1.0, played / JOURNEY_SECONDS))
         day = round(beat.day + moment.progress * (beat.last_day - beat.day))
-        self._draw_stage(ui, stage, min(day, shown.prompt.question.day.toordinal()) if shown.prompt else day, moment)
+        self._draw_stage(ui, stage, day, moment)
         past = [stop for stop in shown.stops if stop.day <= (beat.opened or beat.day)]
         if past and beat.name != NEWS and not shown.header.course and not stage.aftermath:
-            line = Box(EDGE, ui.screen.h - 66.0 - TIMELINE, ui.screen.w - 2 * EDGE, TIMELINE)
+            line = Box(EDGE, ui.screen.h - 12.0 - TIMELINE, ui.screen.w - 2 * EDGE, TIMELINE)
             draw_timeline(ui, line, past, len(past) - 1, is_decided=beat.name in (DEPLOYMENT, OUTCOME, BRIDGE))
         blocks = (answer_block(self._answer), *stage.aftermath) if shown.header.course and self._answer else stage.aftermath
-        box = self._draw_aftermath(ui, blocks)
-        if not blocks:  # below the timeline, and still under the pointer
-            box = box._replace(y=ui.screen.h - 58.0, h=44.0)
+        self._draw_aftermath(ui, blocks)
         if stage.call_order and moment.called < steps:
             hurry = partial(setattr, self, "_since", -1e9)
-            self._draw_onward(ui, Control("on", translate("Show all ballots"), "fast-forward", hurry, "space"), box)
+            self._draw_onward(ui, Control("on", translate("Show all ballots"), "fast-forward", hurry, "space"))
         else:
-            self._draw_onward(ui, Control("on", translate("Continue"), "arrow-right", self._go_on, "space"), box)
+            self._draw_onward(ui, Control("on", translate("Continue"), "arrow-right", self._go_on, "space"))
 
-    def _draw_aftermath(self, ui: Ui, blocks: Sequence[Block]) -> Box:
-        """Draw some blocks where the answers were, and return the box of the button beside them."""
-        *cells, last = foot_of(ui)[1].columns(MOST_TILES, GAP)
+    def _draw_aftermath(self, ui: Ui, blocks: Sequence[Block]) -> None:
+        """Draw some blocks where the answers were."""
+        cells = foot_of(ui)[1].columns(MOST_TILES, GAP)
         if not self._header.course and any(block.detail for block in blocks):  # causes take all the room that there is
-            cells = cells[0]._replace(w=cells[-1].right - cells[0].x).columns(len(blocks), GAP)
+            cells = foot_of(ui)[1].columns(len(blocks), GAP)
         for index, (block, cell) in enumerate(zip(blocks, cells, strict=False)):
             ui.panel(cell, 10)
             draw_block(ui, f"aftermath.{index}", block, cell.inset(16.0, 12.0))
-        return last
 
     def _go_on(self) -> None:
         self.beat, self._since = self.beat + 1, self.app.now
@@ -333,7 +337,7 @@ class PlayScreen:
             ui.middle_text(row, translate("You have no offer to make here now."), 16, ui.colours.second)
         controls = self._side_controls(prompt, page, len(tiles))
         if not tiles and not self.selected:  # as in a fight, whose orders need the battle map
-            self._draw_onward(ui, controls.pop(0))
+            self._draw_onward(ui, controls.pop(0), centred(row, 300.0, 44.0))
         draw_row(ui, "play", heading, (), controls, is_quiet=True)
         flag_of = {state: seat.flag for state, seat in seats.items()}
         if stage is page.stage or not self._words:
@@ -359,9 +363,9 @@ class PlayScreen:
             return [*controls, Control("back", translate("Back"), "arrow-left", self._escape, "backspace")]
         if len(prompt.pages) > 1:
             controls.append(Control("page", translate("Next card"), "skip-forward", partial(self._turn_page, prompt), "n"))
-        if kind in (FIGHT, *WAR_KINDS):
+        if prompt.fight:
             label = translate("Give orders") if kind == FIGHT else translate("Take command")
-            open_battle = partial(self.exits.open_map, self.view, BATTLE, int(prompt.question.turn.subject))
+            open_battle = partial(self.exits.open_map, self.view, BATTLE, prompt.fight)
             controls.append(Control("command", label, "swords", open_battle, "o"))
         if all(tile.id != PASS for tile in page.tiles):
             label = translate(

@@ -26,6 +26,7 @@ from sim.gui.screens.scene.stage import MapView, Seat, Spot
 from sim.presentation.flags import flag_code
 from sim.report.invented_names import Name, spell
 from sim.report.names import sentence_case
+from sim.report.wars.fronts import open_wars
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.vocab import kinds
@@ -35,6 +36,7 @@ from sim.world.layout import Setting
 
 ENEMY = Look("enemy", "", (176, 58, 48))
 TARGET = Look("target", "", (104, 168, 240))
+OUTSIDER = Look("outsider", "", (168, 160, 148))
 PLAYED = Look("played", "", (196, 160, 72))
 CRISIS_ICONS = {
     kinds.UNREST: "flame", kinds.TERROR: "bomb", kinds.TRAFFICKING: "package", kinds.DISASTER: "waves", kinds.PRESSURE: "zap",
@@ -149,7 +151,8 @@ class Chamber:
         present, ground = self.space.world.states["present"], self.scenario.states
         others = [state for state, code in enumerate(self.names.states) if present[state] and ground[code].territory]
         others = sorted(set(others) - {target, enemy}, key=lambda state: degrees_apart(at, self.capital_of(state)))[:NEIGHBOURS]
-        tones = dict.fromkeys([enemy] if enemy >= 0 else [], "danger") | dict.fromkeys([target] if site.town else [], "text")
+        hostile, parties = self._enemies(target, enemy), [enemy] * (enemy >= 0) + [target] * bool(site.town)
+        tones = {state: "danger" if state in hostile else "text" for state in parties}
         tones |= dict.fromkeys(others, "second")
         return (
             place,
@@ -173,12 +176,20 @@ class Chamber:
         capitals = [self.capital_of(state) for state in self.members or range(len(self.names.states))]
         return self.map_of(capitals, palette, enemy=enemy)
 
+    def _enemies(self, target: int, attacker: int) -> set[int]:
+        """Return the states at war with a player and the attacker in a crisis; its target instead, if a player attacks."""
+        played = {state for state, is_played in enumerate(self.space.world.states["played"]) if is_played}
+        at_war = (state for parties in open_wars(self.space.world).values() if parties & played for state in parties)
+        return {*at_war, target if attacker in played else attacker} - played - {-1}
+
     def map_of(self, subject: Iterable[Place], palette: str, target: int = -1, enemy: int = -1) -> MapView:
-        """Return the map around some places, with the members, the players, the `target` and its `enemy` in their own colours."""
+        """Return the map around some places, in which `enemy` attacks `target`. Only members that are no enemies are blue."""
         looks, states, entry = membership(palette), self.names.states, self.scenario.map
-        allied = frozenset(states[state] for state in self.attending)
+        hostile = self._enemies(target, enemy)
+        allied = frozenset(states[state] for state in self.attending if state not in hostile)
         styles = dict.fromkeys(entry.wastelands, WASTELAND) | dict.fromkeys(allied, looks["member"])
-        styles |= {states[state]: look for state, look in ((target, TARGET), (enemy, ENEMY)) if state >= 0}
+        styles |= {states[target]: TARGET if target in self.members else OUTSIDER} if target >= 0 else {}
+        styles |= {states[state]: ENEMY for state in hostile}
         styles |= {state: PLAYED for state, is_played in zip(states, self.space.world.states["played"], strict=True) if is_played}
         ground = BaseLayer(
             *self._territory.in_run(self.snapshot), tuple(sorted(styles.items())), looks["neutral"], allied,

@@ -55,7 +55,7 @@ def rule_name(rule: RuleInForce) -> str:
     """Return a rule as the end of a phrase: "by consensus"."""
     if rule.rule == "leader":
         return translate("by the leading power")
-    return translate("by consensus") if rule.rule in ("consensus", "unanimity") else translate("by ballot")
+    return translate("by consensus") if rule.rule in ("consensus", "unanimity") else translate("by majority")
 
 
 def verdict_of(chamber: Chamber, ruling: RulingView) -> Block:
@@ -74,6 +74,7 @@ def verdict_of(chamber: Chamber, ruling: RulingView) -> Block:
     else:
         result = translate(VERDICT_WORDS[ruling.verdict])
     heading = translate("Roll call, {rule}", rule=rule_name(rule_of(chamber, ruling)))
+    heading = translate("An informal count") if ruling.verdict == "withdrawn" else heading
     return Block(heading, result, "good" if ruling.passed else "danger")
 
 
@@ -90,13 +91,15 @@ def _card_after(chamber: Chamber, ruling: RulingView, asking: Card) -> Card:
         states = chamber.in_sentence(*against)
         text = translate("{states} {states:sg=says|pl=say} no." if ruling.no else "{states} would say no.", states=states)
     else:
-        text = translate("Nobody says no.") if ruling.refused is None else ""
+        text = translate("Nobody says no.") if ruling.refused is None and ruling.verdict != "withdrawn" else ""
     text = sentence_case(text)
     if ruling.crisis and ruling.target is not None and ruling.refused is None:
         state, text = chamber.in_sentence(chamber.names.state(ruling.target)), f"{asking.title}\n{text}"
         if ruling.claim is not None or kinds.INSTRUMENTS.index(ruling.instrument) in kinds.TROOPS:
             title = translate("Troops for {state}" if ruling.passed else "No troops for {state}", state=state)
             title = translate("The charter allows troops") if ruling.passed and ruling.claim is not None else title
+        elif ruling.verdict == "withdrawn":
+            title = translate("The request is dropped")
         else:
             title = translate("The council agrees" if ruling.passed else "The council refuses")
         title = translate("The money is not found") if ruling.verdict == kinds.VERDICTS[kinds.NOBODY_PAYS] else title
@@ -113,14 +116,14 @@ def sequel_words(names: Names, ruling: RulingView) -> str:
     """Return what follows from a vote, in a sentence."""
     if ruling.claim is not None and ruling.verdict != "none":
         if ruling.passed:
-            return translate("The charter now allows troops. Next, the council votes on sending them.")
-        return translate("The charter still rules out these troops. Next, the council turns to lesser help.")
+            return translate("The charter now allows troops, if the council agrees to send them.")
+        return translate("The charter still rules out these troops. Lesser help is still possible.")
     if ruling.passed and kinds.INSTRUMENTS.index(ruling.instrument) in kinds.TROOPS:
         return translate("Each member now decides whether to send troops.")
     if ruling.passed:
         return translate("It takes effect today.")
     if not ruling.is_last:
-        return translate("Next, the council votes on a lesser measure.")
+        return translate("A lesser measure is still possible.")
     if ruling.target and ruling.crisis:
         state = names.text("states", names.state(ruling.target))
         return translate("{state} gets no help: its resentment grows and the alliance loses credibility.", state=state)
@@ -164,7 +167,9 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
     seats = [seat._replace(reason="") if is_played[state] else seat for seat, state in zip(seats, states, strict=True)]
     order = sorted(ruling.votes, key=lambda vote: (choice_of(vote) in ("no", "against"), -vote.probability))
     is_on_article = ruling.sought == "collective_defence" and (ruling.claim is not None or ruling.instrument == ruling.sought)
-    if is_on_article:
+    if ruling.verdict == "withdrawn":
+        kicker = translate("Behind closed doors")
+    elif is_on_article:
         kicker = translate("The vote on {article}", article=chamber.article)
     elif chamber.council == chamber.snapshot.focus:
         kicker = translate("The council votes")

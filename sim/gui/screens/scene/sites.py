@@ -57,6 +57,6 @@ def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site
 def _standing(worst: PlaceSeen, town: str) -> str:
     if worst.status == "held":
         return translate("The line holds so far")
-    if worst.name == town or worst.name[:1].islower():  # the label names it already, or it has no name of its own
+    if worst.name in (town, "") or worst.name[:1].islower():  # the label names it already, or it has no name of its own
         return translate("Ground is lost" if worst.status == "lost" else "Under attack")
     return translate("Lost: {place}" if worst.status == "lost" else "Under attack: {place}", place=worst.name)

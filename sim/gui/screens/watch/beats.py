@@ -8,7 +8,8 @@ import numpy as np
 
 from sim.compiler import call
 from sim.engine.run import Ruling
-from sim.game.watch.episodes import Contingent, Episode
+from sim.game.watch.episodes import MUSTER, Contingent, Episode
+from sim.game.watch.senders import force_index
 from sim.game.watch.story import Story
 from sim.gui.date_format import format_day
 from sim.gui.i18n import chosen, translate, translate_plural
@@ -23,6 +24,7 @@ from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.roll_call import leaning_of, roll_call_stage
 from sim.gui.screens.scene.stage import Block, Card, Journey, Stage, Stance
 from sim.gui.screens.watch import results
+from sim.gui.screens.watch.non_senders import stance_at_home
 from sim.report.appeals import MANY
 from sim.report.names import instrument_words, sentence_case
 from sim.report.phrases import BECAUSE
@@ -31,6 +33,7 @@ from sim.report.ruling_view import RulingView, decided
 from sim.report.rulings import leanings
 from sim.report.script import crises_off_land, outcome_to_tell
 from sim.report.sentences import EventContext, describe_event
+from sim.report.wars.fronts import front_words, open_wars
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import translatable
 from sim.vocab import contingents, deeds, kinds, law
@@ -59,6 +62,8 @@ class Beat(NamedTuple):
 
     Attributes:
         opened: The first day of its crisis, if a game tells it; else 0.
+        ahead: If it looks ahead, past the next crisis's appeal, the days since the beat before it; else None.
+        crisis: The serial of its crisis, or 0.
     """
 
     name: str
@@ -66,6 +71,8 @@ class Beat(NamedTuple):
     day: int
     last_day: int
     opened: int = 0
+    ahead: int | None = None
+    crisis: int = 0
 
 
 def chamber_on(history: Story, day: int, council: int) -> Chamber:
@@ -82,8 +89,10 @@ def shown_ruling(vote: Ruling, names: Names) -> RulingView:
 
 def wait_words(days: int, is_exact: bool) -> str:
     """Return how long a contingent takes to arrive, without a figure unless it `is_exact`."""
+    if days <= 0:
+        return translate("Already there")
     if is_exact:
-        return translate_plural("{n} day away", "{n} days away", days)
+        return translate_plural("{n} day's travel", "{n} days' travel", days)
     return next((translate(words) for most, words in WAITS.items() if days <= most), translate("Over a month away"))
 
 
@@ -113,19 +122,22 @@ class EpisodeBeats:
 
     def beat(self, name: str) -> Beat | None:
         """Return one of the four beats. There is no roll call without a vote on help, and no deployment without troops."""
-        if name == ROLL_CALL:
-            return self._roll_call() if self.episode.answer != "no appeal" else None
-        if name == DEPLOYMENT:
-            return self._deployment() if self.episode.helpers else None
-        return self._appeal() if name == APPEAL else self._outcome()
+        if (name == ROLL_CALL and self.episode.answer == "no appeal") or (name == DEPLOYMENT and not self.episode.helpers):
+            return None
+        beat = {APPEAL: self._appeal, ROLL_CALL: self._roll_call, DEPLOYMENT: self._deployment, OUTCOME: self._outcome}[name]()
+        return beat and beat._replace(crisis=self.episode.serial)
 
     def _sentence(self, row: np.record) -> str:
         return sentence_case(describe_event(EventContext(row, self.chamber.names, language=chosen["language"])))
 
+    @property
+    def title(self) -> str:
+        """The name of the crisis, or the sentence of its outbreak."""
+        return self.chamber.names.title(self.event, is_plain=self._is_plain()) or self._sentence(self.episode.opening)
+
     # -- the appeal --
     def _appeal(self) -> Beat:
         episode, chamber = self.episode, self.chamber
-        title = chamber.names.title(self.event, is_plain=self._is_plain()) or self._sentence(episode.opening)
         values = {"state": self.target, "organisation": chamber.called}
         if episode.appeal is None:
             kicker, stance = translate("No appeal"), Stance(translate("Does not ask"), "minus", "second")
@@ -138,10 +150,10 @@ class EpisodeBeats:
         sentences = [self._treaty_to_come(), text, self._proposal()]
         text = " ".join(sentence_case(sentence) for sentence in sentences if sentence)
         kicker = translate("Outside the alliance") if episode.appeal is None and episode.target not in chamber.members else kicker
-        card = Card(self.picture, kicker, title, sentence_case(text), sentence_case(self._law()))
+        card = Card(self.picture, kicker, self.title, sentence_case(text), sentence_case(self._law()))
         seats = chamber.seats(chamber.attending, {}, worried=episode.target)
         stage = Stage(card, self.view, seats, (Block("", detail=self.origin),) if self.origin else (), self.spots)
-        day = episode.day if episode.appeal is None else int(episode.appeal["day"])
+        day = episode.asked_on
         memories, stances = self._memories(), self._leanings()
         stances = {state: (stances.get(state), memories.get(state, "")) for state in stances.keys() | memories.keys()}
         stances[chamber.names.states[episode.target]] = stance, ""
@@ -256,25 +268,26 @@ class EpisodeBeats:
 
     # -- the deployment --
     def _deployment(self) -> Beat:
-        episode = self.episode
-        day = int(self._order_of(episode.helpers[0])["day"])
-        seen_on = max(int(self._order_of(one)["day"]) for one in episode.helpers) + 2  # by then every member has answered
+        episode, vote = self.episode, self.episode.roll_call
+        day = max(int(self._order_of(episode.helpers[0])["day"]), episode.asked_on)
+        day = day if vote is None or episode.answer == "no appeal" else max(day, int(vote.ruling.day))
+        seen_on = max(int(self._order_of(one)["day"]) for one in episode.helpers) + MUSTER
         chamber, last_day = chamber_on(self.history, seen_on, episode.council), max(one.first_day for one in episode.helpers)
+        last_day = max(day, last_day if episode.ending is None else min(last_day, int(episode.ending["day"])))
         journeys = [self._journey(chamber, one, day, last_day, index < MOST_FIGURES) for index, one in enumerate(episode.helpers)]
-        entry, at_home = (
-            self.history.scenario.organisations[chamber.names.organisations[episode.council]],
-            translate("Sends none"),
-        )
+        entry = self.history.scenario.organisations[chamber.names.organisations[episode.council]]
         stances = {
-            chamber.names.states[state]: (Stance(at_home, "minus", "second"), "")
+            chamber.names.states[state]: stance_at_home(chamber.space.world, episode, state)
             for state in chamber.members
             if not entry.one_army
         }
         stances[chamber.names.states[episode.target]] = Stance(translate("Waits for them"), "hourglass", "blue"), ""
         for one in reversed(episode.helpers):  # a patron's seat shows its contingent, if it has one
-            when = wait_words(one.first_day - day, is_exact=2 * len(journeys) <= MOST_FIGURES)
+            reason = wait_words(one.first_day - day, is_exact=2 * len(journeys) <= MOST_FIGURES)
+            if one is not episode.own_help and episode.choice_of(one.state) in (kinds.NO, kinds.ABSTAIN, kinds.ABSENT):
+                reason = translate("The decision binds it too")
             label = translate("Comes on its own" if one is episode.own_help else "Sends troops")
-            stances[chamber.names.states[one.state]] = Stance(label, "check", "good"), when
+            stances[chamber.names.states[one.state]] = Stance(label, "check", "good"), reason
         tips = {chamber.names.states[one.state]: way.tip for one, way in [*zip(episode.helpers, journeys, strict=True)][::-1]}
         seats = tuple(
             seat._replace(tip=tips.get(seat.state, seat.tip))
@@ -285,7 +298,7 @@ class EpisodeBeats:
         card = Card(picture, translate("Deployment"), translate("They are coming"), " ".join(texts), tone="good")
         view = chamber.map_of([place for one in journeys for place in one.course], self.palette, episode.target, self.enemy)
         stage = Stage(card, view, seats, tally, (self.spots[0]._replace(detail=""),), tuple(journeys))
-        return Beat(DEPLOYMENT, stage.with_stances(stances), day, last_day)
+        return Beat(DEPLOYMENT, stage.with_stances(stances), day, min(last_day, self.history.last_day))
 
     def _forces_told(self, chamber: Chamber, rapid_force: str) -> Iterator[tuple[str, Block]]:
         """Yield a sentence and a count for the council's force, and then for the patron's own troops."""
@@ -318,12 +331,9 @@ class EpisodeBeats:
         return sent if sent is not None and contingent is self.episode.own_help else self.episode.forces[0]
 
     def _journey(self, chamber: Chamber, contingent: Contingent, day: int, last_day: int, has_number: bool) -> Journey:
-        world, state, forces = chamber.space.world, contingent.state, chamber.space.world.deployments
-        is_its = forces["serial"] == self._order_of(contingent)["subject"]
-        if contingent is self.episode.own_help:
-            is_its = (forces["serial"] > 0) & (forces["organisation"] < 0) & (forces["crisis"] == self.episode.serial)
-        slots = np.flatnonzero(is_its)
-        route, unit = (int(world.contingents[field][slots[0], state]) if len(slots) else -1 for field in ("route", "unit"))
+        world, state = chamber.space.world, contingent.state
+        force = force_index(world, self._order_of(contingent))
+        route, unit = (int(world.contingents[field][force, state]) if force >= 0 else -1 for field in ("route", "unit"))
         home = int(world.units["home"][unit]) if unit >= 0 else -1
         origin = self.episode.target if route == contingents.IN_COUNTRY else home if home >= 0 else state
         course = (self._sea_lane(origin) if route == contingents.SEA else ()) or (chamber.capital_of(origin),)
@@ -348,21 +358,25 @@ class EpisodeBeats:
         return course_of(min(routes, key=lambda one: one.days), *ends) if routes else ()
 
     # -- the outcome --
+    def outcome_title(self, later: Chamber) -> str:
+        """Return how the crisis ended. `later` is a day after that, on which another war of the same states may go on."""
+        episode, history = self.episode, self.history
+        if episode.ending is None:
+            return translate("The crisis is not over when this history ends")
+        if episode.outcome is None:
+            return self._sentence(episode.ending)
+        is_open_land = crises_off_land(history.scenario, history.names).get(self.event) is False
+        row = outcome_to_tell(episode.opening, episode.ending, is_open_land)
+        row.value = 0.0  # the deaths stand on the map
+        context = EventContext(episode.ending, later.names, language=chosen["language"])
+        return sentence_case(front_words(open_wars(later.space.world), context)) or self._sentence(row)
+
     def _outcome(self) -> Beat:
         episode, history = self.episode, self.history
         day = history.last_day if episode.ending is None else int(episode.ending["day"])
         day = max([day, *(int(one.ruling.day) for one in episode.rulings)])
         chamber = chamber_on(history, day + 2, episode.council)
-        if episode.ending is None:
-            title = translate("The crisis is not over when this history ends")
-        elif episode.outcome is None:
-            title = self._sentence(episode.ending)
-        else:
-            is_open_land = crises_off_land(history.scenario, history.names).get(self.event) is False
-            row = outcome_to_tell(episode.opening, episode.ending, is_open_land)
-            row.value = 0.0  # the deaths stand on the map
-            title = self._sentence(row)
-        card = Card(self.picture, translate("Outcome"), title, self._memory(chamber), tone="gold")
+        card = Card(self.picture, translate("Outcome"), self.outcome_title(chamber), self._memory(chamber), tone="gold")
         tally = [results.result_of(episode, translate("In this history"))]
         tally += [
             Block("", detail=self.origin) if self.occasion is None else results.recorded_result(self.occasion, episode.kind)
@@ -371,13 +385,15 @@ class EpisodeBeats:
         view = chamber.map_of([self.spots[0].at], self.palette, episode.target, self.enemy)
         tone = {HELD_OUT: "good", SETTLED: "blue", None: "blue"}.get(episode.outcome, "danger")
         dead = "" if episode.ending is None or episode.outcome is None else results.dead_words(float(episode.ending["value"]))
+        if dead and self.occasion is not None and self.occasion.is_historical:
+            dead = translate("{dead} (simulated)", dead=dead)
         place = self.spots[0]._replace(detail=dead)
         place = place if episode.ending is None else place._replace(icon="flag", tone=tone)
         stage = Stage(card, view, chamber.seats(members, {}), tuple(tally), (place, *self.spots[1:]))
         return Beat(OUTCOME, stage.with_stances(self._deeds()), day, day)
 
     def _deeds(self) -> dict[str, tuple[Stance, str]]:
-        """Return what each member did: it came, or how it voted."""
+        """Return what each member did: it sent troops, or how it voted."""
         words = {
             kinds.YES: Stance(translate("Voted yes"), "check", "second"),
             kinds.NO: Stance(translate("Voted no"), "x", "danger"),
@@ -386,15 +402,15 @@ class EpisodeBeats:
         }
         vote = self.episode.roll_call if self.episode.answer != "no appeal" else None
         choices = [] if vote is None else vote.votes["choice"].tolist()
-        stances = {state: words[choice] for state, choice in enumerate(choices) if choice in words}
-        if self.episode.own_help is not None:
-            stances[self.episode.own_help.state] = Stance(translate("Came on its own"), "plane-landing", "good")
-        stances |= {
-            contingent.state: Stance(translate("Came"), "plane-landing", "good") for contingent in self.episode.contingents
-        }
-        return {
-            self.history.names.states[state]: (stance, "") for state, stance in stances.items() if state != self.episode.target
-        }
+        stances = {state: (words[choice], "") for state, choice in enumerate(choices) if choice in words}
+        for one in reversed(self.episode.helpers):
+            if one.state in self.episode.arrived:
+                label = translate("Came on its own" if one is self.episode.own_help else "Came")
+                stances[one.state] = Stance(label, "plane-landing", "good"), ""
+            else:
+                reason = "" if self.episode.ending is None else translate("Over before they came")
+                stances[one.state] = Stance(translate("Sent troops"), "plane", "good"), reason
+        return {self.history.names.states[state]: deed for state, deed in stances.items() if state != self.episode.target}
 
     def _memory(self, chamber: Chamber) -> str:
         """Return what the target remembers of this crisis, if that now weighs most in its ledger for some member."""
@@ -404,11 +420,13 @@ class EpisodeBeats:
         noes = [] if vote is None else np.flatnonzero(vote.votes["choice"] == kinds.NO).tolist()
         against = [state for state in noes if is_recent[state] and ledger["deed"][state] == deeds.VOTED_AGAINST]
         if against and against == noes and len(noes) <= MANY:
-            memory = translate("{state} will remember the no of {states}.", state=self.target, states=chamber.in_sentence(*noes))
+            memory = translate(
+                "{state} will remember that {states} said no.", state=self.target, states=chamber.in_sentence(*noes)
+            )
         elif against:
             memory = translate("{state} will remember who voted against it.", state=self.target)
         elif self.episode.helpers and (is_recent & (ledger["deed"] == deeds.SENT_TROOPS)).any():
-            memory = translate("{state} will remember who came.", state=self.target)
+            memory = translate("{state} will remember who sent troops.", state=self.target)
         else:
             memory = ""
         return sentence_case(memory)

@@ -1,19 +1,22 @@
 """The stages between crises: a history's opening, what has happened since the last crisis, and its ending."""
 
 from datetime import date
+from fnmatch import fnmatchcase
 from itertools import groupby
 
 import numpy as np
 
+from sim.game.watch.episodes import Episode
 from sim.game.watch.history import History
 from sim.game.watch.story import Story
 from sim.gui.i18n import chosen, translate, translate_plural
 from sim.gui.place_names import localised_name
-from sim.gui.screens.scene.chamber import Chamber
+from sim.gui.screens.scene.chamber import CRISIS_ICONS, Chamber
 from sim.gui.screens.scene.stage import Block, Card, Stage, Stance
-from sim.gui.screens.watch.beats import BRIDGE, Beat, chamber_on
+from sim.gui.screens.watch.beats import BRIDGE, Beat, EpisodeBeats, chamber_on
 from sim.report.names import sentence_case
 from sim.report.sentences import EventContext, describe_event
+from sim.report.wars.fronts import open_wars
 from sim.utils.messages import translatable
 from sim.vocab import kinds, law
 from sim.vocab.theatre import GOVERNMENT_FALLEN
@@ -21,27 +24,34 @@ from sim.vocab.theatre import GOVERNMENT_FALLEN
 ICONS = {
     kinds.E_DISSOLVED: "split", kinds.E_SPLIT: "split", kinds.E_MERGED: "merge", kinds.E_LEFT: "log-out",
     kinds.E_NOT_RENEWED: "log-out", kinds.E_EXPELLED: "log-out", kinds.E_SUSPENDED: "snowflake", kinds.E_FROZE: "snowflake",
-    kinds.E_IN_FORCE: "signature", kinds.E_JOINED: "users", kinds.E_UNFROZE: "users", kinds.E_OUTCOME: "flame",
-    kinds.E_CRISIS_OPENED: "swords", kinds.E_FORCE_CREATED: "shield",
+    kinds.E_JOINED: "users", kinds.E_UNFROZE: "users", kinds.E_OUTCOME: "flame", kinds.E_CRISIS_OPENED: "swords",
+    kinds.E_HAPPENED: "landmark", kinds.E_IN_FORCE: "signature", kinds.E_FORCE_CREATED: "shield",
 }  # fmt: skip
 """The kinds of event that a bridge tells, the weightiest first."""
+FOUNDING = {ICONS[kinds.E_IN_FORCE], ICONS[kinds.E_JOINED]}
+"""The icons of the news that is not worth a screen between the opening and the first crisis."""
 DEPARTURES = {
     kinds.FROZEN: Stance(translatable("Stays away"), "snowflake", "blue"),
     kinds.SUSPENDED: Stance(translatable("Suspended"), "ban", "bad"),
     kinds.LEAVING: Stance(translatable("Is leaving"), "log-out", "bad"),
 }
 TIMES = translatable(("once", "twice"))
-MOST_LINES, MOST_NAMES = 4, 6
+MOST_LINES, MOST_WORDS, MOST_NAMES = 4, 60, 6
 FULL_SCALE = 0.85
 """The intensity from which a war that a member begins is news."""
 
 
-def _news(history: Story, chamber: Chamber, since: int, until: int) -> tuple[tuple[str, str], ...]:
-    """Return who joined, left or fell in some days, as (icon, sentence) in order of time."""
+def _news(history: Story, chamber: Chamber, since: int, until: int, palette: str) -> tuple[tuple[str, str], ...]:
+    """Return who joined, left or fell in some days, and the folded crises, as (icon, sentence) in order of time."""
     events, shown = history.events, {episode.serial for episode in history.episodes}
     founded_on = events["day"][(events["kind"] == kinds.E_IN_FORCE) & (events["organisation"] == history.focus)]
+    folded, headlines = {one.serial: one for one in history.folded if one.day >= since}, _headlines(history)
 
     def is_news(row: np.record) -> bool:
+        if row.kind == kinds.E_HAPPENED:
+            return row.serial in headlines
+        if row.kind in (kinds.E_CRISIS_OPENED, kinds.E_OUTCOME) and row.subject in folded:
+            return row.kind == kinds.E_CRISIS_OPENED
         if row.kind == kinds.E_OUTCOME:
             return row.detail == GOVERNMENT_FALLEN and row.who in chamber.members and row.subject not in shown
         if row.kind == kinds.E_CRISIS_OPENED:
@@ -61,13 +71,54 @@ def _news(history: Story, chamber: Chamber, since: int, until: int) -> tuple[tup
 
     indices = np.flatnonzero(np.isin(events["kind"], [*ICONS]) & (events["day"] >= since) & (events["day"] < until))
     rows = sorted(filter(is_news, (events[index] for index in indices)), key=occasion)
-    groups = sorted([[*group] for _, group in groupby(rows, key=occasion)][:MOST_LINES], key=lambda group: group[0].serial)
-    return tuple((ICONS[group[0].kind], _line(chamber, group)) for group in groups)
+    lines: list[tuple[int, str, str]] = []
+    for group in [[*group] for _, group in groupby(rows, key=occasion)][:MOST_LINES]:
+        first, icon = group[0], ICONS[group[0].kind]
+        if first.kind == kinds.E_CRISIS_OPENED and first.subject in folded:
+            episode = folded[first.subject]
+            icon, text = CRISIS_ICONS.get(episode.kind, icon), _summary(EpisodeBeats(history, episode, palette), chamber)
+        else:
+            text = _line(chamber, group)
+        if not lines or len(" ".join([text, *(line for *_, line in lines)]).split()) <= MOST_WORDS:
+            lines.append((first.serial, icon, f"{date.fromordinal(first.day).year}: {sentence_case(text)}"))
+    return tuple((icon, line) for _, icon, line in sorted(lines))
+
+
+def _headlines(history: Story) -> set[int]:
+    """Return the serial of the first row that fits each entry of the scenario's `watch.news`. A game has its own headlines."""
+    entry, names = history.scenario.watch, history.names
+    if entry is None or not isinstance(history, History):
+        return set()
+    rows, serials = history.events[history.events["kind"] == kinds.E_HAPPENED], set()
+    for pattern in entry.news:
+        fitting = [index for index, name in enumerate(names.events) if fnmatchcase(name, pattern) and names.title(index)]
+        serials.update(rows["serial"][np.isin(rows["subject"], fitting)][:1].tolist())
+    return serials
+
+
+def _summary(beats: EpisodeBeats, today: Chamber) -> str:
+    """Return a folded crisis in a line: its title, its help, and its outcome if it is over and no part of a war that goes on."""
+    episode = beats.episode
+    sentences, parties = [beats.title.rstrip("."), _help_sentence(episode, beats.target)], {episode.target, beats.enemy}
+    is_over = episode.ending is not None and episode.ending["day"] < today.day
+    if is_over and episode.outcome is not None and parties not in open_wars(today.space.world).values():
+        sentences.append(beats.outcome_title(today))
+    return " ".join(f"{sentence_case(sentence)}." for sentence in sentences)
+
+
+def _help_sentence(episode: Episode, state: str) -> str:
+    if episode.contingents:
+        return translate("the allies send troops")
+    return translate(
+        "{state} does not ask the alliance" if episode.appeal is None else "{state} asks only for political support", state=state
+    )
 
 
 def _line(chamber: Chamber, rows: list[np.record]) -> str:
     first, states = rows[0], tuple(dict.fromkeys(int(row.who) for row in rows))
     names = chamber.names.on(first.day, first.serial)
+    if first.kind == kinds.E_HAPPENED:
+        return names.title(int(first.subject), is_plain=bool(first.detail))
     if first.kind == kinds.E_OUTCOME:
         first = first.copy()
         first.value = 0.0  # its deaths are not the news
@@ -77,19 +128,22 @@ def _line(chamber: Chamber, rows: list[np.record]) -> str:
         sentence = translate("{states} {states:sg=joins|pl=join} {organisation}", states=joining, organisation=called)
         if len(states) > MOST_NAMES:
             sentence = translate("{n} states join {organisation}", n=len(states), organisation=called)
-    return f"{date.fromordinal(first.day).year}: {sentence_case(sentence)}"
+    return sentence
 
 
 def bridge_before(history: History, index: int, palette: str) -> Beat | None:
     """Return what has changed before the episode with this index, or None if nothing has. Past the last, until the end."""
-    days = [history.first_day, *(episode.day for episode in history.episodes), history.last_day + 1]
-    return bridge_between(history, days[index], days[index + 1], palette)
+    since = history.next_appeal(index - 1) if index else history.first_day
+    bridge = bridge_between(history, since, history.next_appeal(index), palette)
+    if bridge is None or (index == 0 and {icon for icon, _ in bridge.stage.card.lines} <= FOUNDING):
+        return None
+    return bridge
 
 
 def bridge_between(history: Story, since: int, until: int, palette: str) -> Beat | None:
     """Return who joined, left or fell from one day until the morning of another, or None if nobody did."""
     chamber = chamber_on(history, until, history.focus)
-    if not (lines := _news(history, chamber, since, until)):
+    if not (lines := _news(history, chamber, since, until, palette)):
         return None
     card = Card("hall", translate("Meanwhile"), "", tone="gold", lines=lines)
     day = min(chamber.day, history.last_day)
@@ -121,22 +175,29 @@ def opening_of(history: History, palette: str) -> tuple[Beat, ...]:
         "hall", localised_name(history.scenario.title), translate("Who comes?"), sentence_case(text), note, "git-branch", "gold"
     )
     stage = Stage(card, chamber.alliance_map(palette), chamber.seats(chamber.members, {}))
-    stages, premise = [stage], history.scenario.premise
-    if premise and any(not occasion.is_historical for occasion in history.record.values()):
-        stages.insert(
-            0, stage._replace(card=Card("night", translate("An invented world"), "", localised_name(premise), tone="gold"))
-        )
-    return tuple(Beat(BRIDGE, one, chamber.day - 1, chamber.day - 1) for one in stages)
+    question, premise = Beat(BRIDGE, stage, chamber.day - 1, chamber.day - 1), history.scenario.premise
+    if not premise or all(occasion.is_historical for occasion in history.record.values()):
+        return (question,)
+    if (union := history.scenario.map.union) is not None:  # such a premise is about the union, whose members may be others
+        founded = chamber_on(history, history.first_day + 1, history.names.organisation(union))
+        chamber = founded if founded.members else chamber
+    card = Card("night", translate("An invented world"), "", localised_name(premise), tone="gold")
+    has_land = [bool(history.scenario.states[state].territory) for state in history.names.states]
+    seated = sorted(chamber.members, key=has_land.__getitem__)  # a union's own presidency comes first
+    stage = Stage(card, chamber.alliance_map(palette), chamber.seats(seated, {}))
+    return Beat(BRIDGE, stage, chamber.day - 1, chamber.day - 1), question
 
 
 def ending_of(history: History, palette: str) -> Beat:
     """Return the last stage of a history: its named ending, how often troops came, and what each member did."""
     chamber, ending = chamber_on(history, history.last_day + 1, history.focus), history.ending
-    asked = [episode for episode in history.episodes if episode.asked in kinds.TROOPS or episode.helpers]
+    asked = [episode for episode in history.grave_crises if episode.asked in kinds.TROOPS or episode.helpers]
     came = sum(bool(episode.helpers) for episode in asked)
     title, text = (_verdict(came, len(asked)), "") if ending is None else map(localised_name, (ending.title, ending.text))
     card = Card("night", translate("The ending"), title, text, tone="gold")
-    tally = (Block(translate("When troops were wanted, they came"), translate("{came} of {n} times", came=came, n=len(asked))),)
+    tally = (
+        Block(translate("When troops were wanted, they were sent"), translate("{came} of {n} times", came=came, n=len(asked))),
+    )
     stage = Stage(card, chamber.alliance_map(palette), chamber.seats(chamber.members, {}), tally if asked else ())
     if gone := _gone(history, chamber):
         stage = stage._replace(tally=(*stage.tally, Block(translate("Once in need, and now gone"), detail=gone)))
@@ -146,7 +207,7 @@ def ending_of(history: History, palette: str) -> Beat:
 
 def _gone(history: History, chamber: Chamber) -> str:
     """Return the states that have left their chairs at the end, after a crisis of their own; "" if there is none."""
-    targets = {one.target for one in history.episodes if one.target in chamber_on(history, one.day, history.focus).members}
+    targets = {one.target for one in history.grave_crises if one.target in chamber_on(history, one.day, history.focus).members}
     present = chamber.space.world.states["present"]
     gone = sorted(state for state in targets if present[state] and (state not in chamber.members or chamber.is_away(state)))
     return sentence_case(chamber.in_sentence(*gone)) if 0 < len(gone) <= MOST_NAMES else ""
@@ -156,15 +217,15 @@ def _verdict(came: int, asked: int) -> str:
     if not asked:
         return translate("The promise was never tested")
     if came == asked:
-        return translate("The allies always came")
-    return translate("The allies did not always come" if came else "The allies never came")
+        return translate("The allies always sent troops")
+    return translate("The allies did not always send troops" if came else "The allies never sent troops")
 
 
 def _record_of(history: History, chamber: Chamber, state: int) -> tuple[Stance | None, str]:
     """Return whether a member has left its chair, and how often it sent troops and refused help."""
     votes = [episode.roll_call for episode in history.episodes if episode.answer != "no appeal"]
     refused = sum(vote is not None and vote.votes["choice"][state] == kinds.NO for vote in votes)
-    came = sum(state != episode.target and state in (one.state for one in episode.helpers) for episode in history.episodes)
+    came = sum(state != episode.target and state in (one.state for one in episode.helpers) for episode in history.grave_crises)
     deeds = [translate("Sent troops {times}", times=_times(came))] if came else []
     deeds += [translate("Said no {times}", times=_times(refused))] if refused else []
     stance = DEPARTURES.get(int(chamber.space.world.seats["status"][chamber.council, state]))

@@ -26,7 +26,16 @@ def beats_of(history: History, act: int, palette: str) -> tuple[Beat, ...]:
         return opening_of(history, palette)
     bridge = bridge_before(history, act, palette)
     own = EpisodeBeats(history, history.episodes[act], palette) if act < len(history.episodes) else [ending_of(history, palette)]
-    return (*filter(None, [bridge]), *own)
+    return tuple(_looking_ahead([*filter(None, [bridge]), *own], history.next_appeal(act + 1)))
+
+
+def _looking_ahead(beats: list[Beat], horizon: int) -> Iterator[Beat]:
+    """Yield the beats of an act, and mark those after the day `horizon`, on which a later act begins."""
+    shown = min(beats[0].day, horizon)
+    for beat in beats:
+        is_ahead = beat.day > horizon
+        yield beat._replace(ahead=beat.day - shown) if is_ahead else beat._replace(last_day=min(beat.last_day, horizon))
+        shown = beat.day if is_ahead else min(beat.last_day, horizon)
 
 
 def is_by_ballot(history: History, episode: Episode) -> bool:
@@ -69,6 +78,7 @@ def _replay(history: History, act: int) -> Replay:
     after = find_again(before, other.events, other.rulings)
     if after is None:
         return Replay(history, act, before, None)
+    after = other.with_senders(after)
     other.include(after)
     return Replay(other, [one.serial for one in other.episodes].index(after.serial), before, after)
 

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from sim.game.briefs import wording
-from sim.game.watch.episodes import ADOPTED, Answer, Episode, is_about_troops
+from sim.game.watch.episodes import ADOPTED, MUSTER, Answer, Episode, is_about_troops
 from sim.gui.i18n import chosen, translate
 from sim.gui.screens.scene.stage import Block, Stance
 from sim.history.recorded_decisions import Occasion
@@ -36,8 +36,6 @@ RECORDED_HELP = {
 }  # fmt: skip
 """The measure for each of the record's labels short of troops."""
 MOST_SHARES = 3
-MUSTER = 2
-"""Days after a vote within which no contingent can be expected."""
 
 
 def answer_words(answer: Answer) -> str:
@@ -58,7 +56,7 @@ def troops_words(troops: float) -> str:
 
 
 def troops_of(episode: Episode) -> float:
-    """Return the troops that came. Each contingent is rounded, so that the parts add up."""
+    """Return the troops that the council sent. Each contingent is rounded, so that the parts add up."""
     return sum(round(contingent.troops) for contingent in episode.contingents)
 
 
@@ -92,7 +90,7 @@ def result_of(episode: Episode, heading: str) -> Block:
     """Return what came to the target's help, and how the crisis ended."""
     own = 0 if episode.own_help is None else round(episode.own_help.troops)
     if episode.contingents:
-        help = troops_words(troops_of(episode) + own)
+        help = translate("{n:,.0f} troops sent", n=troops_of(episode) + own)
     elif own:
         help = translate("{n:,.0f} troops of its patron", n=own)
     elif episode.granted in kinds.TROOPS:
@@ -112,7 +110,7 @@ def recorded_result(occasion: Occasion, kind: int) -> Block:
     else:
         help = _help_words(RECORDED_HELP.get(occasion.outcome, kinds.NO_INSTRUMENT), bool(occasion.asked_by))
     detail = "" if occasion.ended is None else outcome_words(theatre.OUTCOMES.index(occasion.ended), kind)
-    heading = translate("On record") if occasion.is_historical else translate("In the source")
+    heading = translate("On record") if occasion.is_historical else translate("In the original story")
     return Block(heading, help, "good" if occasion.outcome == "deployment" else "text", detail)
 
 

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Protocol
 from sim.game.watch.history import History
 from sim.game.watch.what_if import CONTINUATIONS
 from sim.gui.date_format import format_day
-from sim.gui.i18n import translate
+from sim.gui.i18n import chosen, translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.scenes import NIGHT
@@ -17,6 +17,8 @@ from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
 from sim.gui.screens.watch.programme import OPENING, Act, Programme, Replay
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_beats, draw_timeline
+from sim.report.appeals import format_delay
+from sim.report.names import sentence_case
 from sim.utils.messages import translatable
 from sim.vocab.number_format import percent
 
@@ -39,6 +41,7 @@ class Exits(Protocol):
     def open_map(self, history: History, day: int) -> None: ...
     def take_seat(self, history: History, day: int, state: str) -> None: ...
     def watch_another(self, history: History) -> None: ...
+    def watch_variant(self, scenario: str) -> None: ...
     def open_settings(self, ui: Ui) -> bool: ...
     def leave(self) -> None: ...
 
@@ -118,13 +121,22 @@ class WatchScreen:
         beat = act.beats[self.beat]
         self.played = min(seconds_of(beat), self.played + seconds * SPEEDS[self.speed])
         is_held = self.is_paused or self.question or (self.replay is not None and beat.name == OUTCOME)
-        is_hurried = ui.take("right")
-        if is_hurried and self._moment(ui, beat).called <= len(beat.stage.call_order) and beat.stage.call_order:
-            self.played = seconds_of(beat) - VERDICT_SECONDS
-        elif is_hurried or (self.played >= seconds_of(beat) and not is_held):
+        if ui.take("right"):
+            self._hurry(ui, act)
+        elif self.played >= seconds_of(beat) and not is_held:
             self._step(act, 1)
         elif ui.take("left"):
             self._step(act, -1)
+
+    def _hurry(self, ui: Ui, act: Act | None) -> None:
+        """Show the rest of a roll call, or else the next beat. An act that is still being prepared is not skipped."""
+        if act is None:
+            return
+        beat = act.beats[self.beat]
+        if beat.stage.call_order and self._moment(ui, beat).called <= len(beat.stage.call_order):
+            self.played = seconds_of(beat) - VERDICT_SECONDS
+        else:
+            self._step(act, 1)
 
     def _moment(self, ui: Ui, beat: Beat) -> Moment:
         if ui.theme.reduced_motion or self.question:
@@ -170,16 +182,26 @@ class WatchScreen:
         return stage
 
     def _comparison(self, stage: Stage, replay: Replay, is_by_ballot: bool) -> Stage:
-        rules = (translate("Under consensus"), translate("Under a majority ballot"))
+        rules = (translate("Under consensus"), translate("Under majority vote"))
         new, old = (
             (rules[::-1] if is_by_ballot else rules) if replay.after is not None else (rules if is_by_ballot else rules[::-1])
         )
         tally = [results.result_of(replay.before, old)]
         tally += [] if replay.after is None else [results.result_of(replay.after, new)]
         card = stage.card._replace(kicker=new, text=results.difference_words(replay.before, replay.after), tone="blue")
-        return stage._replace(
-            card=card._replace(note=translate("Only the rule differs, not the luck. Go on from either.")), tally=tuple(tally)
-        )
+        note = translate("Only the rule differs, not the luck. Go on from either.")
+        if self._variant():
+            note = translate("No refusal of troops in this history had a majority in favour. In a variant, the rule decides.")
+        return stage._replace(card=card._replace(note=note), tally=tuple(tally))
+
+    def _variant(self) -> str:
+        """Return the scenario to which a replay points, if it changes no help and its history has no veto to outvote; else ""."""
+        entry = self.history.scenario.watch
+        if self.replay is None or entry is None or entry.variant is None:
+            return ""
+        replay, original, _ = self.replay
+        is_same = replay.after is not None and replay.before.granted == replay.after.granted
+        return entry.variant if is_same and not original.has_minority_veto else ""
 
     def _course(self, follows_source: bool) -> Block:
         """Return whether this history follows the scenario's source, and how many do."""
@@ -191,6 +213,7 @@ class WatchScreen:
         if share is not None:
             alike = percent(round(share if follows_source else 1.0 - share, 2))
             detail = translate("So do {share} of simulated histories.", share=alike)
+        detail = f"{detail} {translate('Single crises and votes can differ.')}".strip() if follows_source else detail
         return Block(translate("In its main facts, this history"), result, "gold", detail)
 
     # -- a frame --
@@ -234,7 +257,11 @@ class WatchScreen:
         beats = Box(ui.screen.w / 2 - 250.0, 0.0, 500.0, HEADER)
         is_changed = any(change.day <= day for change in self.history.changes)
         subtitle = translate("A simulated history, with your rule") if is_changed else translate("A simulated history")
-        draw_header(ui, format_day(day), subtitle, beats.x - EDGE - 50.0)
+        title = format_day(day)
+        if beat.ahead is not None:
+            title = sentence_case(format_delay(beat.ahead, chosen["language"]))
+            subtitle = translate("Looking ahead to {date}", date=format_day(beat.day))
+        draw_header(ui, title, subtitle, beats.x - EDGE - 50.0)
         if act is not None and self.is_crisis and (name := draw_beats(ui, beats, [one.name for one in act.beats], beat.name)):
             self.go_to(self.act, name)
         if ui.focus_shown and not self.question and ui.take("escape"):  # the arrows step through the history again
@@ -258,22 +285,21 @@ class WatchScreen:
         is_decided = beat.name in (DEPLOYMENT, OUTCOME) or (beat.name == ROLL_CALL and moment.called > len(beat.stage.call_order))
         line = row._replace(y=row.y - GAP - TIMELINE, h=TIMELINE)
         if self._stops:
-            chosen = draw_timeline(ui, line, self._stops, self.act, is_decided and act is not None)
-            if chosen is not None:
-                self.go_to(chosen, APPEAL)
+            pressed = draw_timeline(ui, line, self._stops, self.act, is_decided and act is not None)
+            if pressed is not None:
+                self.go_to(pressed, APPEAL)
         self.speed = max(0, min(len(SPEEDS) - 1, self.speed + ui.action("faster") - ui.action("slower")))
-        clock, controls = self._clock_controls(ui), self._what_ifs(act, beat)
+        clock, controls = self._clock_controls(ui, act), self._what_ifs(act, beat)
         if width_of(ui, *clock, *controls) > row.w:
             short = translate("Take this seat")
             controls = [one._replace(label=short, hint=one.label) if one.id == "seat" else one for one in controls]
         draw_row(ui, "watch", row, clock, controls, primary="next", on=self.question)
 
-    def _clock_controls(self, ui: Ui) -> list[Control]:
-        if self.act == self.last_act:
+    def _clock_controls(self, ui: Ui, act: Act | None) -> list[Control]:
+        if self.act == self.last_act and act is not None and self.beat == len(act.beats) - 1:
             onward = Control("next", translate("Another history"), "dices", lambda: self.exits.watch_another(self.history), "")
         else:
-            label = translate("Next crisis") if self.act + 1 < self.last_act else translate("The ending")
-            onward = Control("next", label, "skip-forward", lambda: self.go_to(self.act + 1), "")
+            onward = Control("next", translate("Continue"), "arrow-right", partial(self._hurry, ui, act), "")
         pause = ("play", translate("Resume")) if self.is_paused else ("pause", translate("Pause"))
         faster = (self.speed + 1) % len(SPEEDS)
         return [
@@ -282,6 +308,7 @@ class WatchScreen:
                 "pause", "", pause[0], lambda: setattr(self, "is_paused", not self.is_paused), ui.keymap.key("pause"), pause[1]
             ),
             onward,
+            Control("skip", "", "skip-forward", lambda: self.go_to(self.act + 1), "n", translate("Next crisis")),
             Control(
                 "speed",
                 translate(SPEED_WORDS[self.speed]),
@@ -300,14 +327,18 @@ class WatchScreen:
             return []
         episode = history.episodes[self.act]
         if self.replay is None:
-            replay = translate("Replay under consensus") if act.is_by_ballot else translate("Replay under a ballot")
+            replay = translate("Replay by consensus") if act.is_by_ballot else translate("Replay by majority")
         else:
             replay = translate("Undo the replay")
-        rules = translate("Under consensus, any member can veto. Under a ballot, a majority decides.")
+        rules = translate("Under consensus, any member can veto. Under majority vote, it can be outvoted.")
         controls = [
             Control("usual", translate("How usual is this?"), "dices", lambda: self.ask("usual"), "u"),
             Control("replay", replay, "rotate-ccw", self._toggle_replay, "r", rules),
         ]
+        if beat.name == OUTCOME and not self.question and (variant := self._variant()):
+            controls[0] = Control(
+                "variant", translate("Watch the variant"), "git-branch", partial(self.exits.watch_variant, variant), "v"
+            )
         seats = {seat.state: seat.name for seat in beat.stage.seats}
         if state := next((one for one in (self.selected, history.names.states[episode.target], *seats) if one in seats), ""):
             label = translate("Take this seat: {state}", state=seats[state])

@@ -166,7 +166,7 @@ class OpenEnd(EffectBody):
     key = "open_end"
     example = "open_end: {of: osh-2010}"
     op = opcodes.OPEN_END
-    describe = staticmethod(of_event("{what}: the outcome is open again"))
+    describe = staticmethod(of_event("{what}: the fighting will decide it"))
     of: Identifier = Field(description="the event that opened the crisis")
 
     def encode(self, encoder: Encoder) -> None:
@@ -190,7 +190,7 @@ class Intensify(EffectBody):
     @staticmethod
     def describe(reader: Reader, row: Instruction, more: Instruction) -> str:
         """Describe a change in the intensity of a crisis."""
-        return f"{reader.title(row.a)}: {reader.say('fiercer' if row.x > 0.0 else 'calmer')} {amount_of(reader, row)}"
+        return f"{reader.title(row.a)}: {reader.say('intensity')} {amount_of(reader, row)}"
 
 
 class Enlist(EffectBody):
@@ -217,7 +217,7 @@ class Enlist(EffectBody):
     @staticmethod
     def describe(reader: Reader, row: Instruction, more: Instruction) -> str:
         """Describe fighters joining one side of a conflict."""
-        text = reader.say("{what}: {men} more troops attack") if row.b else reader.say("{what}: {men} more troops hold it")
+        text = reader.say("{men} more attackers ({what})") if row.b else reader.say("{men} more defenders ({what})")
         return text.format(what=reader.title(row.a), men=reader.say(f"{row.x:,.0f}"))
 
 

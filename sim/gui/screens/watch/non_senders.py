@@ -1,0 +1,33 @@
+"""The members that send no troops to a council's force, each with the reason."""
+
+import numpy as np
+
+from sim.compiler import call
+from sim.game.watch.episodes import Episode
+from sim.game.watch.senders import CONTRIBUTES, REFUSES, force_index
+from sim.gui.i18n import translate
+from sim.gui.screens.scene.stage import Stance
+from sim.vocab import contingents, kinds
+from sim.world.layout import World
+from sim.world.military.belligerents import fights_at_home
+
+
+def stance_at_home(world: World, episode: Episode, state: int) -> tuple[Stance | None, str]:
+    """Return the stance and the reason of a member without a contingent. It has none before the council's force has set out."""
+    if not episode.contingents or (force := force_index(world, episode.forces[0])) < 0:
+        return None, ""
+    row = world.contingents[force, state]
+    if row["answer"] == CONTRIBUTES and row["route"] == contingents.SEA:
+        return Stance(translate("Waits for ships"), "ship", "gold"), translate("Its troops cannot sail yet")
+    is_own_choice = world.states["played"][state] and row["answer"] == REFUSES
+    return Stance(translate("Sends none"), "minus", "second"), "" if is_own_choice else _reason(world, episode, state, row)
+
+
+def _reason(world: World, episode: Episode, state: int, contingent: np.record) -> str:
+    if contingent["answer"] == REFUSES and call(fights_at_home, world, state):
+        return translate("Its army is fighting at home")
+    if episode.choice_of(state) != kinds.YES:
+        return translate("It did not vote yes")
+    if contingent["answer"] == REFUSES:
+        return translate("It gives only its vote")
+    return translate("It has none to send" if contingent["answer"] == CONTRIBUTES else "None are asked of it")

@@ -1,0 +1,1 @@
+"""What reports and screens say of wars that span several crises."""

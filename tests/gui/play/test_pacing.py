@@ -1,0 +1,96 @@
+"""Every screen of a game earns its click, and a click meant for one screen never answers the next."""
+
+import pygame
+import pytest
+from gui.scene import blank_maps, prompts, seated, skip_background_work, to_the_question  # noqa: F401
+
+from sim.game.session import Game
+from sim.game.storage.saves import load, save
+from sim.game.turns.questions import FIGHT, PASS, WAR_KINDS
+from sim.game.turns.table import Table
+from sim.gui.screens.flow.ending import Ending
+from sim.gui.screens.flow.tutorial import begin
+from sim.gui.screens.play.screen import onward_box
+
+pytestmark = pytest.mark.extended
+
+
+@pytest.fixture(autouse=True)
+def quick(monkeypatch):
+    skip_background_work(monkeypatch)
+
+
+def armenia(seed):
+    return Game.start("armenia-2021", seed, {"ARM": "person"}, bookmark="one-brigade")
+
+
+@pytest.mark.parametrize("seed", [3, 4])
+def test_armenia_takes_nine_continues_and_nothing_is_asked_after_its_appeal(seed):
+    stage, screen = seated(armenia(seed))
+    answers, beats = [], []
+    while stage.app.top is screen:
+        answers.append(screen.round.prompt.pages[0].tiles[0].id)
+        screen.answer(answers[-1])
+        beats += (last := to_the_question(stage, screen))
+    assert len(answers) == 7 and answers[-1].startswith("appeal:") and len(beats) <= 9
+    assert [beat.name for beat in last if beat.name != "deployment"] == ["roll call", "news"]
+    stage.app.close()
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+def test_no_answer_lies_under_continue_and_enter_starts_no_new_game(language):
+    stage, screen = seated(begin(), language=language)
+
+    def assert_nothing_under_continue():
+        stage.step()
+        overlaps = {target.id: target.box.common(onward_box(stage.ui)) for target in stage.ui.seen}
+        assert not [id for id, box in overlaps.items() if box.w > 0 and box.h > 0]
+
+    def check(stage):
+        assert stage.ui.place_of("play.on") == onward_box(stage.ui)
+
+    for _ in prompts(stage, screen, check):
+        assert_nothing_under_continue()
+    stage.key("return")
+    assert isinstance(stage.app.top, Ending)
+    assert_nothing_under_continue()
+    stage.app.close()
+
+
+def test_a_second_click_on_a_visit_does_not_answer_the_appeal_that_follows():
+    stage, screen = seated(armenia(3))
+    screen.answer(PASS)
+    to_the_question(stage, screen)
+    screen.answer(screen.round.prompt.pages[0].tiles[0].id)
+    stage.step()
+    shown, place = screen.round, stage.ui.place_of("play.answer.vote:no").centre
+    for kind in (pygame.MOUSEBUTTONDOWN, pygame.MOUSEBUTTONUP):
+        stage.step([pygame.event.Event(kind, pos=place, button=1)], seconds=0.6)
+    assert screen.round is shown and not shown.beats
+    stage.click("play.answer.vote:no")
+    assert screen.round is not shown
+    stage.app.close()
+
+
+def test_programs_and_earlier_saves_are_still_asked_about_their_war(tmp_path, monkeypatch):
+    monkeypatch.setattr("sim.game.turns.schedule.has_choice", lambda *_: True)
+    save(game := begin(), earlier := tmp_path / "earlier.article4")
+    seated(game)[0].app.close()
+    save(game, new := tmp_path / "new.article4")
+    for file, is_asked in ((earlier, True), (new, False)):
+        stage, screen = seated(load(file), is_loaded=True)
+        assert any(prompt.question.kind in WAR_KINDS for prompt in prompts(stage, screen)) == is_asked
+        stage.app.close()
+    kinds = []
+    Table.load(new).play_out(lambda table: kinds.append(table.question.kind) or PASS)
+    assert {*WAR_KINDS} <= {*kinds}
+
+
+def test_a_player_takes_command_at_its_appeal():
+    stage, screen = seated(begin())
+    next(prompt for prompt in prompts(stage, screen) if prompt.fight)
+    stage.key("o")
+    stage.key("space")
+    assert screen.round.prompt.pages[0].tiles[0].id.startswith("appeal:")
+    assert FIGHT in (prompt.question.kind for prompt in prompts(stage, screen))
+    stage.app.close()
