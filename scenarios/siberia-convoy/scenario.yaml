@@ -34,13 +34,11 @@ organisations:
 
 parameters:
   calendar_rival: 0.6
-  calendar_outbid: 2  # with three allies, the one that is courted would otherwise nearly always be worth its price
   calendar_resolve: 40
   calendar_troops_bill: 40
   calendar_safe: 80
   calendar_defeat: 0.5
   calendar_objection: 1.2
-  calendar_gift: 1.0
   calendar_applause: 0.4
   talks_offered: 1  # suing for peace does not replace the allies
   favour_of_troops: 2.5

@@ -243,7 +243,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
         path for path in found if path[0] == "cards" and {"answered", "after", "on"} & {*path}
     }  # `sim.scenario.bytecode.compile_cards` looks these up
     defines |= {path for path in found if {"fallen", "stands"} & {*path}}  # these name places of crises: `place_errors`
-    defines |= {("map", "borders", "*", "owner"), ("record",)}  # a country of the map, and a shipped scenario
+    defines |= {("map", "borders", "*", "owner"), ("record",), ("watch", "variant")}  # a country, and shipped scenarios
     defines |= {("map", "pieces", "*", key) for key in ("owner", "control")}  # without dates: tests/lint/test_stray_keys.py
     defines |= {("map", "borders", KEY), ("map", "lands", KEY)}
     defines |= {("bases", "*", "piece")}  # `check_bases` looks it up: tests/bad/base_on_undeclared_land.yaml
