@@ -72,6 +72,7 @@ def imagine_announced(world: WorldRows, setting: SettingRows) -> int:
         record = world.crises[crisis]
         record.kind, record.external, record.self_inflicted = step.a, more.x, 1 if more.b & SELF_INFLICTED else 0
         record.organisation, record.ruling, record.owed, record.sought = world.now[0].focus, law.UNRULED, 0, plan.measure
+        record.ground = setting.instructions[plan.crisis_line + 2].a
         # Nobody assaults on a fight's first day, so the council meets after one quiet turn (`read_intensity`).
         record.intensity = step.x * (1.0 - 0.5 * setting.parameters[0].intensity_of_quiet)
     return crisis

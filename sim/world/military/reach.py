@@ -28,13 +28,15 @@ def reach_in_attack(world: WorldRows, setting: SettingRows, state: int, country:
 
 @rule
 def invaders_in(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> float:
-    """Return the ready troops with which a state attacks: those in the theatre, or without one its usual full-scale force."""
+    """Return the ready troops with which a state attacks: those in the theatre, else the scenario's, else its usual force."""
     p, attacker = setting.parameters[0], world.states[crisis.aggressor]
     if crisis.theatre >= 0:
         return world.theatre_sides[crisis.theatre, CHALLENGER].start * attacker.readiness
     army = attacker.active_military * (1.0 - crisis.aggressor_away)
-    usual = p.army_at_front * min(army, p.attack_odds * world.states[crisis.target].active_military)
-    return min(usual, army * reach_in_attack(world, setting, crisis.aggressor, crisis.target)) * attacker.readiness
+    men = p.army_at_front * min(army, p.attack_odds * world.states[crisis.target].active_military)
+    if crisis.ground >= 0 and setting.grounds[crisis.ground].men > 0.0:
+        men = setting.grounds[crisis.ground].men
+    return min(men, army * reach_in_attack(world, setting, crisis.aggressor, crisis.target)) * attacker.readiness
 
 
 @rule
