@@ -68,7 +68,7 @@ indicators:
     label: "Reserves supplied"
     expression: "150 * stock(depots)"
     states: [SIB]
-    text: "They join you when the war begins."
+    text: "They join the war, as do 1,500 marines if the convoy is idle."
 
 bookmarks:
   one-convoy:

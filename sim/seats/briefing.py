@@ -37,7 +37,7 @@ CALENDAR_RULES = translatable((
     "Your score, from 0 to 100, is the mean of security, office and independence when the announced crisis has ended. Allied "
     "troops protect your security, and a defeat also costs office.",
     "At a visit you may pledge what one ally asks for, which wins it over at once. Your rival then meets another ally's ask, "
-    "and that ally cools. Each act brings new asks and ends with a summit.",
+    "and that ally loses goodwill. Each act brings new asks and ends with a summit.",
     "A pledge costs nothing until it is called, which may never happen. Then you keep it and pay its bill, or break it and lose "
     "what it won. You may pledge the same thing to two allies, but only one can have it.",
     "At a summit you may table one motion that makes the ruling easier. A rejection costs office, and frees you from your "
@@ -48,8 +48,8 @@ APPEAL_RULES = translatable((
     "Allies appeal for your one brigade: you send it, stand aside or vote no, and they remember it when you appeal. Each appeal "
     "may have an objector, which rewards a no, and a price at home.",
     "The brigade is part of your own defenders. A tour wears it out, and taking it away early forfeits the thanks.",
-    "A visit does one thing: rest or recall the brigade, pledge it to the next appellant, or pay an ally's ask. Your rival cools "
-    "one ally, unless you go there.",
+    "A visit does one thing: rest or recall the brigade, pledge it to the next appellant, or pay an ally's ask. Your rival "
+    "costs you one ally's goodwill, unless you go there.",
 ))  # fmt: skip
 ON_APPEAL_NUMBERS = Message(
     '"Troops" is the chance that allies would come if your crisis came today, and "allied men" how many. A move shows them '

@@ -129,3 +129,19 @@ def test_the_odds_of_help_are_true_and_suing_for_peace_does_not_replace_the_alli
     suing = [games.play(seed, habit("veto", "stay"), sues_after=(2, 6, 16)[seed % 3]) for seed in seeds]
     assert abs(fmean(one.is_helped - one.chance for one in careful)) < 0.07
     assert fmean(one.score for one in careful) > fmean(one.score for one in suing) + 5
+
+
+def test_the_forecast_of_help_weighs_the_announced_number_of_attackers():
+    def chance(men):
+        table = Table.start("armenia-2021", "ARM", "one-brigade", 1, overrides=[f"events.armenia_sept_2022.crisis.men={men}"])
+        return Appeals(table.game, "ARM").position().help
+
+    assert chance(5900) > 1.1 * chance(60000)
+
+
+def test_the_seats_own_appeal_names_the_ally_that_is_hardest_to_win():
+    table = Table.start("first-appeal", "ARM", "one-good-turn", 1)
+    while Appeals(table.game, "ARM").stage == "open":
+        table.play("vote:no" if table.question.kind == "vote" else "visit:stay")
+        table.advance()
+    assert table.question.briefs[0].text.endswith("men. The hardest vote to win: Kazakhstan.")

@@ -1,4 +1,4 @@
-"""The briefs of a calendar of appeals: an ally's appeal, and the visit after it."""
+"""The briefs of a calendar of appeals: an ally's appeal, the visit after it, and the seat's own appeal."""
 
 from collections.abc import Iterator, Sequence
 
@@ -91,6 +91,18 @@ def defence_lines(seen: Appeals) -> tuple[tuple[str, str], ...]:
         reading = f"{seen.say(store.entry.label)}: {format_indicator(seen.game.names, store)}"
         lines.append(("package", f"{reading}. {seen.say(store.entry.text)}"))
     return tuple(lines)
+
+
+def own_appeal_brief(seen: Appeals, plain: Brief) -> Brief:
+    """Return the `plain` brief of the seat's own appeal with what is at stake, and the ally on which it most depends."""
+    language, position, sentences = seen.game.names.language, seen.position(), []
+    if men := round(position.allied_troops, -2):
+        sentences.append(translate("Your allies could send about {men} men.", language, men=_men(seen, men)))
+    doubter = max(position.odds, key=lambda state: position.odds[state].no, default="")
+    if doubter and position.odds[doubter].no >= DOUBTED:
+        sentences.append(translate("The hardest vote to win: {state}.", language, state=_name(seen, doubter)))
+    lines = (*defence_lines(seen), *plain.lines)
+    return plain._replace(text=" ".join(sentences), stands=help_reading(seen).stands, lines=lines)
 
 
 def _deeds_towards(seen: Appeals, state: str) -> Iterator[tuple[str, AllyAppeal]]:
@@ -203,7 +215,7 @@ def appeal_brief(seen: Appeals, council: Council, serial: int) -> Brief:
     if appeal.objector:
         figures = translate("It wants the troops stopped, but will not cast the vote itself.", language)
         reason = seen.say(appeal.entry.objectors[appeal.objector])
-        stands[appeal.objector] = Stand(translate("Wants your no", language), "ban", "bad", reason, figures)
+        stands[appeal.objector] = Stand(translate("Hopes you say no", language), "ban", "bad", reason, figures)
     captions = {}
     for id, preview in seen.previews().items():
         agreement = translate("Chance that troops go", language), percent(round(preview.passes, 2))
@@ -296,7 +308,7 @@ def visit_brief(seen: Appeals) -> Brief:
         ways.append(Way(sentence_case(values["rival"]), "hand-coins", "danger", rival, rival, courted))
     captions = {id: _visit(seen, preview) for id, preview in seen.previews().items()}
     readings = help_reading(seen), brigade_reading(seen)
-    ask = translate("What beats staying home?", language)
+    ask = translate("Whom do you visit?", language)
     return Brief(kicker, title, text, ask, captions, note, readings[0].stands, readings, ways=(*ways,), picture="airfield")
 
 
@@ -325,11 +337,13 @@ def _visit_terms(seen: Appeals, preview: Preview) -> tuple[str, str, list[Effect
         effects = [Effect(sentence_case(translate("{state} will owe you", language, state=_name(seen, whom))), "good", whom)]
         if option == "pay":
             return seen.say(seen.entry.asks[preview.ask].title), "handshake", effects
-        effects.append(Effect(translate("Only a yes keeps your word", language), "gold"))
+        effects.append(Effect(translate("Not sending it breaks your word", language), "gold"))
         if brigade.host:
             effects.append(
                 Effect(translate("It would have to leave {state}", language, state=_name(seen, brigade.host)), "danger")
             )
+        elif (coming := seen.coming()) is not None and coming[0].objectors:
+            effects.append(Effect(translate("Another ally may object", language), "bad"))
         return translate("Pledge your brigade", language), "signature", effects
     if option == "recall":
         gain = Effect(translate("{men} men come home", language, men=_men(seen, after.brigade.fit)), "good")

@@ -47,7 +47,7 @@ MEANINGS = translatable({
     "escalate escalate": "You may win, or the fight may spread.",
     "renew no": "Membership ends with the term.", "renew yes": "Stay in the alliance for another term.",
     "sign no": "The others go on without you.", "sign yes": "It binds you once parliament has ratified it.",
-    "deal no": "Nothing changes hands, and you stay free.", "deal yes": "Payments are made at once. Promises are remembered.",
+    "deal no": "Nothing changes hands, and you stay free.", "deal yes": "Both sides are bound. A broken promise is remembered.",
     "keep no": "Every member will trust you less and charge you more.", "keep yes": "You deliver what you promised.",
     "membership stay": "You owe nothing, and are owed nothing.", "membership apply": "The members vote on whether to admit you.",
 })  # fmt: skip

@@ -1,4 +1,4 @@
-"""The crises that a scenario's events open, as a player is told of them before a game."""
+"""The crises that a scenario's events open, for the briefing before a game."""
 
 from collections.abc import Iterator
 from datetime import date

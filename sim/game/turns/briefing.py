@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from sim.game.briefs import wording
 from sim.game.briefs.calendars import MUCH, NOTICED, calendar_brief
 from sim.game.briefs.cards import card_briefs
-from sim.game.briefs.chapters import appeal_brief, defence_lines, help_reading, visit_brief
+from sim.game.briefs.chapters import appeal_brief, own_appeal_brief, visit_brief
 from sim.game.briefs.decisions import decision_brief
 from sim.game.briefs.goals import goal_effect, with_goals
 from sim.game.briefs.records import Brief, Caption, Effect
@@ -47,10 +47,7 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
         return (war_brief(seen.wars, turn.kind, int(turn.subject)),)
     if decision == seen.wars.appeal():
         brief = war_brief(seen.wars, decision.kind, decision.subject)
-        if isinstance(seen.calendar, Appeals):
-            lines = (*defence_lines(seen.calendar), *brief.lines)
-            brief = brief._replace(text="", stands=help_reading(seen.calendar).stands, lines=lines)
-        return (brief,)
+        return (own_appeal_brief(seen.calendar, brief) if isinstance(seen.calendar, Appeals) else brief,)
     if isinstance(calendar := seen.calendar, Appeals) and calendar.exists and decision == calendar.decision():
         return (appeal_brief(calendar, seen.council, decision.subject) if turn.kind == VOTE else visit_brief(calendar),)
     if turn.kind == VOTE:

@@ -103,7 +103,7 @@ def test_a_refusal_and_the_last_fight_cost_as_much_office_as_the_gauge_loses():
         warnings.append(prompt.pages[0].tiles[0].caption.effects[-1].text)
     assert "A refusal may cost 4 office" in warnings
     _, office = screen.round.beats[-1].stage.tally
-    assert office.detail == f"\N{MINUS SIGN}{before - 4 - int(office.result)} for the fight"
+    assert office.detail == f"\N{MINUS SIGN}4 for the refusal\n\N{MINUS SIGN}{before - 4 - int(office.result)} for the fight"
     stage.app.close()
 
 
@@ -113,7 +113,7 @@ def test_an_outcome_repeats_the_preview_and_shows_later_events_apart():
     assert page.tiles[1].caption.effects[0].text == "Help for you: unchanged"
     screen.answer("vote:abstain")
     (outcome,) = (beat.stage for beat in to_the_question(stage, screen) if beat.stage.aftermath)
-    assert outcome.aftermath[0].detail == "Later events ↑↑"
+    assert outcome.aftermath[0].detail == "The outcome and time ↑↑"
     stage.app.close()
 
 
@@ -146,7 +146,7 @@ def test_the_scene_puts_the_questions_of_a_table(tmp_path):
 def test_a_card_shows_the_price_and_the_direction_of_its_move_and_its_tooltip_the_figures():
     stage, screen = seated(start(THREE_CARDS, "VAL", "spring"))
     (opening,) = to_the_question(stage, screen)
-    assert opening.stage.card.title == "Your goals" and len(opening.stage.card.lines) == len(screen.game.goals("VAL"))
+    assert opening.stage.card.title == "Your goals" and len(opening.stage.aftermath) == len(screen.game.goals("VAL"))
     prompt, compared = screen.round.prompt, 0
     assert prompt.question.kind == HAND and len(prompt.pages) == 3
     for tile in (tile for page in prompt.pages for tile in page.tiles):

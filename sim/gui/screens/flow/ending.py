@@ -15,7 +15,7 @@ from sim.game.storage.copies import restarted
 from sim.game.view.situation import goal_text
 from sim.gui.background import start_background_thread
 from sim.gui.game_reader import GameQueries
-from sim.gui.i18n import translate, translate_plural
+from sim.gui.i18n import translate
 from sim.gui.illustration_choice import bookmark_scene
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -244,7 +244,7 @@ class Ending:
         if not self.alternatives.is_traceable:
             return translate("Part of this game was played under earlier rules, so not every difference is yours.")
         if count := sum(change.is_yours for change in self.changes):
-            return translate_plural("You changed {n} thing that lasts.", "You changed {n} things that last.", count)
+            return translate("Results that you changed: {n} of {all}", n=count, all=len(self.changes))
         return translate("Your ministers would have made the same history.")
 
     def _article(self) -> Control:

@@ -47,8 +47,8 @@ def campaign_brief(game: Game, seat: str) -> Brief:
     came = {sender: years for (sender, host), years in arrived.items() if host == seat}
     helped = {host: years for (sender, host), years in arrived.items() if sender == seat}
     readings = [
-        _troops_reading(translate("Came for you by treaty"), came),
-        _troops_reading(translate("Had your troops by treaty"), helped),
+        _troops_reading(translate("Allies that came for you"), came),
+        _troops_reading(translate("Allies that you came for"), helped),
     ]
     if goals:
         count = translate("{n} of {all}", n=sum(goal.is_won for goal in goals), all=len(goals))

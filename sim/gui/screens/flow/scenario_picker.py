@@ -257,8 +257,11 @@ class ScenarioPicker:
             return
         ends = [last_day(scenario, bookmarks_of(scenario)[self.chosen], length) for length in LENGTHS]
         lengths = {end: LENGTHS[ends.index(end)] for end in ends}  # the scenario's end may make some identical
+        words = {length: translate(text) for length, text in LENGTH_WORDS.items()}
+        if self.chosen == ADDED_CRISIS:
+            words[LENGTHS[0]] = translate("This crisis")
         labels = [
-            " · ".join((translate(LENGTH_WORDS[length]), translate("until {month}", month=format_month(end, True))))
+            " · ".join((words[length], translate("until {month}", month=format_month(end, True))))
             for end, length in lengths.items()
         ]
         current = [*lengths].index(ends[LENGTHS.index(self.length)])

@@ -42,8 +42,8 @@ class AppealNews:
         if not (later := help_arrows(promised, now)):
             return help_change(self._before, promised, calendar.game.names.language).text
         if own := help_arrows(self._before, promised):
-            return translate("Your answer {own}, later events {later}", own=own, later=later)
-        return translate("Later events {later}", later=later)
+            return translate("Your answer {own}, the outcome and time {later}", own=own, later=later)
+        return translate("The outcome and time {later}", later=later)
 
     def with_objector(self, beat: Beat) -> Beat:
         """Return a roll call in which the objector gives its own reason, since its motives did not decide."""

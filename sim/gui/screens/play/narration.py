@@ -215,9 +215,9 @@ class Narration:
             beats[-1], is_current = _with_shifts(beats[-1], notable), True
         elif notable:
             aside = (shifts_block(notable),)
-        told = [*_in_sequence([*beats, *account], self._day, game.day)]
+        shown = [*_in_sequence([*beats, *account], self._day, game.day)]
         self._day, self._question = game.day, question
-        return Report(told, len(beats) - is_current, aside, shifts)
+        return Report(shown, len(beats) - is_current, aside, shifts)
 
     def _shifts(self, question: Question | None) -> tuple[Shift, ...]:
         if question is None or (before := self._meters.get(question.seat)) is None:

@@ -1,6 +1,6 @@
 """What a player is shown between questions, apart from crises: results of cards, goals, and the course of a calendar."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from sim.game.briefs.chapters import news_of
@@ -86,15 +86,14 @@ def results_news(items: Sequence[Item]) -> Brief:
 def opening_news(game: Game, cabinet: Cabinet) -> Brief:
     """Return what a government is playing for."""
     names, mark = game.names, game.scenario.bookmarks[cabinet.bookmark]
-    lines = tuple(("target", goal_text(names, goal, goal.title)) for goal in game.goals(cabinet.state)[:MOST_GOALS])
     title = localise(names, mark.line) if cabinet.bookmark == ADDED_CRISIS else translate("Your goals")
     news = _news(localise(names, mark.title), title, localise(names, mark.seats[cabinet.state].line))
-    note = translate("These goals decide your score. Point at their marks in the header for the deadlines.")
-    return news._replace(lines=lines, note=note, picture=mark.scene, about=cabinet.state)
+    note = translate("The goals below decide your score. Point at their marks in the header for the deadlines.")
+    return news._replace(note=note, picture=mark.scene, about=cabinet.state)
 
 
 def goal_terms(game: Game, seat: str) -> tuple[Block, ...]:
-    """Return the conditions of the goals that `opening_news` names."""
+    """Return the goals that `opening_news` introduces, with their conditions."""
     names, goals = game.names, game.goals(seat)[:MOST_GOALS]
     return tuple(Block(goal_text(names, goal, goal.title), detail=describe_condition(names, goal)) for goal in goals)
 
@@ -161,27 +160,37 @@ def _consequence_line(calendar: Calendar, one: Consequence) -> tuple[str, str]:
     return icon, sentence_case(words)
 
 
+def _loss_lines(losses: Iterable[tuple[str, float]]) -> str:
+    return "\n".join(f"\N{MINUS SIGN}{points:.0f} {cause}" for cause, points in losses if points >= 0.5)
+
+
+def _security_reading(calendar: Calendar, account: CrisisAccount) -> Reading:
+    ground = translate("for ground lost or contested" if "contested" in account.fates else "for lost ground")
+    losses = zip((ground, translate("for the dead"), translate("for earlier fights")), account.loss, strict=True)
+    return Reading(translate("Security"), f"{calendar.outcomes().security:.0f}", "gold", _loss_lines(losses))
+
+
+def _office_reading(calendar: Calendar, before: float) -> Reading:
+    """Return the office that is left. `before` is that of the last morning, when a refusal has been paid for."""
+    game, office = calendar.game, calendar.outcomes().office
+    refusal = game.space.world.calendar["is_rebuffed"].item(0) * game.setting.parameters["calendar_rebuff"].item(0)
+    losses = (translate("for the refusal"), refusal), (translate("for the fight"), round(before) - office)
+    return Reading(translate("Office"), f"{office:.0f}", "gold", _loss_lines(losses))
+
+
 def account_news(calendar: Calendar, account: CrisisAccount, office_before: float) -> Brief:
     """Return how a calendar's last fight has ended, and what it has cost."""
     after, sentences = account.after, [translate(TERMS[account.terms])] if account.terms else []
+    lost = sum(STATUSES.get(fate) == theatre.LOST for fate in account.fates)
+    title = translate("You have lost {n} of {all} places", n=lost, all=len(account.fates)) if lost else translate("You hold on")
     if after is None:
-        lost = sum(STATUSES.get(fate) == theatre.LOST for fate in account.fates)
-        title = (
-            translate("You have lost {n} of {all} places", n=lost, all=len(account.fates)) if lost else translate("You hold on")
-        )
         sentences.append(translate("The fighting goes on. Your score counts the front as it stands."))
     else:
         # A place that is held at the end may have been lost and retaken, so the headline names none as having held.
         fates = tuple("returned" if fate == "held" else fate for fate in after.fates)
-        title = end_title(after.seen, after.end, False, fates, calendar.game.names.language)
+        if lost < 2 or after.end != "territory_lost":
+            title = end_title(after.seen, after.end, False, fates, calendar.game.names.language)
         sentences.append(story_words(after._replace(stopped="") if account.terms == "accepted" else after))
-    ground = translate("for ground lost or contested" if "contested" in account.fates else "for lost ground")
-    causes = zip((ground, translate("for the dead"), translate("for earlier fights")), account.loss, strict=True)
-    losses = "\n".join(f"\N{MINUS SIGN}{points:.0f} {cause}" for cause, points in causes if points >= 0.5)
-    security = Reading(translate("Security"), f"{calendar.outcomes().security:.0f}", "gold", losses)
-    defeat = round(office_before) - calendar.outcomes().office
-    cost = f"\N{MINUS SIGN}{defeat:.0f} {translate('for the fight')}" if defeat >= 0.5 else ""
-    office = Reading(translate("Office"), f"{calendar.outcomes().office:.0f}", "gold", cost)
     senders = helpers_of(calendar.game, str(calendar.seat))
     came, stayed = (
         Stand(translate("Sent troops"), "plane-landing", "good"),
@@ -195,7 +204,8 @@ def account_news(calendar: Calendar, account: CrisisAccount, office_before: floa
     for place, fate in zip((place for place in account.seen.places if place.worth > 0.0), account.fates, strict=True):
         stand = STANDS[STATUSES.get(fate, theatre.HELD)]
         front.append((sentence_case(place.name), place.at, stand._replace(label=translate(stand.label))))
+    readings = _security_reading(calendar, account), _office_reading(calendar, office_before)
     return _news(account.seen.title, title, " ".join(sentences))._replace(
-        note=dead_words(account.seen.dead), readings=(security, office), stands=stands, picture="column",
+        note=dead_words(account.seen.dead), readings=readings, stands=stands, picture="column",
         about=str(calendar.seat), front=tuple(front),
     )  # fmt: skip
