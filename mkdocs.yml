@@ -34,6 +34,7 @@ nav:
       - mods.md
   - Understand:
       - model.md
+      - glossary.md
       - validation.md
       - majority-voting.md
   - Reference:
