@@ -74,6 +74,20 @@ def test_the_what_if_is_the_one_that_the_tutorial_runs():
     assert BLOCK.findall((ROOT / "docs" / "first-scenario.md").read_text(encoding="utf-8"))[0] == ("yaml", what_if)
 
 
+@pytest.mark.extended
+def test_the_agent_prints_what_the_page_shows(capsys):
+    (example,) = blocks("python")
+    exec(compile(example, "README.md", "exec"), {"__name__": "example"})
+    assert capsys.readouterr().out in blocks("text")
+
+
+def test_the_map_of_the_source_names_every_package_and_only_files_that_exist():
+    source = ROOT / "sim"
+    page = (source / "README.md").read_text(encoding="utf-8")
+    assert set(re.findall(r"^\| `(\w+)` \|", page, re.M)) == {path.parent.name for path in source.glob("*/__init__.py")}
+    assert [path for path in re.findall(r"`([\w/]+\.py)`", page) if not (source / path).is_file()] == []
+
+
 def test_the_table_of_dependencies_names_each_one_and_the_extras_are_told():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     extras = project["optional-dependencies"]

@@ -1,15 +1,19 @@
 """`python -m assets.recipe.pictures`: regenerate the screenshots in `assets/pictures/`.
 
-The ending needs a game with decisions in it, which a baseline player makes.
+The ending needs a game with decisions in it, which a baseline player makes. The page of a batch needs `chromium` on the `PATH`.
 """
 
 import argparse
 import os
+import shutil
+import subprocess
+import sys
 import tempfile
 from pathlib import Path
 from unittest.mock import patch
 
 from PIL import Image
+from playwright.sync_api import sync_playwright
 
 from sim.game.session import Game
 from sim.game.storage.saves import save
@@ -20,6 +24,9 @@ from sim.gui import screenshot
 FOLDER = Path(__file__).parents[1] / "pictures"
 
 SIZE = (1280, 720)
+
+BATCH, PAGE_WIDTH = "batch", 1100
+"""The name and width of the picture of a batch's page."""
 
 PICTURES = {
     "opening": screenshot.ScreenshotRequest("real-timeline", 3, panel="featured"),
@@ -39,8 +46,22 @@ def played() -> Game:
 GAMES = {"verdict": played}
 
 
-def draw(name: str, file: Path) -> None:
-    """Draw one picture, and reduce it to 256 colours. It is not dithered, which would make flat panels grainy."""
+def draw_batch(file: Path) -> None:
+    """Run the README's first batch, and take a screenshot of its page down to the end of the first table."""
+    with tempfile.TemporaryDirectory() as folder:
+        out = Path(folder) / "timeline"
+        batch = ["batch", "real-timeline", "--runs", "1000", "--seed", "1", "--out", str(out)]
+        subprocess.run([sys.executable, "-m", "sim.cli", *batch], check=True, stdout=subprocess.DEVNULL)
+        with sync_playwright() as playwright:
+            browser = playwright.chromium.launch(executable_path=shutil.which("chromium"))
+            page = browser.new_page(viewport={"width": PAGE_WIDTH, "height": SIZE[1]})
+            page.goto((out / "report.html").as_uri())
+            bottom = page.locator("table").first.evaluate("table => table.getBoundingClientRect().bottom")
+            page.screenshot(path=file, full_page=True, clip={"x": 0, "y": 0, "width": PAGE_WIDTH, "height": bottom})
+
+
+def draw_screen(name: str, file: Path) -> None:
+    """Draw one screen of the window."""
     wanted = PICTURES[name]
     with tempfile.TemporaryDirectory() as folder, patch.dict(os.environ, ARTICLE4_HOME=folder):  # the menu shows saves
         if name in GAMES:
@@ -48,7 +69,16 @@ def draw(name: str, file: Path) -> None:
         app = screenshot.render_screen(wanted)
     screenshot.write(app, file)
     app.close()
-    picture = Image.open(file).convert("RGB").resize(SIZE, Image.Resampling.LANCZOS)
+    Image.open(file).convert("RGB").resize(SIZE, Image.Resampling.LANCZOS).save(file)
+
+
+def draw(name: str, file: Path) -> None:
+    """Draw one picture, and reduce it to 256 colours. It is not dithered, which would make flat panels grainy."""
+    if name == BATCH:
+        draw_batch(file)
+    else:
+        draw_screen(name, file)
+    picture = Image.open(file).convert("RGB")
     picture.quantize(256, method=Image.Quantize.MAXCOVERAGE, kmeans=2).save(file, optimize=True)
 
 
@@ -56,7 +86,7 @@ def main() -> None:
     """Draw the pictures that are asked for, or all."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help="pictures to draw; all when none is named")
-    for name in parser.parse_args().names or PICTURES:
+    for name in parser.parse_args().names or (*PICTURES, BATCH):
         draw(name, FOLDER / f"{name}.png")
         print(f"{name}.png {(FOLDER / f'{name}.png').stat().st_size / 1e6:.2f} MB")
 

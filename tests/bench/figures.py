@@ -63,10 +63,10 @@ def scenario_pages(suffix: str, scenarios: Sequence[str]) -> dict[str, str]:
 GROUPS = {
     "counts": Group("scenario_results:count_content", {"content": "scenarios/README.md"}),
     "first-output": Group("first_output:measure_first_output", {"first-output": "docs/experiments.md"}),
+    "what-if": Group("first_output:measure_what_if", {"what-if-output": "README.md"}),
     "hindcasts": Group(
         "hindcasts:measure_hindcasts",
         {
-            "headline-scores": "README.md",
             "out-of-sample": VALIDATION,
             "in-sample": VALIDATION,
             "own-hindcast": "scenarios/real-timeline/README.md",
@@ -77,7 +77,7 @@ GROUPS = {
     "history": Group("history:measure_history", dict.fromkeys(("regional-counts", "recorded-events", "what-ifs"), VALIDATION)),
     "causes": Group("causes:measure_causes", dict.fromkeys(("placebos", "turning-points"), VALIDATION)),
     "rulings": Group("rulings:measure_rulings", {"september-2022": STUDY, "forced-rulings": VALIDATION}),
-    "headline": Group("rulings:measure_headline", {"headline-claim": "README.md"}),
+    "headline": Group("rulings:measure_headline", {"headline-claim": "README.md", "without-hindsight": STUDY}),
     "guarantees": Group("guarantees:measure_guarantees", {"guarantees": VALIDATION}),
     "majority-study": Group(
         "majority_study:measure_study",

@@ -112,6 +112,6 @@ def measure_fights(scale: float) -> dict[str, Figure]:
     for sample, label in HELD_OUT.items():
         rows.append(score_row(f"of them, {label}", *([one for one in arm if one.sample == sample] for arm in held_out), known))
     rows.append(score_row("development fights, **in sample**", *development, known))
-    others = ("Frequencies by kind", "Base rate", "Without regime and dispute")
+    others = ("Base rate by kind", "Base rate", "Without regime and dispute")
     head = ("Fights", "Simulation", *(column for name in others for column in (name, "Difference")))
     return {"fights": Figure(table(head, rows), f"{runs:,} runs of each fight.")}

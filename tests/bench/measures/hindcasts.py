@@ -91,16 +91,10 @@ def measure_hindcasts(scale: float) -> dict[str, Figure]:
     samples = (
         ("smaller crises of members, held out", smaller, OWN),
         ("crises of other organisations, partly fitted", others, OTHERS),
-        ("post-Soviet crises, in sample and with hindsight", own, OWN),
     )
-    headline = [
-        (f"{log['n']} {cases}", f"{log['value']:.2f}", *against(values, "answers", "base rate"))
-        for cases, values, name in samples
-        for log in [log_of(values, "answers", name)]
-    ]
     out_of_sample = [
         (QUESTIONS[key], f"{log['n']} {cases}", score(log), *against_both(values, key))
-        for cases, values, name in samples[:2]
+        for cases, values, name in samples
         for key in ("answers", "appeals")
         for log in [log_of(values, key, name)]
     ]
@@ -112,7 +106,6 @@ def measure_hindcasts(scale: float) -> dict[str, Figure]:
     method, compared = f"{runs:,} runs of each crisis.", ("Regression", "Difference", "Base rate", "Difference")
     inputs = ("As written", "Without corrected relations", "Without either kind of hindsight")
     return {
-        "headline-scores": Figure(table(("Crises", "Simulation", "Base rate", "Difference"), headline), method),
         "out-of-sample": Figure(table(("Question", "Cases", "Simulation", *compared), out_of_sample), method),
         "in-sample": Figure(table(("Question", "Cases", *inputs, *compared), in_sample), method),
         "own-hindcast": Figure("", "It runs `article4 hindcast real-timeline`, whose output follows.", write_own),

@@ -89,7 +89,7 @@ def regional_counts(runs: int) -> Figure:
             verdicts.append(within >= 0.75 and low <= sums.mean() <= high)
             if states == TWELVE:
                 rows.append((target["label"], f"{sums.mean():.1f}", f"{low} to {high}", percent(within)))
-    head = ("Event", "Mean of the runs", "Interval of the expected count", "Runs within the interval of one history")
+    head = ("Event", "Mean of the runs", "Plausible range of the mean", "Runs with a plausible count")
     met = f"Of {len(verdicts)} targets for the region, the six members and single states, {sum(verdicts)} are met."
     met += f" Of {attempts:,} coup attempts in all states, {percent(successes / max(1, attempts))} succeed."
     return Figure(f"{table(head, rows)}\n{met}", f"{runs} runs with `--crises drawn`.")

@@ -26,8 +26,9 @@ HINDSIGHT = ("moscow_yerevan_2018", "minsk_baku_2018", "minsk_yerevan_2018", "mo
 WORLDS = {
     "As recorded": {},
     "No invasion of Ukraine": NO_INVASION,
-    "Nor an alliance of Moscow and Baku": NO_INVASION | {"moscow_baku_2022": {"requires": "false"}},
+    "No invasion, and no Russian pact with Azerbaijan": NO_INVASION | {"moscow_baku_2022": {"requires": "false"}},
 }
+SHARES = ("Azerbaijan attacks", "The council calls it an attack", "CSTO troops come")
 YEAR = 365
 
 
@@ -61,26 +62,28 @@ def measure_september(runs: int) -> Figure:
         for title, events in WORLDS.items()
         for rule, change in (("Consensus", {}), ("Majority", MAJORITY))
     ]
-    head = ["World", "Rule", "Azerbaijan attacks", "Claim upheld", "CSTO troops", "These or Russia's own", "Expected"]
+    head = ["World", "Rule", *SHARES, "CSTO or Russian troops come", "Azerbaijan expects troops"]
     return Figure(
         table(head, rows),
-        f"{runs:,} runs of each. Claims are a share of the rulings, and troops a share of the attacks. The expectation is the "
-        "attacker's, before it attacks.",
+        f"{runs:,} runs of each. The council's answer is a share of its rulings, and troops are a share of the attacks.",
     )
 
 
 def measure_headline(scale: float) -> dict[str, Figure]:
-    """Return the README's headline: Armenia's claim of 2022 under both rules, with and without the inputs chosen in hindsight."""
+    """Return the README's finding on Armenia in 2022, and the same comparison without the inputs chosen in hindsight."""
     runs, without = scaled(1000, scale), {name: {"requires": "false"} for name in HINDSIGHT}
-    consensus, majority, plain_consensus, plain_majority = (
-        percent(september(variant(events | rule), runs)[1]) for events in ({}, without) for rule in ({}, MAJORITY)
-    )
+    at_war, veto, no_veto = (september(variant(events), runs)[2] for events in (MAJORITY, NO_INVASION, NO_INVASION | MAJORITY))
+    plain = {rule: september(variant(without | change), runs) for rule, change in (("Consensus", {}), ("Majority", MAJORITY))}
     text = (
-        f"**With Russia at war in Ukraine, and four relations coded with hindsight, the council upholds Armenia's claim of 2022 "
-        f"that it was attacked in\n{consensus} of its rulings under consensus and {majority} under a majority. Without that "
-        f"hindsight, the shares are {plain_consensus} and {plain_majority}.**"
+        "**In the model, abolishing the veto would not have brought the alliance to Armenia's defence in 2022, while Russia was "
+        "at war in\nUkraine.** When Azerbaijan attacks, a council that votes by majority sends troops in "
+        f"{100 * at_war:.1f} % of cases. Without the war in Ukraine\nit does so in {percent(no_veto)}, against {percent(veto)} "
+        "with the veto. This assumes, with hindsight, that Russia and Belarus had turned from Armenia\ntowards Azerbaijan. "
+        f"Without that assumption, the first figure is {percent(plain['Majority'][2])}."
     )
-    return {"headline-claim": Figure(text, f"{runs:,} runs of each.")}
+    rows = [[rule, *map(percent, shares[:3])] for rule, shares in plain.items()]
+    method = f"{runs:,} runs of each version of history."
+    return {"headline-claim": Figure(text, method), "without-hindsight": Figure(table(["Rule", *SHARES], rows), method)}
 
 
 class Aftermath(NamedTuple):
@@ -149,9 +152,9 @@ def measure_forced(runs: int) -> Figure:
     wars = (kinds.AGGRESSION, kinds.BORDER_CLASH)
     rows = [
         forced_row("Armenia, September 2022", [one for _, one in forced_pairs(recorded, runs, recorded.names.event(SEPTEMBER))]),
-        forced_row("Free history, all", [one for _, one in free]),
-        forced_row("Free history, attacks", [one for kind, one in free if kind in wars]),
-        forced_row("Free history, fighting at home", [one for kind, one in free if kind not in wars]),
+        forced_row("All generated crises", [one for _, one in free]),
+        forced_row("Generated attacks", [one for kind, one in free if kind in wars]),
+        forced_row("Generated fighting at home", [one for kind, one in free if kind not in wars]),
     ]
     head = ["Rulings", "Pairs", "Troops arrive if upheld", "Land or government differs", "The same if no ally may send troops"]
     return Figure(
