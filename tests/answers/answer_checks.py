@@ -160,3 +160,4 @@ def assert_vote(words, cases, decisions):
     for member in row.members:
         counts = [count for ballot in ("yes", "abstain", "no") if (count := ballots[member.state, ballot])]
         assert [one.value for one in member.ballots] == [count / sum(counts) for count in counts]
+        assert member.sends or sum(counts) >= 0.1 * len(appeals)

@@ -155,7 +155,8 @@ class CrisisWords:
         """Return the voters and senders other than the target: the leading power, and then by their noes and their troops."""
         votes, senders = self.course["votes"], self.course["senders"]
         held = {state: sum(one["count"] for one in ballots.values()) for state, ballots in votes.items()}
-        states = {state for state, count in held.items() if count >= OFTEN * max(held.values())}
+        # A motion that is nearly always dropped reaches a vote only in untypical runs, whose votes would mislead.
+        states = {state for state, count in held.items() if count >= OFTEN * max(self.course["appeals"], *held.values())}
         states |= {state for state, sent in senders.items() if sent["count"] >= OFTEN * self.total}
         members = [self._member(state) for state in sorted(states - {self.course["target"]})]
 

@@ -141,7 +141,7 @@ def _crises(crises: Sequence[Crisis], flags: Flags) -> str:
         ]
         for one in sorted(crises, key=lambda one: one.day)
     ]
-    note = "Pies show the votes that a state casts: green for yes, grey for abstentions, red for no. A blank means none."
+    note = "Pies show the votes that a state casts: green for yes, grey for abstentions, red for no. A blank means few or none."
     columns = ["Crisis", f'<div class="votes">{head or "Votes"}</div>', "What comes", "How it ends"]
     return _section("Who asks, who agrees, and what comes", note * bool(voters), "crises", columns, rows)
 
