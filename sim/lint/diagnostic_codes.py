@@ -418,6 +418,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "an id in a thread's `includes` or in `watch.news` matches no event, card or clause",
         "correct the id or remove it",
     ),
+    CodeInfo("unknown-variant", "meaning", "`watch.variant` names no shipped scenario", "correct the id or remove it"),
     CodeInfo(
         "unguarded-leader",
         "meaning",

@@ -81,6 +81,7 @@ CASES = (
         "  fall: {after: riot, delay: 9, do: [{leader: {state: BET}}]}\n")),
     ("seizure-without-crisis", MINIMAL + "map: {shown_as: {BET: [RU-ROS]}, pieces: {RU-ROS: {control: {2000-02-01: GAM}}}}\n"),
     ("unguarded-leader", changed("  riots:\n", "  riots:\n    title: Riots against Petrov\n", LIVING)),
+    ("unknown-variant", MINIMAL + "watch: {seed: 1, variant: balot-2010}\n"),
     ("unused-thread-entry", MINIMAL + "threads: {oil: {includes: [nothing-*]}}\n"),
     ("unused-thread-entry", MINIMAL + "watch: {seed: 1, news: [nothing-*]}\n"),
     ("unused-portrait", MINIMAL + "portraits: {Nobody: {hair: bald}}\n"),

@@ -46,7 +46,13 @@ from sim.lint.passes.rulings import rulings_without_effect
 from sim.lint.passes.scripted_ends import ends_without_consequence
 from sim.lint.passes.seizures import seizures_without_crisis
 from sim.lint.passes.stray_keys import keys_without_effect
-from sim.lint.passes.texts import answers_that_read_the_same, texts_without_words, threads_of_nothing, unknown_placeholders
+from sim.lint.passes.texts import (
+    answers_that_read_the_same,
+    texts_without_words,
+    threads_of_nothing,
+    unknown_placeholders,
+    unknown_variant,
+)
 from sim.lint.passes.translations import missing_translations, unused_entries
 from sim.lint.passes.undone_changes import ignored_base_dates, undone_changes
 from sim.lint.passes.units import absurd_strengths, figures_in_another_unit
@@ -108,6 +114,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     texts_without_words,
     unknown_placeholders,
     threads_of_nothing,
+    unknown_variant,
     answers_that_read_the_same,
     unused_entries,
     missing_translations,

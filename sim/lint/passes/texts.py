@@ -8,6 +8,7 @@ from sim.lint.finding import CERTAIN
 from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.short_text import PLACEHOLDERS, STORY_PLACEHOLDERS
+from sim.scenario.reader.discovery import shipped
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.utils.catalogues import PLACEHOLDER, find_placeholder_problem
@@ -40,6 +41,14 @@ def threads_of_nothing(view: LintContext) -> None:
             if not any(fnmatchcase(one, pattern) for one in known):
                 hint = did_you_mean(pattern, known) or "correct the id or remove it"
                 view.tell("unused-thread-entry", (*path, place), f"no event, card or clause matches {quote(pattern)}", hint)
+
+
+def unknown_variant(view: LintContext) -> None:
+    """Report a `watch.variant` that is no shipped scenario."""
+    watch = view.scenario.watch
+    if watch is not None and watch.variant is not None and watch.variant not in shipped():
+        hint = did_you_mean(watch.variant, shipped()) or "`article4 scenarios` lists their ids"
+        view.tell("unknown-variant", ("watch", "variant"), f"no shipped scenario is called {quote(watch.variant)}", hint)
 
 
 def unknown_placeholders(view: LintContext) -> None:

@@ -7,6 +7,7 @@ from bench.measures.figure import Figure, scaled, table
 STARTS = {"Armenia": "armenia-2021", "Siberia": "siberia-convoy", "The Union": "union-1996", "Russia": "russia-2021"}
 ROWS = {
     "Score, and its standard deviation": "Mean score of careful play, and its standard deviation",
+    "Lead over the computer's rule of thumb": "Points ahead of the computer's own rule of thumb",
     "Lead over the best fixed line (2)": "Points ahead of the best fixed sequence of answers",
     "Lead over always sending (2)": "Points ahead of always sending the brigade",
     "Lead over idling": "Points ahead of doing nothing",
