@@ -23,7 +23,8 @@ from sim.gui.screens.flow.playing import play_screen
 from sim.gui.screens.flow.tutorial import begin
 from sim.gui.screens.flow.watching import WatchExits, load_history
 from sim.gui.screens.play.motion import StillScreen
-from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL, EpisodeBeats
+from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
+from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in, card_game, date_in, game_of
 from sim.gui.screenshot_subjects import DIALOGS, PANELS, open_place

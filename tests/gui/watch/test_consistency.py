@@ -13,7 +13,8 @@ from sim.game.watch.played import PlayedStory
 from sim.gui.screens.flow.watching import load_history
 from sim.gui.screens.scene.chamber import ENEMY, OUTSIDER, PLAYED
 from sim.gui.screens.scene.stage import Block, Stance
-from sim.gui.screens.watch.beats import DEPLOYMENT, OUTCOME, ROLL_CALL, EpisodeBeats, chamber_on
+from sim.gui.screens.watch.beats import DEPLOYMENT, OUTCOME, ROLL_CALL, chamber_on
+from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.programme import OPENING, Programme, beats_of
 
 pytestmark = pytest.mark.extended

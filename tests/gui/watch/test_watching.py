@@ -17,7 +17,8 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.watching import WatchExits, load_history
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.scene import backdrop
-from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL, EpisodeBeats
+from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
+from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.programme import OPENING
 from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.screenshot import render_screen

@@ -33,11 +33,11 @@ from sim.gui.screens.watch.beats import (
     OUTCOME,
     ROLL_CALL,
     Beat,
-    EpisodeBeats,
     chamber_on,
     shown_ruling,
 )
 from sim.gui.screens.watch.bridges import bridge_between
+from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.report.names import sentence_case
 from sim.vocab import kinds
 from sim.vocab.cards import LEVELS

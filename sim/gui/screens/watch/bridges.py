@@ -13,7 +13,9 @@ from sim.gui.i18n import chosen, translate, translate_plural
 from sim.gui.place_names import localised_name
 from sim.gui.screens.scene.chamber import CRISIS_ICONS, Chamber
 from sim.gui.screens.scene.stage import Block, Card, Stage, Stance
-from sim.gui.screens.watch.beats import BRIDGE, Beat, EpisodeBeats, chamber_on
+from sim.gui.screens.watch.beats import BRIDGE, Beat, chamber_on
+from sim.gui.screens.watch.crisis_scene import CrisisScene
+from sim.gui.screens.watch.outcome import outcome_title
 from sim.report.names import sentence_case
 from sim.report.sentences import EventContext, describe_event
 from sim.report.wars.fronts import open_wars
@@ -76,7 +78,7 @@ def _news(history: Story, chamber: Chamber, since: int, until: int, palette: str
         first, icon = group[0], ICONS[group[0].kind]
         if first.kind == kinds.E_CRISIS_OPENED and first.subject in folded:
             episode = folded[first.subject]
-            icon, text = CRISIS_ICONS.get(episode.kind, icon), _summary(EpisodeBeats(history, episode, palette), chamber)
+            icon, text = CRISIS_ICONS.get(episode.kind, icon), _summary(CrisisScene(history, episode, palette), chamber)
         else:
             text = _line(chamber, group)
         if not lines or len(" ".join([text, *(line for *_, line in lines)]).split()) <= MOST_WORDS:
@@ -96,13 +98,13 @@ def _headlines(history: Story) -> set[int]:
     return serials
 
 
-def _summary(beats: EpisodeBeats, today: Chamber) -> str:
+def _summary(scene: CrisisScene, today: Chamber) -> str:
     """Return a folded crisis in a line: its title, its help, and its outcome if it is over and no part of a war that goes on."""
-    episode = beats.episode
-    sentences, parties = [beats.title.rstrip("."), _help_sentence(episode, beats.target)], {episode.target, beats.enemy}
+    episode = scene.episode
+    sentences, parties = [scene.title.rstrip("."), _help_sentence(episode, scene.target)], {episode.target, scene.enemy}
     is_over = episode.ending is not None and episode.ending["day"] < today.day
     if is_over and episode.outcome is not None and parties not in open_wars(today.space.world).values():
-        sentences.append(beats.outcome_title(today))
+        sentences.append(outcome_title(scene, today))
     return " ".join(f"{sentence_case(sentence)}." for sentence in sentences)
 
 

@@ -10,8 +10,9 @@ from sim.game.watch.history import History, RuleChange
 from sim.game.watch.what_if import continuations, follows_source, others_follow_source
 from sim.gui.i18n import text_languages
 from sim.gui.map.worker import Worker, raise_if_cancelled
-from sim.gui.screens.watch.beats import Beat, EpisodeBeats
+from sim.gui.screens.watch.beats import Beat
 from sim.gui.screens.watch.bridges import bridge_before, ending_of, opening_of
+from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.timeline import Stop, stops_of
 from sim.vocab import kinds
 

@@ -1,0 +1,49 @@
+"""What the beats of one crisis share: its council, title, map and row of the record."""
+
+import numpy as np
+
+from sim.game.watch.episodes import Episode
+from sim.game.watch.story import Story
+from sim.gui.i18n import chosen
+from sim.gui.illustration_choice import in_climate
+from sim.gui.screens.watch import results
+from sim.gui.screens.watch.beats import BETWEEN_STATES, PICTURES, chamber_on
+from sim.report.names import sentence_case
+from sim.report.sentences import EventContext, describe_event
+from sim.vocab import kinds
+
+
+class CrisisScene:
+    """A crisis on the morning after its outbreak. That day is simulated again, so build it outside a frame."""
+
+    def __init__(self, history: Story, episode: Episode, palette: str) -> None:
+        self.history, self.episode, self.palette = history, episode, palette
+        self.chamber = chamber = chamber_on(history, episode.day + 1, episode.council)
+        crises = chamber.space.world.crises
+        self.slot = next(iter(np.flatnonzero(crises["serial"] == episode.serial).tolist()), -1)
+        self.event = int(crises["event"][self.slot]) if self.slot >= 0 else -1
+        self.occasion = history.record.get(history.names.events[self.event]) if self.event >= 0 else None
+        is_fiction = any(not occasion.is_historical for occasion in history.record.values())
+        if is_fiction and history.scenario.calendar is not None:  # its crises are its own, whatever ids they share
+            self.occasion = None
+        self.origin = results.origin_words(episode, self.event >= 0, self.occasion, is_fiction)
+        self.enemy = int(episode.opening["whom"]) if episode.kind in BETWEEN_STATES else -1
+        self.spots = chamber.spots_of(episode.serial, episode.target, self.enemy, episode.kind)
+        self.view = chamber.map_of([self.spots[0].at], palette, episode.target, self.enemy)
+        self.target = chamber.in_sentence(episode.target)
+        self.picture = in_climate(PICTURES.get(episode.kind, "night"), self.spots[0].at[1])
+
+    def sentence(self, row: np.record) -> str:
+        """Return a row of the chronicle as a sentence."""
+        return sentence_case(describe_event(EventContext(row, self.chamber.names, language=chosen["language"])))
+
+    @property
+    def title(self) -> str:
+        """The name of the crisis, or the sentence of its outbreak."""
+        return self.chamber.names.title(self.event, is_plain=self._is_plain()) or self.sentence(self.episode.opening)
+
+    def _is_plain(self) -> bool:
+        """Return whether what the title of the crisis's event presumes was false on its day."""
+        events = self.history.events
+        is_own = (events["kind"] == kinds.E_HAPPENED) & (events["subject"] == self.event) & (events["day"] <= self.episode.day)
+        return bool(events["detail"][is_own][-1:].any())
