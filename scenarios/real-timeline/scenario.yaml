@@ -51,7 +51,7 @@ include:
 span: {from: 1992-05-15, to: 2024-12-31}
 focus: CSTO
 watch:
-  seed: 1262
+  seed: 6998
   variant: karabakh-2020-article-4
   course: >-
     granted(kyrgyz_june_2010) < "peacekeepers" and granted(kazakhstan_2022) >= "peacekeepers" and fired(armenia_sept_2022)

@@ -54,7 +54,7 @@ history: living
 span: {from: 2009-12-12, to: 2020-12-31}
 focus: CSTO
 watch:
-  seed: 859
+  seed: 7363
   at: 2012-01-01
   course: >-
     members(CSTO) == 4 and member(SIB, CSTO) and member(CUB, CSTO) and member(NIC, CSTO) and member(DOM, CSTO)

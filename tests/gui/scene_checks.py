@@ -118,9 +118,9 @@ def reasons_fit_deeds(story, beats):
             is_yes = episode.choice_of(state) == kinds.YES
             if label == "Sends none" and not (seat.reason or is_played[state]):
                 yield f"{where(beat)}: {seat.state} sends none without a reason"
-            if label == "Sends troops" and is_yes == ("binds" in seat.reason):
+            if label == "Sends troops" and is_yes == ("all the same" in seat.reason):
                 yield f"{where(beat)}: {seat.state} sends troops with {seat.reason!r}"
-            if seat.reason == ("It did not vote yes" if is_yes else "It gives only its vote"):
+            if seat.reason == ("It chooses to stay out" if is_yes else "It gives only its vote"):
                 yield f"{where(beat)}: {seat.state} voted otherwise than {seat.reason!r}"
     for beat in beats:
         if "Not put to the vote" in texts(beat) and re.search("council (votes|refuses)|The vote on|Roll call", str(texts(beat))):

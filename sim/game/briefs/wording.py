@@ -100,8 +100,10 @@ def rule_words(space: StateBuffer, names: Names, council: int, matter: int) -> s
         words = translate("A single “no” is not enough to stop it.", language)
     elif rule.tolerated:
         words = translate("Two votes against are not enough to stop it.", language)
+    elif rule.rule == "simple_majority" and space.world.procedures["abstention_counts"][council, matter]:
+        words = translate("A majority decides. Abstentions count against.", language)
     elif rule.rule == "simple_majority":
-        words = translate("A majority decides.", language)
+        words = translate("A majority decides. Abstentions do not count.", language)
     else:
         words = translate("It takes {share} of the votes.", language, share=percent(rule.majority))
     members = np.flatnonzero(np.isin(space.world.seats["status"][council], kinds.IN)).tolist()

@@ -43,6 +43,7 @@ class Episode(NamedTuple):
         has_rapid_force: Whether units of the rapid reaction force led a force for collective defence.
         arrived: The states whose first troops were there before the crisis ended.
         was_recalled: Whether a force of the council was ordered home, and so had set out.
+        replayed: In a replay under another rule, the vote on the question that the original history showed; else None.
     """
 
     opening: np.record
@@ -57,6 +58,7 @@ class Episode(NamedTuple):
     has_rapid_force: bool = False
     arrived: frozenset[int] = frozenset()
     was_recalled: bool = False
+    replayed: Ruling | None = None
 
     @property
     def helpers(self) -> tuple[Contingent, ...]:
@@ -104,6 +106,11 @@ class Episode(NamedTuple):
 
     @property
     def roll_call(self) -> Ruling | None:
+        """The vote that is shown."""
+        return self.replayed or self.deciding_vote
+
+    @property
+    def deciding_vote(self) -> Ruling | None:
         """The vote that decided most: for troops, else against them or their claim, else on the request, else on anything."""
         held = [one for one in self.rulings if has_stands(one)]
 
@@ -127,7 +134,7 @@ class Episode(NamedTuple):
     @property
     def answer(self) -> Answer:
         """What came of it at the council."""
-        vote = self.roll_call
+        vote = self.deciding_vote
         if self.granted in kinds.TROOPS:
             return "troops" if self.contingents or self.was_recalled or self.ending is None else "promised"
         if vote is not None and is_about_troops(vote) and vote.ruling.verdict not in ADOPTED:
@@ -139,6 +146,17 @@ class Episode(NamedTuple):
         if self.appeal is None and self.granted not in LESSER_HELP:
             return "no appeal"
         return LESSER_HELP.get(self.granted, "words" if self.granted else "nothing")
+
+    @property
+    def is_minority_veto(self) -> bool:
+        """Whether troops were refused although more members were for them than against."""
+        vote = self.deciding_vote
+        return self.answer == "blocked" and vote is not None and is_about_troops(vote) and bool(vote.ruling.yes > vote.ruling.no)
+
+    @property
+    def dead(self) -> float:
+        """The death toll of its fight; 0 if it had none, or if that is not over."""
+        return 0.0 if self.ending is None or self.outcome is None else float(self.ending["value"])
 
     @property
     def outcome(self) -> int | None:

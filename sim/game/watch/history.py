@@ -13,8 +13,8 @@ from sim.game.core.players import PERSON
 from sim.game.core.setup import GameStart, Setup
 from sim.game.core.story_readings import NamedEnding, named_ending_of
 from sim.game.session import Game
-from sim.game.watch.episodes import Episode, is_about_troops
-from sim.game.watch.folding import asks_little, is_unopposed_relief
+from sim.game.watch.episodes import MUSTER, Episode
+from sim.game.watch.folding import asks_little, has_unopposed_troops, is_invasion_with_appeal, is_unopposed_aid
 from sim.game.watch.story import Morning, Story
 from sim.hindcast.questions import history_with
 from sim.history.recorded_decisions import Occasion
@@ -22,6 +22,7 @@ from sim.orders.order_log import EDIT_KEYS, EDIT_KIND, Desk, OrderRefused, Order
 from sim.report.invented_names import Name
 from sim.report.leaders import Leaders
 from sim.report.narrator import FOLLOWED
+from sim.report.script import WITHOUT_FIGHT
 from sim.report.sentences import EventContext
 from sim.scenario.load import load
 from sim.scenario.merging.voting import CRISIS_MATTERS
@@ -104,8 +105,14 @@ class History(Story):
     @cached_property
     def has_minority_veto(self) -> bool:
         """Whether troops were refused in one of its crises although more members were for them than against."""
-        votes = (one.roll_call for one in self.episodes if one.answer == "blocked")
-        return any(vote is not None and is_about_troops(vote) and vote.ruling.yes > vote.ruling.no for vote in votes)
+        return any(one.is_minority_veto for one in self.episodes)
+
+    def shows_deed(self, beneficiary: int, day: int) -> bool:
+        """Return whether a deed towards a state goes with a vote or a deployment in one of its `episodes`."""
+        own = [one for one in self.episodes if one.target == beneficiary]
+        days = [int(vote.ruling.day) for one in own for vote in one.rulings]
+        days += [int(one.patron_sent["day"]) for one in own if one.patron_sent is not None]
+        return any(0 <= day - shown <= MUSTER for shown in days)
 
     def next_appeal(self, index: int) -> int:
         """Return the day of the earliest appeal among the episodes from this index on, or else the day after the last."""
@@ -118,9 +125,17 @@ class History(Story):
         return episode.serial in self.added or super()._is_shown(episode)
 
     def _can_fold(self, episode: Episode) -> bool:
-        """Only a scenario's first history folds relief: a batch's report names other seeds to show a request for troops."""
+        """Return whether a crisis is a line of news.
+
+        Unopposed troops are, if there is no fight, or if another council sends them after the opening crisis. That holds only
+        in a scenario's first history: a batch's report names other seeds to show a request for troops.
+        """
         is_first = self.scenario.watch is not None and self.scenario.watch.seed == self.setup.seed
-        return episode.serial not in self.added and (asks_little(episode) or (is_first and is_unopposed_relief(episode)))
+        if episode.serial in self.added or is_invasion_with_appeal(episode, lambda day: self.morning(day).space.world):
+            return False
+        is_elsewhere = episode.council != self.focus and episode is not self.grave_crises[0]
+        is_routine = has_unopposed_troops(episode) and (episode.kind in WITHOUT_FIGHT or is_elsewhere)
+        return asks_little(episode) or is_unopposed_aid(episode) or (is_first and is_routine)
 
     def _live(self, run: Run, day: int) -> Iterator[Drained]:
         """Simulate from the first day to the morning of `day`, making the changes of that morning too."""

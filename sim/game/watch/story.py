@@ -72,6 +72,10 @@ class Story(ABC):
     def _can_fold(self, episode: Episode) -> bool:
         return False
 
+    def shows_deed(self, beneficiary: int, day: int) -> bool:
+        """Return whether a deed towards a state on some day may be cited. In a game, every deed may."""
+        return True
+
     def with_senders(self, episode: Episode) -> Episode:
         """Return a crisis of these logs with its contingents as they set out."""
         return with_senders(episode, lambda day: self.morning(day).space.world, self.last_day)

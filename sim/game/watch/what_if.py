@@ -1,4 +1,4 @@
-"""How usual a crisis's course, or that of the scenario's source, is among other draws."""
+"""A crisis under another voting rule, and how usual its course, or that of the scenario's source, is among other draws."""
 
 from collections import deque
 from collections.abc import Iterator
@@ -7,8 +7,8 @@ import numpy as np
 
 from sim.engine.run import Run
 from sim.game.forecasting.hidden_information import fork_rng_key
-from sim.game.watch.episodes import Episode, find_again
-from sim.game.watch.history import History, logs_of
+from sim.game.watch.episodes import Episode, find_again, has_stands
+from sim.game.watch.history import History, RuleChange, logs_of
 from sim.scenario.evaluate import Expression
 from sim.vocab import kinds
 
@@ -17,6 +17,25 @@ STRETCH = 45
 """Days that a continuation runs at a time, and after its crisis has ended, for late answers and arrivals."""
 LONGEST = 10 * 365
 """Days after which a continuation's fight counts as still running."""
+
+
+def under_rule(history: History, episode: Episode, is_ballot: bool) -> tuple[History, Episode | None]:
+    """Return the history in which a crisis is decided by majority or by consensus, and that crisis there if it breaks out.
+
+    The rule changes on the morning of the vote that was shown, so that both histories reach the same question.
+    """
+    shown = None if episode.answer == "no appeal" else episode.roll_call
+    day = episode.undecided_on if shown is None else int(shown.ruling.day)
+    other = history.changed(RuleChange(day, history.names.organisations[episode.council], is_ballot))
+    if (after := find_again(episode, other.events, other.rulings)) is None:
+        return other, None
+    if shown is not None:
+        question = shown.ruling.claim, shown.ruling.instrument
+        held = (one for one in after.rulings if one.ruling.day >= day and has_stands(one))
+        after = after._replace(
+            replayed=next((one for one in held if (one.ruling.claim, one.ruling.instrument) == question), None)
+        )
+    return other, other.with_senders(after)
 
 
 def continuations(history: History, episode: Episode, count: int = CONTINUATIONS) -> Iterator[Episode]:

@@ -89,7 +89,7 @@ def test_continuations_differ_and_agree_with_whole_runs():
 
 
 def test_a_seat_that_is_taken_keeps_the_past_and_survives_a_save(tmp_path):
-    history = featured("siberia")
+    history = History(Setup("siberia", 859))  # in its last crisis, the first question is whether to appeal
     history = history.changed(RuleChange(history.episodes[1].undecided_on, "CSTO", True))
     episode = history.episodes[-1]
     seat = history.names.states[episode.target]

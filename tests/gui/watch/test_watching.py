@@ -190,6 +190,24 @@ def test_the_real_timelines_replay_leads_to_a_variant_in_which_the_rule_decides(
     stage.app.close()
 
 
+@pytest.mark.parametrize("language", ["en", "ru"])
+@pytest.mark.parametrize(
+    ("world", "verdict"), [("preserved-ussr", "3 to 1: Belarus is outvoted."), ("siberia", "the Dominican Republic abstains.")]
+)
+def test_after_a_minoritys_veto_enter_replays_it_once_and_compares_the_dead(world, verdict, language):
+    stage, screen = watch(world, language=language)
+    first, texts = screen.history, []
+    screen.go_to(act := [one.is_minority_veto for one in first.episodes].index(True), OUTCOME)
+    for key in ("return", "return", "return", "r", "return"):
+        stage.step(count=2)
+        assert_readable(stage)
+        texts.append(" ".join(stage.ui.texts()))
+        stage.key(key)
+    assert language == "ru" or (verdict in texts[1] and len(re.findall(r"About [\d,]+ dead", texts[3])) == 2)
+    assert (screen.history, screen.act) == (first, act + 1)
+    stage.app.close()
+
+
 def small_world(tmp_path, members, events):
     states = {
         f"S{index}": state(f"Land {chr(65 + index % 26) * (1 + index // 26)}", [20 + index, 45], 50_000) for index in range(33)

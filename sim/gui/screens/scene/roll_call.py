@@ -13,7 +13,7 @@ from sim.report.appeals import MANY
 from sim.report.law import RuleInForce, rule_in_force
 from sim.report.names import sentence_case
 from sim.report.phrases import BECAUSE
-from sim.report.positions.reasons import CLOSE
+from sim.report.positions.reasons import CLOSE, stated_motive
 from sim.report.ruling_view import RulingView
 from sim.report.rulings import VoteReason
 from sim.scenario.models.name_index import Names
@@ -65,7 +65,7 @@ def verdict_of(chamber: Chamber, ruling: RulingView) -> Block:
         return Block(translate("No vote"), translate("Ruled out"), "danger", translate("Because {reason}", reason=reason))
     if ruling.passed and ruling.claim is not None:
         result = translate("Claim upheld")
-    elif ruling.passed and ruling.instrument == "collective_defence":
+    elif ruling.passed and ruling.instrument == "collective_defence" and chamber.article[-1].isdigit():
         result = sentence_case(translate("{article} adopted", article=chamber.article))
     elif ruling.passed:
         result = translate("Adopted")
@@ -85,7 +85,10 @@ def _objectors(chamber: Chamber, ruling: RulingView) -> list[int]:
 def _card_after(chamber: Chamber, ruling: RulingView, asking: Card) -> Card:
     """Return the card that answers the question of a vote, and names who stood against it."""
     against, title = _objectors(chamber, ruling), asking.title
-    if len(against) > MANY:
+    if ruling.passed and ruling.yes > ruling.no > 0 and len(against) <= MANY:
+        states = chamber.in_sentence(*against)
+        text = translate("{yes} to {no}: {states} {states:sg=is|pl=are} outvoted.", yes=ruling.yes, no=ruling.no, states=states)
+    elif len(against) > MANY:
         text = translate("{n} members say no." if ruling.no else "{n} members would say no.", n=len(against))
     elif against:
         states = chamber.in_sentence(*against)
@@ -138,6 +141,17 @@ def _with_ballot(seat: Seat, vote: VoteReason | None) -> Seat:
     return seat._replace(stance=stance._replace(label=translate(stance.label)), reason=reason, tip=tip)
 
 
+def _with_garrison(chamber: Chamber, ruling: RulingView, vote: VoteReason) -> VoteReason:
+    """Return a vote with the voter's garrison as its reason, if that adds to its stated motive of a shared threat."""
+    crises = chamber.space.world.crises
+    is_its = (crises["serial"] == ruling.crisis) & (crises["stationed_by"] == chamber.names.state(vote.state))
+    is_in_the_way = (is_its & (crises["kind"] == kinds.AGGRESSION) & (crises["stationed"] > 0.0)).any()
+    if not is_in_the_way or choice_of(vote) not in ("yes", "for") or stated_motive(vote.terms, True) != "shared threat":
+        return vote
+    _, bracket, remark = vote.reason.partition(" (")
+    return vote._replace(reason=translate("its troops are stationed there") + bracket + remark)
+
+
 def without_long_remarks(seats: Sequence[Seat], words: int = MOST_REASON_WORDS) -> tuple[Seat, ...]:
     """Return some seats. If their reasons have more `words` than this, the remarks in brackets are left to the tooltips."""
     if len(seats) > MOST_SEATS or sum(len(seat.reason.split()) for seat in seats) <= words:
@@ -152,7 +166,7 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
         ruling: Its `votes` may be leanings.
         follows: What comes of the vote, for the tally.
     """
-    votes = {chamber.names.state(vote.state): vote for vote in ruling.votes}
+    votes = {chamber.names.state(vote.state): _with_garrison(chamber, ruling, vote) for vote in ruling.votes}
     for debtor, creditor in chamber.breaches(ruling.day, ruling.serial).items():
         votes[debtor] = votes[debtor]._replace(
             reason=translate("it broke its word to {state}", state=chamber.in_sentence(creditor))

@@ -1,11 +1,13 @@
 """Where a crisis is fought, by the name of its nearest town, and how its fight stands."""
 
+import re
 from datetime import date
 from typing import NamedTuple
 
 import numpy as np
 
 from sim.gui.i18n import chosen, translate
+from sim.gui.map.adapter import with_places
 from sim.gui.map.marker_data import Place
 from sim.gui.map.projections import degrees_apart
 from sim.gui.place_names import localised_name
@@ -41,6 +43,8 @@ def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site
     places = seen_theatre(world, int(slots[0]), names, called, chosen["language"]).places
     if not places:
         return None
+    if (named := _town_in_title(scenario, names, int(rows["event"][0]), state, day)) is not None:
+        return named
     at = max(places, key=lambda place: place.worth * (1.0 if place.status == "held" else REACHED)).at
     worst = max(places, key=lambda place: (place.status == "lost", place.status != "held", place.worth))
     towns = {place.name: place.at for place in places if place.kind in SETTLEMENTS and place.name}
@@ -52,6 +56,20 @@ def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site
     town = min(towns, key=lambda name: degrees_apart(at, towns[name]), default="")
     town = town if town and degrees_apart(at, towns[town]) <= NEAR else ""
     return Site(at, town, _standing(worst, town))
+
+
+def _town_in_title(scenario: Scenario, names: Names, event: int, state: str, day: date) -> Site | None:
+    """Return the town that an event's title names, if its fight has only generic places, which may be far from there."""
+    title = names.title(event, "en")
+    for town in scenario.states[state].towns.values():
+        name = scenario.map.name_on(town.name, day)
+        if (
+            "en" in name
+            and re.search(rf"\b{re.escape(name['en'])}\b", title)
+            and names.events[event] not in with_places(scenario)
+        ):
+            return Site((town.at[0], town.at[1]), localised_name(name), "")
+    return None
 
 
 def _standing(worst: PlaceSeen, town: str) -> str:

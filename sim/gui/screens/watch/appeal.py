@@ -36,7 +36,8 @@ def appeal_beat(scene: CrisisScene) -> Beat:
     kicker = translate("Outside the alliance") if episode.appeal is None and episode.target not in chamber.members else kicker
     card = Card(scene.picture, kicker, scene.title, sentence_case(text), sentence_case(_law(scene)))
     seats = chamber.seats(chamber.attending, {}, worried=episode.target)
-    stage = Stage(card, scene.view, seats, (Block("", detail=scene.origin),) if scene.origin else (), scene.spots)
+    origin = (Block("", detail=scene.origin),) if scene.origin else ()
+    stage = Stage(card, scene.view, seats, (*scene.stakes, *origin), scene.spots)
     day = episode.asked_on
     memories, stances = _memories(scene), _leanings(scene)
     stances = {state: (stances.get(state), memories.get(state, "")) for state in stances.keys() | memories.keys()}
@@ -75,6 +76,7 @@ def _memories(scene: CrisisScene) -> dict[str, str]:
     ledger = scene.chamber.space.world.pairs[:, scene.episode.target]
     members = [state for state in scene.chamber.members if ledger["deed"][state] in DEEDS and scene.episode.appeal is not None]
     members = [state for state in members if abs(ledger["deed_worth"][state]) >= LEAST_MEMORY]
+    members = [state for state in members if scene.history.shows_deed(state, int(ledger["deed_day"][state]))]
     words = {}
     for state in sorted(members, key=lambda state: -abs(ledger["deed_worth"][state]))[:MOST_MEMORIES]:
         year = date.fromordinal(int(ledger["deed_day"][state])).year
@@ -90,7 +92,8 @@ def _law(scene: CrisisScene) -> str:
         return ""
     case = call(case_of, world, council, scene.slot)
     lawful, if_ruled = call(measures_in_crisis, world, council, scene.slot)
-    if scene.episode.target not in chamber.members and (lawful & TROOP_MEASURES or scene.episode.granted in kinds.TROOPS):
+    may_send = scene.episode.granted in kinds.TROOPS or (lawful & TROOP_MEASURES and scene.episode.answer != "ruled out")
+    if scene.episode.target not in chamber.members and may_send:
         return translate("{article} protects only members, but the council may send a force abroad.", article=chamber.article)
     if scene.episode.target not in chamber.members:
         return translate("{article} protects only members.", article=chamber.article)

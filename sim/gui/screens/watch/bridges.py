@@ -6,7 +6,6 @@ from itertools import groupby
 
 import numpy as np
 
-from sim.game.watch.episodes import Episode
 from sim.game.watch.history import History
 from sim.game.watch.story import Story
 from sim.gui.i18n import chosen, translate, translate_plural
@@ -19,19 +18,23 @@ from sim.gui.screens.watch.outcome import outcome_title
 from sim.report.names import sentence_case
 from sim.report.sentences import EventContext, describe_event
 from sim.report.wars.fronts import open_wars
+from sim.scenario.models.effects import bodies
+from sim.scenario.models.effects.organisations import Renewal
 from sim.utils.messages import translatable
 from sim.vocab import kinds, law
-from sim.vocab.theatre import GOVERNMENT_FALLEN
+from sim.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT
 
 ICONS = {
     kinds.E_DISSOLVED: "split", kinds.E_SPLIT: "split", kinds.E_MERGED: "merge", kinds.E_LEFT: "log-out",
     kinds.E_NOT_RENEWED: "log-out", kinds.E_EXPELLED: "log-out", kinds.E_SUSPENDED: "snowflake", kinds.E_FROZE: "snowflake",
-    kinds.E_JOINED: "users", kinds.E_UNFROZE: "users", kinds.E_OUTCOME: "flame", kinds.E_CRISIS_OPENED: "swords",
-    kinds.E_HAPPENED: "landmark", kinds.E_IN_FORCE: "signature", kinds.E_FORCE_CREATED: "shield",
+    kinds.E_IN_FORCE: "signature", kinds.E_JOINED: "users", kinds.E_UNFROZE: "users", kinds.E_OUTCOME: "flame",
+    kinds.E_CRISIS_OPENED: "swords", kinds.E_HAPPENED: "landmark", kinds.E_FORCE_CREATED: "shield",
 }  # fmt: skip
 """The kinds of event that a bridge tells, the weightiest first."""
 FOUNDING = {ICONS[kinds.E_IN_FORCE], ICONS[kinds.E_JOINED]}
 """The icons of the news that is not worth a screen between the opening and the first crisis."""
+FOUNDING_DAYS = 30
+"""The days around a treaty's entry into force in which an accession is part of that news."""
 DEPARTURES = {
     kinds.FROZEN: Stance(translatable("Stays away"), "snowflake", "blue"),
     kinds.SUSPENDED: Stance(translatable("Suspended"), "ban", "bad"),
@@ -65,11 +68,13 @@ def _news(history: Story, chamber: Chamber, since: int, until: int, palette: str
             )
         if row.kind in (kinds.E_DISSOLVED, kinds.E_SPLIT, kinds.E_MERGED):
             return True
-        return row.organisation == history.focus and not (row.kind == kinds.E_JOINED and row.day in founded_on)
+        is_founder = row.kind == kinds.E_JOINED and (abs(row.day - founded_on) <= FOUNDING_DAYS).any()
+        return row.organisation == history.focus and not is_founder
 
-    def occasion(row: np.record) -> tuple[int, int, int]:
+    def occasion(row: np.record) -> tuple[int, bool, int, int]:
         is_shared = row.organisation >= 0 and row.who >= 0 and row.kind not in (kinds.E_OUTCOME, kinds.E_CRISIS_OPENED)
-        return [*ICONS].index(row.kind), date.fromordinal(row.day).year, 0 if is_shared else row.serial
+        is_war = row.kind == kinds.E_CRISIS_OPENED and row.detail == kinds.AGGRESSION
+        return [*ICONS].index(row.kind), not is_war, date.fromordinal(row.day).year, 0 if is_shared else row.serial
 
     indices = np.flatnonzero(np.isin(events["kind"], [*ICONS]) & (events["day"] >= since) & (events["day"] < until))
     rows = sorted(filter(is_news, (events[index] for index in indices)), key=occasion)
@@ -80,7 +85,7 @@ def _news(history: Story, chamber: Chamber, since: int, until: int, palette: str
             episode = folded[first.subject]
             icon, text = CRISIS_ICONS.get(episode.kind, icon), _summary(CrisisScene(history, episode, palette), chamber)
         else:
-            text = _line(chamber, group)
+            text = _line(history, chamber, group)
         if not lines or len(" ".join([text, *(line for *_, line in lines)]).split()) <= MOST_WORDS:
             lines.append((first.serial, icon, f"{date.fromordinal(first.day).year}: {sentence_case(text)}"))
     return tuple((icon, line) for _, icon, line in sorted(lines))
@@ -101,22 +106,35 @@ def _headlines(history: Story) -> set[int]:
 def _summary(scene: CrisisScene, today: Chamber) -> str:
     """Return a folded crisis in a line: its title, its help, and its outcome if it is over and no part of a war that goes on."""
     episode = scene.episode
-    sentences, parties = [scene.title.rstrip("."), _help_sentence(episode, scene.target)], {episode.target, scene.enemy}
+    sentences, parties = [scene.title.rstrip("."), _help_sentence(scene)], {episode.target, scene.enemy}
     is_over = episode.ending is not None and episode.ending["day"] < today.day
-    if is_over and episode.outcome is not None and parties not in open_wars(today.space.world).values():
+    is_plain_success = episode.granted == kinds.MATERIAL_AID and episode.outcome == HELD_OUT
+    if is_over and not is_plain_success and episode.outcome is not None and parties not in open_wars(today.space.world).values():
         sentences.append(outcome_title(scene, today))
     return " ".join(f"{sentence_case(sentence)}." for sentence in sentences)
 
 
-def _help_sentence(episode: Episode, state: str) -> str:
+def _help_sentence(scene: CrisisScene) -> str:
+    episode, state = scene.episode, scene.target
+    if episode.contingents and episode.council != scene.history.focus:
+        return translate("{organisation} sends troops", organisation=scene.chamber.called)
     if episode.contingents:
         return translate("the allies send troops")
+    if episode.asked == kinds.MATERIAL_AID:
+        return translate("the allies send aid" if episode.granted == kinds.MATERIAL_AID else "the allies send no aid")
     return translate(
         "{state} does not ask the alliance" if episode.appeal is None else "{state} asks only for political support", state=state
     )
 
 
-def _line(chamber: Chamber, rows: list[np.record]) -> str:
+def _follows_new_law(history: Story, day: int) -> bool:
+    """Return whether an event made the members accept an amended treaty or leave, so that no term ran out on this day."""
+    rows = history.events[(history.events["kind"] == kinds.E_HAPPENED) & (history.events["day"] == day - 1)]
+    events = (history.scenario.events.get(history.names.events[index]) for index in rows["subject"])
+    return any(isinstance(body, Renewal) for event in events if event is not None for body in bodies(event.do))
+
+
+def _line(history: Story, chamber: Chamber, rows: list[np.record]) -> str:
     first, states = rows[0], tuple(dict.fromkeys(int(row.who) for row in rows))
     names = chamber.names.on(first.day, first.serial)
     if first.kind == kinds.E_HAPPENED:
@@ -125,6 +143,9 @@ def _line(chamber: Chamber, rows: list[np.record]) -> str:
         first = first.copy()
         first.value = 0.0  # its deaths are not the news
     sentence = describe_event(EventContext(first, names, language=chosen["language"], group=states if len(states) > 1 else ()))
+    if first.kind == kinds.E_NOT_RENEWED and _follows_new_law(history, int(first.day)):
+        called, leaving = names.called(chamber.council, first.day), chamber.in_sentence(*states)
+        return translate("{states} {states:sg=pulls|pl=pull} out of {organisation}", states=leaving, organisation=called)
     if first.kind == kinds.E_JOINED:
         called, joining = names.called(chamber.council, first.day), chamber.in_sentence(*states)
         sentence = translate("{states} {states:sg=joins|pl=join} {organisation}", states=joining, organisation=called)
@@ -209,7 +230,7 @@ def ending_of(history: History, palette: str) -> Beat:
 
 def _gone(history: History, chamber: Chamber) -> str:
     """Return the states that have left their chairs at the end, after a crisis of their own; "" if there is none."""
-    targets = {one.target for one in history.grave_crises if one.target in chamber_on(history, one.day, history.focus).members}
+    targets = {one.target for one in history.episodes if one.target in chamber_on(history, one.day, history.focus).members}
     present = chamber.space.world.states["present"]
     gone = sorted(state for state in targets if present[state] and (state not in chamber.members or chamber.is_away(state)))
     return sentence_case(chamber.in_sentence(*gone)) if 0 < len(gone) <= MOST_NAMES else ""

@@ -2,15 +2,26 @@
 
 import numpy as np
 
+from sim.compiler import call
 from sim.game.watch.episodes import Episode
+from sim.game.watch.history import History
 from sim.game.watch.story import Story
-from sim.gui.i18n import chosen
+from sim.gui.i18n import chosen, translate
 from sim.gui.illustration_choice import in_climate
+from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import BETWEEN_STATES, PICTURES, chamber_on
 from sim.report.names import sentence_case
 from sim.report.sentences import EventContext, describe_event
-from sim.vocab import kinds
+from sim.theatre.losses import theatre_is_pogrom
+from sim.utils.messages import translatable
+from sim.vocab import kinds, theatre
+
+STAKES = translatable({
+    theatre.RAID: "The safety of its towns", theatre.CLASH: "Control of the border", theatre.LAND: "Who keeps the land",
+    theatre.POWER: "The government's survival", theatre.PROTEST: "The government's hold on power",
+})  # fmt: skip
+"""What is at stake in a fight, by the aim of its challenger."""
 
 
 class CrisisScene:
@@ -18,6 +29,7 @@ class CrisisScene:
 
     def __init__(self, history: Story, episode: Episode, palette: str) -> None:
         self.history, self.episode, self.palette = history, episode, palette
+        self.is_watched = isinstance(history, History)
         self.chamber = chamber = chamber_on(history, episode.day + 1, episode.council)
         crises = chamber.space.world.crises
         self.slot = next(iter(np.flatnonzero(crises["serial"] == episode.serial).tolist()), -1)
@@ -41,6 +53,16 @@ class CrisisScene:
     def title(self) -> str:
         """The name of the crisis, or the sentence of its outbreak."""
         return self.chamber.names.title(self.event, is_plain=self._is_plain()) or self.sentence(self.episode.opening)
+
+    @property
+    def stakes(self) -> tuple[Block, ...]:
+        """What the fight is over, as one block for a spectator. Empty for a player, who has a briefing, or without a fight."""
+        world = self.chamber.space.world
+        slot = next(iter(np.flatnonzero(world.theatres["crisis"] == self.episode.serial).tolist()), -1)
+        if not self.is_watched or slot < 0 or (aim := int(world.theatres["aim"][slot])) not in STAKES:
+            return ()
+        stake = translate("The lives of civilians") if call(theatre_is_pogrom, world, slot) else translate(STAKES[aim])
+        return (Block(translate("At stake"), stake, "danger"),)
 
     def _is_plain(self) -> bool:
         """Return whether what the title of the crisis's event presumes was false on its day."""

@@ -62,7 +62,7 @@ def deployment_beat(scene: CrisisScene) -> Beat:
     for one in reversed(episode.helpers):  # a patron's seat shows its contingent, if it has one
         reason = wait_words(one.first_day - day, is_exact=2 * len(journeys) <= MOST_FIGURES)
         if one is not episode.own_help and episode.choice_of(one.state) in (kinds.NO, kinds.ABSTAIN, kinds.ABSENT):
-            reason = translate("The decision binds it too")
+            reason = translate("It takes part all the same")
         label = translate("Comes on its own" if one is episode.own_help else "Sends troops")
         stances[chamber.names.states[one.state]] = Stance(label, "check", "good"), reason
     tips = {chamber.names.states[one.state]: way.tip for one, way in [*zip(episode.helpers, journeys, strict=True)][::-1]}

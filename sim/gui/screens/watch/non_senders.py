@@ -26,8 +26,8 @@ def stance_at_home(world: World, episode: Episode, state: int) -> tuple[Stance |
 def _reason(world: World, episode: Episode, state: int, contingent: np.record) -> str:
     if contingent["answer"] == REFUSES and call(fights_at_home, world, state):
         return translate("Its army is fighting at home")
-    if episode.choice_of(state) != kinds.YES:
-        return translate("It did not vote yes")
-    if contingent["answer"] == REFUSES:
-        return translate("It gives only its vote")
+    vote, is_for = episode.deciding_vote, episode.choice_of(state) == kinds.YES
+    is_exempt = vote is not None and vote.ruling.verdict == kinds.ADOPTED_LIMITED and not is_for
+    if contingent["answer"] == REFUSES or is_exempt:
+        return translate("It gives only its vote" if is_for else "It chooses to stay out")
     return translate("It has none to send" if contingent["answer"] == CONTRIBUTES else "None are asked of it")

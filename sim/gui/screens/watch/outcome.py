@@ -2,13 +2,14 @@
 
 import numpy as np
 
+from sim.game.watch.episodes import is_about_troops
 from sim.gui.i18n import chosen, translate
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Block, Card, Stage, Stance
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import OUTCOME, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
-from sim.report.appeals import MANY
+from sim.report.appeals import MANY, format_delay
 from sim.report.names import sentence_case
 from sim.report.script import crises_off_land, outcome_to_tell
 from sim.report.sentences import EventContext
@@ -37,19 +38,40 @@ def outcome_beat(scene: CrisisScene) -> Beat:
     day = history.last_day if episode.ending is None else int(episode.ending["day"])
     day = max([day, *(int(one.ruling.day) for one in episode.rulings)])
     chamber = chamber_on(history, day + 2, episode.council)
-    card = Card(scene.picture, translate("Outcome"), outcome_title(scene, chamber), _memory(scene, chamber), tone="gold")
+    text = " ".join(filter(None, (_after_refusal(scene), _memory(scene, chamber))))
+    card = Card(scene.picture, translate("Outcome"), outcome_title(scene, chamber), text, tone="gold")
     tally = [results.result_of(episode, translate("In this history"))]
     tally += [Block("", detail=scene.origin) if scene.occasion is None else results.recorded_result(scene.occasion, episode.kind)]
     members = [state for state in scene.chamber.attending if chamber.space.world.states["present"][state]]
-    view = chamber.map_of([scene.spots[0].at], scene.palette, episode.target, scene.enemy)
+    is_repelled = _is_repelled(scene, chamber)
+    view = chamber.map_of([scene.spots[0].at], scene.palette, episode.target, -1 if is_repelled else scene.enemy)
+    around = [spot._replace(tone="text") if is_repelled and spot.tone == "danger" else spot for spot in scene.spots[1:]]
     tone = {HELD_OUT: "good", SETTLED: "blue", None: "blue"}.get(episode.outcome, "danger")
-    dead = "" if episode.ending is None or episode.outcome is None else results.dead_words(float(episode.ending["value"]))
+    dead = results.dead_words(episode.dead)
     if dead and scene.occasion is not None and scene.occasion.is_historical:
         dead = translate("{dead} (simulated)", dead=dead)
     place = scene.spots[0]._replace(detail=dead)
     place = place if episode.ending is None else place._replace(icon="flag", tone=tone)
-    stage = Stage(card, view, chamber.seats(members, {}), tuple(tally), (place, *scene.spots[1:]))
+    stage = Stage(card, view, chamber.seats(members, {}), tuple(tally), (place, *around))
     return Beat(OUTCOME, stage.with_stances(_deeds(scene)), day, day)
+
+
+def _is_repelled(scene: CrisisScene, later: Chamber) -> bool:
+    """Return whether an outsider's attack has failed and left no war. Its land in red would then read as a conquest."""
+    world, parties = later.space.world, {scene.episode.target, scene.enemy}
+    is_outsider = scene.enemy >= 0 and scene.enemy not in later.members and not world.states["played"][scene.enemy]
+    return is_outsider and scene.episode.outcome == HELD_OUT and parties not in open_wars(world).values()
+
+
+def _after_refusal(scene: CrisisScene) -> str:
+    """Return for a spectator how long a fight went on after troops were refused; "" if they were not, or it did not."""
+    episode, vote = scene.episode, scene.episode.roll_call
+    if not scene.is_watched or vote is None or episode.ending is None or episode.answer != "blocked" or episode.helpers:
+        return ""
+    days = int(episode.ending["day"] - vote.ruling.day)
+    if days <= 0 or not is_about_troops(vote) or vote is not episode.deciding_vote:
+        return ""
+    return translate("The allies refused troops. It was over {later}.", later=format_delay(days, chosen["language"]))
 
 
 def _deeds(scene: CrisisScene) -> dict[str, tuple[Stance, str]]:

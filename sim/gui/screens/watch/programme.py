@@ -5,9 +5,9 @@ from functools import partial
 from statistics import fmean
 from typing import NamedTuple, TypeVar, cast
 
-from sim.game.watch.episodes import Episode, find_again
-from sim.game.watch.history import History, RuleChange
-from sim.game.watch.what_if import continuations, follows_source, others_follow_source
+from sim.game.watch.episodes import Episode
+from sim.game.watch.history import History
+from sim.game.watch.what_if import continuations, follows_source, others_follow_source, under_rule
 from sim.gui.i18n import text_languages
 from sim.gui.map.worker import Worker, raise_if_cancelled
 from sim.gui.screens.watch.beats import Beat
@@ -74,12 +74,9 @@ def _act(history: History, act: int, palette: str) -> Act:
 
 def _replay(history: History, act: int) -> Replay:
     before = history.episodes[act]
-    council = history.names.organisations[before.council]
-    other = history.changed(RuleChange(before.undecided_on, council, is_ballot=not is_by_ballot(history, before)))
-    after = find_again(before, other.events, other.rulings)
+    other, after = under_rule(history, before, is_ballot=not is_by_ballot(history, before))
     if after is None:
         return Replay(history, act, before, None)
-    after = other.with_senders(after)
     other.include(after)
     return Replay(other, [one.serial for one in other.episodes].index(after.serial), before, after)
 

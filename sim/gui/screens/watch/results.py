@@ -101,6 +101,12 @@ def result_of(episode: Episode, heading: str) -> Block:
     return Block(heading, help, "good" if episode.helpers else "text", detail)
 
 
+def compared_result(episode: Episode, heading: str) -> Block:
+    """Return `result_of` with the death toll, for one side of a comparison."""
+    block = result_of(episode, heading)
+    return block._replace(detail="\n".join(filter(None, (block.detail, dead_words(episode.dead)))))
+
+
 def recorded_result(occasion: Occasion, kind: int) -> Block:
     """Return the same as `result_of` for a row of the record, or of an invented world's source."""
     if occasion.outcome == "deployment":
@@ -131,13 +137,16 @@ def difference_words(before: Episode, after: Episode | None) -> str:
     if after is None:
         return translate("Under this rule the crisis does not break out.")
     if before.granted != after.granted or troops_of(before) != troops_of(after):
-        is_same_end = before.outcome == after.outcome
-        return translate(
-            "The rule changes the help, but not the end." if is_same_end else "The rule changes the help and the end."
-        )
+        if before.outcome == after.outcome:
+            return translate("The rule changes the help, but not the end.")
+        if before.ending is not None and after.ending is not None:
+            is_longer = after.ending["day"] > before.ending["day"]
+            if is_longer and after.dead > before.dead and dead_words(after.dead) != dead_words(before.dead):
+                return translate("The rule changes the end, at a price: the fight lasts longer, and more people die.")
+        return translate("The rule changes the help and the end.")
     if before.asked != after.asked:
         return translate("The rule changes the request, but not the help that comes.")
-    vote = after.roll_call
+    vote = after.deciding_vote
     if after.answer == "no appeal":
         return translate("Nothing changes: there is no appeal under either rule.")
     if after.answer == "ruled out":

@@ -17,6 +17,7 @@ from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
 from sim.gui.screens.watch.programme import OPENING, Act, Programme, Replay
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_beats, draw_timeline
+from sim.gui.screens.watch.vote import with_dropped_objections
 from sim.report.appeals import format_delay
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
@@ -29,8 +30,10 @@ CONTROLS = 44.0
 FOOT = TIMELINE + CONTROLS + GAP + 18.0
 SPEEDS = (0.6, 1.0, 2.0)
 SPEED_WORDS = translatable(("Slow pace", "Normal pace", "Fast pace"))
-WORD_SECONDS, LEAST_SECONDS, VERDICT_SECONDS = 0.2, 3.0, 5.0
+WORD_SECONDS, LEAST_SECONDS, VERDICT_SECONDS = 0.2, 3.0, 8.0
 """The time to read a word of a card, the least time for a stage, and that to read the reasons."""
+SUSPENSE_SECONDS, OFFER_SECONDS = 1.5, 10.0
+"""The pause before the last ballot, and the time for which an outcome waits longer if it offers a replay."""
 LONGEST_FRAME = 0.25
 """Seconds that one frame counts at most, so that the time on another screen does not."""
 
@@ -50,7 +53,7 @@ def seconds_of(beat: Beat) -> float:
     """Return how long a beat plays at normal speed."""
     stage, card = beat.stage, beat.stage.card
     if beat.name == ROLL_CALL:
-        return ballot_seconds(stage) * (len(stage.call_order) + 2) + VERDICT_SECONDS
+        return ballot_seconds(stage) * (len(stage.call_order) + 2) + SUSPENSE_SECONDS + VERDICT_SECONDS
     texts = [card.kicker, card.title, card.text, card.note, *(line for _, line in card.lines)]
     texts += [text for block in stage.tally for text in (block.heading, block.result, block.detail)]
     reading = max(LEAST_SECONDS, WORD_SECONDS * len(" ".join(texts).split()))
@@ -78,6 +81,7 @@ class WatchScreen:
         self.is_paused, self.speed, self.is_setting = False, 1, False
         self.question, self.selected = "", ""
         self.replay: tuple[Replay, History, int] | None = None
+        self._replayed: set[int] = set()
         self._shown: Beat | None = None
         self._stops: tuple[Stop, ...] = ()
         self._drawn_at = app.now
@@ -119,11 +123,12 @@ class WatchScreen:
     def _play(self, ui: Ui, act: Act, seconds: float) -> None:
         """Let time pass and follow the arrow keys. A pause, a what-if or a comparison lets the beat finish, and then holds it."""
         beat = act.beats[self.beat]
-        self.played = min(seconds_of(beat), self.played + seconds * SPEEDS[self.speed])
+        length = seconds_of(beat) + OFFER_SECONDS * self._offers_replay(act, beat)
+        self.played = min(length, self.played + seconds * SPEEDS[self.speed])
         is_held = self.is_paused or self.question or (self.replay is not None and beat.name == OUTCOME)
         if ui.take("right"):
             self._hurry(ui, act)
-        elif self.played >= seconds_of(beat) and not is_held:
+        elif self.played >= length and not is_held:
             self._step(act, 1)
         elif ui.take("left"):
             self._step(act, -1)
@@ -141,13 +146,21 @@ class WatchScreen:
     def _moment(self, ui: Ui, beat: Beat) -> Moment:
         if ui.theme.reduced_motion or self.question:
             return Moment(len(beat.stage.call_order) + 1)
-        called = int(self.played / ballot_seconds(beat.stage)) - 1
+        interval = ballot_seconds(beat.stage)
+        paused = max(0.0, min(SUSPENSE_SECONDS, self.played - interval * (len(beat.stage.call_order) + 0.5)))
+        called = int((self.played - paused) / interval + 1e-9) - 1
         return Moment(max(0, min(len(beat.stage.call_order) + 1, called)), min(1.0, self.played / JOURNEY_SECONDS))
 
     # -- what-ifs --
     def ask(self, question: str) -> None:
         """Open a what-if, or close it if it is open."""
         self.question = "" if self.question == question else question
+
+    def _offers_replay(self, act: Act | None, beat: Beat) -> bool:
+        """Return whether a beat is the outcome of a minority's veto that has not been replayed yet."""
+        if act is None or act.is_by_ballot or beat.name != OUTCOME or not self.is_crisis or self.question:
+            return False
+        return beat.crisis not in self._replayed and self.history.episodes[self.act].is_minority_veto
 
     def _toggle_replay(self) -> None:
         if self.replay is None:
@@ -161,6 +174,7 @@ class WatchScreen:
     def _begin_replay(self) -> None:
         """Change over to the history under the other rule, once it is ready."""
         if (replay := self.programme.replay(self.history, self.act)) is not None:
+            self._replayed.add(replay.before.serial)
             self.replay, self.history, self.act = (replay, self.history, self.act), replay.history, replay.act
             self.go_to(self.act, ROLL_CALL if replay.after is not None else OUTCOME)
             self.is_paused = False
@@ -171,12 +185,17 @@ class WatchScreen:
         stage, card = beat.stage, beat.stage.card
         if self.question == "usual":
             samples = self.programme.samples(self.history, self.act)
-            text = translate("The same crisis, simulated {n} times from its outbreak with other luck.", n=CONTINUATIONS)
+            text = translate("The same crisis, simulated {n} times from its outbreak with other random numbers.", n=CONTINUATIONS)
             tally = results.shares_of(samples) if samples else (Block(translate("Simulating …")),)
             card = Card(card.picture, translate("What if"), translate("How usual is this?"), text, tone="blue")
             return stage._replace(card=card, tally=tally, call_order=(), journeys=())
         if self.replay is not None and beat.name == OUTCOME:
             return self._comparison(stage, self.replay[0], act.is_by_ballot)
+        if self.replay is not None and beat.name == ROLL_CALL and act.is_by_ballot:
+            return with_dropped_objections(stage, self.replay[0].before, self.history.episodes[self.act], self.history.names)
+        if self._offers_replay(act, beat):
+            note = translate("More were for than against. What if there had been no veto? Replay the vote by majority.")
+            return stage._replace(card=card._replace(note=note, note_icon="rotate-ccw"))
         if act.follows_source is not None and beat is act.beats[-1]:
             return stage._replace(tally=(*stage.tally, self._course(act.follows_source)))
         return stage
@@ -186,13 +205,14 @@ class WatchScreen:
         new, old = (
             (rules[::-1] if is_by_ballot else rules) if replay.after is not None else (rules if is_by_ballot else rules[::-1])
         )
-        tally = [results.result_of(replay.before, old)]
-        tally += [] if replay.after is None else [results.result_of(replay.after, new)]
+        tally = [results.compared_result(replay.before, old)]
+        tally += [] if replay.after is None else [results.compared_result(replay.after, new)]
         card = stage.card._replace(kicker=new, text=results.difference_words(replay.before, replay.after), tone="blue")
-        note = translate("Only the rule differs, not the luck. Go on from either.")
+        note = translate("Only the rule differs, not the random numbers. Go on from either.")
         if self._variant():
             note = translate("No refusal of troops in this history had a majority in favour. In a variant, the rule decides.")
-        return stage._replace(card=card._replace(note=note), tally=tuple(tally))
+        spots = tuple(spot._replace(detail="") for spot in stage.spots)  # the tally has the dead
+        return stage._replace(card=card._replace(note=note), tally=tuple(tally), spots=spots)
 
     def _variant(self) -> str:
         """Return the scenario to which a replay points, if it changes no help and its history has no veto to outvote; else ""."""
@@ -293,7 +313,9 @@ class WatchScreen:
         if width_of(ui, *clock, *controls) > row.w:
             short = translate("Take this seat")
             controls = [one._replace(label=short, hint=one.label) if one.id == "seat" else one for one in controls]
-        draw_row(ui, "watch", row, clock, controls, primary="next", on=self.question)
+        draw_row(
+            ui, "watch", row, clock, controls, primary="replay" if self._offers_replay(act, beat) else "next", on=self.question
+        )
 
     def _clock_controls(self, ui: Ui, act: Act | None) -> list[Control]:
         if self.act == self.last_act and act is not None and self.beat == len(act.beats) - 1:

@@ -1,13 +1,25 @@
 """The second beat of a crisis: the council's vote, and what follows from it."""
 
+from datetime import date
+
+from sim.engine.run import Ruling
+from sim.game.briefs.wording import states_words
+from sim.game.watch.episodes import Episode, is_about_troops
 from sim.gui.i18n import translate
-from sim.gui.screens.scene.roll_call import roll_call_stage
-from sim.gui.screens.scene.stage import Block
+from sim.gui.place_names import translated
+from sim.gui.screens.scene.chamber import Chamber
+from sim.gui.screens.scene.roll_call import choice_of, roll_call_stage
+from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import ROLL_CALL, Beat, chamber_on, shown_ruling
 from sim.gui.screens.watch.crisis_scene import CrisisScene
+from sim.report.appeals import MANY
 from sim.report.names import sentence_case
 from sim.report.phrases import BECAUSE
+from sim.report.positions.motives import MOTIVES
+from sim.report.positions.reasons import DEEDS
+from sim.report.rulings import VoteReason
+from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
 
 OPEN_DAYS = 14
@@ -21,7 +33,9 @@ def roll_call_beat(scene: CrisisScene) -> Beat | None:
     day = int(vote.ruling.day)
     chamber = chamber_on(scene.history, max(day, scene.episode.day + 1), scene.episode.council)
     ruling = shown_ruling(vote, chamber.names)
+    ruling = ruling._replace(votes=tuple(_without_unseen_deed(scene, chamber, vote, one) for one in ruling.votes))
     stage = roll_call_stage(chamber, ruling, scene.view, scene.spots, _what_follows(scene, ruling.passed))
+    stage = stage._replace(tally_before=(*stage.tally_before, *scene.stakes))
     if scene.episode.answer == "ruled out":
         text = translate("Troops are ruled out, because {reason}.", reason=BECAUSE[scene.episode.bar])
         stage = stage._replace(card_before=stage.card_before and stage.card_before._replace(text=text))
@@ -29,10 +43,40 @@ def roll_call_beat(scene: CrisisScene) -> Beat | None:
     return Beat(ROLL_CALL, stage, day, day)
 
 
+def with_dropped_objections(stage: Stage, before: Episode, after: Episode, names: Names) -> Stage:
+    """Return the roll call of a replay by majority, which names the members whose veto has become an abstention."""
+    states = (names.state(seat.state) for seat in stage.seats)
+    yielding = [state for state in states if (before.choice_of(state), after.choice_of(state)) == (kinds.NO, kinds.ABSTAIN)]
+    if after.replayed is None or not 0 < len(yielding) <= MANY:
+        return stage
+    who = states_words(translated(names).on(int(after.replayed.ruling.day)), *yielding)
+    text = translate("With no veto to cast, {states} {states:sg=abstains|pl=abstain}.", states=who)
+    return stage._replace(card=stage.card._replace(text=f"{stage.card.text} {text}"))
+
+
+def _without_unseen_deed(scene: CrisisScene, chamber: Chamber, ruling: Ruling, vote: VoteReason) -> VoteReason:
+    """Return a vote whose reason is a plain favour or grudge, if it cited a deed in a crisis that is not shown."""
+    voter = chamber.names.state(vote.state)
+    deed, day, doer = (int(ruling.votes[field][voter]) for field in ("deed", "deed_day", "beneficiary"))
+    if deed not in DEEDS or scene.history.shows_deed(voter, day):
+        return vote
+    cited, motive = (
+        translate(DEEDS[deed], state=chamber.in_sentence(doer), year=date.fromordinal(day).year),
+        MOTIVES["reciprocity"],
+    )
+    general = motive.in_favour if choice_of(vote) in ("yes", "for") else motive.against
+    return vote._replace(reason=vote.reason.replace(cited, translate(general)))
+
+
 def _what_follows(scene: CrisisScene, is_adopted: bool) -> Block | None:
     episode = scene.episode
     if episode.answer == "promised":
         return Block(translate("What follows"), results.absence_words(episode), "bad")
+    deciding = episode.deciding_vote
+    is_replaced = deciding is not None and deciding is not episode.roll_call and is_about_troops(deciding)
+    if is_replaced and (is_adopted or episode.granted in kinds.TROOPS):
+        sequel = translate("Troops are agreed" if episode.granted in kinds.TROOPS else "Troops are refused")
+        return Block(translate("In another vote"), sequel, "good" if episode.granted in kinds.TROOPS else "bad")
     if is_adopted or (episode.ending is None and not episode.granted and scene.history.last_day <= episode.day + OPEN_DAYS):
         return None  # in a game, the council may still be weighing lesser help
     help = results.measure_words(episode.granted) if episode.granted else translate("nothing")
@@ -42,5 +86,7 @@ def _what_follows(scene: CrisisScene, is_adopted: bool) -> Block | None:
     )
     if episode.kind == kinds.AGGRESSION:  # a patron may still come on its own
         heading = translate("From the council, {state} gets", state=scene.target)
-    has_majority = row is not None and row.verdict == kinds.OBJECTION and 2 * row.yes > len(scene.chamber.members)
-    return Block(heading, sentence_case(help), detail=translate("A majority was in favour.") if has_majority else "")
+    detail = ""
+    if row is not None and row.verdict == kinds.OBJECTION and row.yes > row.no > 0:
+        detail = translate("The vote was {yes} to {no} in favour.", yes=int(row.yes), no=int(row.no))
+    return Block(heading, sentence_case(help), detail=detail)
