@@ -17,7 +17,8 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.watching import WatchExits, load_history
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.scene import backdrop
-from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL, EpisodeBeats
+from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
+from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.programme import OPENING
 from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.screenshot import render_screen
@@ -186,6 +187,24 @@ def test_the_real_timelines_replay_leads_to_a_variant_in_which_the_rule_decides(
     variant = stage.app.top
     replay = variant.programme.replay(variant.history, variant.act)
     assert (replay.before.answer, replay.after.answer) == ("blocked", "troops") and replay.before.outcome != replay.after.outcome
+    stage.app.close()
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+@pytest.mark.parametrize(
+    ("world", "verdict"), [("preserved-ussr", "3 to 1: Belarus is outvoted."), ("siberia", "the Dominican Republic abstains.")]
+)
+def test_after_a_minoritys_veto_enter_replays_it_once_and_compares_the_dead(world, verdict, language):
+    stage, screen = watch(world, language=language)
+    first, texts = screen.history, []
+    screen.go_to(act := [one.is_minority_veto for one in first.episodes].index(True), OUTCOME)
+    for key in ("return", "return", "return", "r", "return"):
+        stage.step(count=2)
+        assert_readable(stage)
+        texts.append(" ".join(stage.ui.texts()))
+        stage.key(key)
+    assert language == "ru" or (verdict in texts[1] and len(re.findall(r"About [\d,]+ dead", texts[3])) == 2)
+    assert (screen.history, screen.act) == (first, act + 1)
     stage.app.close()
 
 
