@@ -6,7 +6,7 @@ title: "Russia: the last free brigade"
 summary: "The army is bound for Ukraine. Three allies want the one brigade that is not, and then you want theirs."
 briefing: >-
   On record, Russia sent troops to Kazakhstan, refused them to Armenia, and never appealed to the CSTO. Invented here: the Afghan
-  incursion, the attack on Valuyki, the objectors, the brigades, and a law that allows troops in every such crisis.
+  incursion, the attack on Valuyki, the objectors, the brigades, and a law under which the council can vote troops.
 extends: armenia-2021
 diverges: 2021-04-26
 replace: [bookmarks, calendar, endings, measures, expect, events.ukraine_2022, events.luhansk_2022, events.donetsk_2022]

@@ -2,8 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from babel.dates import get_month_names
-
 from sim.game.briefs import wording
 from sim.game.briefs.calendars import LEANING
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand, Way
@@ -93,7 +91,7 @@ def defence_lines(seen: Appeals) -> tuple[tuple[str, str], ...]:
     return tuple(lines)
 
 
-def own_appeal_brief(seen: Appeals, plain: Brief) -> Brief:
+def own_appeal_brief(seen: Appeals, plain: Brief, needs_ruling: bool) -> Brief:
     """Return the `plain` brief of the seat's own appeal with what is at stake, and the ally on which it most depends."""
     language, position, sentences = seen.game.names.language, seen.position(), []
     if men := round(position.allied_troops, -2):
@@ -102,7 +100,8 @@ def own_appeal_brief(seen: Appeals, plain: Brief) -> Brief:
     if doubter and position.odds[doubter].no >= DOUBTED:
         sentences.append(translate("The hardest vote to win: {state}.", language, state=_name(seen, doubter)))
     lines = (*defence_lines(seen), *plain.lines)
-    return plain._replace(text=" ".join(sentences), stands=help_reading(seen).stands, lines=lines)
+    note = translate("The council must first agree that this is a case for troops.", language) if needs_ruling else ""
+    return plain._replace(text=" ".join(sentences), note=note, stands=help_reading(seen).stands, lines=lines)
 
 
 def _deeds_towards(seen: Appeals, state: str) -> Iterator[tuple[str, AllyAppeal]]:
@@ -138,7 +137,7 @@ def memory_of(seen: Appeals, state: str, helps: bool | None = None) -> str:
         if helps in (None, deed in WELCOME):
             return translate(DEEDS.get(deed, DEEDS["abstain"]), language, place=seen.say(appeal.entry.label))
     if _has_favour(seen, state):
-        return translate("Your favours are not enough" if helps is False else "You did it a favour", language)
+        return translate("Despite your favour" if helps is False else "You did it a favour", language)
     if not deeds:
         return ""
     if helps:
@@ -157,7 +156,7 @@ def _own_stand(seen: Appeals, state: str, odds: Odds) -> Stand:
     if odds.yes >= LEANING and round(seen.troops_of(state), -1) == 0:
         return Stand(translate("Has no men left", language), "minus", "second", reason, figures)
     if odds.yes >= LEANING:
-        label = translate("Would send {men}", language, men=troops) if lost else translate("Likely to come", language)
+        label = translate("Likely to send {men}", language, men=troops) if lost else translate("Likely to come", language)
         return Stand(label, "check", "good", reason, figures)
     if odds.no >= LEANING:
         return Stand(translate("Likely to say no", language), "x", "danger", reason, figures)
@@ -167,15 +166,16 @@ def _own_stand(seen: Appeals, state: str, odds: Odds) -> Stand:
 
 
 def _price(seen: Appeals, cases: Sequence[Position], changes: Sequence[Indicator]) -> str:
-    """Word what an answer costs. Where its `cases` differ, give the range."""
+    """Word what an answer costs. A second of its `cases` is that in which the council refuses."""
     language, before, prices = seen.game.names.language, seen.outcomes(), []
     for field, name in (("office", translate("Office", language)), ("independence", translate("Independence", language))):
-        points = {round(getattr(case.outcomes, field)) - round(getattr(before, field)) for case in cases}  # as on the gauges
-        least, *most = (f"{one:+}".replace("-", "\N{MINUS SIGN}") if one else "0" for one in sorted(points, key=abs))
-        if most:
-            prices.append(translate("{name} {least} to {most}", language, name=name, least=least, most=most[-1]))
+        points = [round(getattr(case.outcomes, field)) - round(getattr(before, field)) for case in cases]  # as on the gauges
+        agreed, *refused = (f"{one:+}".replace("-", "\N{MINUS SIGN}") if one else "0" for one in dict.fromkeys(points))
+        if refused:
+            values = {"name": name, "agreed": agreed, "refused": refused[0]}
+            prices.append(translate("{name} {agreed} ({refused} if refused)", language, **values))
         elif any(points):
-            prices.append(f"{name} {least}")
+            prices.append(f"{name} {agreed}")
     return ", ".join((*prices, *describe_changes(changes, seen.game.names)))
 
 
@@ -188,7 +188,7 @@ def _figures(seen: Appeals, after: Position) -> tuple[tuple[str, str], ...]:
     language, positions = seen.game.names.language, (seen.baseline(), after)
     rows = {
         translate("Chance of help for you", language): [percent(round(one.help, 2)) for one in positions],
-        translate("Men who would come", language): [_men(seen, round(one.allied_troops, -2)) for one in positions],
+        translate("Men who would come for you", language): [_men(seen, round(one.allied_troops, -2)) for one in positions],
         translate("Fit men in your brigade", language): [_men(seen, one.brigade.fit) for one in positions],
         translate("Your defenders at home", language): [percent(round(1.0 - one.brigade.missing, 2)) for one in positions],
     }
@@ -263,7 +263,9 @@ def _ballot(seen: Appeals, appeal: AllyAppeal, preview: Preview, title: str) -> 
         )
     if option == "no" and preview.passes == 0.0:
         effects.append(
-            Effect(sentence_case(translate("{state} gets nobody", language, state=_name(seen, appeal.host))), "bad", appeal.host)
+            Effect(
+                sentence_case(translate("{state} gets no troops", language, state=_name(seen, appeal.host))), "bad", appeal.host
+            )
         )
     else:
         effects.append(wording.odds_words(WITHOUT_YOU, preview.passes, language)._replace(tone="second"))
@@ -286,8 +288,7 @@ def _sending(seen: Appeals, appeal: AllyAppeal, after: Position) -> Iterator[Eff
     if appeal.until is None:
         return
     if appeal.is_long:
-        month = get_month_names(locale=language)[appeal.until.month]
-        yield Effect(translate("{men} away until {month}, then worn", language, men=men, month=month), "bad")
+        yield Effect(translate("{men} stay away through the next appeal", language, men=men), "bad")
     else:
         worn = _men(seen, brigade.fit - after.brigade.fit)
         yield Effect(translate("{men} go; {worn}+ come back unfit", language, men=men, worn=worn), "gold")
@@ -342,8 +343,10 @@ def _visit_terms(seen: Appeals, preview: Preview) -> tuple[str, str, list[Effect
             effects.append(
                 Effect(translate("It would have to leave {state}", language, state=_name(seen, brigade.host)), "danger")
             )
-        elif (coming := seen.coming()) is not None and coming[0].objectors:
-            effects.append(Effect(translate("Another ally may object", language), "bad"))
+        elif (coming := seen.coming()) is not None:
+            is_last = coming[0] is seen.entry.appeals[-1] and "long" in coming[0].tours
+            risk = translate("It may miss your own war" if is_last else "Sending may cost office and goodwill", language)
+            effects.append(Effect(risk, "bad"))
         return translate("Pledge your brigade", language), "signature", effects
     if option == "recall":
         gain = Effect(translate("{men} men come home", language, men=_men(seen, after.brigade.fit)), "good")

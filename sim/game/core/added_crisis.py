@@ -39,7 +39,7 @@ TEXTS = {
         "Your side has won.", "Your side has not won.",
     )),
     "troops": translatable((
-        "Get troops from your allies", "A council votes troops for this crisis.",
+        "Win the council's vote for troops", "A council votes troops for this crisis.",
         "Troops were voted.", "No council voted troops.",
     )),
     "isolate": translatable((

@@ -22,6 +22,7 @@ from sim.game.view.seat import SeatView
 from sim.orders.dispatch import OpenDecision
 from sim.utils.messages import translatable
 from sim.utils.translation import translate
+from sim.vocab import kinds
 
 ACCEPTING = translatable((
     "It is almost sure to refuse", "It will probably refuse", "It may accept", "It will probably accept",
@@ -47,7 +48,10 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
         return (war_brief(seen.wars, turn.kind, int(turn.subject)),)
     if decision == seen.wars.appeal():
         brief = war_brief(seen.wars, decision.kind, decision.subject)
-        return (own_appeal_brief(seen.calendar, brief) if isinstance(seen.calendar, Appeals) else brief,)
+        if isinstance(seen.calendar, Appeals):
+            measure = kinds.INSTRUMENTS[schedule.game.setting.calendar_plan["measure"].item(0)]
+            brief = own_appeal_brief(seen.calendar, brief, seen.wars.office_at_risk(decision.subject, measure) > 0.0)
+        return (brief,)
     if isinstance(calendar := seen.calendar, Appeals) and calendar.exists and decision == calendar.decision():
         return (appeal_brief(calendar, seen.council, decision.subject) if turn.kind == VOTE else visit_brief(calendar),)
     if turn.kind == VOTE:

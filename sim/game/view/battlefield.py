@@ -46,7 +46,10 @@ NAMED = {
 MORALE_CAUSES = {
     "moved_by_ground": (Message("lowered by setbacks in the field"), Message("raised by the ground that you have won")),
     "moved_by_losses": (Message("lowered by losses and fear"), Message("recovering")),
-    "moved_by_allies": (Message("lowered because the help so far is less than was hoped for"), Message("raised by your allies")),
+    "moved_by_allies": (
+        Message("lowered because the help so far is less than was hoped for"),
+        Message("raised by help that has come or is expected"),
+    ),
 }
 """What has lowered or raised a side's will, by its field of `theatre_sides`."""
 NOTICED = 0.03

@@ -113,7 +113,7 @@ def test_an_outcome_repeats_the_preview_and_shows_later_events_apart():
     assert page.tiles[1].caption.effects[0].text == "Help for you: unchanged"
     screen.answer("vote:abstain")
     (outcome,) = (beat.stage for beat in to_the_question(stage, screen) if beat.stage.aftermath)
-    assert outcome.aftermath[0].detail == "The outcome and time ↑↑"
+    assert outcome.aftermath[0].detail == "Events beyond your control ↑↑"
     stage.app.close()
 
 

@@ -284,7 +284,9 @@ def test_a_patrons_own_troops_are_shown_apart_from_the_councils(is_unasked, tmp_
     if is_unasked:
         assert text == "Russia sends troops of its own to Belarus, outside the CSTO."
     else:
-        assert text == "The CSTO sends troops to Belarus. KSOR goes first. Russia adds troops of its own."
+        assert (
+            text == "The CSTO sends troops to Belarus. The rapid reaction force (KSOR) goes first. Russia adds troops of its own."
+        )
     assert own[:2] == ("Russia on its own", f"{episode.own_help.troops:,.0f} troops")
     assert len(beats[DEPLOYMENT].journeys) == len(episode.helpers)
     assert f"{sum(round(one.troops) for one in episode.helpers):,} troops" in beats[OUTCOME].tally[0][1]

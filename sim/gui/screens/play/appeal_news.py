@@ -1,6 +1,6 @@
 """What a calendar of appeals adds to the beats: where an answer leaves the player, and why an ally votes as it does."""
 
-from sim.game.briefs.chapters import brigade_reading, help_reading, memory_of
+from sim.game.briefs.chapters import WELCOME, brigade_reading, deeds_for, help_reading, memory_of
 from sim.game.briefs.wording import help_arrows, help_change
 from sim.game.view.appeals import Appeals
 from sim.gui.i18n import translate
@@ -42,8 +42,8 @@ class AppealNews:
         if not (later := help_arrows(promised, now)):
             return help_change(self._before, promised, calendar.game.names.language).text
         if own := help_arrows(self._before, promised):
-            return translate("Your answer {own}, the outcome and time {later}", own=own, later=later)
-        return translate("The outcome and time {later}", later=later)
+            return translate("Your answer {own}, events beyond your control {later}", own=own, later=later)
+        return translate("Events beyond your control {later}", later=later)
 
     def with_objector(self, beat: Beat) -> Beat:
         """Return a roll call in which the objector gives its own reason, since its motives did not decide."""
@@ -55,10 +55,10 @@ class AppealNews:
 
 
 def with_memories(calendar: Appeals, beat: Beat) -> Beat:
-    """Return the roll call in the player's own crisis with what each ally remembers. Its motives stay in the tooltip."""
-    stances = {
-        seat.state: (seat.stance, memory)
-        for seat in beat.stage.seats
-        if seat.stance is not None and (memory := memory_of(calendar, seat.state, seat.stance.tone == "good"))
-    }
+    """Return the roll call in the player's own crisis. An ally cites a deed of the player if that fits its vote."""
+    stances = {}
+    for seat in beat.stage.seats:
+        helps = seat.stance is not None and seat.stance.tone == "good"
+        if seat.stance is not None and any((deed in WELCOME) == helps for deed in deeds_for(calendar, seat.state)):
+            stances[seat.state] = seat.stance, memory_of(calendar, seat.state, helps)
     return beat._replace(stage=beat.stage.with_stances(stances))

@@ -166,7 +166,7 @@ def _loss_lines(losses: Iterable[tuple[str, float]]) -> str:
 
 def _security_reading(calendar: Calendar, account: CrisisAccount) -> Reading:
     ground = translate("for ground lost or contested" if "contested" in account.fates else "for lost ground")
-    losses = zip((ground, translate("for the dead"), translate("for earlier fights")), account.loss, strict=True)
+    losses = zip((ground, translate("for your own dead"), translate("for earlier fights")), account.loss, strict=True)
     return Reading(translate("Security"), f"{calendar.outcomes().security:.0f}", "gold", _loss_lines(losses))
 
 

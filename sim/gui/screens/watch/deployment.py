@@ -17,11 +17,7 @@ from sim.gui.number_format import format_number
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Block, Card, Journey, Stage, Stance
 from sim.gui.screens.watch import results
-from sim.gui.screens.watch.beats import (
-    DEPLOYMENT,
-    Beat,
-    chamber_on,
-)
+from sim.gui.screens.watch.beats import DEPLOYMENT, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.non_senders import stance_at_home
 from sim.report.names import instrument_words, sentence_case
@@ -70,14 +66,14 @@ def deployment_beat(scene: CrisisScene) -> Beat:
         seat._replace(tip=tips.get(seat.state, seat.tip)) for seat in chamber.seats(chamber.attending, {}, worried=episode.target)
     )
     picture = in_climate("harbour" if journeys[0].icon == "ship" else "airfield", scene.spots[0].at[1])
-    texts, tally = zip(*_forces_told(scene, chamber, entry.rapid_force or ""), strict=True)
+    texts, tally = zip(*_force_texts(scene, chamber, entry.rapid_force or ""), strict=True)
     card = Card(picture, translate("Deployment"), translate("They are coming"), " ".join(texts), tone="good")
     view = chamber.map_of([place for one in journeys for place in one.course], scene.palette, episode.target, scene.enemy)
     stage = Stage(card, view, seats, tally, (scene.spots[0]._replace(detail=""),), tuple(journeys))
     return Beat(DEPLOYMENT, stage.with_stances(stances), day, min(last_day, scene.history.last_day))
 
 
-def _forces_told(scene: CrisisScene, chamber: Chamber, rapid_force: str) -> Iterator[tuple[str, Block]]:
+def _force_texts(scene: CrisisScene, chamber: Chamber, rapid_force: str) -> Iterator[tuple[str, Block]]:
     """Yield a sentence and a count for the council's force, and then for the patron's own troops."""
     episode, values = scene.episode, {"organisation": chamber.called, "state": scene.target}
     if episode.contingents:
@@ -89,7 +85,8 @@ def _forces_told(scene: CrisisScene, chamber: Chamber, rapid_force: str) -> Iter
             help = translate("troops", context="instrument")
         text = sentence_case(translate("{organisation} sends {help} to {state}.", help=help, **values))
         if episode.has_rapid_force:
-            force = rapid_force or instrument_words(kinds.RAPID_REACTION_FORCE, chosen["language"])
+            force = instrument_words(kinds.RAPID_REACTION_FORCE, chosen["language"])
+            force += f" ({rapid_force})" if rapid_force else ""
             text += " " + sentence_case(translate("{force} goes first.", force=force))
         yield text, Block(sentence_case(heading), results.troops_words(results.troops_of(episode)), "good")
     if episode.own_help is not None:

@@ -88,7 +88,9 @@ def _deeds(scene: CrisisScene) -> dict[str, tuple[Stance, str]]:
     for one in reversed(scene.episode.helpers):
         if one.state in scene.episode.arrived:
             label = translate("Came on its own" if one is scene.episode.own_help else "Came")
-            stances[one.state] = Stance(label, "plane-landing", "good"), ""
+            has_abstained = vote is not None and choices[one.state] == kinds.ABSTAIN
+            reason = translate("Although it abstained") if has_abstained else ""
+            stances[one.state] = Stance(label, "plane-landing", "good"), reason
         else:
             reason = "" if scene.episode.ending is None else translate("Over before they came")
             stances[one.state] = Stance(translate("Sent troops"), "plane", "good"), reason
