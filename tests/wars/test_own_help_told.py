@@ -80,7 +80,7 @@ def test_the_chronicle_and_explain_name_the_patron_and_its_reason(unasked, capsy
     chronicle = printed(capsys, "run", unasked, "--until", AFTER)
     assert chronicle.count(told) == 1 and "arrive in Belarus" not in chronicle
     for subject in ("war", "RUS"):
-        assert f"{told}: it is close to Belarus. Its chance of sending them was 100%." in printed(
+        assert f"{told}: it is a friend of Belarus. Its chance of sending them was 100%." in printed(
             capsys, "explain", unasked, subject
         )
 

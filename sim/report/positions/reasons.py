@@ -91,7 +91,7 @@ def usual_reason(motive: str, is_for: bool, is_attack: bool, *, voter: str, targ
     exact = {
         ("merits", True): "it sees an armed attack" if is_attack else "it sees a foreign hand",
         ("merits", False): "it sees only a border incident" if is_attack else "it sees no foreign hand",
-        ("solidarity", True): f"it is close to {target}",
+        ("solidarity", True): f"it is a friend of {target}",
         ("solidarity", False): f"it is no friend of {target}",
         ("promises", True): f"it sides with {target}",
         ("promises", False): f"it is cool towards {target}",
@@ -146,7 +146,7 @@ def _of_circumstances(motive: str, vote: np.record, is_for: bool, voter: int, na
     if motive == "solidarity" and beneficiary == voter:
         return translate("it is its own case", language)
     if motive == "solidarity" and beneficiary >= 0:
-        return translate("it is close to {state}" if is_for else "it is no friend of {state}", language, state=state)
+        return translate("it is a friend of {state}" if is_for else "it is no friend of {state}", language, state=state)
     if motive == "promises" and beneficiary not in (-1, voter):  # a deal, or a mood that nobody has bought
         return translate("it sides with {state}" if is_for else "it is cool towards {state}", language, state=state)
     if motive == "reciprocity" and deed in DEEDS:

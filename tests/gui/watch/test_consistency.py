@@ -14,6 +14,7 @@ from sim.game.watch.history import History
 from sim.game.watch.played import PlayedStory
 from sim.gui.screens.flow.watching import load_history
 from sim.gui.screens.scene.chamber import ENEMY, OUTSIDER, PLAYED
+from sim.gui.screens.scene.drawing import tally_so_far
 from sim.gui.screens.scene.roll_call import roll_call_stage
 from sim.gui.screens.scene.stage import Block, Stance
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL, chamber_on, shown_ruling
@@ -169,7 +170,7 @@ def test_the_stake_is_shown_before_the_vote_and_the_refusal_with_the_outcome():
     war = beats_in("preserved-ussr", "Civil war")
     assert war[APPEAL].tally[0][:2] == war[ROLL_CALL].tally_before[-1][:2] == ("At stake", "The government's survival")
     assert war[ROLL_CALL].call_order[-1] == "BLR"
-    assert war[OUTCOME].card.text.startswith("The allies refused troops. It was over 13 days later.")
+    assert war[OUTCOME].card.text.startswith("The allies refused troops. The crisis ended 13 days later.")
 
 
 @pytest.mark.parametrize(("motive", "states"), [("shared threat", ["RUS"]), ("solidarity", [])])
@@ -180,3 +181,16 @@ def test_a_garrison_is_a_reason_only_for_its_owner_and_only_if_the_threat_decide
     ruling = ruling._replace(votes=tuple(vote._replace(terms=((motive, 2.0),)) for vote in ruling.votes))
     seats = roll_call_stage(scene.chamber, ruling, scene.view, (), None).seats
     assert [seat.state for seat in seats if seat.reason == "Its troops are stationed there"] == states
+
+
+def test_a_vote_stays_open_until_the_last_member_is_called():
+    war = beats_in("preserved-ussr", "Civil war")
+    assert {seat.stance.label for seat in war[APPEAL].seats if seat.stance} == {"Wavering", "Asks for help"}
+    results = [tally_so_far(war[ROLL_CALL], called)[0].result for called in range(len(war[ROLL_CALL].seats))]
+    assert results == ["The members vote"] * 6 + ["The last word: Belarus"]
+
+
+def test_a_voyage_that_outlasts_the_next_appeal_keeps_its_days():
+    voyage = next(beat for beat in featured("siberia")[1] if beat.name == DEPLOYMENT)
+    assert voyage.ahead is not None
+    assert f"{voyage.last_day - voyage.day} days' travel" in {seat.reason for seat in voyage.stage.seats}

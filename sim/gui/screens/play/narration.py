@@ -319,7 +319,10 @@ def _in_sequence(beats: Sequence[Beat], since: int, until: int) -> Iterator[Beat
     for beat, following in zip(beats, [*(one.day for one in beats[1:]), until], strict=False):
         day = max(since, min(beat.day, until))
         since = max(day, min(beat.last_day, following, until))
-        yield beat._replace(day=day, last_day=since)
+        # Troops cover only a part of their way if the next screen comes before they arrive.
+        slower = max(1, beat.last_day - beat.day) / max(0.5, since - beat.day) if since < beat.last_day else 1.0
+        journeys = tuple(one._replace(arrives=one.arrives * slower) for one in beat.stage.journeys)
+        yield beat._replace(day=day, last_day=since, stage=beat.stage._replace(journeys=journeys))
 
 
 def _with_shifts(beat: Beat, shifts: Sequence[Shift]) -> Beat:

@@ -22,7 +22,7 @@ from sim.gui.screens.play.narration import NEWS, answer_block
 from sim.gui.screens.play.prompts import Page, Prompt, bargains_with, tiles_of
 from sim.gui.screens.play.rounds import PausingTable, Round, Rounds
 from sim.gui.screens.scene.controls import Control, draw_corner, draw_row
-from sim.gui.screens.scene.drawing import EDGE, JOURNEY_SECONDS, CouncilScene, Moment, ballot_seconds
+from sim.gui.screens.scene.drawing import EDGE, JOURNEY_SECONDS, CouncilScene, Moment, members_called
 from sim.gui.screens.scene.panels import draw_block
 from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
@@ -256,7 +256,7 @@ class PlayScreen:
             ui.sounds.append(BEAT_SOUNDS[beat.name])
         self._heard = beat
         steps = len(stage.call_order) + 1
-        moment = Moment(min(steps, int(played / ballot_seconds(stage))), min(1.0, played / JOURNEY_SECONDS))
+        moment = Moment(members_called(stage, played), min(1.0, played / JOURNEY_SECONDS))
         day = round(beat.day + moment.progress * (beat.last_day - beat.day))
         self._draw_stage(ui, stage, day, moment)
         past = [stop for stop in shown.stops if stop.day <= (beat.opened or beat.day)]

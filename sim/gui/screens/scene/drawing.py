@@ -3,12 +3,13 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.scene.backdrop import Backdrop
 from sim.gui.screens.scene.panels import draw_card, draw_tally
-from sim.gui.screens.scene.stage import Stage
+from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.scene.table import BUST, CURVE, MOST_SEATS, Table
 
 HEADER, EDGE, CARD, TALLY, SEATS = 56.0, 24.0, 372.0, 262.0, 142.0
@@ -17,6 +18,8 @@ JOURNEY_SECONDS = 4.5
 """The time in which contingents cover their way."""
 BALLOT_SECONDS, MANY_BALLOTS_SECONDS = 0.85, 6.0
 """The time for each member in a roll call, and for all of them if they are grouped."""
+SUSPENSE_SECONDS = 2.0
+"""The pause before the last member votes."""
 
 
 class Moment(NamedTuple):
@@ -36,6 +39,23 @@ class Drawn(NamedTuple):
 def ballot_seconds(stage: Stage) -> float:
     """Return the time between two members of a roll call."""
     return BALLOT_SECONDS if len(stage.seats) <= MOST_SEATS else MANY_BALLOTS_SECONDS / len(stage.seats)
+
+
+def members_called(stage: Stage, seconds: float) -> int:
+    """Return how many members have voted after some time, or one more than all once the verdict is due."""
+    interval, voters = ballot_seconds(stage), len(stage.call_order)
+    paused = max(0.0, min(SUSPENSE_SECONDS, seconds - interval * (voters - 0.5)))
+    return max(0, min(voters + 1, int((seconds - paused) / interval + 1e-9)))
+
+
+def tally_so_far(stage: Stage, called: int) -> tuple[Block, ...]:
+    """Return the tally during a roll call. If nobody has said no and one member is left, it names that member."""
+    waiting = [seat for seat in stage.seats if seat.state in stage.call_order[called:]]
+    has_no = any(seat.stance and seat.stance.tone == "danger" for seat in stage.seats if seat not in waiting)
+    if len(waiting) != 1 or has_no or not stage.tally_before:
+        return stage.tally_before
+    count, *others = stage.tally_before
+    return count._replace(result=translate("The last word: {state}", state=waiting[0].name)), *others
 
 
 def draw_header(ui: Ui, title: str, subtitle: str, most: float, flag: str = "") -> None:
@@ -91,5 +111,5 @@ class CouncilScene:
         draw_card(ui, stage.card_before if is_counting and stage.card_before else stage.card, card)
         stances = {seat.state: seat.stance for seat in stage.seats}
         ballots = [None if state in hidden else stances[state] for state in stage.call_order]
-        draw_tally(ui, stage.tally_before if is_counting else stage.tally, ballots, tally)
+        draw_tally(ui, tally_so_far(stage, moment.called) if is_counting else stage.tally, ballots, tally)
         return Drawn(is_ready, pressed)

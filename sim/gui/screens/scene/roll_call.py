@@ -13,7 +13,7 @@ from sim.report.appeals import MANY
 from sim.report.law import RuleInForce, rule_in_force
 from sim.report.names import sentence_case
 from sim.report.phrases import BECAUSE
-from sim.report.positions.reasons import CLOSE, stated_motive
+from sim.report.positions.reasons import stated_motive
 from sim.report.ruling_view import RulingView
 from sim.report.rulings import VoteReason
 from sim.scenario.models.name_index import Names
@@ -36,14 +36,6 @@ MOST_REASON_WORDS = 56
 def choice_of(vote: VoteReason) -> str:
     """Return the key in `BALLOTS` for a vote or a leaning."""
     return vote.choice if vote.choice in BALLOTS else "for" if vote.utility > 0.0 else "against"
-
-
-def leaning_of(vote: VoteReason) -> Stance:
-    """Return how a member leant before the draw of its ballot."""
-    if abs(vote.utility) < CLOSE:
-        return Stance(translate("Wavering"), "circle-help", "gold")
-    stance = BALLOTS["for" if vote.utility > 0.0 else "against"]
-    return stance._replace(label=translate(stance.label), tone="good" if vote.utility > 0.0 else "bad")
 
 
 def rule_of(chamber: Chamber, ruling: RulingView) -> RuleInForce:
@@ -180,6 +172,7 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
     is_played = chamber.space.world.states["played"]
     seats = [seat._replace(reason="") if is_played[state] else seat for seat, state in zip(seats, states, strict=True)]
     order = sorted(ruling.votes, key=lambda vote: (choice_of(vote) in ("no", "against"), -vote.probability))
+    order.sort(key=lambda vote: vote.choice not in ("absent", "barred"))
     is_on_article = ruling.sought == "collective_defence" and (ruling.claim is not None or ruling.instrument == ruling.sought)
     if ruling.verdict == "withdrawn":
         kicker = translate("Behind closed doors")

@@ -1,16 +1,15 @@
-"""The first beat of a crisis: who asks for what, what the charter says, and how the members lean."""
+"""The first beat of a crisis: who asks for what, what the charter says, and which members waver."""
 
 from datetime import date
 
 from sim.compiler import call
 from sim.gui.i18n import translate
-from sim.gui.screens.scene.roll_call import leaning_of
 from sim.gui.screens.scene.stage import Block, Card, Stage, Stance
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import APPEAL, Beat, chamber_on, shown_ruling
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.report.names import sentence_case
-from sim.report.positions.reasons import DEEDS
+from sim.report.positions.reasons import CLOSE, DEEDS
 from sim.vocab import kinds, law
 from sim.world.crises.cases import case_of, measures_in_crisis
 
@@ -39,7 +38,7 @@ def appeal_beat(scene: CrisisScene) -> Beat:
     origin = (Block("", detail=scene.origin),) if scene.origin else ()
     stage = Stage(card, scene.view, seats, (*scene.stakes, *origin), scene.spots)
     day = episode.asked_on
-    memories, stances = _memories(scene), _leanings(scene)
+    memories, stances = _memories(scene), _waverers(scene)
     stances = {state: (stances.get(state), memories.get(state, "")) for state in stances.keys() | memories.keys()}
     stances[chamber.names.states[episode.target]] = stance, ""
     return Beat(APPEAL, stage.with_stances(stances), day, day)
@@ -61,14 +60,15 @@ def _proposal(scene: CrisisScene) -> str:
     return translate("Troops are proposed all the same.")
 
 
-def _leanings(scene: CrisisScene) -> dict[str, Stance]:
-    """Return how the members lean before they vote, if that vote has been held."""
+def _waverers(scene: CrisisScene) -> dict[str, Stance]:
+    """Return the members that are in doubt before they vote. How the others lean would give the result away."""
     vote = scene.episode.roll_call if scene.episode.answer != "no appeal" else None
     if vote is None:
         return {}
     votes = [one for one in shown_ruling(vote, scene.chamber.names).votes if one.choice not in ("absent", "barred")]
     is_played = scene.chamber.space.world.states["played"]
-    return {one.state: leaning_of(one) for one in votes if not is_played[scene.chamber.names.state(one.state)]}
+    states = (one.state for one in votes if abs(one.utility) < CLOSE and not is_played[scene.chamber.names.state(one.state)])
+    return dict.fromkeys(states, Stance(translate("Wavering"), "circle-help", "gold"))
 
 
 def _memories(scene: CrisisScene) -> dict[str, str]:

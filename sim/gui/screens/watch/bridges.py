@@ -193,6 +193,7 @@ def opening_of(history: History, palette: str) -> tuple[Beat, ...]:
         text += " " + translate("But no soldier moves until the council votes.")
     else:
         text = translate("A member in danger may ask the council for help. Nobody moves until it votes.")
+    text = f"{text} {_introduction(history, chamber)}".strip()
     note = translate("Every vote and every reason is simulated.")
     card = Card(
         "hall", localised_name(history.scenario.title), translate("Who comes?"), sentence_case(text), note, "git-branch", "gold"
@@ -211,6 +212,21 @@ def opening_of(history: History, palette: str) -> tuple[Beat, ...]:
     return Beat(BRIDGE, stage, chamber.day - 1, chamber.day - 1), question
 
 
+def _introduction(history: History, chamber: Chamber) -> str:
+    """Return the alliance's full name, and that it is not the union of the world's premise; "" if another council is shown."""
+    if chamber.council != history.focus:
+        return ""
+    names, union = chamber.names, history.scenario.map.union
+    name, short = names.text("organisations", history.focus), names.called(history.focus, history.last_day)
+    sentences = []
+    if union is not None and names.organisation(union) != history.focus:
+        called = names.called(names.organisation(union), chamber.day)
+        sentences.append(translate("These states have an alliance of their own, beside {union}.", union=called))
+    if short.split()[-1].isupper() and short.split()[-1] not in name:
+        sentences.append(translate("{short} is short for {name}.", short=short.split()[-1], name=name))
+    return " ".join(sentences)
+
+
 def ending_of(history: History, palette: str) -> Beat:
     """Return the last stage of a history: its named ending, how often troops came, and what each member did."""
     chamber, ending = chamber_on(history, history.last_day + 1, history.focus), history.ending
@@ -218,12 +234,13 @@ def ending_of(history: History, palette: str) -> Beat:
     came = sum(bool(episode.helpers) for episode in asked)
     title, text = (_verdict(came, len(asked)), "") if ending is None else map(localised_name, (ending.title, ending.text))
     card = Card("night", translate("The ending"), title, text, tone="gold")
-    tally = (
-        Block(translate("When troops were wanted, they were sent"), translate("{came} of {n} times", came=came, n=len(asked))),
-    )
+    has_unseen = bool({one.serial for one in asked} - {one.serial for one in history.episodes})
+    count = translate("{came} of {n} times", came=came, n=len(asked))
+    detail = translate("This includes crises that had no scene.") if has_unseen else ""
+    tally = (Block(translate("When troops were wanted, they were sent"), count, detail=detail),)
     stage = Stage(card, chamber.alliance_map(palette), chamber.seats(chamber.members, {}), tally if asked else ())
     if gone := _gone(history, chamber):
-        stage = stage._replace(tally=(*stage.tally, Block(translate("Once in need, and now gone"), detail=gone)))
+        stage = stage._replace(tally=(*stage.tally, Block(translate("Had a crisis, and later left the table"), detail=gone)))
     stances = {chamber.names.states[state]: _record_of(history, chamber, state) for state in chamber.members}
     return Beat(BRIDGE, stage.with_stances(stances), history.last_day, history.last_day)
 

@@ -31,12 +31,11 @@ def beats_of(history: History, act: int, palette: str) -> tuple[Beat, ...]:
 
 
 def _looking_ahead(beats: list[Beat], horizon: int) -> Iterator[Beat]:
-    """Yield the beats of an act, and mark those after the day `horizon`, on which a later act begins."""
+    """Yield the beats of an act, and mark those that end after the day `horizon`, on which a later act begins."""
     shown = min(beats[0].day, horizon)
     for beat in beats:
-        is_ahead = beat.day > horizon
-        yield beat._replace(ahead=beat.day - shown) if is_ahead else beat._replace(last_day=min(beat.last_day, horizon))
-        shown = beat.day if is_ahead else min(beat.last_day, horizon)
+        yield beat._replace(ahead=max(0, beat.day - shown)) if beat.last_day > horizon else beat
+        shown = beat.last_day
 
 
 def is_by_ballot(history: History, episode: Episode) -> bool:

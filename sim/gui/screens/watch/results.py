@@ -26,7 +26,7 @@ ANSWERS: dict[Answer, Stance] = {
 }
 """How the timeline marks each answer. The labels are untranslated."""
 OUTCOMES = translatable({
-    theatre.RUNNING: "Still going on", theatre.HELD_OUT: "The government holds", theatre.SETTLED: "A settlement",
+    theatre.RUNNING: "Still going on", theatre.HELD_OUT: "The government holds", theatre.SETTLED: "A truce or settlement",
     theatre.FROZEN_LINE: "A frozen front", theatre.TERRITORY_LOST: "Territory is lost",
     theatre.GOVERNMENT_FALLEN: "The government falls",
 })  # fmt: skip
@@ -47,6 +47,8 @@ def outcome_words(outcome: int | None, kind: int) -> str:
     """Return the label of the outcome of a fight of some kind of crisis, or of a crisis that ended without one."""
     if outcome == theatre.HELD_OUT and kind in (kinds.AGGRESSION, kinds.BORDER_CLASH):
         return translate("The attack fails")
+    if outcome == theatre.HELD_OUT and kind == kinds.UNREST:
+        return translate("Order returns")
     return translate("It blows over") if outcome is None else translate(OUTCOMES[outcome])
 
 
@@ -138,12 +140,12 @@ def difference_words(before: Episode, after: Episode | None) -> str:
         return translate("Under this rule the crisis does not break out.")
     if before.granted != after.granted or troops_of(before) != troops_of(after):
         if before.outcome == after.outcome:
-            return translate("The rule changes the help, but not the end.")
+            return translate("The rule changes what help comes, but not the outcome.")
         if before.ending is not None and after.ending is not None:
             is_longer = after.ending["day"] > before.ending["day"]
             if is_longer and after.dead > before.dead and dead_words(after.dead) != dead_words(before.dead):
-                return translate("The rule changes the end, at a price: the fight lasts longer, and more people die.")
-        return translate("The rule changes the help and the end.")
+                return translate("The rule changes the outcome, at a price: the fight lasts longer, and more people die.")
+        return translate("The rule changes what help comes, and also the outcome.")
     if before.asked != after.asked:
         return translate("The rule changes the request, but not the help that comes.")
     vote = after.deciding_vote

@@ -11,7 +11,17 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.scenes import NIGHT
 from sim.gui.screens.scene.controls import GAP, Control, draw_corner, draw_row, width_of
-from sim.gui.screens.scene.drawing import EDGE, HEADER, JOURNEY_SECONDS, CouncilScene, Moment, ballot_seconds, draw_header
+from sim.gui.screens.scene.drawing import (
+    EDGE,
+    HEADER,
+    JOURNEY_SECONDS,
+    SUSPENSE_SECONDS,
+    CouncilScene,
+    Moment,
+    ballot_seconds,
+    draw_header,
+    members_called,
+)
 from sim.gui.screens.scene.stage import Block, Card, Stage
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
@@ -32,8 +42,8 @@ SPEEDS = (0.6, 1.0, 2.0)
 SPEED_WORDS = translatable(("Slow pace", "Normal pace", "Fast pace"))
 WORD_SECONDS, LEAST_SECONDS, VERDICT_SECONDS = 0.2, 3.0, 8.0
 """The time to read a word of a card, the least time for a stage, and that to read the reasons."""
-SUSPENSE_SECONDS, OFFER_SECONDS = 1.5, 10.0
-"""The pause before the last ballot, and the time for which an outcome waits longer if it offers a replay."""
+OFFER_SECONDS = 10.0
+"""The time for which an outcome waits longer if it offers a replay."""
 LONGEST_FRAME = 0.25
 """Seconds that one frame counts at most, so that the time on another screen does not."""
 
@@ -146,10 +156,8 @@ class WatchScreen:
     def _moment(self, ui: Ui, beat: Beat) -> Moment:
         if ui.theme.reduced_motion or self.question:
             return Moment(len(beat.stage.call_order) + 1)
-        interval = ballot_seconds(beat.stage)
-        paused = max(0.0, min(SUSPENSE_SECONDS, self.played - interval * (len(beat.stage.call_order) + 0.5)))
-        called = int((self.played - paused) / interval + 1e-9) - 1
-        return Moment(max(0, min(len(beat.stage.call_order) + 1, called)), min(1.0, self.played / JOURNEY_SECONDS))
+        called = members_called(beat.stage, self.played - ballot_seconds(beat.stage))
+        return Moment(called, min(1.0, self.played / JOURNEY_SECONDS))
 
     # -- what-ifs --
     def ask(self, question: str) -> None:
@@ -208,7 +216,7 @@ class WatchScreen:
         tally = [results.compared_result(replay.before, old)]
         tally += [] if replay.after is None else [results.compared_result(replay.after, new)]
         card = stage.card._replace(kicker=new, text=results.difference_words(replay.before, replay.after), tone="blue")
-        note = translate("Only the rule differs, not the random numbers. Go on from either.")
+        note = translate("Only the rule differs, not the random numbers. Continue, or undo the replay.")
         if self._variant():
             note = translate("No refusal of troops in this history had a majority in favour. In a variant, the rule decides.")
         spots = tuple(spot._replace(detail="") for spot in stage.spots)  # the tally has the dead
@@ -279,8 +287,8 @@ class WatchScreen:
         subtitle = translate("A simulated history, with your rule") if is_changed else translate("A simulated history")
         title = format_day(day)
         if beat.ahead is not None:
-            title = sentence_case(format_delay(beat.ahead, chosen["language"]))
-            subtitle = translate("Looking ahead to {date}", date=format_day(beat.day))
+            title = sentence_case(format_delay(beat.ahead + day - beat.day, chosen["language"]))
+            subtitle = translate("Looking ahead to {date}", date=format_day(day))
         draw_header(ui, title, subtitle, beats.x - EDGE - 50.0)
         if act is not None and self.is_crisis and (name := draw_beats(ui, beats, [one.name for one in act.beats], beat.name)):
             self.go_to(self.act, name)

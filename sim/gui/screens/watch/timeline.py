@@ -6,6 +6,7 @@ from functools import partial
 from typing import NamedTuple
 
 from sim.game.watch.episodes import Answer
+from sim.game.watch.history import History
 from sim.game.watch.story import Story
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
@@ -54,7 +55,8 @@ def stops_of(history: Story) -> tuple[Stop, ...]:
         dated, world = names.on(episode.day), history.morning(episode.day + 1).space.world
         site, state = site_of(history.scenario, dated, world, episode.serial), sentence_case(dated.text("states", episode.target))
         town = "" if site is None else site.town
-        stops.append(Stop(town, state, names.states[episode.target], episode.day, episode.answer, episode.serial))
+        day = episode.asked_on if isinstance(history, History) else episode.day  # a player may see a crisis before its appeal
+        stops.append(Stop(town, state, names.states[episode.target], day, episode.answer, episode.serial))
     return tuple(stops)
 
 
