@@ -77,7 +77,7 @@ def test_troops_are_refused_early_and_in_an_invented_world_a_majority_would_send
 def test_troops_that_are_still_at_sea_when_the_fight_ends_were_sent():
     history, beats = featured("siberia")
     raid = next(one for one in history.episodes if history.names.states[one.target] == "CRI")
-    siberia = {beat.name: labels(beat)["SIB"] for beat in beats if beat.crisis == raid.serial}
+    siberia = {beat.name: labels(beat).get("SIB") for beat in beats if beat.crisis == raid.serial}
     assert (siberia[DEPLOYMENT], siberia[OUTCOME]) == ("Sends troops", "Sent troops")
 
 
