@@ -144,4 +144,4 @@ def test_the_seats_own_appeal_names_the_ally_that_is_hardest_to_win():
     while Appeals(table.game, "ARM").stage == "open":
         table.play("vote:no" if table.question.kind == "vote" else "visit:stay")
         table.advance()
-    assert table.question.briefs[0].text.endswith("men. The hardest vote to win: Kazakhstan.")
+    assert table.question.briefs[0].text.endswith("men ready. The hardest vote to win: Kazakhstan.")

@@ -19,8 +19,8 @@ from sim.utils.translation import format_number, translate
 from sim.vocab.number_format import percent
 
 WITHOUT_YOU = translatable((
-    "Almost surely nobody goes", "Probably nobody goes", "The others may go without you", "The others probably go anyway",
-    "The others go anyway",
+    "Almost surely nobody goes", "Probably nobody goes", "It may pass without you", "It probably passes anyway",
+    "It almost surely passes anyway",
 ))  # fmt: skip
 DEEDS = translatable({
     "sent": "{place}: you sent troops", "left": "{place}: you left early", "yes": "{place}: you offered troops",
@@ -67,8 +67,7 @@ def brigade_reading(seen: Appeals) -> Reading:
     beside_header = seen.game.indicators(str(seen.seat))[1:2]
     stores = "".join(f"{seen.say(one.entry.label)}: {format_indicator(names, one)}" for one in beside_header)
     if brigade.host:
-        tour = next(one for one in reversed(seen.appeals()) if one.sent)
-        return Reading(heading, translate("Away: {place}", language, place=seen.say(tour.entry.label)), "bad", stores)
+        return Reading(heading, translate("Away in {state}", language, state=_name(seen, brigade.host)), "bad", stores)
     if brigade.fit < brigade.full:
         fit = translate("{fit} of {full} fit", language, fit=_men(seen, brigade.fit), full=_men(seen, brigade.full))
         return Reading(heading, fit, "gold", stores)
@@ -94,8 +93,8 @@ def defence_lines(seen: Appeals) -> tuple[tuple[str, str], ...]:
 def own_appeal_brief(seen: Appeals, plain: Brief, needs_ruling: bool) -> Brief:
     """Return the `plain` brief of the seat's own appeal with what is at stake, and the ally on which it most depends."""
     language, position, sentences = seen.game.names.language, seen.position(), []
-    if men := round(position.allied_troops, -2):
-        sentences.append(translate("Your allies could send about {men} men.", language, men=_men(seen, men)))
+    if men := round(sum(map(seen.troops_of, position.odds)), -2):
+        sentences.append(translate("Your allies have about {men} men ready.", language, men=_men(seen, men)))
     doubter = max(position.odds, key=lambda state: position.odds[state].no, default="")
     if doubter and position.odds[doubter].no >= DOUBTED:
         sentences.append(translate("The hardest vote to win: {state}.", language, state=_name(seen, doubter)))
@@ -188,7 +187,7 @@ def _figures(seen: Appeals, after: Position) -> tuple[tuple[str, str], ...]:
     language, positions = seen.game.names.language, (seen.baseline(), after)
     rows = {
         translate("Chance of help for you", language): [percent(round(one.help, 2)) for one in positions],
-        translate("Men who would come for you", language): [_men(seen, round(one.allied_troops, -2)) for one in positions],
+        translate("Allied men to expect, on average", language): [_men(seen, round(one.allied_troops, -2)) for one in positions],
         translate("Fit men in your brigade", language): [_men(seen, one.brigade.fit) for one in positions],
         translate("Your defenders at home", language): [percent(round(1.0 - one.brigade.missing, 2)) for one in positions],
     }
@@ -282,7 +281,7 @@ def _sending(seen: Appeals, appeal: AllyAppeal, after: Position) -> Iterator[Eff
     language, brigade = seen.game.names.language, seen.position().brigade
     men = _men(seen, brigade.fit)
     if appeal.until is None:
-        yield Effect(translate("{men} men miss your own war", language, men=men), "danger")
+        yield Effect(translate("It stays on, and misses your own war", language), "danger")
     if brigade.host:
         yield Effect(translate("It deserts {state}", language, state=_name(seen, brigade.host)), "danger", brigade.host)
     if appeal.until is None:

@@ -63,7 +63,7 @@ def help_arrows(before: float, after: float) -> str:
 def help_change(before: float, after: float, language: str) -> Effect:
     """Word a change in the seat's own chance of help."""
     if not (arrows := help_arrows(before, after)):
-        return Effect(translate("Help for you: unchanged", language))
+        return Effect(translate("Help for you: little change", language))
     return Effect(translate("Help for you {arrows}", language, arrows=arrows), "good" if after > before else "bad")
 
 

@@ -31,7 +31,7 @@ MOTIVES = {
         "solidarity", "the motion suits its sympathies", "the motion goes against its sympathies",
     ))),
     "shared threat": Motive("triangle-alert", *translatable((
-        "shared danger", "it fears the same at home", "it fears the example of an uprising",
+        "shared danger", "it faces the same danger", "it fears the example of an uprising",
     ))),
     "patrons pull": Motive("landmark", *translatable((
         "its patron's wishes", "it follows {patron}", "it follows {patron}",

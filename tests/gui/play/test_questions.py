@@ -110,7 +110,7 @@ def test_a_refusal_and_the_last_fight_cost_as_much_office_as_the_gauge_loses():
 def test_an_outcome_repeats_the_preview_and_shows_later_events_apart():
     stage, screen = seated(start("armenia-2021", "ARM", "one-brigade", seed=16))
     (page,) = to_the_kind(stage, screen, VOTE).pages
-    assert page.tiles[1].caption.effects[0].text == "Help for you: unchanged"
+    assert page.tiles[1].caption.effects[0].text == "Help for you: little change"
     screen.answer("vote:abstain")
     (outcome,) = (beat.stage for beat in to_the_question(stage, screen) if beat.stage.aftermath)
     assert outcome.aftermath[0].detail == "Events beyond your control ↑↑"

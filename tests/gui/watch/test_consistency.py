@@ -170,7 +170,7 @@ def test_the_stake_is_shown_before_the_vote_and_the_refusal_with_the_outcome():
     war = beats_in("preserved-ussr", "Civil war")
     assert war[APPEAL].tally[0][:2] == war[ROLL_CALL].tally_before[-1][:2] == ("At stake", "The government's survival")
     assert war[ROLL_CALL].call_order[-1] == "BLR"
-    assert war[OUTCOME].card.text.startswith("The allies refused troops. The crisis ended 13 days later.")
+    assert war[OUTCOME].card.text.startswith("The council refused troops. The crisis ended 13 days later.")
 
 
 @pytest.mark.parametrize(("motive", "states"), [("shared threat", ["RUS"]), ("solidarity", [])])

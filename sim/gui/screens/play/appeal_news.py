@@ -60,5 +60,6 @@ def with_memories(calendar: Appeals, beat: Beat) -> Beat:
     for seat in beat.stage.seats:
         helps = seat.stance is not None and seat.stance.tone == "good"
         if seat.stance is not None and any((deed in WELCOME) == helps for deed in deeds_for(calendar, seat.state)):
-            stances[seat.state] = seat.stance, memory_of(calendar, seat.state, helps)
+            _, bracket, remark = seat.reason.partition(" (")
+            stances[seat.state] = seat.stance, memory_of(calendar, seat.state, helps) + bracket + remark
     return beat._replace(stage=beat.stage.with_stances(stances))

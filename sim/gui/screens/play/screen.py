@@ -251,7 +251,8 @@ class PlayScreen:
             control.act()
 
     def _draw_beat(self, ui: Ui, shown: Round, beat: Beat) -> None:
-        stage, played = beat.stage, 1e9 if ui.theme.reduced_motion else HASTE * (self.app.now - self._since)
+        speed = 1.0 if shown.prompt is None else HASTE  # the last vote decides the game
+        stage, played = beat.stage, 1e9 if ui.theme.reduced_motion else speed * (self.app.now - self._since)
         if beat is not self._heard and beat.name in BEAT_SOUNDS:
             ui.sounds.append(BEAT_SOUNDS[beat.name])
         self._heard = beat

@@ -103,6 +103,8 @@ def _law(scene: CrisisScene) -> str:
         return translate("{article} says that an attack on one member is an attack on all.", article=chamber.article)
     if lawful & TROOP_MEASURES and _is_new_law(scene, case):
         return translate("The charter has changed: it now allows troops in such a case.")
+    if lawful & TROOP_MEASURES and council != scene.history.focus:
+        return translate("{organisation} may send troops in such a case, if its members agree.", organisation=chamber.called)
     if lawful & TROOP_MEASURES:
         return translate("The charter allows troops in such a case, if the council agrees.")
     if if_ruled & TROOP_MEASURES and case == law.BORDER:

@@ -71,7 +71,7 @@ def _after_refusal(scene: CrisisScene) -> str:
     days = int(episode.ending["day"] - vote.ruling.day)
     if days <= 0 or not is_about_troops(vote) or vote is not episode.deciding_vote:
         return ""
-    return translate("The allies refused troops. The crisis ended {later}.", later=format_delay(days, chosen["language"]))
+    return translate("The council refused troops. The crisis ended {later}.", later=format_delay(days, chosen["language"]))
 
 
 def _deeds(scene: CrisisScene) -> dict[str, tuple[Stance, str]]:
