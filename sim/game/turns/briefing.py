@@ -50,7 +50,7 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
         brief = war_brief(seen.wars, decision.kind, decision.subject)
         if isinstance(seen.calendar, Appeals):
             measure = kinds.INSTRUMENTS[schedule.game.setting.calendar_plan["measure"].item(0)]
-            brief = own_appeal_brief(seen.calendar, brief, seen.wars.office_at_risk(decision.subject, measure) > 0.0)
+            brief = own_appeal_brief(seen.calendar, brief, seen.wars.needs_ruling(decision.subject, measure))
         return (brief,)
     if isinstance(calendar := seen.calendar, Appeals) and calendar.exists and decision == calendar.decision():
         return (appeal_brief(calendar, seen.council, decision.subject) if turn.kind == VOTE else visit_brief(calendar),)

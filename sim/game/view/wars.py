@@ -178,8 +178,11 @@ class Wars(Subject):
 
     def office_at_risk(self, crisis: int, measure: str) -> float:
         """Return the office that an appeal costs if the council rejects the ruling that it needs."""
-        needs_ruling = self.is_announced(crisis) and self._is_barred(crisis, measure)
-        return self.game.setting.parameters["calendar_rebuff"].item(0) if needs_ruling else 0.0
+        return self.game.setting.parameters["calendar_rebuff"].item(0) if self.needs_ruling(crisis, measure) else 0.0
+
+    def needs_ruling(self, crisis: int, measure: str) -> bool:
+        """Return whether this is the calendar's crisis, and the council must first rule that the measure applies to it."""
+        return self.is_announced(crisis) and self._is_barred(crisis, measure)
 
     def _is_barred(self, crisis: int, measure: str) -> bool:
         """Return whether the alliance's charter bars a measure in a crisis as it stands."""
