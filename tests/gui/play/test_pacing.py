@@ -10,7 +10,10 @@ from sim.game.turns.questions import FIGHT, PASS, WAR_KINDS
 from sim.game.turns.table import Table
 from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.tutorial import begin
+from sim.gui.screens.play.narration import _in_sequence
 from sim.gui.screens.play.screen import onward_box
+from sim.gui.screens.scene.stage import Journey
+from sim.gui.screens.watch.beats import Beat
 
 pytestmark = pytest.mark.extended
 
@@ -94,3 +97,22 @@ def test_a_player_takes_command_at_its_appeal():
     assert screen.round.prompt.pages[0].tiles[0].id.startswith("appeal:")
     assert FIGHT in (prompt.question.kind for prompt in prompts(stage, screen))
     stage.app.close()
+
+
+@pytest.mark.parametrize(("next_day", "arrives"), [(105, 2.0), (120, 0.5), (150, 0.5)])
+def test_troops_that_need_ten_days_are_still_on_their_way_if_the_next_question_comes_sooner(next_day, arrives):
+    stage, screen = seated(begin())
+    to_the_question(stage, screen)
+    march = screen.round.prompt.pages[0].stage._replace(journeys=(Journey("", "500", "", (), 0.5, None),))
+    (beat,) = _in_sequence([Beat("deployment", march, 100, 120)], 100, next_day)
+    assert (beat.last_day, beat.stage.journeys[0].arrives) == (min(120, next_day), arrives)
+    stage.app.close()
+
+
+def test_a_ruling_is_announced_even_if_its_refusal_costs_nothing():
+    table = Table(
+        Game.start("armenia-2021", 3, {"ARM": "person"}, bookmark="one-brigade", overrides=["parameters.calendar_rebuff=0"])
+    )
+    notes = []
+    table.play_out(lambda table: notes.extend(brief.note for brief in table.question.briefs) or PASS)
+    assert "The council must first agree that this is a case for troops." in notes
