@@ -4,6 +4,7 @@ import ctypes
 import functools
 import hashlib
 import os
+import platform
 import sys
 import threading
 from collections.abc import Collection
@@ -12,6 +13,8 @@ from llvmlite import binding
 
 MATHEMATICS = ("ldexp", "frexp")
 """The C math functions that compiled code calls. Both are exact, so all platforms give identical results."""
+HAS_SHORT_ADDRESSES = sys.platform == "linux" and platform.machine() == "x86_64"
+"""Whether code reaches its constants and callees by 32-bit offsets, which is 3% faster. Other systems are untested with it."""
 
 
 @functools.cache
@@ -28,7 +31,8 @@ def start() -> None:
 def processor() -> str:
     """Return a digest of what machine code depends on: the target triple, the CPU and its features, and the LLVM version."""
     features = binding.get_host_cpu_features().flatten()
-    parts = (binding.get_process_triple(), binding.get_host_cpu_name(), features, str(binding.llvm_version_info))
+    parts = [binding.get_process_triple(), binding.get_host_cpu_name(), features, str(binding.llvm_version_info)]
+    parts += ["short addresses"] * HAS_SHORT_ADDRESSES  # earlier releases share the cache, and cannot load such code safely
     return hashlib.sha256("\0".join(parts).encode()).hexdigest()[:16]
 
 
@@ -36,12 +40,13 @@ def target(any_processor: bool = False, is_optimised: bool = True) -> binding.Ta
     """Return an LLVM target machine for this CPU, or for any CPU of its architecture."""
     start()
     kind = binding.Target.from_triple(binding.get_process_triple())
+    relocation = "static" if kind.name.startswith("x86") else "default"  # on x86, long addresses must be static to be loaded
     return kind.create_target_machine(
         cpu="" if any_processor else binding.get_host_cpu_name(),
         features="" if any_processor else binding.get_host_cpu_features().flatten(),
-        reloc="static" if kind.name.startswith("x86") else "default",  # JIT loading on x86 requires static relocation
+        reloc="pic" if HAS_SHORT_ADDRESSES else relocation,
         opt=2 if is_optimised else 0,
-        codemodel="jitdefault",
+        codemodel="small" if HAS_SHORT_ADDRESSES else "jitdefault",
         jit=True,
     )
 
@@ -79,16 +84,16 @@ def joined(modules: list[bytes]) -> binding.ModuleRef:
     return both
 
 
-def linked(modules: list[bytes], called_by_python: set[str], apart: set[str], inlined: Collection[str] = ()) -> bytes:
+def linked(modules: list[bytes], called_by_python: set[str], apart: set[str], inlined: Collection[str], level: int) -> bytes:
     """Link bitcode modules into one program, optimise it for a generic CPU, and return its bitcode.
 
-    Optimisation level 1 plus one extra pass runs as fast as level 2 and takes half the time. Targeting a specific CPU gains
-    nothing.
+    Targeting a specific CPU gains nothing.
 
     Args:
         called_by_python: Symbols to export. All others become internal, so the optimiser may specialise or remove them.
         apart: Symbols of rarely called functions, which are not inlined.
         inlined: Symbols of functions that are inlined whatever their size.
+        level: LLVM's level of optimisation. Level 2 runs 2% faster than level 1, and takes two thirds longer to link.
     """
     program = joined(modules)
     for function in program.functions:
@@ -99,8 +104,10 @@ def linked(modules: list[bytes], called_by_python: set[str], apart: set[str], in
                 function.add_function_attribute("cold")
             elif function.name in inlined:
                 function.add_function_attribute("alwaysinline")
-    options = binding.create_pipeline_tuning_options(speed_level=1)
-    options.loop_vectorization = options.loop_interleaving = False  # the model's loops branch on each row
+    options = binding.create_pipeline_tuning_options(speed_level=level)
+    options.loop_vectorization = options.loop_interleaving = options.loop_unrolling = (
+        False  # the model's loops branch on each row
+    )
     builder = binding.create_pass_builder(_for_passes(), options)
     passes = builder.getModulePassManager()
     passes.add_jump_threading_pass()  # removes tests that inlining has made redundant
@@ -118,7 +125,8 @@ class Memory:
 
     def __init__(self) -> None:
         """Create an empty execution engine."""
-        self._engine = binding.create_mcjit_compiler(binding.parse_assembly(""), target())
+        # Only llvmlite's memory manager keeps an object's sections within reach of short addresses. None is the system's default.
+        self._engine = binding.create_mcjit_compiler(binding.parse_assembly(""), target(), use_lmm=HAS_SHORT_ADDRESSES or None)
         ENGINES.append(self._engine)
 
     def load(self, *object_codes: bytes) -> None:

@@ -190,7 +190,7 @@ def link(wanted: Mapping[str, tuple[str, ...]], asked: Collection[str] = ()) -> 
     roots = [form(rule, arguments) for rule, arguments in wanted.items()]
     pieces = [*reached(roots)]
     seldom = {piece.symbol for piece in pieces if RULES[piece.rule].is_seldom}
-    return _linked(pieces, {root.symbol for root in roots} | _symbols(pieces, asked), seldom)
+    return _linked(pieces, {root.symbol for root in roots} | _symbols(pieces, asked), seldom, level=2)
 
 
 def link_test_program(wanted: Mapping[str, tuple[str, ...]], asked: Collection[str]) -> Program:
@@ -199,7 +199,7 @@ def link_test_program(wanted: Mapping[str, tuple[str, ...]], asked: Collection[s
     Nothing is inlined: for occasional calls, fast code generation matters more than fast execution.
     """
     pieces = [*reached([form(rule, arguments) for rule, arguments in wanted.items()])]
-    return _linked(pieces, _symbols(pieces, asked), apart={piece.symbol for piece in pieces})
+    return _linked(pieces, _symbols(pieces, asked), apart={piece.symbol for piece in pieces}, level=1)
 
 
 def _symbols(pieces: list[Form], asked: Collection[str]) -> set[str]:
@@ -208,10 +208,10 @@ def _symbols(pieces: list[Form], asked: Collection[str]) -> set[str]:
     return {piece.symbol for piece in named if can_pass(piece.arguments, piece.returns)}
 
 
-def _linked(pieces: list[Form], called: set[str], apart: set[str]) -> Program:
+def _linked(pieces: list[Form], called: set[str], apart: set[str], level: int) -> Program:
     """Link `pieces` into a program that exports the symbols in `called` and does not inline those in `apart`."""
     inlined = {piece.symbol for piece in pieces if RULES[piece.rule].is_inlined}
-    bitcode = llvm.linked([piece.bitcode for piece in pieces], called, apart, inlined)
+    bitcode = llvm.linked([piece.bitcode for piece in pieces], called, apart, inlined, level)
     doors = [[piece.rule, [*piece.arguments], piece.returns, piece.symbol] for piece in pieces if piece.symbol in called]
     return Program(rules_digest(), source_bytes_digest(), binding.llvm_version_info[0], doors, bitcode)
 

@@ -39,6 +39,8 @@ def open_end(world: WorldRows, crisis: CrisisRow) -> None:
 def departure(setting: SettingRows, change: float) -> float:
     """Return how far a change of the logarithm of the odds is from the record: 0 up to `record_near`, 1 from `record_far`."""
     p = setting.parameters[0]
+    if change <= 0.0:  # the usual case needs no logarithms, since `record_near` is at least 1
+        return 0.0
     return share((change - log(p.record_near)) / max(TINY, log(p.record_far / p.record_near)))
 
 

@@ -123,7 +123,8 @@ def build_decay_list(world):
     world.now[0].pairs_fading = 0
     for first in range(world.states.shape[0]):
         for second in range(world.states.shape[0]):
-            register_for_decay(world, first, second)
+            if fades(world, first, second):
+                register_for_decay(world, first, second)
 
 
 @rule

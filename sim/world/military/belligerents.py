@@ -3,7 +3,7 @@
 A belligerent is a state whose troops fight: the attacker, its target, and whoever has sent troops that may fire.
 """
 
-from sim.compiler import rarely_called, rule
+from sim.compiler import always_inlined, rarely_called, rule
 from sim.vocab import contingents, kinds
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.theatre import CHALLENGER, HOLDER
@@ -60,6 +60,7 @@ def is_joined(world: WorldRows, crisis: CrisisRow) -> bool:
     return False
 
 
+@always_inlined
 @rule
 def enemy_of(world: WorldRows, crisis: CrisisRow, state: int) -> int:
     """Return the state that another fights in a crisis; -1 if it is no belligerent in it."""
