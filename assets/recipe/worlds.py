@@ -14,7 +14,8 @@ from sim.gui.map.territory_styles import ALLIED_UNION
 from sim.gui.screens.flow.watching import load_history
 from sim.gui.screens.scene.backdrop import Backdrop
 from sim.gui.screens.scene.stage import Card, Stage
-from sim.gui.screens.watch.beats import DEPLOYMENT, EpisodeBeats, chamber_on
+from sim.gui.screens.watch.beats import DEPLOYMENT, chamber_on
+from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.settings import Settings
 
 FOLDER = Path(__file__).parents[1] / "worlds"
