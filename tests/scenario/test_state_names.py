@@ -208,3 +208,17 @@ def test_a_late_start_retires_unrecorded_leaders_and_no_battle_group_comes_to_a_
         assert start.space.world.states["leader_since"][start.names.state(state)] > date(1994, 1, 1).toordinal()
     rows = Run(start, 1).finish()[0]
     assert not np.isin(rows["kind"][rows["who"] == start.names.state("POL")], (kinds.E_BASE_OPENED, kinds.E_BASE_CLOSED)).any()
+
+
+@pytest.mark.parametrize("call", ["flag(%s)", "pledge_kept(%s)", "place_held(%s)", "answered(visit, %s)", "owns(RUS, %s)"])
+def test_another_thing_with_a_states_name_stays_as_it_is(call):
+    others = f"{call % 'syria'} or {call % 'moldova'}"
+    written = merged(f'events: {{x: {{if: "{others} or max(affinity(moldova, Russia), count(neighbours( moldova ))) > 0"}}}}\n')
+    assert written.value(("events", "x", "if")) == f"{others} or max(affinity(MDA, RUS), count(neighbours( MDA ))) > 0"
+    assert written.neighbours == ()
+
+
+def test_what_is_to_be_recognised_stays_a_text():
+    written = merged("events: {x: {at: 2020-01-01, do: [{recognition: {of: Israel, by_request_of: Russia}}]}}\n")
+    assert written.value(("events", "x", "do", 0, "recognition")) == {"of": "Israel", "by_request_of": "RUS"}
+    assert written.neighbours == ()

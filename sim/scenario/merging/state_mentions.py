@@ -4,8 +4,11 @@ import re
 from collections.abc import Iterator
 from typing import Any, Literal, NamedTuple
 
+from sim.scenario.bytecode.expression_functions import FUNCTIONS
+from sim.scenario.bytecode.expression_quantifiers import OVER
 from sim.scenario.merging.assembly import PROSE
 from sim.scenario.merging.groups import BY_STATE, STATE_LISTS, TAKES
+from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.reader.document import KeyPath
 from sim.world.tables.quantities import STATE
 
@@ -21,8 +24,15 @@ SECTIONS_BY_STATE = (("calendar", "allies"), ("map", "shown_as"))
 """Such mappings at the depth where other sections have an entry, whose id may be any word."""
 WITHOUT_STATES = frozenset({"reference", "borders", "background", "place_names", "portraits", "labels", "name", *PROSE})
 """The keys below which nothing is looked for. The map's countries have the codes of states, but need not be any."""
-ARGUMENT = re.compile(r"(?:(?<=\w\()|(?<=,))\s*([^(),'\"]*[^(),'\"\s])\s*(?=[,)])")
-"""Matches an argument of a function in a condition."""
+CALL = re.compile(r"(\w+)\(([^()]*)\)")
+"""Matches a call in a condition that contains no other call."""
+STATE_ARGUMENTS = frozenset(
+    (name, index)
+    for name, form in (*((name, form) for name, forms in FUNCTIONS.items() for _, form in forms), *HISTORY_FUNCTIONS.items())
+    for index, sort in enumerate(form.takes)
+    if sort == STATE
+) | {(name, 0) for name, sort in OVER.items() if sort == STATE}
+"""The functions that take a state, with its position. A flag, an answer or a place may have a state's name and not be one."""
 
 
 class Mention(NamedTuple):
@@ -31,6 +41,16 @@ class Mention(NamedTuple):
     path: KeyPath
     word: str
     form: Literal["value", "key", "pair", "argument"]
+
+
+def state_arguments(condition: str) -> Iterator[slice]:
+    """Yield the parts of a condition at which a function takes a state, from left to right."""
+    for call in CALL.finditer(condition):
+        start = call.start(2)
+        for index, text in enumerate(call[2].split(",")):
+            if (call[1], index) in STATE_ARGUMENTS and text.strip():
+                yield slice(start + len(text) - len(text.lstrip()), start + len(text.rstrip()))
+            start += len(text) + 1
 
 
 def mentions_in(node: Any, path: KeyPath = (), key: str = "") -> Iterator[Mention]:
@@ -52,8 +72,8 @@ def mentions_in(node: Any, path: KeyPath = (), key: str = "") -> Iterator[Mentio
     elif isinstance(node, list):
         for index, child in enumerate(node):
             yield from mentions_in(child, (*path, index), key)
-    elif isinstance(node, str):
+    elif isinstance(node, str) and path[-2:] != ("recognition", "of"):  # what is recognised is a text
         if re.search(r"\w\(", node):
-            yield from (Mention(path, word, "argument") for word in ARGUMENT.findall(node))
+            yield from (Mention(path, node[part], "argument") for part in state_arguments(node))
         elif key in STATE_KEYS or key == "groups" or (key == "with" and node.isupper()):  # a template may take prose
             yield Mention(path, node, "value")

@@ -9,7 +9,7 @@ from sim.scenario.merging.assembly import TemplateLayer, as_mapping, assemble
 from sim.scenario.merging.groups import TURNED
 from sim.scenario.merging.inherited_states import WHOLE_STATE
 from sim.scenario.merging.neighbours import add_neighbours, waiting_states
-from sim.scenario.merging.state_mentions import ARGUMENT, KEYED_BY_STATE, Mention, mentions_in
+from sim.scenario.merging.state_mentions import KEYED_BY_STATE, Mention, mentions_in, state_arguments
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.pydantic_errors import dotted
@@ -123,9 +123,10 @@ def settle_states(base: MergedSource, upper: MergedSource) -> None:
 def _replace_value(source: MergedSource, mention: Mention, code: str) -> None:
     if code != mention.word:
         holder, key = source.value(mention.path[:-1]), mention.path[-1]
-        if mention.form == "argument":
-            code = ARGUMENT.sub(lambda hit: hit[0].replace(hit[1], code) if hit[1] == mention.word else hit[0], holder[key])
-        holder[key] = code
+        text = holder[key]
+        parts = state_arguments(text) if mention.form == "argument" else [slice(0, len(text))]
+        for part in reversed([part for part in parts if text[part] == mention.word]):
+            holder[key] = holder[key][: part.start] + code + holder[key][part.stop :]
 
 
 def _rename_key(source: MergedSource, path: KeyPath, key: str, is_turned: bool) -> None:
