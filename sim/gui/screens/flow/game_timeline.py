@@ -23,8 +23,7 @@ class _TimelineStory(PlayedStory):
     """A story that can be cancelled, with every grave crisis of a player or a signatory, even before the treaty takes effect."""
 
     def _is_shown(self, episode: Episode) -> bool:
-        dead = 0.0 if episode.ending is None or episode.outcome is None else float(episode.ending["value"])
-        return ((is_grave(episode) or dead >= MANY_DEAD) and self._is_near(episode)) or super()._is_shown(episode)
+        return ((is_grave(episode) or episode.dead >= MANY_DEAD) and self._is_near(episode)) or super()._is_shown(episode)
 
     def _is_near(self, episode: Episode) -> bool:
         world, enemy = self.morning(episode.day).space.world, int(episode.opening["whom"])
