@@ -158,7 +158,7 @@ def test_continuous_integration_runs_exactly_the_test_command():
 def test_shell_blocks_print_what_they_promise(newcomer):
     _, printed = newcomer
     text = "\n".join(printed.values())
-    for promised in ("Article 4 is invoked in", "1992-05-15", "Charter 12", "diverge in"):
+    for promised in ("Article 4 is invoked in", "1992-05-15", "Charter 12", "50 pairs of runs", "approves troops for Kyrgyzstan"):
         assert promised in text, promised
 
 
