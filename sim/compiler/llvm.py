@@ -84,7 +84,9 @@ def joined(modules: list[bytes]) -> binding.ModuleRef:
     return both
 
 
-def linked(modules: list[bytes], called_by_python: set[str], apart: set[str], inlined: Collection[str], level: int) -> bytes:
+def linked(
+    modules: list[bytes], called_by_python: set[str], apart: set[str], inlined: Collection[str] = (), level: int = 2
+) -> bytes:
     """Link bitcode modules into one program, optimise it for a generic CPU, and return its bitcode.
 
     Targeting a specific CPU gains nothing.
