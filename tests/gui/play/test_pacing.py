@@ -35,6 +35,7 @@ def test_armenia_takes_nine_continues_and_nothing_is_asked_after_its_appeal(seed
         answers.append(screen.round.prompt.pages[0].tiles[0].id)
         screen.answer(answers[-1])
         beats += (last := to_the_question(stage, screen))
+    assert {beat.stage.call_order[-1] == "ARM" for beat in beats if beat.stage.call_order} == {False}
     assert len(answers) == 7 and answers[-1].startswith("appeal:") and len(beats) <= 9
     assert [beat.name for beat in last if beat.name != "deployment"] == ["roll call", "news"]
     stage.app.close()
