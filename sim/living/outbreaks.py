@@ -84,8 +84,8 @@ def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, 
     if opening.draw >= force:  # none of the chances below is higher
         return history.NO_RISK
     usual_force, usual_war = reference_of_attack(world, setting, attacker, target)
-    undeterred = unrecorded_chance(world, setting, force * answer_to(situation, setting, history.WAR), usual_war)
     force = unrecorded_chance(world, setting, force, usual_force)
+    undeterred = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), usual_war)
     if opening.draw < undeterred and not is_exhausted(world, attacker, target):
         assess_allies(world, setting, attacker, target, dispute, event=-1)
         if opening.draw < unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), usual_war):

@@ -6,7 +6,7 @@ as much, for the record shows that the reference alone was not enough.
 """
 
 from sim.compiler import rarely_called, rule
-from sim.living.attack import answer_to, assess, assess_allies, attack_chance, means_for
+from sim.living.attack import assess, assess_allies, attack_chance, means_for
 from sim.living.outbreaks import may_attack
 from sim.living.reference import reference_of_attack, reference_of_recorded
 from sim.script.due_days import make_due
@@ -46,10 +46,7 @@ def reaches_threshold(world: WorldRows, setting: SettingRows, event: int) -> boo
     assess(world, setting, attacker, target, dispute)
     threshold = reference_of_recorded(world, setting, event) * draw_of(world, setting, event)
     means = means_for(world, setting, event)
-    force = answer_to(world.situation[0], setting, history.FORCE)
-    if means * force <= threshold:  # a war is less likely still
-        return False
-    undeterred = means * (force * answer_to(world.situation[0], setting, history.WAR))
+    undeterred = means * attack_chance(world.situation[0], setting, history.WAR)
     if undeterred > threshold and setting.script[event].at > today:
         threshold += reference_of_attack(world, setting, attacker, target)[1]
     if undeterred <= threshold:
