@@ -69,6 +69,10 @@ class Input(Painter):
         self.last_click = ("", -1.0)
         self.last_press: tuple[str, float, tuple[float, float]] = ("", -1.0, (0.0, 0.0))
 
+    def accept_input(self) -> None:
+        """Stop ignoring input: the player has opened something on purpose, so the next click is meant for that."""
+        self.deaf_until = -1.0
+
     def listen(self, event: pygame.event.Event) -> None:
         """Process one event."""
         kind = event.type

@@ -3,6 +3,7 @@
 import pygame
 import pytest
 from gui.scene import blank_maps, prompts, seated, skip_background_work, to_the_question  # noqa: F401
+from gui.stage import presses
 
 from sim.game.session import Game
 from sim.game.storage.saves import load, save
@@ -73,6 +74,19 @@ def test_a_second_click_on_a_visit_does_not_answer_the_appeal_that_follows():
     assert screen.round is shown and not shown.beats
     stage.click("play.answer.vote:no")
     assert screen.round is not shown
+    stage.app.close()
+
+
+@pytest.mark.parametrize("key", ["escape", "f12", "h", "m", "space"])
+def test_what_a_player_opens_over_a_new_question_takes_clicks_at_once(key):
+    stage, _ = seated(armenia(3))
+    stage.step()
+    assert stage.ui.instant < (guarded_until := stage.ui.deaf_until)
+    stage.step(presses(pygame.key.key_code(key)), count=4)
+    place = stage.ui.ring()[0].box.centre
+    stage.step([pygame.event.Event(pygame.MOUSEBUTTONDOWN, pos=[side * stage.ui.theme.scale for side in place], button=1)])
+    assert stage.ui.instant < guarded_until
+    assert (stage.ui.held is None) == (key == "space")  # which opens nothing
     stage.app.close()
 
 

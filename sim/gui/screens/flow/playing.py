@@ -30,6 +30,7 @@ class PlayExits:
         """Show the full map, with one of its panels if that is named."""
         if panel:
             view.open(panel, shown)
+        self.app.ui.accept_input()
         self.app.push(GameScreen(self.app, view.game, is_over_scene=True, view=view))
 
     def draw_dialogs(self, ui: Ui, view: View) -> None:
@@ -44,6 +45,8 @@ class PlayExits:
         elif ui.action("handbook"):
             view.open("handbook")
         draw_dialogs(ui, view)
+        if view.panel or view.dialog is not None:
+            ui.accept_input()
 
     def show_fall(self, game: Game) -> bool:
         """Show the downfall, once, of a player who has lost office while others play on. Return whether there was one."""

@@ -172,7 +172,7 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
     is_played = chamber.space.world.states["played"]
     seats = [seat._replace(reason="") if is_played[state] else seat for seat, state in zip(seats, states, strict=True)]
     order = sorted(ruling.votes, key=lambda vote: (choice_of(vote) in ("no", "against"), -vote.probability))
-    is_played = chamber.space.world.states["played"]  # a player knows its own vote, so only its no is worth waiting for
+    # A player knows its own vote, so only its no is worth waiting for.
     order.sort(key=lambda vote: vote.choice == "no" or not is_played[chamber.names.state(vote.state)])
     order.sort(key=lambda vote: vote.choice not in ("absent", "barred"))
     is_on_article = ruling.sought == "collective_defence" and (ruling.claim is not None or ruling.instrument == ruling.sought)
