@@ -3,6 +3,7 @@
 Input is resolved against the previous frame: the last widget drawn is on top, and widgets below a dialog are unreachable.
 """
 
+import math
 from typing import NamedTuple
 
 import pygame
@@ -66,8 +67,13 @@ class Input(Painter):
         """Clicks, digits and Enter are ignored until this time, because something opened automatically and they were meant for
         the previous view.
         """
+        self._deaf_height = math.inf
         self.last_click = ("", -1.0)
         self.last_press: tuple[str, float, tuple[float, float]] = ("", -1.0, (0.0, 0.0))
+
+    def ignore_input(self, seconds: float, foot: float = math.inf) -> None:
+        """For some seconds, ignore digits, Enter, and clicks within `foot` points of the bottom edge (by default, all clicks)."""
+        self.deaf_until, self._deaf_height = self.instant + seconds, foot
 
     def accept_input(self) -> None:
         """Stop ignoring input: the player has opened something on purpose, so the next click is meant for that."""
@@ -109,7 +115,7 @@ class Input(Painter):
 
     def pressed(self, button: int) -> None:
         """Handle a mouse button press."""
-        if self.instant < self.deaf_until:
+        if self.instant < self.deaf_until and self.screen.h - self.place[1] <= self._deaf_height:
             return
         found = self.under(self.place)
         if button == 1:

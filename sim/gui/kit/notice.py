@@ -27,7 +27,7 @@ class Choice(NamedTuple):
 def draw_notice(ui: Ui, id: str, title: str, paragraphs: Sequence[str], choices: Sequence[Choice], is_new: bool) -> str:
     """Draw a notice that fills the screen. Return the id of the choice that was made, or "". The first is the default."""
     if is_new:
-        ui.deaf_until = ui.instant + DEAF_SECONDS
+        ui.ignore_input(DEAF_SECONDS)
     draw_night(ui)
     heights = [ui.paragraph_height(WIDTH - FRAME_WIDTH, text, TEXT_SIZE) + GAP for text in paragraphs]
     chosen = ""

@@ -77,16 +77,32 @@ def test_a_second_click_on_a_visit_does_not_answer_the_appeal_that_follows():
     stage.app.close()
 
 
-@pytest.mark.parametrize("key", ["escape", "f12", "h", "m", "space"])
+def takes_a_press(stage, target):
+    """Press on a widget without waiting, and release elsewhere."""
+    place = [side * stage.ui.theme.scale for side in target.box.centre]
+    stage.ui.listen(pygame.event.Event(pygame.MOUSEBUTTONDOWN, pos=place, button=1))
+    is_held = stage.ui.held is not None
+    stage.ui.listen(pygame.event.Event(pygame.MOUSEBUTTONUP, pos=(-1, -1), button=1))
+    return is_held
+
+
+def test_a_new_question_ignores_clicks_on_its_answers_only():
+    stage, screen = seated(armenia(3))
+    stage.step(presses(pygame.K_SPACE), count=4)
+    ignored = {target.id for target in stage.ui.ring() if not takes_a_press(stage, target)}
+    assert ignored == {"play.pass", *(f"play.answer.{tile.id}" for tile in screen.round.prompt.pages[0].tiles)}
+    assert stage.ui.target("play.menu") in stage.ui.ring()
+    stage.app.close()
+
+
+@pytest.mark.parametrize("key", ["escape", "f12", "h", "m"])
 def test_what_a_player_opens_over_a_new_question_takes_clicks_at_once(key):
     stage, _ = seated(armenia(3))
     stage.step()
-    assert stage.ui.instant < (guarded_until := stage.ui.deaf_until)
+    guarded_until = stage.ui.deaf_until
     stage.step(presses(pygame.key.key_code(key)), count=4)
-    place = stage.ui.ring()[0].box.centre
-    stage.step([pygame.event.Event(pygame.MOUSEBUTTONDOWN, pos=[side * stage.ui.theme.scale for side in place], button=1)])
     assert stage.ui.instant < guarded_until
-    assert (stage.ui.held is None) == (key == "space")  # which opens nothing
+    assert {takes_a_press(stage, target) for target in stage.ui.ring() if target.box.h > 0} == {True}
     stage.app.close()
 
 

@@ -85,7 +85,7 @@ class Ending:
         self.threads: dict[Callable[[], None], Thread] = {}
         self.turn_to(page)
         if game.is_over or page == "fall":
-            app.ui.deaf_until = app.ui.instant + UNREAD
+            app.ui.ignore_input(UNREAD, FOOT)
 
     def _header(self) -> Header:
         if not self.seat:

@@ -180,7 +180,7 @@ class PlayScreen:
                 self._collect(self.app.waits_for_queries)
             if self.round is not None and self._prepared_for is None:
                 self._prepared_for = self._position(ui)
-                ui.deaf_until = ui.instant + (STARTLED if self.round.beats or self.round.prompt is None else UNREAD)
+                ui.ignore_input(STARTLED if self.round.beats or self.round.prompt is None else UNREAD, FOOT)
         if (shown := self.round) is None:
             self._draw_waiting(ui)
         elif not self._is_busy and self.exits.show_fall(self.table.game):
@@ -284,7 +284,7 @@ class PlayScreen:
     def _go_on(self) -> None:
         self.beat, self._since = self.beat + 1, self.app.now
         if self.round is not None and self.beat == len(self.round.beats):
-            self.app.ui.deaf_until = self.app.ui.instant + STARTLED
+            self.app.ui.ignore_input(STARTLED, FOOT)
 
     def _draw_pause(self, ui: Ui, stage: Stage) -> None:
         self._draw_stage(ui, stage, self.rounds.stop_on)
