@@ -39,6 +39,14 @@ events:
       - split: {state: RUS, into: {RUS: 0.5, SIB: 0.5}, violent: true}
       - war_effort: {state: RUS, engaged: 0.9}
 """
+INVASION = """format: 6
+id: invasion
+title: Invasion
+extends: real-timeline
+start: 2023-03-01
+events:
+  invasion: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 20000}}
+"""
 PLACEBOS = {
     "the ruler stays": "events: {stays: {at: 2008-03-01, do: [{cancel: {event: medvedev_2008}}]}}",
     "a like successor": "events: {heir: {at: 2005-12-04, do: [{leader: {state: KAZ, stability: 0, born: 1950}}]}}",
@@ -63,6 +71,22 @@ def path(variant, key, side, first_seed=1):
 
 def keys(search):
     return [(one.key, side) for one, side in search.alone]
+
+
+def test_a_defeat_is_traced_to_a_reduced_force_and_goes_away_when_no_motion_is_reduced():
+    def ballot(text):
+        return TheChange([MilestoneReader(build(load_text(text + rule))) for rule in ("", "voting: ballot\n")])
+
+    change, control = ballot(INVASION), ballot(INVASION + "parameters: {amend_burden: 1.0}\n")
+    defeat, step = ("defeat", "event", "invasion"), "CSTO grants 100 % of the force and its mandate instead of 70 %"
+    traced = []
+    for seed in range(1, 200):
+        search = search_pair(change, seed)
+        assert step not in (about_milestone(defeat, 1)(search) or ())
+        if step in (about_milestone(defeat, 0)(search) or ()):
+            traced.append(seed)
+    assert len(traced) >= 4
+    assert sum((defeat, 0) in keys(search_pair(control, seed)) for seed in traced) <= len(traced) / 4
 
 
 def test_a_late_war_is_moved_and_its_path_says_why_it_waited_and_why_it_came():

@@ -9,7 +9,7 @@ from sim.presentation.numbers import humanise
 from sim.study.comparison.attack_paths import LEAST_LOGITS, YEAR, law_path, leading_power, strength_terms, turn_terms
 from sim.study.comparison.causes import SO
 from sim.study.comparison.chain import SAME_TIME
-from sim.study.comparison.milestones import CRISIS, HELP, Milestone
+from sim.study.comparison.milestones import CRISIS, DEFEAT, HELP, Milestone
 from sim.study.comparison.pair_search import LEAST_GAP, LEAST_PART, PairSearch, Path, Term, extend, shortest
 from sim.study.comparison.run_record import RunRecord
 from sim.vocab import history, kinds
@@ -17,6 +17,7 @@ from sim.vocab import history, kinds
 ADOPTED = (kinds.VERDICTS.index("adopted"), kinds.VERDICTS.index("adopted_limited"))
 BALLOTS = {"yes": "votes yes", "no": "votes no", "abstain": "abstains"}
 BY_RULE = ("under the new voting rule, the motion is blocked", "under the new voting rule, objectors no longer block it")
+BY_REDUCTION = ("the force is now made smaller to win votes", "the force is no longer made smaller to win votes")
 LEAST_SHIFT = 0.03
 """The smallest difference in the probability of a vote that counts."""
 
@@ -38,7 +39,7 @@ class SharedCrisis:
         return None if own is None or others is None else cls(search, [others, own] if side else [own, others])
 
     def fight_path(self) -> Path | None:
-        """Return the path to another result of the fighting: through the help that was granted, or the sides' strength."""
+        """Return the path to another result of the fighting: through the help granted, the sides' strength or the mandate."""
         search = self.search
         for one, side in search.alone:
             if one.category == HELP and one.row is not None and one.row.subject == self.rows[side]["subject"]:
@@ -46,7 +47,25 @@ class SharedCrisis:
                     return path
         terms = [term for state in (self.target, self.aggressor) if state for term in strength_terms(state, 0)]
         terms += [Term(word, (self.target,)) for word in ("stability", "legitimacy")]
-        return extend(search.through_terms(terms, self.day, 1), "the fighting takes another course", "")
+        path = search.through_terms(terms, self.day, 1) or shortest(map(self._mandate_path, search.runs[1].names.organisations))
+        return extend(path, "the fighting takes another course", "")
+
+    def _mandate_path(self, organisation: str) -> Path | None:
+        """Return the path through troops that both runs grant, but whose motion was reduced under only one of their laws."""
+        search = self.search
+        first, second = (next(filter(_grants_troops, own), None) for own in self._rulings(organisation))
+        if first is None or second is None:
+            return None
+        before, after = _share_granted(search.runs[0], first), _share_granted(search.runs[1], second)
+        stronger = int(after > before)
+        if before == after or self._loses_ground(stronger):  # more help does not explain a defeat
+            return None
+        step = f"{organisation} grants {100 * after:.0f} % of the force and its mandate instead of {100 * before:.0f} %"
+        return extend(law_path(search, organisation, int(second.ruling["day"])), step, BY_REDUCTION[stronger])
+
+    def _loses_ground(self, side: int) -> bool:
+        defeats = (one.row for one in self.search.runs[side].milestones if one.category == DEFEAT)
+        return any(row is not None and row.subject == self.rows[side]["subject"] for row in defeats)
 
     def answer_path(self, organisation: str) -> Path | None:
         """Return the path to another answer of a council, through the first of its decisions that differs."""
@@ -164,6 +183,16 @@ def _rulings(run: RunRecord, organisation: str, crisis: int) -> list[Ruling]:
         return []
     index = run.names.organisation(organisation)
     return [one for one in run.rulings if one.ruling["crisis"] == crisis and one.ruling["organisation"] == index]
+
+
+def _grants_troops(ruling: Ruling) -> bool:
+    return ruling.ruling["instrument"] in kinds.TROOPS and ruling.ruling["verdict"] in ADOPTED and not ruling.ruling["claim"]
+
+
+def _share_granted(run: RunRecord, ruling: Ruling) -> float:
+    """Return the share of its original cost and length with which a motion passed."""
+    cuts = run.rows[(run.rows["kind"] == kinds.E_AMENDED) & (run.rows["subject"] == ruling.ruling["serial"])]
+    return float(cuts["value"].min(initial=1.0))
 
 
 def _motion(ruling: Ruling | None) -> str:
