@@ -393,4 +393,5 @@ def write_sites(setting: "Setting", names: NameIndex, row: int, sites: tuple[Sit
             site.people,
             site.inhabitants,
             names.place("pieces", site.piece) if site.piece in names.pieces else -1,
+            0.0 if site.behind < 0 else round(words.KM_A_DEGREE * distance_degrees(site.at, sites[site.behind].at)),
         )
