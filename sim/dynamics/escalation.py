@@ -39,6 +39,8 @@ def ask_attacker(world, setting, crisis):
         return
     if record.theatre >= 0 and world.theatres[record.theatre].reacts_on != 0:  # it waits for the council's answer
         return
+    if record.theatre >= 0 and world.theatres[record.theatre].has_ceasefire == 1:
+        return
     if today - record.reviewed >= int(setting.parameters[0].review_weeks) * WEEK:
         record.reviewed = today
         open_decision(
@@ -65,8 +67,11 @@ def change_course(world, setting, crisis, option, organisation=-1):
     event = kinds.E_CEASEFIRE
     if option == kinds.STAND_DOWN:
         record.intensity *= p.stand_down_keeps
-        record.until = min(record.until, world.now[0].day + int(p.stand_down_days))
-        schedule_wakeup(world, record.until)
+        if record.theatre >= 0 and world.theatres[record.theatre].is_front == 1:
+            world.theatres[record.theatre].has_ceasefire = 1  # the defender may refuse it, and fight for its land
+        else:
+            record.until = min(record.until, world.now[0].day + int(p.stand_down_days))
+            schedule_wakeup(world, record.until)
     elif option == kinds.DO_ESCALATE and may_escalate(world, setting, record):
         event = kinds.E_ESCALATED
         record.intensity = widened

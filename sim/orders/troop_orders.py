@@ -81,6 +81,8 @@ def check_command(space: StateBuffer, setting: Setting, state: int, serial: int,
         return Refusal(None, "no order was chosen")
     if option in (words.LEAD, words.STAFF):
         return check_party(space, theatre, state)
+    if option in (words.ORDER_FORWARD, words.ORDER_FALL_BACK):
+        return check_plan(space, theatre, state)
     if option == words.STAND:
         return check_party(space, theatre, state) or check_rally(space, theatre, state, value)
     if float(space.world.states["influence"][state]) < 1.0 and costs_influence(space, theatre, state, option):
@@ -146,7 +148,8 @@ def check_task(space: StateBuffer, setting: Setting, aimed: Aimed) -> Refusal | 
             return Refusal(None, "we already hold this location")
         if formation["side"] != words.CHALLENGER and call(is_in_rear, space.world, aimed.theatre, aimed.place):
             return Refusal(None, "this location is behind enemy lines: take the locations in front of it first")
-        if formation["ready"] < float(setting.parameters["assault_ready"][0]):
+        is_tired = formation["ready"] < float(setting.parameters["assault_ready"][0])
+        if is_tired and not space.world.theatres["is_front"][aimed.theatre]:  # there, tired troops only fight worse
             return Refusal(None, "these troops are too tired to attack")
     elif status == words.HELD - ours and formation["side"] != words.BETWEEN:
         return Refusal(None, "this location is lost: it can only be attacked")
@@ -189,6 +192,13 @@ def check_party(space: StateBuffer, theatre: int, state: int) -> Refusal | None:
     """Refuse a state that neither leads a side nor commands troops in the theatre."""
     if side_of(space, theatre, state) < 0 and not commands_of(space, theatre, state):
         return Refusal(None, "this state has no troops here")
+    return None
+
+
+def check_plan(space: StateBuffer, theatre: int, state: int) -> Refusal | None:
+    """Refuse a plan from anybody but the defender of a front."""
+    if not space.world.theatres["is_front"][theatre] or side_of(space, theatre, state) != words.HOLDER:
+        return Refusal(None, "only the defender of a front can choose a plan")
     return None
 
 

@@ -8,7 +8,7 @@ from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import NEVER
 from sim.world.military.arrivals import flow_after
 from sim.world.rng import uniform_for_key
-from sim.world.row_types import FormationRow, SettingRows, TheatreSideRow
+from sim.world.row_types import FormationRow, SettingRows, TheatreSideRow, WorldRows
 
 DRAW_ASSAULT = 0
 """First RNG index, within a turn, for assaults. The indices used by `plans` follow."""
@@ -73,14 +73,11 @@ def power_of(setting, formation):
 
 @rule
 def take_position(setting, formation, place, guns):
-    """Add a formation's power to its location according to its task. Marching costs readiness.
+    """Add a formation's power to its location according to its task.
 
-    `guns` is the multiplier for artillery support; 1 is full support.
+    `guns` multiplies that power: for artillery support or, on a front, for will and distance.
     """
     p = setting.parameters[0]
-    if formation.place != formation.stood:
-        formation.ready = share(formation.ready - p.march_wear)
-        formation.stood = formation.place
     power = power_of(setting, formation) * guns
     if formation.side == words.CHALLENGER:
         place.men1 += present(formation)
@@ -116,8 +113,8 @@ def support_of(world, theatre, formation):
 
 
 @rule
-def gather(world, setting, theatre):
-    """Compute each side's power at each location, and whether the challenger's supplies get through."""
+def clear_places(world: WorldRows, setting: SettingRows, theatre: int) -> None:
+    """Reset the forces at every location, and note whether the challenger's supplies get through."""
     gates, shut = 0, 0
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]
@@ -126,11 +123,19 @@ def gather(world, setting, theatre):
             shut += 1 if place.status == words.HELD else 0
         clear_place(place)
     world.theatres[theatre].fed = setting.parameters[0].smuggled if gates > 0 and shut == gates else 1.0
+
+
+@rule
+def gather(world, setting, theatre):
+    """Compute each side's power at each location. Marching costs readiness."""
+    clear_places(world, setting, theatre)
     for index in range(words.FORMATIONS):
         formation = world.formations[theatre, index]
         if formation.men > 0.0 and formation.arrives <= world.now[0].day:
             formation.en_route = 1.0 - troops_by(formation, world.now[0].day) / formation.men if formation.guest == 1 else 0.0
             guns = support_of(world, theatre, formation)
+            if formation.place != formation.stood:
+                formation.ready, formation.stood = share(formation.ready - setting.parameters[0].march_wear), formation.place
             take_position(setting, formation, world.theatre_places[theatre, formation.place], guns)
     rear_guard = setting.parameters[0].rear_guard * world.theatre_sides[theatre, words.CHALLENGER].power
     for index in range(words.PLACES if world.theatres[theatre].aim == words.LAND else 0):

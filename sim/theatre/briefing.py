@@ -5,7 +5,7 @@ from sim.theatre.allied_forces import call_guests, call_stationed, has_lost_pati
 from sim.theatre.commitment import hear_answer
 from sim.theatre.entry_points import delayed, is_cut_off
 from sim.theatre.setup import clear_formation
-from sim.theatre.turn import days_of
+from sim.theatre.turn import days_ahead
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.world.pools import help_received
@@ -45,5 +45,5 @@ def move_guests_alone(world: WorldRows, setting: SettingRows, theatre: int) -> N
             if guest.leaves <= today or has_lost_patience(world, setting, theatre, index):
                 clear_formation(guest)
             elif guest.arrives >= today and guest.opposes == 0 and is_cut_off(world, theatre):
-                delay = delayed(guest.arrives, guest.by_road, today, days_of(world.theatres[theatre].turn)) - guest.arrives
+                delay = delayed(guest.arrives, guest.by_road, today, days_ahead(world.theatres[theatre])) - guest.arrives
                 guest.arrives, guest.complete = guest.arrives + delay, guest.complete + delay

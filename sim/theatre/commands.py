@@ -2,6 +2,7 @@
 
 from sim.compiler import rule
 from sim.theatre.allied_forces import bring_home
+from sim.theatre.front.axes import entry_of
 from sim.theatre.marches import is_in_reach
 from sim.theatre.recorded_end import open_end
 from sim.theatre.setup import clear_formation, own_skill
@@ -59,6 +60,8 @@ def assign(world, setting, theatre, state, place):
     formation.owner, formation.side = state, side_led(world, theatre, state)
     formation.task, formation.ordered = words.GUARD, words.ORDERS_STAND
     formation.place, formation.stood = place, place
+    if world.theatres[theatre].is_front == 1:
+        formation.stood = entry_of(world, theatre, formation.side)
     formation.arrives = world.now[0].day + TRAVELS
     formation.men, formation.skill = men, own_skill(world, setting, state, world.theatre_sides[theatre, 0].state)
     formation.ready, formation.tempo = setting.parameters[0].rested_first, setting.parameters[0].guests_rest
@@ -94,6 +97,8 @@ def hold_fire(world, theatre, state):
 @rule
 def leave_to_staff(world, theatre, state):
     """Cancel a state's standing orders and return command to its General Staff."""
+    if world.theatre_sides[theatre, words.HOLDER].state == state:
+        world.theatres[theatre].plan = words.NO_PLAN
     for index in range(words.FORMATIONS):
         if world.formations[theatre, index].owner == state:
             world.formations[theatre, index].ordered = 0
@@ -106,6 +111,7 @@ def stand(world, theatre, state, rally):
         formation = world.formations[theatre, index]
         if formation.owner == state and formation.guest == 0 and formation.ordered == 0:
             formation.place, formation.task = formation.stood, words.GUARD
+            formation.ordered = world.theatres[theatre].is_front  # there, the staff would plan again before they fight
             if rally >= 0 and formation.garrison == 0 and is_in_reach(world, theatre, formation, rally):
                 formation.place = rally
 
@@ -174,6 +180,10 @@ def obey_one(world, setting, decision):
         return
     if option == words.STAFF:
         leave_to_staff(world, theatre, decision.state)
+        return
+    if option in (words.ORDER_FORWARD, words.ORDER_FALL_BACK):
+        leave_to_staff(world, theatre, decision.state)
+        contest.plan = words.FORWARD if option == words.ORDER_FORWARD else words.FALL_BACK
         return
     contest.commands += 1
     if contest.commands > words.FREE_COMMANDS or option == words.ASSIGN:

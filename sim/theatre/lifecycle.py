@@ -1,15 +1,19 @@
 """The lifecycle of theatres: open one with its crisis, run its turns when due, and close it with an outcome."""
 
 from sim.compiler import rule
-from sim.theatre.allied_forces import lose_patience, report_losses, serve
+from sim.theatre.allied_forces import lose_patience, report_losses
 from sim.theatre.briefing import brief
 from sim.theatre.consequences import apply_theatre_consequences
 from sim.theatre.entry_points import hold_back
-from sim.theatre.outcome import count_places, ended_by_others
+from sim.theatre.front.axes import fallen_places
+from sim.theatre.front.chronicle import log_advance, log_capture
+from sim.theatre.front.peace import imposed_end
+from sim.theatre.outcome import count_places
 from sim.theatre.recorded_end import review_recorded_end
 from sim.theatre.setbacks import lose_security, record_setbacks
 from sim.theatre.setup import has_places, open_theatre
-from sim.theatre.turn import days_of, simulate_turn
+from sim.theatre.step import simulate_step
+from sim.theatre.turn import days_ahead, next_fighting
 from sim.theatre.victors import install_victors
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -35,6 +39,8 @@ def close_theatre(world, setting, theatre, outcome):
     """Log a theatre's outcome, apply its consequences, end its crisis and free its row."""
     contest = world.theatres[theatre]
     contest.outcome = outcome
+    if contest.is_front == 1:
+        log_advance(world, theatre)
     record_setbacks(world, theatre)
     lose_security(world, setting, theatre)
     target, other = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
@@ -61,26 +67,28 @@ def close_theatre(world, setting, theatre, outcome):
 
 @rule
 def take_turn(world, setting, theatre, crisis):
-    """Run a theatre's turn, exchanging help, losses and intensity with the rest of the world."""
-    contest, record, today = world.theatres[theatre], world.crises[crisis], world.now[0].day
+    """Run a theatre's turn or a front's day, exchanging help, losses and intensity with the rest of the world."""
+    contest, record = world.theatres[theatre], world.crises[crisis]
     contest.until = record.until
-    hold_back(world, setting, theatre, days_of(contest.turn))
+    hold_back(world, setting, theatre, days_ahead(contest))
     brief(world, setting, theatre, crisis)
     if contest.until < NEVER:
-        review_recorded_end(world, setting, theatre, record, days_of(contest.turn))
+        review_recorded_end(world, setting, theatre, record, days_ahead(contest))
     was_paused = contest.standoff != words.RUNNING
-    simulate_turn(world, setting, theatre, world.now[0].seed)
+    fallen = fallen_places(world, theatre)
+    simulate_step(world, setting, theatre, world.now[0].seed)
+    for index in range(words.PLACES):
+        if world.theatre_places[theatre, index].has_fallen != (fallen >> index) & 1:
+            log_capture(world, theatre, index)
     if contest.standoff != words.RUNNING and not was_paused:
         attacker = world.theatre_sides[theatre, words.CHALLENGER].state  # -1 for rebels, whoever is behind them
         log_event(world, kinds.E_STANDOFF, who=attacker, whom=record.target, subject=record.serial)
-    serve(world, theatre, float(days_of(contest.turn - 1)))
     report_losses(world, theatre)
     lose_patience(world, setting, theatre)
     record.intensity = read_intensity(setting, contest)
     record.peak = max(record.peak, record.intensity)
     if is_losing_rising(world, setting, record):  # others grow used to a long war, but not to a government's collapse
         record.intensity = record.peak
-    contest.next_turn = min(today + days_of(contest.turn - 1), max(today + 1, contest.until))
     if contest.outcome != words.RUNNING:
         close_theatre(world, setting, theatre, contest.outcome)
 
@@ -113,10 +121,10 @@ def advance_theatres(world, setting):
                 crisis = crisis_slot(world, contest.crisis)
                 if crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN:
                     count_places(world, theatre)
-                    close_theatre(world, setting, theatre, ended_by_others(world, theatre))
-                elif contest.next_turn <= now.day:
+                    close_theatre(world, setting, theatre, imposed_end(world, setting, theatre))
+                elif next_fighting(contest) <= now.day:
                     take_turn(world, setting, theatre, crisis)
                 is_repeated = is_repeated or (contest.crisis == 0 and contest.outcome == words.GOVERNMENT_FALLEN)
             if contest.crisis > 0:
-                due = min(due, contest.next_turn)
+                due = min(due, next_fighting(contest))
     now.theatre_due = due

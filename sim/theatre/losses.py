@@ -2,6 +2,7 @@
 
 from sim.compiler import entry, rule
 from sim.theatre.battle import EVEN, believed_troops, power_of, present, troops_by
+from sim.theatre.front.axes import is_engaged
 from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import clamp, ratio, share, square_root
@@ -108,7 +109,9 @@ def lethality(world: WorldRows, setting: SettingRows, theatre: int) -> float:
 @rule
 def apply_casualties(world, setting, theatre, formation, days):
     """Record a formation's casualties and the associated civilian deaths. Return the troops lost."""
-    contest, place = world.theatres[theatre], world.theatre_places[theatre, formation.place]
+    contest, place = world.theatres[theatre], world.theatre_places[theatre, formation.stood]
+    if contest.is_front == 1 and not is_engaged(formation, place):
+        return 0.0
     toll = ratio(place.toll1, place.men1) if formation.side == words.CHALLENGER else ratio(place.toll0, place.men0)
     if toll == 0.0 and not is_pogrom(contest):
         return 0.0  # no losses at this location
@@ -151,7 +154,7 @@ def bring_up(setting: SettingRows, side: TheatreSideRow, days: float) -> float:
 @rule
 def effort_of(world, theatre, formation):
     """Return an assault's effort, from 0 to 1. An easy victory costs little readiness; an even fight costs the most."""
-    place = world.theatre_places[theatre, formation.place]
+    place = world.theatre_places[theatre, formation.stood]
     if formation.side == words.CHALLENGER:
         own, met = place.strike1, place.guard0 + place.strike0 + place.between
     else:
@@ -196,7 +199,7 @@ def reckon(world, setting, theatre, days):
         lost = apply_casualties(world, setting, theatre, formation, days)
         rested = formation.ready + formation.tempo * days
         if formation.task == words.ASSAULT:
-            rested -= p.assault_wear * effort_of(world, theatre, formation)
+            rested -= p.assault_wear * effort_of(world, theatre, formation) * (days / WEEK if contest.is_front == 1 else 1.0)
         formation.ready = share(rested)
         side = world.theatre_sides[theatre, min(formation.side, 1)]
         formation.men -= lost

@@ -9,15 +9,16 @@ from typing import Annotated
 import numpy as np
 
 from sim.compiler import entry, rule
-from sim.theatre.allied_forces import serve
 from sim.theatre.briefing import move_guests_alone
-from sim.theatre.commands import enlist, hold_fire
+from sim.theatre.commands import enlist, hold_fire, leave_to_staff
 from sim.theatre.consequences import final_status
 from sim.theatre.plans import command, plan
+from sim.theatre.prospects import share_taken
 from sim.theatre.setbacks import security_kept
 from sim.theatre.setup import hide
 from sim.theatre.standoff import expect_no_answer
-from sim.theatre.turn import days_of, simulate_turn
+from sim.theatre.step import simulate_step
+from sim.theatre.turn import next_fighting
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio
 from sim.world.layout import Setting, World
@@ -70,7 +71,7 @@ def prepare_turn(world: World, setting: Setting, theatre: int, offers: int, join
         for day in range(since, min(until + 1, joining.shape[0])):
             if joining[day, side] > 0.0:
                 enlist(world, theatre, side, joining[day, side])
-        if (offers >> side) & 1 == 1:
+        if (offers >> side) & 1 == 1 and world.now[0].day >= world.theatres[theatre].next_turn:
             hold_fire(world, theatre, world.theatre_sides[theatre, side].state)
     move_guests_alone(world, setting, theatre)
 
@@ -82,7 +83,9 @@ def guess(world, setting, theatre, other, seed):
     On the first turn there are no plans yet; both sides fight from their visible starting positions.
     """
     p, contest, record = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, other]
-    if contest.turn == 0:
+    if contest.is_front == 1:  # its staffs plan every morning
+        leave_to_staff(world, theatre, record.state)
+    if contest.turn == 0 or contest.is_front == 1:
         return
     key = partial_key(seed, L_COURSE, derive_key(contest.occasion, GUESSED, 0))
     reported = record.shown
@@ -97,11 +100,11 @@ def guess(world, setting, theatre, other, seed):
 
 @rule
 def ground_of(world, theatre):
-    """Return the holder's share of the stake, from 0 to 1. Contested locations count half."""
+    """Return the holder's share of the stake, from 0 to 1."""
     held, all_of_it = 0.0, 0.0
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]
-        held += place.worth * 0.5 * float(place.status)
+        held += place.worth * (1.0 - share_taken(world.theatres[theatre], place, place.status))
         all_of_it += place.worth
     return ratio(held, all_of_it)
 
@@ -110,7 +113,8 @@ def ground_of(world, theatre):
 def settle_places(world, theatre):
     """Set each location to its final status under the outcome."""
     for index in range(words.PLACES):
-        world.theatre_places[theatre, index].status = final_status(world, theatre, index)
+        place, status = world.theatre_places[theatre, index], final_status(world, theatre, index)
+        place.gained, place.status = share_taken(world.theatres[theatre], place, status), status
 
 
 @entry
@@ -143,23 +147,22 @@ def look_ahead(
         expect_no_answer(contest)
         guess(world, setting, theatre, 1 - side, seed)
         seen[run, 6] = world.theatre_sides[theatre, 1 - side].target
-        now.day = max(today, contest.next_turn)
-        turns, joined = 0, 0
+        now.day = max(today, next_fighting(contest))
+        first_turn, joined = contest.turn, 0
         seen[run, 8] = -1.0
         while contest.outcome == words.RUNNING and now.day - today < longest:
             prepare_turn(world, setting, theatre, offers, joining, since=joined, until=now.day - today)
             joined = now.day - today + 1
-            simulate_turn(world, setting, theatre, seed)
-            serve(world, theatre, float(days_of(contest.turn - 1)))
-            now.day = min(now.day + days_of(contest.turn - 1), max(now.day + 1, contest.until))
-            turns += 1
+            turns = contest.turn - first_turn + 1
+            simulate_step(world, setting, theatre, seed)
+            now.day = next_fighting(contest)
             if turns == 1:
                 for index in range(words.PLACES):
                     seen[run, PLACE + index] = world.theatre_places[theatre, index].status
             if turns <= words.ORDERS_STAND:
                 seen[run, 7] = contest.dead + contest.civilians - dead_before
-            if turns == words.ORDERS_STAND and contest.outcome == words.RUNNING:
-                seen[run, 8] = ground_of(world, theatre)
+            if turns == words.ORDERS_STAND:
+                seen[run, 8] = ground_of(world, theatre) if contest.outcome == words.RUNNING else -1.0
         seen[run, 0] = contest.outcome
         seen[run, 1] = now.day - today
         seen[run, 2] = contest.dead + contest.civilians - dead_before

@@ -5,6 +5,7 @@ from sim.theatre.coups import received
 from sim.theatre.losses import aid_of, is_pogrom, lethality
 from sim.theatre.prospects import (
     ALL,
+    SPENT,
     STALEMATE,
     has_failed,
     has_homeland,
@@ -13,8 +14,10 @@ from sim.theatre.prospects import (
     is_border_village,
     is_frozen,
     is_hopeless,
+    is_spent,
     let_rebels_recover,
     rebel_defeat_probability,
+    share_taken,
     stays_on,
     withdraws,
 )
@@ -33,8 +36,6 @@ DRAW_TALKS, DRAW_HOME, DRAW_BROKEN = 48, 49, 52
 """RNG indices, within a turn, for talks, voluntary withdrawal and the defeat of rebels."""
 TURNS_TO_LEARN = 52.0
 """Turns, mostly of four weeks, after which both sides of a civil war accept that neither can win. An assumption."""
-SPENT = 0.1
-"""The will, and the share of initial strength, below which a side gives up."""
 DREADED, TO_DESPAIR = 0.7, 3.3
 """The enemy's assault probability above which a side loses will, and the factor that scales certainty to 1."""
 HELD_TO_IT = 0.15
@@ -55,6 +56,13 @@ six days.
 
 
 @rule
+def shock_of_losses(world: WorldRows, setting: SettingRows, theatre: int, side: int, lost_before: float) -> float:
+    """Return the will that a side loses by its losses since they stood at `lost_before`."""
+    p, record = setting.parameters[0], world.theatre_sides[theatre, side]
+    return p.will_losses * ratio(record.lost - lost_before, record.men + 1.0) / lethality(world, setting, theatre)
+
+
+@rule
 def feel(world, setting, theatre, side, lost_before, days):
     """Update a side's will for losses, weariness and the threat of assault, then move it back towards its cause."""
     p, record = setting.parameters[0], world.theatre_sides[theatre, side]
@@ -62,7 +70,7 @@ def feel(world, setting, theatre, side, lost_before, days):
     record.cause -= p.cause_weary * doubt
     if side == words.CHALLENGER and has_failed(world, theatre):
         record.cause -= p.cause_of_failure
-    record.will -= p.will_losses * ratio(record.lost - lost_before, record.men + 1.0) / lethality(world, setting, theatre)
+    record.will -= shock_of_losses(world, setting, theatre, side, lost_before)
     threat = max(0.0, world.theatre_sides[theatre, 1 - side].odds - DREADED) * TO_DESPAIR
     if world.theatres[theatre].aim == words.PROTEST:  # unguarded locations are easily retaken
         threat *= ratio(world.theatre_sides[theatre, 1 - side].power, record.power)
@@ -73,14 +81,14 @@ def feel(world, setting, theatre, side, lost_before, days):
 
 @rule
 def count_places(world, theatre):
-    """Update the total value of the wanted locations and the part taken. Contested locations count half."""
+    """Update the total value of the wanted locations and the part taken."""
     contest = world.theatres[theatre]
     contest.taken, contest.wanted = 0.0, 0.0
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]
         if place.wanted == 1:
             contest.wanted += place.worth
-            contest.taken += place.worth * 0.5 * float(words.HELD - place.status)
+            contest.taken += place.worth * share_taken(contest, place, place.status)
 
 
 @rule
@@ -101,8 +109,7 @@ def with_ground_kept(world, theatre, outcome):
     if outcome != words.SETTLED or world.theatres[theatre].aim != words.CLASH:
         return outcome
     challenger = world.theatre_sides[theatre, words.CHALLENGER]
-    is_spent = challenger.will < SPENT or challenger.men < SPENT * challenger.start
-    return words.FROZEN_LINE if not is_spent and stays_on(world, theatre) else outcome
+    return words.FROZEN_LINE if not is_spent(challenger) and stays_on(world, theatre) else outcome
 
 
 @rule
@@ -150,8 +157,7 @@ def outcome_of_exhaustion(world, setting, theatre):
     if contest.aim == words.PROTEST and is_crowd(world, theatre):
         return words.RUNNING  # a dispersed crowd returns; protests end in other ways
     all_taken = contest.taken >= ALL * contest.wanted
-    is_spent = challenger.will < SPENT or challenger.men < SPENT * challenger.start
-    if (is_spent and not let_rebels_recover(world, setting, theatre)) or is_hopeless(contest, holder, challenger):
+    if (is_spent(challenger) and not let_rebels_recover(world, setting, theatre)) or is_hopeless(contest, holder, challenger):
         return words.SETTLED if contest.aim == words.CLASH else words.HELD_OUT  # withdrawing from a clash is no defeat
     if is_frozen(world, theatre):
         return words.FROZEN_LINE
@@ -159,7 +165,7 @@ def outcome_of_exhaustion(world, setting, theatre):
         return words.FROZEN_LINE  # a limited offensive stops at its objective, unless allies have come to undo it
     if all_taken and (holder.target < 0 or contest.aim == words.LAND):
         holder.will -= SPENT  # the holder has nothing left to defend
-    if holder.will < SPENT or holder.men < SPENT * holder.start or (all_taken and contest.aim == words.POWER):
+    if is_spent(holder) or (all_taken and contest.aim == words.POWER):
         if (contest.aim == words.PROTEST and contest.modest == 1) or is_too_small_to_rule(world, setting, theatre):
             return words.SETTLED  # limited demands are met; the government stays
         if contest.aim == words.POWER or contest.aim == words.PROTEST:

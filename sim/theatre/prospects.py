@@ -6,10 +6,12 @@ from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import log, ratio, square_root
 from sim.world.pools import crisis_slot
-from sim.world.row_types import WorldRows
+from sim.world.row_types import TheatrePlaceRow, TheatreRow, TheatreSideRow, WorldRows
 
 ALL = 0.99
 """Share of the objectives that counts as all of them, allowing for rounding."""
+SPENT = 0.1
+"""The will, and the share of initial strength, below which a side gives up."""
 OUTMATCHED = 0.8
 """An invader gives up after the first days if the defender's power ratio times its own doubt exceeds this.
 
@@ -37,6 +39,20 @@ SETTLED_LAND = 0.25
 """Civilian exposure above which land counts as inhabited. Islands and deserts have less; villages 0.4 (`battlefields`)."""
 OUTSIDE_HAND = 0.5
 """Evidence of foreign involvement at or above which rebels count as backed: as likely as not."""
+
+
+@rule
+def is_spent(side: TheatreSideRow) -> bool:
+    """Return True if a side has run out of will or troops."""
+    return side.will < SPENT or side.men < SPENT * side.start
+
+
+@rule
+def share_taken(contest: TheatreRow, place: TheatrePlaceRow, status: int) -> float:
+    """Return the challenger's share of a location with this status. A contested one counts half, or on a front by the km."""
+    if contest.is_front == 1 and status == place.status:
+        return place.gained
+    return 0.5 * float(words.HELD - status)
 
 
 @rule

@@ -2,7 +2,9 @@
 
 from sim.compiler import rule
 from sim.theatre.consequences import final_status
+from sim.theatre.front.axes import is_besieged
 from sim.theatre.losses import KILLED
+from sim.theatre.prospects import share_taken
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.world.calendars import has_calendar
@@ -19,7 +21,9 @@ def record_setbacks(world: WorldRows, theatre: int) -> None:
             continue
         for location in range(world.places.shape[0]):
             if is_same_place(world, location, theatre, index):
-                world.places[location].lost = 1 if final_status(world, theatre, index) != words.HELD else 0
+                status, place = final_status(world, theatre, index), world.theatre_places[theatre, index]
+                is_spared = contest.is_front == 1 and status == words.CONTESTED and not is_besieged(place)
+                world.places[location].lost = 0 if status == words.HELD or is_spared else 1
     if holder < 0:
         return
     world.setbacks[holder].ground_lost = share_lost(world, theatre)
@@ -38,7 +42,7 @@ def shares_power(world: WorldRows, theatre: int) -> bool:
 
 @rule
 def share_lost(world: WorldRows, theatre: int) -> float:
-    """Return the share of the challenger's objectives that the holder is left without. Contested places count half.
+    """Return the share of the challenger's objectives that the holder is left without.
 
     The price of sharing power is what the challenger held when the fighting stopped.
     """
@@ -50,7 +54,7 @@ def share_lost(world: WorldRows, theatre: int) -> float:
         if place.wanted == 1:
             wanted += place.worth
             status = place.status if shares_power(world, theatre) else final_status(world, theatre, index)
-            lost += place.worth * 0.5 * float(words.HELD - status)
+            lost += place.worth * share_taken(world.theatres[theatre], place, status)
     return ratio(lost, wanted)
 
 

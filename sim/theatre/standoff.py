@@ -6,6 +6,7 @@ troops come, it ends as the fight would have ended.
 
 from sim.compiler import rarely_called, rule
 from sim.theatre.commitment import engaged_by
+from sim.theatre.front.axes import has_lost_capital
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -79,6 +80,8 @@ def awaits_allies(world: WorldRows, theatre: int) -> bool:
     contest = world.theatres[theatre]
     if contest.offer == words.BOTH_OFFER:  # a ceasefire that both governments have asked for waits for nobody
         return False
+    if has_lost_capital(world, theatre):  # the council still answers, but its troops would be too late
+        return contest.reacts_on != 0
     return contest.reacts_on != 0 or world.now[0].day < first_relief(world, theatre) < NEVER or is_mustering(world, contest)
 
 
@@ -140,7 +143,7 @@ def keeps_standing_off(world: WorldRows, theatre: int) -> bool:
             return False
         if awaits_allies(world, theatre):
             return True
-        if is_relieved(world, theatre) and contest.offer != words.BOTH_OFFER:
+        if is_relieved(world, theatre) and contest.offer != words.BOTH_OFFER and not has_lost_capital(world, theatre):
             contest.standoff, holder.will = words.RUNNING, max(holder.will, holder.cause)
             return False
     contest.outcome = contest.standoff

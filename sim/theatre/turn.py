@@ -14,6 +14,7 @@ from sim.vocab import theatre as words
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import WEEK
 from sim.world.rng import L_COURSE, derive_key, partial_key
+from sim.world.row_types import TheatreRow, WorldRows
 
 REFUSED_OFFER = 0.05
 """Will lost by a side whose offer of talks is rejected, and gained by the side that rejects it."""
@@ -25,6 +26,28 @@ def days_of(turn):
     if turn < words.DAILY:
         return 1
     return WEEK if turn < words.WEEKLY else words.LONG_TURN
+
+
+@rule
+def days_ahead(contest: TheatreRow) -> int:
+    """Return the days from a theatre's coming step to the one after it."""
+    return 1 if contest.is_front == 1 else days_of(contest.turn)
+
+
+@rule
+def next_fighting(contest: TheatreRow) -> int:
+    """Return the next day on which a theatre is simulated."""
+    return contest.next_step if contest.is_front == 1 else contest.next_turn
+
+
+@rule
+def weigh_refused_offer(world: WorldRows, theatre: int) -> None:
+    """Move will from a side that has offered talks alone to its enemy."""
+    contest, holder, challenger = world.theatres[theatre], world.theatre_sides[theatre, 0], world.theatre_sides[theatre, 1]
+    if 0 < contest.offer < words.BOTH_OFFER:
+        asked = 1.0 if contest.offer == 1 else -1.0
+        holder.will = share(holder.will - asked * REFUSED_OFFER)
+        challenger.will = share(challenger.will + asked * REFUSED_OFFER)
 
 
 @rule
@@ -63,10 +86,7 @@ def simulate_turn(world, setting, theatre, seed):
     swell(world, setting, theatre, days)
     contest.outcome = verdict(world, setting, theatre, key, days)
     pause_if_awaited(world, theatre)
-    if 0 < contest.offer < words.BOTH_OFFER:
-        asked = 1.0 if contest.offer == 1 else -1.0
-        holder.will = share(holder.will - asked * REFUSED_OFFER)
-        challenger.will = share(challenger.will + asked * REFUSED_OFFER)
+    weigh_refused_offer(world, theatre)
     contest.commands, contest.offer = 0, 0
     if contest.outcome == words.RUNNING and contest.standoff == words.RUNNING:
         make_plans(world, setting, theatre, key)

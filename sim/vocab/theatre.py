@@ -57,7 +57,7 @@ REST, GUARD, PATROL, SEPARATE, ASSAULT, EVACUATE, RELIEF, TRAIN = range(8)
 
 COMMANDS = (
     "none", "rest", "guard", "patrol", "separate", "assault", "evacuate", "relief", "train", "reinforce", "withdraw", "extend",
-    "talks", "assign", "recall", "lead", "staff", "stand",
+    "talks", "assign", "recall", "lead", "staff", "stand", "fight_forward", "fall_back",
 )  # fmt: skip
 """The orders available in a theatre.
 
@@ -68,9 +68,13 @@ COMMANDS = (
 - `assign`, `recall`: send a brigade from the barracks to a location, or withdraw one's own formation.
 - `lead`, `staff`: the government takes command itself, or leaves it to its General Staff.
 - `stand`: the staff drops its plan. All formations stay (value 0), or guard the location with index value - 1.
+- `fight_forward`, `fall_back`: the holder's plan on a front. The order `staff` leaves the choice to the staff again.
 """
 FIRST_TASK, LAST_TASK = 1, 8
-REINFORCE, WITHDRAW, EXTEND, TALKS, ASSIGN, RECALL, LEAD, STAFF, STAND = range(9, 18)
+REINFORCE, WITHDRAW, EXTEND, TALKS, ASSIGN, RECALL, LEAD, STAFF, STAND, ORDER_FORWARD, ORDER_FALL_BACK = range(9, 20)
+PLANS = ("none", "fight_forward", "fall_back")
+"""The holder's plans on a front (`sim.theatre.front.staff`)."""
+NO_PLAN, FORWARD, FALL_BACK = range(3)
 ORDERS_STAND = 3
 """Turns for which a player's order to a formation lasts before automatic command resumes."""
 FREE_COMMANDS = 2

@@ -139,6 +139,6 @@ def troops_before_turn(space: StateBuffer, setting: Setting, slot: int) -> np.nd
     fork, known = fork_without_script(space, setting)
     now, tomorrow = fork.world.now, space.world.now["day"].item(0) + 1
     now["seed"], now["chronicle_drained"], now["rulings_drained"] = 0, now["chronicle_written"], now["rulings_written"]
-    fork.world.theatres["next_turn"][slot] = tomorrow
+    fork.world.theatres["next_turn"][slot] = fork.world.theatres["next_step"][slot] = tomorrow
     simulate_until(fork.world, known, tomorrow, OF_NOBODY)
     return fork.world.formations[slot].copy()

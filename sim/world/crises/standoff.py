@@ -23,7 +23,7 @@ def widen(world: WorldRows, theatre: int, is_war: bool, step: float) -> None:
     """Escalate a theatre: add reserves and pursue all objectives. A clash that has become a war now aims at territory."""
     contest, attacker = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER]
     contest.level = share(contest.level + step)
-    contest.enough, contest.standoff = 1.0, words.RUNNING
+    contest.enough, contest.standoff, contest.has_ceasefire = 1.0, words.RUNNING, 0
     if is_war:
         contest.aim = words.LAND
     attacker.reserve += FRESH * attacker.start

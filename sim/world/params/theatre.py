@@ -270,6 +270,8 @@ THEATRE_PARAMETERS: tuple[Parameter, ...] = (
     assumed("assault_dare", 0.25, 0.0, 1.0, "share", "success probability below which no side attacks", SEARCHED),
     assumed("assault_wear", 0.80, 0.0, 1.0, "share", "readiness that an assault costs", SEARCHED),
     assumed("assault_ready", 0.85, 0.0, 1.0, "share", "readiness that an assault needs", SEARCHED),
+    assumed("advance_speed", 30.0, 1.0, 200.0, "km a day", "speed of an unopposed advance over open ground, on a front"),
+    assumed("march_speed", 80.0, 10.0, 500.0, "km a day", "speed of troops that march behind their own line, on a front"),
     assumed("march_wear", 0.25, 0.0, 1.0, "share", "readiness that a march costs"),
     assumed("fight_losses", 0.0411, 0.0, 0.5, "a turn", "losses per unit of opposing power in an even fight", SEARCHED),
     assumed("skirmish_losses", 0.0693, 0.0, 1.0, "share", "share of those losses when there is no assault", SEARCHED),

@@ -1,0 +1,177 @@
+"""A day's combat on a front: odds buy kilometres, both sides take losses, and towns change hands.
+
+All constants are assumptions. `docs/validation.md` compares the resulting pace with that of recorded battles.
+"""
+
+from sim.compiler import rarely_called, rule
+from sim.theatre.battle import (
+    DIGGING,
+    DRAW_ASSAULT,
+    EVEN,
+    clear_places,
+    cover_of,
+    power_of,
+    present,
+    take_position,
+    win_ground,
+)
+from sim.theatre.front.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland
+from sim.theatre.front.opening import is_sought
+from sim.vocab import theatre as words
+from sim.vocab.arithmetic import ratio, share
+from sim.vocab.calendar import WEEK
+from sim.world.rng import uniform_for_key
+from sim.world.row_types import FormationRow, SettingRows, TheatrePlaceRow, TheatreSideRow, WorldRows
+
+BROKEN = 0.4
+"""The share of its power that an army keeps without any will. Each point of will adds one, up to the full power."""
+OVERSTRETCH_KM = 600.0
+"""The advance after which half of an invader's troops guard the land behind them."""
+SLIPS_AWAY = 0.75
+"""The share of the fighting that a rearguard avoids by giving ground."""
+OVERRUN = 0.3
+"""The largest share that is captured or scatters of the troops that stand their ground in a town when it falls."""
+FORTUNE = 0.5
+"""The range over which chance varies an attack's power from one turn to the next, as a share of that power."""
+
+
+@rule
+def spirit_of(side: TheatreSideRow) -> float:
+    """Return the share of its power that its will leaves to an army."""
+    return share(BROKEN + share(side.will))
+
+
+@rule
+def share_at_front(world: WorldRows, theatre: int, index: int) -> float:
+    """Return the share of the invader's troops that it can bring to the line in a sector."""
+    return OVERSTRETCH_KM / (OVERSTRETCH_KM + km_from_border(world, theatre, index))
+
+
+@rule
+def fitness_of(world: WorldRows, theatre: int, formation: FormationRow) -> float:
+    """Return the factor that will and distance put on a formation's power. Allies do not share their host's despair."""
+    fitness = 1.0 if formation.guest == 1 else spirit_of(world.theatre_sides[theatre, formation.side])
+    return fitness * share_at_front(world, theatre, formation.stood) if formation.side == words.CHALLENGER else fitness
+
+
+@rule
+def fighting_power(world: WorldRows, setting: SettingRows, theatre: int, formation: FormationRow) -> float:
+    """Return a formation's power where it stands."""
+    return power_of(setting, formation) * fitness_of(world, theatre, formation)
+
+
+@rule
+def form_line(world: WorldRows, setting: SettingRows, theatre: int) -> None:
+    """Total each side's power in each sector. The holder's troops that wait in a town fortify it."""
+    clear_places(world, setting, theatre)
+    third = world.theatre_sides[theatre, words.HOLDER].start / words.EACH_SIDE
+    for index in range(words.FORMATIONS):
+        formation = world.formations[theatre, index]
+        if formation.men <= 0.0 or formation.arrives > world.now[0].day or formation.marched > 0.0:
+            continue
+        place = world.theatre_places[theatre, formation.stood]
+        is_fighting = is_engaged(formation, place)
+        if is_fighting or place.status == words.HELD:
+            take_position(setting, formation, place, fitness_of(world, theatre, formation))
+        if not is_fighting and formation.side == words.HOLDER and formation.stood == formation.place and place.has_fallen == 0:
+            if formation.task <= words.GUARD and formation.depth <= TOWN_KM:
+                place.dug = share(place.dug + DIGGING * share(ratio(present(formation), third)))
+    garrison = setting.parameters[0].rear_guard * world.theatre_sides[theatre, words.CHALLENGER].power
+    for index in range(words.PLACES):
+        place = world.theatre_places[theatre, index]
+        if place.gained > 0.0 and place.men1 == 0.0:  # so that no platoon retakes it
+            place.guard1 = garrison
+
+
+@rule
+def cover_against(place: TheatrePlaceRow, attacker: int) -> float:
+    """Return the defender's multiplier on the line. Fortifications are the holder's, and count only in the town."""
+    return cover_of(place) if attacker == words.CHALLENGER and is_besieged(place) else place.cover
+
+
+@rule
+def power_against(place: TheatrePlaceRow, attacker: int) -> float:
+    """Return the power that a side's attack meets on the line, before cover."""
+    return place.between + (place.guard0 + place.strike0 if attacker == words.CHALLENGER else place.guard1 + place.strike1)
+
+
+@rule
+def with_support(strike: float, guard: float) -> float:
+    """Return the power of an attack. Troops that only guard add half of theirs by fire, up to that of the attackers."""
+    return strike + min(strike, 0.5 * guard)
+
+
+@rule
+def pace_at(setting: SettingRows, odds: float) -> float:
+    """Return the km a day that an attack gains over open ground: 2 at even odds, 15 at three to one and 25 at ten to one."""
+    p = setting.parameters[0]
+    edge = share(ratio(odds - p.assault_even, odds))
+    return p.advance_speed * edge * edge * edge
+
+
+@rule
+def attack(setting: SettingRows, place: TheatrePlaceRow, attacker: int, fortune: float) -> float:
+    """Add the losses of a side's attack to a sector, and return the km that it gains. A week of it costs one assault."""
+    is_invader = attacker == words.CHALLENGER
+    power = with_support(place.strike1, place.guard1) if is_invader else with_support(place.strike0, place.guard0)
+    defence, cover = power_against(place, attacker), cover_against(place, attacker)
+    fought = EVEN * setting.parameters[0].fight_losses * ratio(power * defence, (power + defence) * (power + defence)) / WEEK
+    fought *= 1.0 - SLIPS_AWAY * ratio(place.watch, place.men0) if is_invader else 1.0
+    suffered, dealt = fought * defence * cover, fought * power * place.cover / cover
+    place.toll0 += dealt if is_invader else suffered
+    place.toll1 += suffered if is_invader else dealt
+    return pace_at(setting, fortune * power / (1.0 + cover * defence)) / place.cover
+
+
+@rule
+def fight_on_line(world: WorldRows, setting: SettingRows, theatre: int, key: int, index: int) -> float:
+    """Fight for a day in a sector. Return the km that the invader gains, which are negative if it is pushed back."""
+    p, place, km = setting.parameters[0], world.theatre_places[theatre, index], 0.0
+    if place.strike1 > 0.0:
+        km += attack(setting, place, words.CHALLENGER, 1.0 + FORTUNE * (uniform_for_key(key, DRAW_ASSAULT + index, 1) - 0.5))
+    if place.strike0 > 0.0:
+        km -= attack(setting, place, words.HOLDER, 1.0 + FORTUNE * (uniform_for_key(key, DRAW_ASSAULT + index, 0) - 0.5))
+    if place.strike0 == 0.0 and place.strike1 == 0.0:
+        calm = 1.0 / (1.0 + p.separation * place.between / (place.guard0 + place.guard1 + 1.0))
+        place.toll0 = place.toll1 = p.skirmish_losses * p.fight_losses * calm * min(place.guard0, place.guard1) / WEEK
+    # An advance halts before a town, so that it meets those who wait there.
+    return km if is_besieged(place) else min(km, depth_held(place) - TOWN_KM)
+
+
+@rarely_called
+@rule
+def change_hands(world: WorldRows, setting: SettingRows, theatre: int, index: int, winner: int) -> None:
+    """Give a town to a side, which moves both sides' will. Losers that stood their ground there scatter, by the odds."""
+    place = world.theatre_places[theatre, index]
+    rout = share(1.0 - ratio(cover_against(place, winner) * power_against(place, winner), power_against(place, 1 - winner)))
+    for row in range(words.FORMATIONS):
+        formation = world.formations[theatre, row]
+        if formation.side == 1 - winner and formation.guest == 0 and formation.task != words.PATROL:
+            if formation.stood == index and formation.arrives <= world.now[0].day and is_engaged(formation, place):
+                formation.men *= 1.0 - OVERRUN * rout
+    stake = setting.parameters[0].will_place * place.worth
+    win_ground(world.theatre_sides[theatre, 1 - winner], -stake)
+    win_ground(world.theatre_sides[theatre, winner], 0.5 * stake)
+    place.has_fallen, place.dug = 1 if winner == words.CHALLENGER else 0, 0.0
+    place.status = words.LOST if winner == words.CHALLENGER else words.CONTESTED
+
+
+@rule
+def move_line(world: WorldRows, setting: SettingRows, theatre: int, index: int, km: float) -> None:
+    """Move the line in a sector inland by `km`, or back if they are negative. It goes on into the next sector tomorrow."""
+    contest, place = world.theatres[theatre], world.theatre_places[theatre, index]
+    gained = share(place.gained + km / length_of(place))
+    contest.moved_on = world.now[0].day if gained != place.gained else contest.moved_on
+    contest.regained_on = world.now[0].day if gained < place.gained else contest.regained_on
+    place.gained = gained
+    contest.deepest = max(contest.deepest, km_from_border(world, theatre, index))
+    if place.has_fallen == 0 and gained >= 1.0:
+        change_hands(world, setting, theatre, index, words.CHALLENGER)
+    elif place.has_fallen == 1 and depth_held(place) >= TOWN_KM:
+        change_hands(world, setting, theatre, index, words.HOLDER)
+    for row in range(words.PLACES if gained <= 0.0 or gained >= 1.0 else 0):
+        other = world.theatre_places[theatre, row]
+        if gained <= 0.0 and (row == index or next_inland(world, theatre, index, row) >= 0):
+            other.status, other.gained = words.HELD, 0.0  # invaders further inland are cut off, and leave too
+        elif gained >= 1.0 and other.behind == index and other.status == words.HELD and is_sought(world, theatre, row):
+            other.status = words.CONTESTED

@@ -1,0 +1,82 @@
+"""One day on a front. Troops march and fight daily, while talks and the orders of governments keep the dates of the turns."""
+
+from sim.compiler import rarely_called, rule
+from sim.theatre.commitment import weigh_commitment
+from sim.theatre.front.axes import is_on_line
+from sim.theatre.front.combat import fight_on_line, form_line, move_line
+from sim.theatre.front.movement import follow_line, move_troops
+from sim.theatre.front.opening import cross_border
+from sim.theatre.front.peace import front_verdict
+from sim.theatre.front.staff import direct_troops, order_attack
+from sim.theatre.losses import reckon
+from sim.theatre.outcome import count_places, feel, shock_of_losses
+from sim.theatre.standoff import keeps_standing_off, pause_if_awaited, sample_reaction
+from sim.theatre.turn import days_of, weigh_refused_offer
+from sim.vocab import theatre as words
+from sim.vocab.arithmetic import share
+from sim.world.rng import L_COURSE, derive_key, partial_key
+from sim.world.row_types import SettingRows, WorldRows
+
+
+@rule
+def fight_along_front(world: WorldRows, setting: SettingRows, theatre: int, key: int) -> None:
+    """Fight in each sector of the line. Losses come before any move, because they fall on the troops that stood there."""
+    holder, invader = world.theatre_sides[theatre, words.HOLDER], world.theatre_sides[theatre, words.CHALLENGER]
+    holder.target, holder.shown, holder.odds, invader.target, invader.shown, invader.odds = -1, -1, 0.0, -1, -1, 0.0
+    for index in range(words.PLACES):
+        world.theatre_places[theatre, index].advance = 0.0
+        if is_on_line(world, theatre, index):
+            order_attack(world, setting, theatre, words.CHALLENGER, index)
+            order_attack(world, setting, theatre, words.HOLDER, index)
+            world.theatre_places[theatre, index].advance = fight_on_line(world, setting, theatre, key, index)
+    lost0, lost1 = holder.lost, invader.lost
+    reckon(world, setting, theatre, 1.0)
+    for side in range(2):
+        record = world.theatre_sides[theatre, side]
+        shock = shock_of_losses(world, setting, theatre, side, lost0 if side == words.HOLDER else lost1)
+        record.will, record.moved_by_losses = record.will - shock, record.moved_by_losses - shock
+    for index in range(words.PLACES):
+        if world.theatre_places[theatre, index].advance != 0.0:
+            move_line(world, setting, theatre, index, world.theatre_places[theatre, index].advance)
+    holder.will, invader.will = share(holder.will), share(invader.will)
+    for index in range(words.FORMATIONS):
+        if world.formations[theatre, index].men > 0.0:
+            follow_line(world, theatre, world.formations[theatre, index])
+    count_places(world, theatre)
+
+
+@rule
+def end_turn(world: WorldRows, theatre: int) -> None:
+    """Let offers lapse and orders age."""
+    contest, today = world.theatres[theatre], world.now[0].day
+    for index in range(words.FORMATIONS):
+        world.formations[theatre, index].ordered = max(0, world.formations[theatre, index].ordered - 1)
+    contest.quiet = 0 if today - contest.moved_on < days_of(contest.turn - 1) else contest.quiet + 1
+    contest.commands, contest.offer, contest.turn = 0, 0, contest.turn + 1
+
+
+@rarely_called
+@rule
+def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, seed: int) -> None:
+    """Simulate today on a front, which may set its outcome. `seed` is the run's seed, or that of a forecast rollout."""
+    contest, today = world.theatres[theatre], world.now[0].day
+    key, is_turn = partial_key(seed, L_COURSE, derive_key(contest.occasion, contest.turn, 0)), today >= contest.next_turn
+    weigh_commitment(world, setting, theatre)
+    sample_reaction(world, setting, theatre, key)
+    if not keeps_standing_off(world, theatre):
+        if contest.turn == 0:
+            cross_border(world, theatre)
+        direct_troops(world, setting, theatre)
+        move_troops(world, setting, theatre)
+        form_line(world, setting, theatre)
+        fight_along_front(world, setting, theatre, key)
+        for side in range(2 if is_turn else 0):
+            lost, days = world.theatre_sides[theatre, side].lost, float(days_of(contest.turn - 1))
+            feel(world, setting, theatre, side, lost_before=lost, days=days)
+        contest.outcome = front_verdict(world, setting, theatre, key, is_turn)
+        pause_if_awaited(world, theatre)
+        if is_turn:
+            weigh_refused_offer(world, theatre)
+    if is_turn:
+        end_turn(world, theatre)
+    contest.next_step = today + 1

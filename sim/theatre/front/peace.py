@@ -1,0 +1,117 @@
+"""How a war on a front ends. The peace follows the line: an invader gives back ground only if it has a reason to."""
+
+from sim.compiler import rule
+from sim.theatre.front.axes import fallen_places, has_lost_capital, is_engaged, main_line
+from sim.theatre.front.combat import share_at_front
+from sim.theatre.front.staff import CONFIDENT, has_halted, strength_by
+from sim.theatre.outcome import DRAW_TALKS, ended_by_others, ripe_for_talks
+from sim.theatre.prospects import is_advancing, is_border_village, is_outmatched, is_spent, withdraws
+from sim.theatre.standoff import awaits_allies, has_enough, is_relieved
+from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER, WEEK
+from sim.world.rng import uniform_for_key
+from sim.world.row_types import SettingRows, WorldRows
+
+LULL = 28
+"""The days for which the line stands still before the war ends there. An assumption."""
+
+
+@rule
+def is_reinforcing(world: WorldRows, theatre: int) -> bool:
+    """Return True while the holder's army is still gathering, or allies that may attack are still landing or marching up."""
+    if world.theatre_sides[theatre, words.HOLDER].distant > 0.0:
+        return True
+    for index in range(words.FIRST[2], words.FIRST[3]):
+        guest = world.formations[theatre, index]
+        if guest.men > 0.0 and guest.guest == 1 and guest.may_assault == 1 and guest.side == words.HOLDER:
+            is_landing = world.now[0].day <= guest.complete < NEVER or guest.en_route > 0.0
+            is_sent_up = guest.ordered == 0 and guest.task == words.GUARD and guest.arrives <= world.now[0].day
+            if is_landing or (is_sent_up and not is_engaged(guest, world.theatre_places[theatre, guest.stood])):
+                return is_relieved(world, theatre)
+    return False
+
+
+@rule
+def fights_on(world: WorldRows, theatre: int) -> bool:
+    """Return True if the holder will not stop along the line, because it is counter-attacking or its strength is growing."""
+    contest = world.theatres[theatre]
+    if contest.offer & 1 << words.HOLDER != 0 or has_lost_capital(world, theatre):
+        return False
+    return world.now[0].day - contest.regained_on < WEEK or is_reinforcing(world, theatre)
+
+
+@rule
+def cannot_hold(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
+    """Return True if the invader is being pushed back by a force that can expect to drive it out."""
+    if world.now[0].day - world.theatres[theatre].regained_on >= WEEK:
+        return False
+    main = main_line(world, theatre)
+    invader = strength_by(world, setting, theatre, words.CHALLENGER, 0) * share_at_front(world, theatre, main)
+    return strength_by(world, setting, theatre, words.HOLDER, 0) > CONFIDENT * world.theatre_places[theatre, main].cover * invader
+
+
+@rule
+def terms_of_peace(world: WorldRows, setting: SettingRows, theatre: int) -> int:
+    """Return the outcome if the fighting stopped today.
+
+    The invader leaves for one of three reasons: it cannot hold its gains, they include no town and it has no claim to them, or
+    its force is too small to defy other states. A state cedes land only to another state that has taken its objective.
+    """
+    contest, is_state = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER].state >= 0
+    if contest.taken <= 0.0:
+        return words.HELD_OUT
+    if is_border_village(world, theatre) or cannot_hold(world, setting, theatre):
+        return words.SETTLED
+    if fallen_places(world, theatre) == 0 and not has_enough(contest) and (not is_state or withdraws(world, theatre)):
+        return words.SETTLED
+    has_objective = world.theatre_places[theatre, contest.objective].has_fallen == 1
+    return words.TERRITORY_LOST if has_objective and is_state else words.FROZEN_LINE
+
+
+@rule
+def imposed_end(world: WorldRows, setting: SettingRows, theatre: int) -> int:
+    """Return the outcome of any fight that is ended from outside."""
+    contest = world.theatres[theatre]
+    if contest.is_front == 1 and contest.ends == words.RUNNING and contest.standoff == words.RUNNING:
+        return terms_of_peace(world, setting, theatre)
+    return ended_by_others(world, theatre)
+
+
+@rule
+def is_repulsed(world: WorldRows, theatre: int) -> bool:
+    """Return True if the invader has no army left, has been driven out, or holds no town and has no hope of one."""
+    contest, invader = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER]
+    if invader.men + invader.allied < 1.0:
+        return True
+    if invader.target >= 0 or fallen_places(world, theatre) != 0:
+        return False
+    is_out = contest.taken <= 0.0 and contest.turn >= words.DAILY
+    return is_out or is_spent(invader) or is_outmatched(contest, world.theatre_sides[theatre, words.HOLDER], invader)
+
+
+@rule
+def do_talks_succeed(world: WorldRows, setting: SettingRows, theatre: int, key: int) -> bool:
+    """Sample whether this turn's talks bring both sides to the table. An advancing invader comes only by its own offer."""
+    if is_advancing(world, theatre) and world.theatres[theatre].offer & 1 << words.CHALLENGER == 0:
+        return False
+    return uniform_for_key(key, DRAW_TALKS, 0) < ripe_for_talks(world, setting, theatre, 1.0)
+
+
+@rule
+def front_verdict(world: WorldRows, setting: SettingRows, theatre: int, key: int, is_turn: bool) -> int:
+    """Return the outcome after a day on a front, or `RUNNING`. Talks are held on the last day of a turn."""
+    contest, today = world.theatres[theatre], world.now[0].day
+    if contest.until < NEVER:  # a replay of the record has dated its end
+        return imposed_end(world, setting, theatre) if today >= contest.until else words.RUNNING
+    if is_repulsed(world, theatre):
+        return words.HELD_OUT
+    is_agreed = contest.offer == words.BOTH_OFFER or (is_turn and do_talks_succeed(world, setting, theatre, key))
+    has_objective = world.theatre_places[theatre, contest.objective].has_fallen == 1
+    has_stopped = world.theatre_sides[theatre, words.CHALLENGER].target < 0 and contest.turn > 0
+    has_won = has_enough(contest) or has_lost_capital(world, theatre) or (has_objective and has_stopped)
+    if not (is_agreed or has_won or today - contest.moved_on >= LULL or (is_turn and has_halted(world, theatre))):
+        return words.RUNNING
+    terms = terms_of_peace(world, setting, theatre)
+    if terms in (words.HELD_OUT, words.SETTLED):
+        return terms
+    return words.RUNNING if fights_on(world, theatre) or (not has_won and awaits_allies(world, theatre)) else terms
