@@ -40,7 +40,7 @@ REFERENCES = {
     "actors": "theatre_sides.actor",
     "pieces": "theatre_places.piece bases.piece",
     "theatre_places": """theatre_sides.target theatre_sides.shown theatre_sides.gap theatre_places.behind formations.place
-        formations.stood theatres.objective""",
+        formations.stood theatres.objective theatres.rally""",
 }
 """For each table, the fields that hold an index along its last dimension."""
 COUNTS = {

@@ -85,8 +85,13 @@ def form_line(world: WorldRows, setting: SettingRows, theatre: int) -> None:
 
 @rule
 def cover_against(place: TheatrePlaceRow, attacker: int) -> float:
-    """Return the defender's multiplier on the line. Fortifications are the holder's, and count only in the town."""
-    return cover_of(place) if attacker == words.CHALLENGER and is_besieged(place) else place.cover
+    """Return the defender's multiplier on the line.
+
+    Fortifications are the holder's, and count only in the town. The invader, on foreign ground, has half the terrain's benefit.
+    """
+    if attacker == words.HOLDER:
+        return 0.5 * (1.0 + place.cover)
+    return cover_of(place) if is_besieged(place) else place.cover
 
 
 @rule
@@ -117,7 +122,7 @@ def attack(setting: SettingRows, place: TheatrePlaceRow, attacker: int, fortune:
     defence, cover = power_against(place, attacker), cover_against(place, attacker)
     fought = EVEN * setting.parameters[0].fight_losses * ratio(power * defence, (power + defence) * (power + defence)) / WEEK
     fought *= 1.0 - SLIPS_AWAY * ratio(place.watch, place.men0) if is_invader else 1.0
-    suffered, dealt = fought * defence * cover, fought * power * place.cover / cover
+    suffered, dealt = fought * defence * cover, fought * power / cover
     place.toll0 += dealt if is_invader else suffered
     place.toll1 += suffered if is_invader else dealt
     return pace_at(setting, fortune * power / (1.0 + cover * defence)) / place.cover

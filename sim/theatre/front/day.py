@@ -1,12 +1,13 @@
 """One day on a front. Troops march and fight daily, while talks and the orders of governments keep the dates of the turns."""
 
 from sim.compiler import rarely_called, rule
+from sim.theatre.battle import win_ground
 from sim.theatre.commitment import weigh_commitment
 from sim.theatre.front.axes import is_on_line
 from sim.theatre.front.combat import fight_on_line, form_line, move_line
 from sim.theatre.front.movement import follow_line, move_troops
 from sim.theatre.front.opening import cross_border
-from sim.theatre.front.peace import front_verdict
+from sim.theatre.front.peace import front_verdict, has_its_aim
 from sim.theatre.front.staff import direct_troops, order_attack
 from sim.theatre.losses import reckon
 from sim.theatre.outcome import count_places, feel, shock_of_losses
@@ -16,6 +17,9 @@ from sim.vocab import theatre as words
 from sim.vocab.arithmetic import share
 from sim.world.rng import L_COURSE, derive_key, partial_key
 from sim.world.row_types import SettingRows, WorldRows
+
+FRUSTRATION = 0.005
+"""The will that an invader loses on each day on which it is halted short of its aim. An assumption."""
 
 
 @rule
@@ -38,6 +42,8 @@ def fight_along_front(world: WorldRows, setting: SettingRows, theatre: int, key:
     for index in range(words.PLACES):
         if world.theatre_places[theatre, index].advance != 0.0:
             move_line(world, setting, theatre, index, world.theatre_places[theatre, index].advance)
+    if invader.target < 0 and not has_its_aim(world, theatre):
+        win_ground(invader, -FRUSTRATION)
     holder.will, invader.will = share(holder.will), share(invader.will)
     for index in range(words.FORMATIONS):
         if world.formations[theatre, index].men > 0.0:

@@ -2,8 +2,9 @@
 
 from sim.compiler import rule
 from sim.theatre.front.axes import fallen_places, has_lost_capital, is_engaged, main_line
-from sim.theatre.front.combat import share_at_front
-from sim.theatre.front.staff import CONFIDENT, has_halted, strength_by
+from sim.theatre.front.combat import cover_against, share_at_front
+from sim.theatre.front.plans import strength_by
+from sim.theatre.front.staff import CONFIDENT, has_halted
 from sim.theatre.outcome import DRAW_TALKS, ended_by_others, ripe_for_talks
 from sim.theatre.prospects import is_advancing, is_border_village, is_outmatched, is_spent, withdraws
 from sim.theatre.standoff import awaits_allies, has_enough, is_relieved
@@ -12,8 +13,14 @@ from sim.vocab.calendar import NEVER, WEEK
 from sim.world.rng import uniform_for_key
 from sim.world.row_types import SettingRows, WorldRows
 
-LULL = 28
+LULL = 56
 """The days for which the line stands still before the war ends there. An assumption."""
+
+
+@rule
+def has_its_aim(world: WorldRows, theatre: int) -> bool:
+    """Return True if the invader holds its objective, or as much as its limited offensive was to take."""
+    return world.theatre_places[theatre, world.theatres[theatre].objective].has_fallen == 1 or has_enough(world.theatres[theatre])
 
 
 @rule
@@ -47,7 +54,8 @@ def cannot_hold(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
         return False
     main = main_line(world, theatre)
     invader = strength_by(world, setting, theatre, words.CHALLENGER, 0) * share_at_front(world, theatre, main)
-    return strength_by(world, setting, theatre, words.HOLDER, 0) > CONFIDENT * world.theatre_places[theatre, main].cover * invader
+    cover = cover_against(world.theatre_places[theatre, main], words.HOLDER)
+    return strength_by(world, setting, theatre, words.HOLDER, 0) > CONFIDENT * cover * invader
 
 
 @rule
@@ -106,9 +114,8 @@ def front_verdict(world: WorldRows, setting: SettingRows, theatre: int, key: int
     if is_repulsed(world, theatre):
         return words.HELD_OUT
     is_agreed = contest.offer == words.BOTH_OFFER or (is_turn and do_talks_succeed(world, setting, theatre, key))
-    has_objective = world.theatre_places[theatre, contest.objective].has_fallen == 1
     has_stopped = world.theatre_sides[theatre, words.CHALLENGER].target < 0 and contest.turn > 0
-    has_won = has_enough(contest) or has_lost_capital(world, theatre) or (has_objective and has_stopped)
+    has_won = has_lost_capital(world, theatre) or (has_stopped and has_its_aim(world, theatre))
     if not (is_agreed or has_won or today - contest.moved_on >= LULL or (is_turn and has_halted(world, theatre))):
         return words.RUNNING
     terms = terms_of_peace(world, setting, theatre)

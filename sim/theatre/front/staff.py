@@ -1,60 +1,20 @@
-"""The staffs on a front: the holder's two plans, where each formation goes, and who attacks.
-
-To *fight forward* is to meet the invader on the line, and to counter-attack where the odds allow. To *fall back* is to leave a
-rearguard on the main axis, while the rest of the army and its allies fortify the objective. All constants are assumptions.
-"""
+"""The staffs on a front: where each formation goes under the plan, and who attacks."""
 
 from sim.compiler import rule
-from sim.theatre.battle import troops_by
 from sim.theatre.front.axes import flank_line, is_besieged, is_engaged, main_line
-from sim.theatre.front.combat import cover_against, fighting_power, power_against, share_at_front, spirit_of, with_support
+from sim.theatre.front.combat import cover_against, fighting_power, power_against, with_support
 from sim.theatre.front.opening import is_sought
+from sim.theatre.front.plans import review_plan
 from sim.theatre.prospects import is_spent
 from sim.theatre.standoff import has_enough
 from sim.vocab import contingents
 from sim.vocab import theatre as words
-from sim.vocab.calendar import WEEK
-from sim.world.row_types import FormationRow, SettingRows, TheatreRow, WorldRows
+from sim.world.row_types import FormationRow, SettingRows, WorldRows
 
-UNTENABLE, TENABLE = 2.0, 1.2
-"""The invader's odds, after cover, above which a staff falls back, and below which it goes forward again."""
 CONFIDENT = 1.5
-"""The odds, after cover, from which an attacker expects to win."""
+"""The odds, after cover, from which an attacker expects to win. An assumption."""
 REARGUARD = 1
 """The formation that delays the invader while the others fall back."""
-
-
-@rule
-def strength_by(world: WorldRows, setting: SettingRows, theatre: int, side: int, days: int) -> float:
-    """Return the power that a side will have in so many days, with the troops that are on their way and before any losses."""
-    record = world.theatre_sides[theatre, side]
-    brought_up = min(record.distant, setting.parameters[0].reinforcement * days)
-    power = record.power * (1.0 + brought_up / max(1.0, record.men)) * spirit_of(record)
-    for index in range(words.FIRST[2], words.FIRST[3]):
-        guest = world.formations[theatre, index]
-        is_known = guest.guest == 1 and guest.men > 0.0 and guest.promised <= world.now[0].day
-        if is_known and (guest.side == words.CHALLENGER) == (side == words.CHALLENGER) and guest.caveat != contingents.NO_COMBAT:
-            power += guest.skill * troops_by(guest, world.now[0].day + days)
-    return power
-
-
-@rule
-def review_plan(world: WorldRows, setting: SettingRows, theatre: int, main: int) -> None:
-    """Choose the staff's plan by the odds in a week. When they have turned, an order to fall back has done its work."""
-    contest = world.theatres[theatre]
-    enemy = strength_by(world, setting, theatre, words.CHALLENGER, WEEK) * share_at_front(world, theatre, main)
-    own = strength_by(world, setting, theatre, words.HOLDER, WEEK) * world.theatre_places[theatre, main].cover
-    if enemy > UNTENABLE * own:
-        contest.staff_plan = words.FALL_BACK
-    elif enemy < TENABLE * own and contest.staff_plan == words.FALL_BACK:
-        contest.staff_plan = words.FORWARD
-        contest.plan = words.NO_PLAN if contest.plan == words.FALL_BACK else contest.plan
-
-
-@rule
-def plan_of(contest: TheatreRow) -> int:
-    """Return the holder's plan: that of its government, or else that of its staff."""
-    return contest.staff_plan if contest.plan == words.NO_PLAN else contest.plan
 
 
 @rule
@@ -72,10 +32,10 @@ def direct_troops(world: WorldRows, setting: SettingRows, theatre: int) -> None:
             continue
         formation.place = flank if index < words.FIRST[2] and index % words.EACH_SIDE == 2 else main
         formation.task = words.SEPARATE if formation.side == words.BETWEEN else words.GUARD
-        if formation.side == words.HOLDER and plan_of(contest) == words.FALL_BACK:
+        if formation.side == words.HOLDER and contest.rally >= 0:
             if index != REARGUARD:
-                formation.place, formation.task = contest.objective, words.REST
-            elif not is_besieged(world.theatre_places[theatre, contest.objective]):
+                formation.place, formation.task = contest.rally, words.REST
+            elif not is_besieged(world.theatre_places[theatre, contest.rally]):
                 formation.task = words.PATROL
 
 

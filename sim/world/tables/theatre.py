@@ -57,6 +57,7 @@ THEATRES = Table(
         index("objective", "on a front, the last place of the main axis"),
         integer("plan", "0..2", "on a front, the plan that the holder's government has ordered (`theatre.PLANS`)"),
         integer("staff_plan", "0..2", "on a front, the plan that the holder's staff advises"),
+        index("rally", "on a front, the town on which the holder is falling back, -1 for none"),
         integer("next_step", "0..", "on a front, the next day on which it is fought"),
         integer("moved_on", "0..", "on a front, the last day on which the line moved"),
         integer("regained_on", "0..", "on a front, the last day on which the holder regained ground"),

@@ -1,0 +1,78 @@
+"""The holder's two plans on a front, and its staff's choice between them.
+
+To *fight forward* is to meet the invader on the line, and to counter-attack where the odds allow. To *fall back* is to leave a
+rearguard on the main axis, while the rest of the army and its allies fortify a town behind it.
+"""
+
+from sim.compiler import rule
+from sim.theatre.battle import DEEPEST, DIGGING, troops_by
+from sim.theatre.front.axes import depth_held, is_besieged, main_line, next_inland
+from sim.theatre.front.combat import share_at_front, spirit_of
+from sim.vocab import contingents
+from sim.vocab import theatre as words
+from sim.vocab.arithmetic import share
+from sim.vocab.calendar import WEEK
+from sim.world.row_types import SettingRows, TheatreRow, WorldRows
+
+UNTENABLE = 1.3
+"""The invader's odds, after cover, above which a staff falls back. It goes forward again at even odds. An assumption."""
+
+
+@rule
+def strength_by(world: WorldRows, setting: SettingRows, theatre: int, side: int, days: int) -> float:
+    """Return the power that a side will have in so many days, with the troops that are on their way and before any losses."""
+    record = world.theatre_sides[theatre, side]
+    brought_up = min(record.distant, setting.parameters[0].reinforcement * days)
+    power = record.power * (1.0 + brought_up / max(1.0, record.men)) * spirit_of(record)
+    for index in range(words.FIRST[2], words.FIRST[3]):
+        guest = world.formations[theatre, index]
+        is_known = guest.guest == 1 and guest.men > 0.0 and guest.promised <= world.now[0].day
+        if is_known and (guest.side == words.CHALLENGER) == (side == words.CHALLENGER) and guest.caveat != contingents.NO_COMBAT:
+            power += guest.skill * troops_by(guest, world.now[0].day + days)
+    return power
+
+
+@rule
+def expected_odds(world: WorldRows, setting: SettingRows, theatre: int, index: int) -> float:
+    """Return the invader's odds a week from now, if both sides' whole forces met in a sector without fortifications."""
+    enemy = strength_by(world, setting, theatre, words.CHALLENGER, WEEK) * share_at_front(world, theatre, index)
+    return enemy / (1.0 + strength_by(world, setting, theatre, words.HOLDER, WEEK) * world.theatre_places[theatre, index].cover)
+
+
+@rule
+def choose_rally(world: WorldRows, setting: SettingRows, theatre: int) -> int:
+    """Return the first town behind the line that the holder could fortify in time and then hold, or else the objective."""
+    contest, index, km = world.theatres[theatre], main_line(world, theatre), 0.0
+    while index >= 0:
+        place = world.theatre_places[theatre, index]
+        km += depth_held(place)
+        dug = share(place.dug + (words.EACH_SIDE - 1) * DIGGING * km / setting.parameters[0].advance_speed)
+        if not is_besieged(place) and expected_odds(world, setting, theatre, index) <= 1.0 + DEEPEST * dug:
+            return index
+        index = next_inland(world, theatre, index, contest.objective)
+    return contest.objective
+
+
+@rule
+def plan_of(contest: TheatreRow) -> int:
+    """Return the holder's plan: that of its government, or else that of its staff."""
+    return contest.staff_plan if contest.plan == words.NO_PLAN else contest.plan
+
+
+@rule
+def review_plan(world: WorldRows, setting: SettingRows, theatre: int, main: int) -> None:
+    """Choose the staff's plan and the town to fall back on.
+
+    A government's order to fall back has done its work once the odds have turned, or the enemy stands before that town and the
+    staff would fight.
+    """
+    contest, odds = world.theatres[theatre], expected_odds(world, setting, theatre, main)
+    has_turned = odds < 1.0 and contest.staff_plan == words.FALL_BACK
+    contest.staff_plan = words.FALL_BACK if odds > UNTENABLE else words.FORWARD if has_turned else contest.staff_plan
+    is_at_bay = contest.rally >= 0 and is_besieged(world.theatre_places[theatre, contest.rally])
+    if contest.plan == words.FALL_BACK and (has_turned or (is_at_bay and contest.staff_plan == words.FORWARD)):
+        contest.plan = words.NO_PLAN
+    if plan_of(contest) != words.FALL_BACK:
+        contest.rally = -1
+    elif contest.rally < 0 or world.theatre_places[theatre, contest.rally].has_fallen == 1:
+        contest.rally = choose_rally(world, setting, theatre)
