@@ -21,7 +21,7 @@ from sim.utils.escaping import as_json
 from sim.world.rng import SCHEME
 from sim.world.uncertainty import words_of
 
-FORMAT = 5
+FORMAT = 6
 """The format of result folders and archives; see docs/formats.md#result-folders."""
 LIBRARIES = ("numpy", "numba", "polars", "mesa")
 """The libraries whose versions are recorded in the run metadata."""

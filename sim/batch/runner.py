@@ -18,6 +18,7 @@ from sim.batch.data_dictionary import Column
 from sim.batch.errors import BatchError, Interrupted
 from sim.batch.files import write_error_message
 from sim.batch.folder import Folder
+from sim.batch.fronts.layout import describe_fronts
 from sim.batch.layout import DRAWS, TIMING, YEARS
 from sim.batch.measures import MeasureSpec, scenario_endings, scenario_measures
 from sim.batch.remote import RemoteWorker, Workers
@@ -88,6 +89,7 @@ class Batch:
         folder.measures = {measure.column: Column(measure.unit, measure.column_meaning) for measure in self._measures}
         self._labels = labels_of(start, self._measures) | {"record": dict(request.record), "own": dict(request.own)}
         self._labels["variant"] = dict(request.variant)
+        self._labels["fronts"] = describe_fronts(start, request.own.get("events", ()))
         self.timing = Timing()
 
     def perform(self, jobs: int, chunk: int | None = None) -> dict[str, Any]:

@@ -22,6 +22,7 @@ from sim.batch.council.findings import FOLLOWED, gravest_crises
 from sim.batch.council.nuclear_powers import count_nuclear_wars
 from sim.batch.council.own_crisis import count_own_crisis
 from sim.batch.council.variants import count_fortunes
+from sim.batch.fronts.totals import count_fronts
 from sim.batch.intervals import estimate_to_dict, mean, share
 from sim.batch.measures import MeasureSpec
 from sim.batch.metadata_reader import display_names
@@ -214,6 +215,8 @@ class SummaryAccumulator:
             }
         if "crisis_totals" in summary:
             summary["crisis_courses"] = crisis_courses(runs_file.parent, gravest_crises(summary, FOLLOWED))
+        if fronts := count_fronts(runs_file.parent, self._labels.get("fronts", ())):
+            summary["fronts"] = fronts
         names = display_names(summary, self._labels.get("names", {}))
         flags = {state: flag for state, flag in self._labels.get("flags", {}).items() if state in names["states"]}
         return summary | {"names": names, "flags": flags}

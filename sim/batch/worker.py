@@ -48,6 +48,7 @@ class RunResults(NamedTuple):
     """One row per crisis, in the order of the runs, whose field `crises` counts them."""
     motives: np.ndarray
     requests: np.ndarray
+    captures: np.ndarray
 
 
 class LocalWorker:

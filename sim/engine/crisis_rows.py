@@ -26,7 +26,9 @@ def add_row(harvested: Harvest, number: int, serial: int) -> int:
     index = run.first_crisis + run.crises - 1
     row = harvested.crises[index]
     row.serial, row.risk, row.first_asked, row.reaction = serial, history.NO_RISK, -1, kinds.NO_ESCALATION
-    row.ended, row.outcome, row.chance, row.belief, row.dead = 0, -1, 0.0, -1.0, 0.0
+    row.ended, row.outcome, row.chance, row.belief, row.dead, row.advance = 0, -1, 0.0, -1.0, 0.0, -1.0
+    for slot in range(harvested.captures.shape[2]):
+        harvested.captures[index, 0, slot], harvested.captures[index, 1, slot] = 0, 0
     for motive in range(harvested.motives.shape[1]):
         harvested.motives[index, motive] = 0.0
     for organisation in range(harvested.requests.shape[1]):
@@ -55,6 +57,24 @@ def note_request(harvested: Harvest, index: int, organisation: int, sought: int)
 
 
 @rule
+def note_capture(harvested: Harvest, index: int, is_retaken: bool, place: int) -> None:
+    """Add a place's number to those that fell in a crisis, or to those retaken, unless it is among them."""
+    side = 1 if is_retaken else 0
+    for slot in range(harvested.captures.shape[2]):
+        if harvested.captures[index, side, slot] == 0 or harvested.captures[index, side, slot] == place:
+            harvested.captures[index, side, slot] = place
+            return
+
+
+@rule
+def note_earlier_captures(world: WorldRows, harvested: Harvest, index: int, theatre: int) -> None:
+    """Record the places that the attacker holds when a run starts in the middle of a war."""
+    for slot in range(world.theatre_places.shape[1]):
+        if world.theatres[theatre].is_front == 1 and world.theatre_places[theatre, slot].has_fallen == 1:
+            note_capture(harvested, index, False, int(world.theatre_places[theatre, slot].number))
+
+
+@rule
 def note_open_crises(world: WorldRows, harvested: Harvest, number: int) -> None:
     """Add the crises that are open when a run starts in the middle of its span, with any appeal that awaits its answer."""
     for crisis in range(world.now[0].crises_used):
@@ -66,6 +86,8 @@ def note_open_crises(world: WorldRows, harvested: Harvest, number: int) -> None:
             row.target, row.aggressor, row.intensity, row.peak = record.target, record.aggressor, record.intensity, record.peak
             if record.appeal == kinds.APPEAL_ASKED:
                 note_request(harvested, index, record.organisation, record.sought)
+            if record.theatre >= 0:
+                note_earlier_captures(world, harvested, index, record.theatre)
 
 
 @rule
@@ -140,6 +162,10 @@ def note_crisis_event(world: WorldRows, setting: SettingRows, harvested: Harvest
         row.ended, row.peak = event.day, event.value
     elif event.kind == kinds.E_OUTCOME:
         row.outcome, row.dead = event.detail, event.value
+    elif event.kind == kinds.E_FRONT_CLOSED:
+        row.advance = event.value
+    elif event.kind == kinds.E_PLACE_FELL or event.kind == kinds.E_PLACE_RETAKEN:
+        note_capture(harvested, index, event.kind == kinds.E_PLACE_RETAKEN, event.detail)
     elif event.kind == kinds.E_ESCALATED:
         row.reaction = kinds.DO_ESCALATE
     else:
@@ -152,6 +178,8 @@ def is_about_crisis(event: ChronicleRow) -> bool:
     kind = event.kind
     if kind == kinds.E_CRISIS_OPENED or kind == kinds.E_APPEAL or kind == kinds.E_CRISIS_ENDED or kind == kinds.E_OUTCOME:
         return True
+    if kind == kinds.E_PLACE_FELL or kind == kinds.E_PLACE_RETAKEN or kind == kinds.E_FRONT_CLOSED:
+        return True
     if kind == kinds.E_ESCALATED:
         return event.organisation >= 0
     return kind == kinds.E_ATTACKER_WITHDREW or kind == kinds.E_ATTACKER_HELD
@@ -159,7 +187,7 @@ def is_about_crisis(event: ChronicleRow) -> bool:
 
 @rule
 def note_unfinished_crises(world: WorldRows, harvested: Harvest, number: int) -> None:
-    """Record the peak, and the dead so far, of the crises that outlast a run."""
+    """Record the peak, and the dead and the advance so far, of the crises that outlast a run."""
     for crisis in range(world.now[0].crises_used):
         record = world.crises[crisis]
         index = find_row(harvested, number, record.serial) if record.serial > 0 else -1
@@ -168,3 +196,5 @@ def note_unfinished_crises(world: WorldRows, harvested: Harvest, number: int) ->
             row.peak = record.peak
             if record.theatre >= 0:
                 row.outcome, row.dead = RUNNING, world.theatres[record.theatre].dead + world.theatres[record.theatre].civilians
+                if world.theatres[record.theatre].is_front == 1:
+                    row.advance = world.theatres[record.theatre].deepest

@@ -6,7 +6,7 @@ from functools import cached_property
 
 import numpy as np
 
-from sim.scenario.atlas import shipped_atlas
+from sim.scenario.atlas import Atlas, shipped_atlas
 from sim.scenario.build_world import AS_DATED
 from sim.scenario.land_claims import LandClaims
 from sim.scenario.models.battlefields import (
@@ -106,6 +106,10 @@ class Places:
         claims = self._claims.on(day), self._claims_on(day)
         on_map, in_run = ((owner, state) in zip(owners, holders, strict=True) for owners, holders in claims)
         return on_map and not in_run
+
+    def land_on(self, day: int) -> tuple[Atlas, list[str]]:
+        """Return the scenario's atlas, and the id of the state that holds each of its pieces on a day."""
+        return self._claims.atlas, self._claims_on(day)[1]
 
     def _is_held(self, state: str, at: At, day: int) -> bool:
         """Return whether a state holds one of its own towns. Land that the map never gave it cannot have been taken."""

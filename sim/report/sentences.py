@@ -13,6 +13,7 @@ from sim.report.history_phrases import OF_LIVING_HISTORY, POSTPONED, SETTLEMENTS
 from sim.report.motions import finding_words, motion_phrase
 from sim.report.names import date_text, describe_clause, instrument_words, sentence_case, state_in_sentence, state_or
 from sim.report.templates import CONTEXT, fill_template
+from sim.report.wars.captures import find_place, name_place
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message, translatable
 from sim.utils.translation import format_number, list_names, translate, translate_message
@@ -140,6 +141,13 @@ def odds_words(odds: float, language: str) -> str:
     return translate("{n} to 1", language, n=number) if odds >= 1.0 else translate("1 to {n}", language, n=number)
 
 
+def place_words(context: EventContext) -> str:
+    """Name the place that changes hands in an event, or return "" if the scenario does not know it."""
+    row = context.row
+    place = find_place(context.names, int(row.detail), int(row.value), int(row.who))
+    return "" if place is None else name_place(context.names, place, int(row.day), context.language)
+
+
 WORDS: dict[str, Callable[[EventContext], object]] = {
     "value": lambda context: context.row.value,
     "who": lambda context: list_names(map(context.state, context.group or (context.row.who,)), context.language),
@@ -194,6 +202,7 @@ WORDS: dict[str, Callable[[EventContext], object]] = {
     "claim": lambda context: fill_first_complete(phrases.CLAIMS[int(context.row.detail)], context),
     "base": name_of("bases"),
     "piece": lambda context: name_of("pieces")(context) or translate("a piece of land", context.language),
+    "place": place_words,
     "unit": name_of("units"),
     "route": name_of("routes"),
     "stock": name_of("stocks"),

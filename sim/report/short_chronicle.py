@@ -14,6 +14,7 @@ from sim.report.events import VOTE_RESULTS
 from sim.report.matters import Matter
 from sim.report.names import sentence_case
 from sim.report.script import WITHOUT_FIGHT
+from sim.report.wars.captures import CAPTURES
 from sim.report.year_summary import Routine, summarise_year
 from sim.scenario.models.name_index import Names
 from sim.scenario.start import Start
@@ -30,7 +31,7 @@ ENDS = (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME)
 WORDS_ONLY = (kinds.E_NO_APPEAL, kinds.E_SPOKE, kinds.E_MEDIATED)
 OF_A_CRISIS = (kinds.E_CRISIS_OPENED, kinds.E_CEASEFIRE, *ENDS, *WORDS_ONLY)
 """Kinds whose subject is the serial of a crisis, and which are folded with it."""
-GRAVE = (kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD, kinds.E_TROOPS_SENT, kinds.E_OWN_HELP_REFUSED)
+GRAVE = (kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD, kinds.E_TROOPS_SENT, kinds.E_OWN_HELP_REFUSED, *CAPTURES)
 """Kinds that, like an escalation, make a crisis more than routine, however few die."""
 BEGAN = Message("{text}; the fighting began in {year}")
 """The template for the end of a long fight, whose first line the reader has left far behind."""

@@ -12,6 +12,7 @@ from sim.report.motions import describe_motion
 from sim.report.names import date_text, sentence_case
 from sim.report.rulings import article_of, reasons, verdict_words
 from sim.report.short_chronicle import OF_A_CRISIS
+from sim.report.wars.captures import CAPTURES
 from sim.scenario.models.name_index import Names
 from sim.scenario.start import Start
 from sim.vocab import kinds
@@ -19,7 +20,7 @@ from sim.vocab import kinds
 WIDTH = 80
 INDENT = " " * len("2022-09-12  ")
 OF_OWN_HELP = (kinds.E_TROOPS_SENT, kinds.E_TROOPS_RETURNED, kinds.E_OWN_HELP_REFUSED)
-OF_ITS_COURSE = (*OF_A_CRISIS, *OF_OWN_HELP, kinds.E_ESCALATED, kinds.E_ATTACKER_WITHDREW)
+OF_ITS_COURSE = (*OF_A_CRISIS, *OF_OWN_HELP, *CAPTURES, kinds.E_ESCALATED, kinds.E_ATTACKER_WITHDREW)
 OF_A_FORCE = (kinds.E_MOBILISED, kinds.E_RAPID_FORCE_FIRST, kinds.E_ARRIVED, kinds.E_GONE)
 
 

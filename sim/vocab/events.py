@@ -904,6 +904,14 @@ E_RAPID_FORCE_FIRST = event(
     "rapid force goes first", "forces",
     "{rapid_force|The rapid reaction force} goes first to {who}, with {troops|0} troops",
 )
+# In the next two, `detail` is the place's stable number, and `value` the index of the crisis's scripted event, or -1.
+E_PLACE_FELL = event("place fell", "crises", ("{whom} captures {place|a town}", "{who} loses {place|a town}"))
+E_PLACE_RETAKEN = event("place retaken", "crises", "{who} retakes {place|a town}")
+E_FRONT_CLOSED = event(
+    "front closed", "crises",
+    "the deepest advance against {who} was {value:,.0f} km",
+    is_quiet=True,
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

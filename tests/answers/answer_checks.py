@@ -4,6 +4,7 @@ import html
 import re
 from collections import Counter
 from statistics import median_low
+from xml.etree import ElementTree
 
 import polars as pl
 import pytest
@@ -79,12 +80,35 @@ def assert_true_of_the_tables(folder):
         assert_share(told, rf"“{re.escape(title)}” \(\d+\) happens", tables[0].filter(event=event)["seed"].n_unique() / len(runs))
     for course in summary["crisis_courses"]:
         assert_crisis(CrisisWords(summary, course), *tables)
+    assert_fronts(folder, summary, answer, tables[0])
     markdown = (folder / "summary.md").read_text(encoding="utf-8")
     bars = [str(share) for crisis in answer.crises for share in crisis.help]
     bars += [str(share) for member in answer.members for share in member.ballots]
     for text in (answer.sentence, *answer.facts, *answer.measures, *answer.closing, *(one.vote for one in answer.crises), *bars):
         assert " ".join(text.split()) in page and for_markdown(text) in markdown
     return answer
+
+
+def assert_fronts(folder, summary, answer, crises):
+    """Check each front's sentence, and the labels, pies and table rows of its map."""
+    sections = re.findall(r'<div class="front">(<svg.*?</svg>)(.*?)</section>', (folder / "report.html").read_text("utf-8"))
+    for front, (drawing, beside) in zip(answer.fronts, sections, strict=True):
+        event = next(one["event"] for one in summary["fronts"] if one["map"] is front.map)
+        wars, drawing = crises.filter(event=event).drop_nulls("advance"), ElementTree.fromstring(drawing)
+        km = re.search(r"about ([\d,]+) km|gains no ground", front.sentence)[1] or "0"
+        assert float(km.replace(",", "")) == pytest.approx(median_low(wars["advance"]), rel=0.05, abs=0.55)
+        fallen, retaken = (Counter(" ".join(wars[name].drop_nulls()).split()) for name in ("places_fallen", "places_retaken"))
+        assert {*fallen, *retaken} <= {town.place["id"] for town in front.towns}
+        labels, pies = (drawing.findall(f".//*[@class='{name}']") for name in ("town", "fallen"))
+        for town, label, pie, row in zip(front.towns, labels, pies, beside.split('scope="row"')[1:], strict=True):
+            falls, back = (100 * counts[town.place["id"]] / len(wars) for counts in (fallen, retaken))
+            cells = re.findall(r"([\d.]+)&#160;%</td>", row)
+            assert float(cells[-1]) == pytest.approx(back, abs=0.501) and town.name[-3:] in label.text
+            if not town.place["starts_lost"]:
+                shown = [cells[0], label.text.split()[-2], pie.get("stroke-dasharray").split()[0]]
+                shown += re.findall(rf"and {re.escape(town.name)} in ([\d.]+)", front.sentence.replace("in none.", "in 0"))
+                assert [*map(float, shown)] == pytest.approx([falls] * len(shown), abs=0.501)
+                assert_share(front.sentence, f"{re.escape(town.name)} falls", falls / 100)
 
 
 def what_came(row):

@@ -6,6 +6,7 @@ from datetime import date
 from sim.batch.agent_records import agent_options
 from sim.batch.answers import words
 from sim.batch.answers.crisis import CrisisWords
+from sim.batch.answers.front import front_of
 from sim.batch.answers.parts import Answer, Figure
 from sim.batch.council import findings
 from sim.batch.council.findings import OFTEN, Data
@@ -40,6 +41,8 @@ def batch_answer(summary: Data) -> Answer:
     answer = answer._replace(
         measures=findings.measure_texts(summary, with_inherited=not own and "variant" not in summary), closing=caveats
     )
+    if fronts := [*map(front_of, own)]:
+        answer = answer._replace(advance=fronts[0].sentence if fronts[0] else "", fronts=[*filter(None, fronts)])
     if len(own) == 1:
         return _about_crisis(answer, own[0])
     answer = _about_world(answer, summary, crises)

@@ -24,6 +24,13 @@ def _blocks(answer: Answer) -> Iterator[str]:
         for one in answer.members
     )
     yield _list(f"{one.title}: {_joined(', ', *one.outcomes)}; {one.dead}" for one in answer.ends)
+    for front in answer.fronts:
+        yield _paragraph(f"{front.title}." * bool(answer.crises), front.sentence, front.spread)
+        yield _list(
+            f"{one.name}: {'occupied from the start' if one.place['starts_lost'] else f'falls in {percentage(one.falls)} %'}"
+            + f", retaken in {percentage(one.retaken)} %" * bool(one.retaken)
+            for one in front.towns
+        )
     yield _list(
         _joined(" ", _joined(", ", one.title, one.year, one.happens) + ".", one.appeal, one.vote, "What comes: ")
         + _joined("; ", _joined(", ", *one.help), one.end, one.recorded)

@@ -1,7 +1,7 @@
 """The parts of an answer. All texts are plain and final; the terminal, Markdown and the page only arrange and escape them."""
 
-from collections.abc import Sequence
-from typing import NamedTuple
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
 
 from sim.presentation.numbers import percentage
 
@@ -63,6 +63,25 @@ class End(NamedTuple):
     dead: str
 
 
+class Town(NamedTuple):
+    """A place on a front, with the shares of the wars in which it falls and is retaken, and its entry in the summary."""
+
+    name: str
+    falls: float
+    retaken: float
+    place: Mapping[str, Any]
+
+
+class Front(NamedTuple):
+    """How far the attacker gets in an added war: usually (`sentence`) and otherwise (`spread`). `map` is as in the summary."""
+
+    title: str
+    sentence: str
+    spread: str
+    towns: Sequence[Town]
+    map: Mapping[str, Any]
+
+
 class Side(NamedTuple):
     """An outcome in one scenario of a comparison. `context` is everything that comes, if the outcome is one kind of help."""
 
@@ -111,6 +130,8 @@ class Answer(NamedTuple):
         chance: What the figures owe to chance.
         examples: Runs to watch.
         parent: The scenario to compare with, if only a comparison can show what changes.
+        advance: How far the attacker gets in the war that `sentence` is about.
+        fronts: The fronts of the added wars.
     """
 
     question: str
@@ -128,3 +149,5 @@ class Answer(NamedTuple):
     chance: str = ""
     examples: Sequence[Example] = ()
     parent: str = ""
+    advance: str = ""
+    fronts: Sequence[Front] = ()

@@ -67,13 +67,14 @@ class _Layout:
         more = {"more change": len(answer.changes[rows:]), "more measure": len(answer.measures[measures:])}
         more["more added event"] = sum(one.is_own for one in answer.crises[rows:])
         rest = " and ".join(counted(count, noun) for noun, count in more.items() if count)
+        prose = 6 if answer.advance else 4
         return [
             *self._text(answer.question, 2),
             Line(),
             *self._text(answer.changed, 2),
             *(line._replace(is_bold=True) for line in self._text(answer.sentence, 3)),
             *(line for step in steps for line in self._text(step, 2, hanging=27)),
-            *self._text(" ".join(filter(None, (answer.figures_text, *answer.facts))), 4),
+            *self._text(" ".join(filter(None, (answer.advance, answer.figures_text, *answer.facts))), prose),
             *([*gap, *body] if body else []),
             *gap,
             *(line for text in answer.measures[:measures] for line in self._text(text, 2, hanging=2)),

@@ -10,8 +10,10 @@ from datetime import date
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from sim.scenario.models.battlefields import name_of
 from sim.scenario.models.common import first_day_of
-from sim.scenario.models.effects import choice_in, messages
+from sim.scenario.models.crises import CrisisEffect
+from sim.scenario.models.effects import bodies, choice_in, messages
 from sim.scenario.models.effects.states import renames_in
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.script import opcodes
@@ -210,6 +212,16 @@ class Names:
     def _places(self) -> dict[tuple[str, str], int]:
         return {(sort, name): index for sort in SORTS for index, name in enumerate(getattr(self, sort))}
 
+    @cached_property
+    def place_texts(self) -> dict[str, dict[str, Mapping[Any, str]]]:
+        """The names of places by id: a state's towns under its id, and a crisis's written places under `event/target`."""
+        grouped: dict[str, dict[str, Mapping[Any, str]]] = {}
+        for (sort, key), text in self.texts.items():
+            if sort == "places":
+                owner, _, place = key.rpartition("/")
+                grouped.setdefault(owner, {})[place] = text
+        return grouped
+
     def place(self, sort: str, name: str | None) -> int:
         """Return the index of an id within its type (`SORTS`), or -1 for None. Raises KeyError for an unknown id."""
         return -1 if name is None else self._places[sort, name]
@@ -356,6 +368,7 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
     for sort in ("bases", "units", *RESOURCE_SORTS.values()):
         for name, entry in getattr(scenario, sort).items():
             yield (sort, name), entry.name
+    yield from _place_texts(scenario)
     for name, dispute in scenario.disputes.items():
         if dispute.over:
             yield ("disputes", name), dispute.over
@@ -386,6 +399,20 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
             yield ("summit_motions", str(number)), motion.title
             if motion.plot is not None:
                 yield ("plots", str(number)), motion.plot.title
+
+
+def _place_texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, Any]]]:
+    """Yield the names of capitals, towns and written places, and the dated names of any of them."""
+    for name, state in scenario.states.items():
+        yield ("places", f"{name}/{name}-capital"), state.capital.name
+        yield from ((("places", f"{name}/{key}"), town.name) for key, town in state.towns.items())
+    for name, event in scenario.events.items():
+        for crisis in (event.crisis, *bodies(event.do)):
+            if isinstance(crisis, CrisisEffect):
+                for key, place in crisis.places.items():
+                    yield ("places", f"{name}/{crisis.target}/{key}"), name_of(key, place)
+    for name, dated in scenario.map.place_names.items():
+        yield ("place_names", name), {first_day_of(since).toordinal(): text for since, text in dated.items()}
 
 
 def _choice_texts(name: str, event: EventEntry) -> Iterable[tuple[tuple[str, str], Mapping[Any, str]]]:

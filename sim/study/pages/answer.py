@@ -7,11 +7,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from html import escape
 from typing import Any
 
-from sim.batch.answers.parts import Answer, Change, Crisis, Member, Share, Side
+from sim.batch.answers.parts import Answer, Change, Crisis, Front, Member, Share, Side, Town
 from sim.batch.answers.words import roughly
 from sim.presentation.flags import TWO_LETTERS
 from sim.presentation.numbers import percentage
 from sim.report.names import sentence_case
+from sim.study.pages.front_map import draw_front, town_name
 from sim.utils.asset_paths import asset
 
 MOST_VOTERS = 7
@@ -72,6 +73,7 @@ def pictures(answer: Answer, flags: Flags) -> str:
     parts = [
         f'<ul class="cards">{cards}</ul>' * bool(cards),
         paragraph("lead", *answer.facts),
+        *(_front(one, is_titled=bool(answer.crises)) for one in answer.fronts),
         _members(answer.members, flags),
         _section("How it ends", note, "ends", ["Runs", "Outcome", "Deaths"], ends),
         _crises(answer.crises, flags),
@@ -100,6 +102,31 @@ def _bar(shares: Sequence[Share]) -> str:
     )
     rest = [f'<span><i class="key {one.tone}"></i>{text(one)}</span>' for one, fit in zip(shares, fits, strict=True) if not fit]
     return f'<div class="bar">{parts}</div>' + f'<small class="keys">{" ".join(rest)}</small>' * bool(rest)
+
+
+def _front(front: Front, is_titled: bool) -> str:
+    """Return the map of a front, beside the same figures as a table."""
+    notes = (
+        "The red part of a circle shows how often the place falls, even if the peace returns it.",
+        "Arrows are the axes of attack, and dotted roads are never reached.",
+        "A blue ring marks where allies land." * any(town.place["is_landing"] for town in front.towns),
+        "Places that would hide each other are drawn apart." * front.map["is_spread"],
+        "Map data: Natural Earth." if front.map["paths"] else "The scenario's map gives this state no land here.",
+    )
+    head = "".join(f'<th scope="col">{name}</th>' for name in ("Place", "Falls", "Falls and is retaken"))
+    table = f"<table><thead><tr>{head}</tr></thead><tbody>{''.join(map(_town, front.towns))}</tbody></table>"
+    return (
+        f'<section><h2>How far the invader gets{text(f": {front.title}") * is_titled}</h2><div class="front">{draw_front(front)}'
+        f"<div>{paragraph('', front.sentence, front.spread)}{table}{paragraph('note', *notes)}</div></div></section>"
+    )
+
+
+def _town(town: Town) -> str:
+    roles = ", ".join(role for key, role in (("is_capital", "capital"), ("is_landing", "allies land here")) if town.place[key])
+    bar = f'<i class="amount" style="width:{4 * town.falls:.2f}rem"></i>' * bool(town.falls)
+    falls = "occupied from the start" if town.place["starts_lost"] else f"{bar}{percentage(town.falls)}&#160;%"
+    name = f'<th scope="row">{text(town_name(town))} <small>{roles}</small></th>'
+    return f"<tr>{name}<td>{falls}</td><td>{percentage(town.retaken)}&#160;%</td></tr>"
 
 
 def _members(members: Sequence[Member], flags: Flags) -> str:

@@ -1,0 +1,61 @@
+"""Word how far the attacker gets on a front, and how often each of its places falls."""
+
+from sim.batch.answers import words
+from sim.batch.answers.crisis import CrisisWords
+from sim.batch.answers.parts import Front, Town
+from sim.batch.council.crisis_totals import KEY
+from sim.batch.council.findings import Data
+from sim.presentation.numbers import percentage
+from sim.report.names import sentence_case
+
+LONGEST_NAME = 26
+FEWEST_WARS = 10
+"""The number of wars from which a part of them gets a figure of its own."""
+
+
+def front_of(crisis: CrisisWords) -> Front | None:
+    """Return the front of a crisis, or None if its summary has none, as none has before format 6."""
+    front = next((one for one in crisis.summary.get("fronts", ()) if all(one[key] == crisis.course[key] for key in KEY)), None)
+    if front is None:
+        return None
+    counts = front["all"]
+    towns = [
+        Town(
+            words.short_title(place["name"], LONGEST_NAME),
+            *(counts[name].get(place["id"], 0) / counts["wars"] for name in ("fallen", "retaken")),
+            place,
+        )
+        for place in front["places"]
+    ]
+    noun = "run" if crisis.is_in_every_run and counts["wars"] == crisis.total else "case"
+    return Front(crisis.title, _sentence(counts, towns, noun), _spread(front, noun), towns, front["map"])
+
+
+def _km(distance: float) -> str:
+    return f"{words.roughly(distance)} km"
+
+
+def _sentence(counts: Data, towns: list[Town], noun: str) -> str:
+    """Return the median advance, the place that falls most often, and the capital or else the one that falls least often."""
+    median = counts["median"]
+    advance = f"usually advances about {_km(median)}" if round(median) else "usually gains no ground"
+    held = [town for town in towns if not town.place["starts_lost"]]
+    falling = sorted((town for town in held if town.falls), key=lambda town: -town.falls)
+    if not falling:
+        return f"The invader {advance}, and captures no place."
+    first, last = falling[0], next((town for town in held if town.place["is_capital"]), falling[-1])
+    text = sentence_case(f"{first.name} falls {words.in_runs(first.falls, noun)}")
+    if last is not first:
+        text += f", and {last.name} in {f'{percentage(last.falls)} %' if last.falls else 'none'}"
+    return f"The invader {advance}. {text}."
+
+
+def _spread(front: Data, noun: str) -> str:
+    """Return how the advance varies between the wars, as far as there are enough of them to tell."""
+    counts, helped, alone = (front[name] for name in ("all", "with_troops", "without_troops"))
+    sentences = []
+    if counts["wars"] >= FEWEST_WARS and _km(counts["ninth_decile"]) != _km(counts["median"]):
+        sentences.append(f"In the worst tenth of {noun}s it advances {_km(counts['ninth_decile'])} or more.")
+    if min(helped["wars"], alone["wars"]) >= FEWEST_WARS:
+        sentences.append(f"The usual advance is {_km(helped['median'])} if troops come, and {_km(alone['median'])} if none do.")
+    return " ".join(sentences)

@@ -1,0 +1,111 @@
+"""The chronicle, the tables, the screen and the map tell the same war."""
+
+import json
+import math
+import re
+from datetime import date
+from itertools import combinations
+from pathlib import Path
+
+import numpy as np
+import polars as pl
+import pytest
+from answer_checks import assert_true_of_the_tables, page_text, screen
+
+from sim import lab
+from sim.batch.fronts.outlines import is_inside
+from sim.cli import main
+from sim.report.sentences import EventContext, Row, format_event
+from sim.report.wars.captures import find_place
+from sim.scenario.load import load_text
+from sim.scenario.models.battlefields import sites_anywhere
+from sim.scenario.models.name_index import Names
+from sim.vocab import kinds
+from sim.world.rng_keys import hash_id
+
+pytestmark = pytest.mark.extended
+
+OUT = Path("out")
+INVASION = {"kind": "aggression", "target": "TJK", "by": "AFG", "men": 20_000}
+MARKUP = "<script>{0} *x*"
+
+
+@pytest.fixture(autouse=True)
+def in_own_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def what_if(*crises, at="2023-05-01"):
+    events = {f"war{number}": {"at": at, "crisis": INVASION | crisis} for number, crisis in enumerate(crises)}
+    text = json.dumps({"format": 6, "extends": "real-timeline", "start": "2023-03-01", "events": events})
+    Path("mine.yaml").write_text(text, encoding="utf-8")
+    return text
+
+
+def road(*names):
+    """Return places in a row, without coordinates."""
+    links = [{}, *({"behind": f"p{number}"} for number in range(len(names) - 1))]
+    return {"places": {f"p{number}": {"kind": "town", "name": name} | links[number] for number, name in enumerate(names)}}
+
+
+def rings_of(path):
+    return [np.array(re.findall(r"-?\d+", ring), dtype=int).reshape(-1, 2).cumsum(axis=0) for ring in path.split("M")[1:]]
+
+
+def test_the_table_the_screen_and_the_map_agree_with_the_chronicle(capsys):
+    what_if({"men": 30_000})
+    printed = screen(capsys, "batch", "mine.yaml", "--runs", 40)
+    (front,) = assert_true_of_the_tables(OUT).fronts
+    assert front.sentence in printed and front.sentence in page_text(OUT)
+    wars = pl.read_parquet(OUT / "crises.parquet").filter(event="war0").sort("places_retaken", nulls_last=True)
+    called = {town.place["id"]: town.place["name"] for town in front.towns}
+    assert wars["places_retaken"][0] and wars["places_retaken"][-1] is None
+    for war in wars[[0, -1]].to_dicts():
+        events = lab.run("mine.yaml", seed=war["seed"]).filter(subject=war["crisis"])
+        assert main(["run", "mine.yaml", "--seed", str(war["seed"])]) == 0
+        chronicle = capsys.readouterr().out
+        for kind, column, words in (("fell", "fallen", "Afghanistan captures"), ("retaken", "retaken", "Tajikistan retakes")):
+            lines = [f"{words} {called[place]}" for place in (war[f"places_{column}"] or "").split()]
+            assert [*dict.fromkeys(events.filter(kind=f"place {kind}")["text"])] == lines
+            assert all(line in chronicle for line in lines)
+        assert events.filter(kind="front closed")["value"].item() == war["advance"]
+    origins = [town.place["attacked_from"] for town in front.towns if town.place["attacked_from"]]
+    capitals = [town.place["at"] for town in front.towns if town.place["is_capital"]]
+    for points, layer in ((origins, "enemy"), (capitals, "country")):
+        assert points and is_inside(np.array(points), rings_of(front.map["paths"][layer])).all()
+
+
+def test_places_at_one_point_are_drawn_apart_and_their_names_stay_text(capsys):
+    what_if(road(MARKUP, "Long " * 15, "戦" * 40, "Fourth", "Fifth") | {"men": 200_000})
+    assert MARKUP in screen(capsys, "batch", "mine.yaml", "--runs", 3)
+    (front,) = assert_true_of_the_tables(OUT).fronts
+    assert all(math.dist(first.place["at"], second.place["at"]) > 26 for first, second in combinations(front.towns, 2))
+    assert "drawn apart" in page_text(OUT)
+    assert all("<script" not in (OUT / name).read_text("utf-8") for name in ("report.html", "summary.md"))
+
+
+def test_each_added_front_has_a_map_even_if_it_outlasts_the_run(capsys):
+    unlinked = {"target": "KGZ", "by": "UZB", "places": {"hill": {"kind": "town"}}}
+    what_if({}, {"target": "KAZ", "by": "CHN", "men": 150_000}, unlinked, at="2024-12-27")
+    screen(capsys, "batch", "mine.yaml", "--runs", 3)
+    assert len(assert_true_of_the_tables(OUT).fronts) == 2
+    crises = pl.read_parquet(OUT / "crises.parquet")
+    assert crises.filter(event="war1", outcome="running")["advance"].min() > 0
+    assert crises.filter(event="war2")["advance"].is_null().all()
+
+
+def test_a_place_is_named_by_its_date_its_language_and_its_event():
+    scenario = load_text(what_if(road({"en": "Ford", "ru": "Переправа"}, "Rear"), road("Mill", "Rear"))).scenario
+    names = Names.of(scenario)
+
+    def told(place, state, year, event=None, language="en"):
+        day, who = date(year, 1, 1).toordinal(), names.state(state)
+        row = Row(1, day, kinds.E_PLACE_FELL, who, -1, -1, 1, hash_id(place), names.event(event))
+        return format_event(EventContext(row, names, language=language)).partition(" ")[2]
+
+    assert [told("KAZ-capital-capital", "KAZ", year) for year in (2010, 2020)] == ["loses Astana", "loses Nur-Sultan"]
+    assert told("KAZ-capital-airport", "RUS", 2020) == "loses the airport at Nur-Sultan"
+    assert [told("p0", "TJK", 2023, event) for event in ("war0", "war1")] == ["loses Ford", "loses Mill"]
+    assert told("p0", "TJK", 2023, "war0", "ru") == "теряет Переправу"
+    for state, entry in scenario.states.items():
+        assert all(find_place(names, site.number, -1, names.state(state)).id == site.id for site in sites_anywhere(state, entry))
