@@ -69,6 +69,7 @@ def change_course(world, setting, crisis, option, organisation=-1):
         record.intensity *= p.stand_down_keeps
         if record.theatre >= 0 and world.theatres[record.theatre].is_front == 1:
             world.theatres[record.theatre].has_ceasefire = 1  # the defender may refuse it, and fight for its land
+            event = kinds.E_CEASEFIRE_OFFERED
         else:
             record.until = min(record.until, world.now[0].day + int(p.stand_down_days))
             schedule_wakeup(world, record.until)

@@ -44,6 +44,13 @@ def close_theatre(world, setting, theatre, outcome):
     record_setbacks(world, theatre)
     lose_security(world, setting, theatre)
     target, other = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
+    crisis = crisis_slot(world, contest.crisis)
+    if contest.has_ceasefire == 1 and outcome != words.HELD_OUT and crisis >= 0:
+        record = world.crises[crisis]
+        log_event(
+            world, kinds.E_CEASEFIRE, who=record.aggressor, whom=target, subject=record.serial, detail=record.kind,
+            value=record.intensity,
+        )  # fmt: skip
     log_event(
         world,
         kinds.E_OUTCOME,
@@ -55,7 +62,6 @@ def close_theatre(world, setting, theatre, outcome):
     )
     if contest.event >= 0 and world.events[contest.event].crisis == contest.crisis:
         world.events[contest.event].outcome = outcome
-    crisis = crisis_slot(world, contest.crisis)
     if crisis >= 0:
         apply_theatre_consequences(world, setting, theatre, world.crises[crisis])
         world.crises[crisis].theatre, world.crises[crisis].outcome = -1, outcome

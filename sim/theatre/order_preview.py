@@ -153,9 +153,8 @@ def look_ahead(
         while contest.outcome == words.RUNNING and now.day - today < longest:
             prepare_turn(world, setting, theatre, offers, joining, since=joined, until=now.day - today)
             joined = now.day - today + 1
-            turns = contest.turn - first_turn + 1
             simulate_step(world, setting, theatre, seed)
-            now.day = next_fighting(contest)
+            now.day, turns = next_fighting(contest), max(1, contest.turn - first_turn)
             if turns == 1:
                 for index in range(words.PLACES):
                     seen[run, PLACE + index] = world.theatre_places[theatre, index].status

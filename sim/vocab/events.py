@@ -912,6 +912,7 @@ E_FRONT_CLOSED = event(
     "the deepest advance against {who} was {value:,.0f} km",
     is_quiet=True,
 )
+E_CEASEFIRE_OFFERED = event("ceasefire offered", "crises", "{who} ends its offensive and offers {whom|its enemy} a ceasefire")
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

@@ -1,7 +1,7 @@
 """A theatre from its commander's viewpoint at the start of a turn: the available orders and their expected effects.
 
-The player is asked only if some order clearly beats the plan of the General Staff, which is `sim.theatre.plans` for players
-and computer states alike. Forecasts come from `sim.game.forecasting.crisis_outcomes`.
+The player is asked only if some order clearly beats the plan of the General Staff, which is the same for players and
+computer states. Forecasts come from `sim.game.forecasting.crisis_outcomes`.
 """
 
 from datetime import date
@@ -159,6 +159,14 @@ class Battle:
             return 0.0
         return float(int(RESERVES * float(self.space.world.theatre_sides["reserve"][self.slot, self.side])))
 
+    @property
+    def plans(self) -> list[Order]:
+        """The orders that change the plan of a front's defender. Other parties have none."""
+        theatre = self.space.world.theatres[self.slot]
+        if not theatre["is_front"] or not self.is_party or self.side != words.HOLDER:
+            return []
+        return [self.order(words.PLANS[plan]) for plan in (words.FORWARD, words.FALL_BACK) if plan != theatre["plan"]]
+
     def choices(self, before: tuple[Order, ...] = ()) -> list[Order]:
         """Return every valid order after the orders `before`: the whole side's, and each unit's tasks at each location."""
         return self.valid_orders(self.with_orders(before)) if before else self._first_choices
@@ -173,7 +181,7 @@ class Battle:
         def is_valid(order: Order) -> bool:
             return refusal_of(space, self.setting, self.names, order) is None
 
-        offered = [self.order("talks"), self.order("reinforce", self.reserves())]
+        offered = [self.order("talks"), self.order("reinforce", self.reserves()), *self.plans]
         valid = [*filter(is_valid, offered + [self.order("assign", float(place)) for place in self.places])]
         for unit in self.units:
             valid += filter(is_valid, [self.home(unit)])
@@ -211,9 +219,10 @@ class Battle:
         return max(0, free_orders(self.space, self.slot, self.place))
 
     def price(self, orders: tuple[Order, ...]) -> int:
-        """Return the total influence cost of some orders."""
+        """Return the total influence cost of some orders. A plan is free."""
         brigades = sum(order.option == "assign" for order in orders)
-        return brigades + max(0, len(orders) - self._free_orders - brigades)
+        counted = sum(order.option not in words.PLANS for order in orders)
+        return brigades + max(0, counted - self._free_orders - brigades)
 
     def best(self, before: tuple[Order, ...] = ()) -> tuple[Order | None, float]:
         """Return the best order and its gain in points over doing nothing.

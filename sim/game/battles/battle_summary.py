@@ -12,8 +12,8 @@ from sim.game.session import Game
 from sim.orders.troop_orders import side_of
 from sim.report.theatres import TheatreView, seen_theatre
 from sim.theatre.consequences import final_status
-from sim.theatre.outcome import SPENT
-from sim.theatre.prospects import STALEMATE
+from sim.theatre.front.peace import LULL, has_its_aim
+from sim.theatre.prospects import SPENT, STALEMATE
 from sim.theatre.turn import days_of
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -131,11 +131,15 @@ def stopped_by(world: World, slot: int, ended: int) -> str:
     """Return why both sides stopped (`STOPPED`), from a closed theatre's row."""
     theatre, sides = world.theatres[slot], world.theatre_sides[slot]
     was_lived = int(theatre.next_turn) - int(call(days_of, int(theatre.turn) - 1)) == ended
+    is_quiet = int(theatre.quiet) >= STALEMATE and (sides["target"] < 0).all()
+    if theatre.is_front:
+        was_lived = int(theatre.next_step) == ended + 1 and not call(has_its_aim, world, slot)
+        is_quiet = ended - int(theatre.moved_on) >= LULL
     if int(theatre.outcome) not in (words.SETTLED, words.FROZEN_LINE) or int(theatre.until) < NEVER or not was_lived:
         return ""
     if (sides["will"] < SPENT).any() or (sides["men"] < SPENT * sides["start"]).any():
         return "spent"
-    return "quiet" if int(theatre.quiet) >= STALEMATE and (sides["target"] < 0).all() else "talks"
+    return "quiet" if is_quiet else "talks"
 
 
 def last_attacks(game: Game, slot: int, crisis: int, state: str, ended: int) -> tuple[int, ...]:

@@ -36,6 +36,9 @@ def commands(space: StateBuffer, names: Names, state: str) -> Iterator[tuple[Ord
             yield Order(state, "command", "reinforce", serial, max(1.0, float(int(0.1 * reserve)))), Message("send reserves")
         if side == words.HOLDER:
             yield Order(state, "command", "talks", serial), Message("offer talks")
+        if side == words.HOLDER and space.world.theatres["is_front"][slot]:
+            yield Order(state, "command", "fight_forward", serial), Message("fight forward")
+            yield Order(state, "command", "fall_back", serial), Message("fall back")
         if any(int(space.world.formations["guest"][slot, formation]) for formation in mine):
             yield Order(state, "command", "withdraw", serial), Message("bring our troops home")
             yield Order(state, "command", "extend", serial, 30.0), Message("keep the force for another month")

@@ -14,6 +14,8 @@ from sim.vocab import theatre as words
 
 COMMANDS = {
     "talks": Message("offer talks, and make no attacks meanwhile"),
+    "fight_forward": Message("fight forward: meet the enemy on the line, and counter-attack where the odds allow"),
+    "fall_back": Message("fall back: give up ground behind a rearguard, save the army and fortify a town"),
     "reinforce": Message("call up {men} reserves"),
     "assign": Message("send a brigade from the barracks to {place}"),
     "recall": Message("unit {unit} leaves the fight and rejoins the reserve"),
@@ -54,6 +56,7 @@ def describe_positions(field: Battlefield) -> Description:
     role = Message("{}: you attack, against {}.") if field.is_challenger else Message("{}: you defend, against {}.")
     turn = Message("Turn {}, {:,.0f} dead so far.", theatre.turn + 1, field.dead)
     lines = [join_messages(" ", (role.fill(title, theatre.sides[1 - field.battle.side].name), turn)), field.morale]
+    lines += [field.plan] if field.plan else []
     if theatre.standoff is not None:
         lines.append(Message("Standoff: {}. Nobody fights meanwhile, unless a side orders an assault.", theatre.standoff.text))
     places, units, given = [], [], [*map(command_id, field.given)]

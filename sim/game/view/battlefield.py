@@ -17,7 +17,7 @@ from sim.orders.troop_orders import BY_MANDATE, free_orders, instrument_of, is_b
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
 from sim.theatre.allied_forces import tolerated_losses
-from sim.theatre.outcome import SPENT
+from sim.theatre.prospects import SPENT
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
 from sim.vocab import kinds, law
@@ -192,6 +192,15 @@ class Battlefield:
         return join_messages(" ", sentences + ([Message("Alliance troops are on their way.")] if self.is_help_coming else []))
 
     @property
+    def plan(self) -> str:
+        """The plan that the defenders of a front follow. It is empty for their enemy, and before the first day of fighting."""
+        if not self._theatre["is_front"] or self.is_challenger or not self._theatre["turn"]:
+            return ""
+        if self._theatre["rally"] < 0:
+            return Message("The army fights forward.")
+        return Message("The army falls back on {}.", self.location_name(int(self._theatre["rally"])))
+
+    @property
     def faces_crowd(self) -> bool:
         """Whether the seat's enemy is a crowd, whose people are no troops."""
         return bool(self._theatre["aim"] == words.PROTEST) and not self.is_challenger
@@ -210,6 +219,8 @@ class Battlefield:
         """Return a unit's name from the scenario, or else a generic one for its role."""
         if self._troops["stationed"][row]:
             return Message("Stationed allies")
+        if row < words.FIRST[2] and row % words.EACH_SIDE == 0 and self._theatre["is_front"]:
+            return Message("Reserve brigade")
         if row < words.FIRST[2]:
             return UNIT_NAMES.get(int(self._theatre["aim"]), UNIT_NAMES[words.LAND])[row % words.EACH_SIDE]
         owner, force = (int(self._troops[column][row]) for column in ("owner", "deployment"))

@@ -5,6 +5,7 @@ All constants are assumptions. `docs/validation.md` compares the resulting pace 
 
 from sim.compiler import rarely_called, rule
 from sim.theatre.battle import (
+    DEEPEST,
     DIGGING,
     DRAW_ASSAULT,
     EVEN,
@@ -31,6 +32,8 @@ SLIPS_AWAY = 0.75
 """The share of the fighting that a rearguard avoids by giving ground."""
 OVERRUN = 0.3
 """The largest share that is captured or scatters of the troops that stand their ground in a town when it falls."""
+OCCUPIER_DIGS = 0.04
+"""The entrenchment that an invader adds each day to a captured town. A third of the holder's army adds `DIGGING` to its own."""
 FORTUNE = 0.5
 """The range over which chance varies an attack's power from one turn to the next, as a share of that power."""
 
@@ -62,7 +65,7 @@ def fighting_power(world: WorldRows, setting: SettingRows, theatre: int, formati
 
 @rule
 def form_line(world: WorldRows, setting: SettingRows, theatre: int) -> None:
-    """Total each side's power in each sector. The holder's troops that wait in a town fortify it."""
+    """Total each side's power in each sector. Troops that wait in a town fortify it, and so does its occupier."""
     clear_places(world, setting, theatre)
     third = world.theatre_sides[theatre, words.HOLDER].start / words.EACH_SIDE
     for index in range(words.FORMATIONS):
@@ -81,17 +84,19 @@ def form_line(world: WorldRows, setting: SettingRows, theatre: int) -> None:
         place = world.theatre_places[theatre, index]
         if place.gained > 0.0 and place.men1 == 0.0:  # so that no platoon retakes it
             place.guard1 = garrison
+        if place.has_fallen == 1 and place.gained >= 1.0:
+            place.dug = share(place.dug + OCCUPIER_DIGS)
 
 
 @rule
 def cover_against(place: TheatrePlaceRow, attacker: int) -> float:
     """Return the defender's multiplier on the line.
 
-    Fortifications are the holder's, and count only in the town. The invader, on foreign ground, has half the terrain's benefit.
+    Fortifications count in a town, for the side that has it. The invader, on foreign ground, has half the terrain's benefit.
     """
     if attacker == words.HOLDER:
-        return 0.5 * (1.0 + place.cover)
-    return cover_of(place) if is_besieged(place) else place.cover
+        return 0.5 * (1.0 + place.cover) * (1.0 + DEEPEST * place.dug * place.has_fallen)
+    return cover_of(place) if is_besieged(place) and place.has_fallen == 0 else place.cover
 
 
 @rule

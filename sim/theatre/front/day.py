@@ -52,11 +52,9 @@ def fight_along_front(world: WorldRows, setting: SettingRows, theatre: int, key:
 
 
 @rule
-def end_turn(world: WorldRows, theatre: int) -> None:
-    """Let offers lapse and orders age."""
+def count_turn(world: WorldRows, theatre: int) -> None:
+    """Count a turn, whose offers lapse."""
     contest, today = world.theatres[theatre], world.now[0].day
-    for index in range(words.FORMATIONS):
-        world.formations[theatre, index].ordered = max(0, world.formations[theatre, index].ordered - 1)
     contest.quiet = 0 if today - contest.moved_on < days_of(contest.turn - 1) else contest.quiet + 1
     contest.commands, contest.offer, contest.turn = 0, 0, contest.turn + 1
 
@@ -83,6 +81,9 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
         pause_if_awaited(world, theatre)
         if is_turn:
             weigh_refused_offer(world, theatre)
+    if today + 1 == (today + days_of(contest.turn) if is_turn else contest.next_turn):  # orders last to the eve of a turn
+        for index in range(words.FORMATIONS):
+            world.formations[theatre, index].ordered = max(0, world.formations[theatre, index].ordered - 1)
     if is_turn:
-        end_turn(world, theatre)
+        count_turn(world, theatre)
     contest.next_step = today + 1

@@ -107,7 +107,7 @@ def do_talks_succeed(world: WorldRows, setting: SettingRows, theatre: int, key: 
 
 @rule
 def front_verdict(world: WorldRows, setting: SettingRows, theatre: int, key: int, is_turn: bool) -> int:
-    """Return the outcome after a day on a front, or `RUNNING`. Talks are held on the last day of a turn."""
+    """Return the outcome after a day on a front, or `RUNNING`. Talks are held on the day of a turn."""
     contest, today = world.theatres[theatre], world.now[0].day
     if contest.until < NEVER:  # a replay of the record has dated its end
         return imposed_end(world, setting, theatre) if today >= contest.until else words.RUNNING

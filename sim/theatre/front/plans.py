@@ -33,10 +33,10 @@ def strength_by(world: WorldRows, setting: SettingRows, theatre: int, side: int,
 
 
 @rule
-def expected_odds(world: WorldRows, setting: SettingRows, theatre: int, index: int) -> float:
-    """Return the invader's odds a week from now, if both sides' whole forces met in a sector without fortifications."""
-    enemy = strength_by(world, setting, theatre, words.CHALLENGER, WEEK) * share_at_front(world, theatre, index)
-    return enemy / (1.0 + strength_by(world, setting, theatre, words.HOLDER, WEEK) * world.theatre_places[theatre, index].cover)
+def expected_odds(world: WorldRows, setting: SettingRows, theatre: int, index: int, days: int) -> float:
+    """Return the invader's odds in so many days, if both sides' whole forces met in a sector without fortifications."""
+    enemy = strength_by(world, setting, theatre, words.CHALLENGER, days) * share_at_front(world, theatre, index)
+    return enemy / (1.0 + strength_by(world, setting, theatre, words.HOLDER, days) * world.theatre_places[theatre, index].cover)
 
 
 @rule
@@ -47,7 +47,7 @@ def choose_rally(world: WorldRows, setting: SettingRows, theatre: int) -> int:
         place = world.theatre_places[theatre, index]
         km += depth_held(place)
         dug = share(place.dug + (words.EACH_SIDE - 1) * DIGGING * km / setting.parameters[0].advance_speed)
-        if not is_besieged(place) and expected_odds(world, setting, theatre, index) <= 1.0 + DEEPEST * dug:
+        if not is_besieged(place) and expected_odds(world, setting, theatre, index, WEEK) <= 1.0 + DEEPEST * dug:
             return index
         index = next_inland(world, theatre, index, contest.objective)
     return contest.objective
@@ -63,11 +63,11 @@ def plan_of(contest: TheatreRow) -> int:
 def review_plan(world: WorldRows, setting: SettingRows, theatre: int, main: int) -> None:
     """Choose the staff's plan and the town to fall back on.
 
-    A government's order to fall back has done its work once the odds have turned, or the enemy stands before that town and the
-    staff would fight.
+    The staff stays forward for help that is a week away, but leaves its fortifications only for help that has landed. An order to
+    fall back has done its work once the odds have turned, or the enemy stands before that town and the staff would fight.
     """
-    contest, odds = world.theatres[theatre], expected_odds(world, setting, theatre, main)
-    has_turned = odds < 1.0 and contest.staff_plan == words.FALL_BACK
+    contest, odds = world.theatres[theatre], expected_odds(world, setting, theatre, main, WEEK)
+    has_turned = contest.staff_plan == words.FALL_BACK and max(odds, expected_odds(world, setting, theatre, main, 0)) < 1.0
     contest.staff_plan = words.FALL_BACK if odds > UNTENABLE else words.FORWARD if has_turned else contest.staff_plan
     is_at_bay = contest.rally >= 0 and is_besieged(world.theatre_places[theatre, contest.rally])
     if contest.plan == words.FALL_BACK and (has_turned or (is_at_bay and contest.staff_plan == words.FORWARD)):

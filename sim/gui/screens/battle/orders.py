@@ -2,7 +2,7 @@
 
 from sim.game.battles.outlook import Outlook
 from sim.game.view.battlefield import advised_order
-from sim.gui.i18n import translate, translate_plural
+from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.portraits import draw_face
@@ -78,7 +78,7 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
         line = commander_words(unit.ready, unit.lost, unit.arrives, threatened)
         ui.text(x, y + 24, line, 14, c.gold, most=wide)
     y = box.bottom - (48 if tall else 40)
-    free = front.free_orders - len(front.orders)
+    free = front.free_orders - sum(order.option not in words.PLANS for order in front.orders)
     for place in range(words.FREE_COMMANDS):
         spent = place >= max(0, free)
         ui.box((x + 24 * place, y + 4, 18, 11), c.gold if not spent else c.raised, 3, c.gold if not spent else c.edge)
@@ -97,8 +97,9 @@ def unit_part(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -
 
 
 def six_orders(ui: Ui, operations: BattleControls, front: BattleView, box: Box) -> None:
-    """Draw the six order kinds. Unavailable ones show why."""
-    for place, (kind, part) in enumerate(zip(ORDERS, box.columns(len(ORDERS), 8), strict=True)):
+    """Draw the six order kinds, and on a front the plan. Unavailable ones show why."""
+    shown = ORDERS if front.battle.plans else ORDERS[:-1]
+    for place, (kind, part) in enumerate(zip(shown, box.columns(len(shown), 8), strict=True)):
         offers = front.offers(kind)
         open_ones = [offer for offer in offers if not offer.refusal]
         # the most informative reason at a lost location
@@ -247,7 +248,9 @@ def advice(ui: Ui, front: BattleView, box: Box) -> None:
     """Draw the General Staff's advice, which a click drafts, or a note that the commanders' plan stands."""
     c, order = ui.colours, advised_order(front.weighing.best)
     if order is None:
-        ui.text(box.x, box.y, translate("Your commanders follow their plan."), 14, c.second, most=box.w)
+        ui.text(
+            box.x, box.y, translate_term(front.plan) or translate("Your commanders follow their plan."), 14, c.second, most=box.w
+        )
         return
     words_ = translate("The staff advises: {what}", what=front.said(order))
     hit = ui.hit("operations.advice", box._replace(h=20), text=words_)

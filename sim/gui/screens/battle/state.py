@@ -11,7 +11,7 @@ from sim.game.turns.questions import FIGHT, Turn
 from sim.game.view.battlefield import Battlefield, Unit, likely_ends
 from sim.gui.i18n import translate, translate_term
 from sim.gui.number_format import format_number
-from sim.gui.screens.common.battle_text import ORDER_ICONS, ORDER_TITLES, ORDERS, TASK_ICONS, TASK_TITLES
+from sim.gui.screens.common.battle_text import ORDER_ICONS, ORDER_TITLES, ORDERS, PLAN_ICONS, PLAN_TITLES, TASK_ICONS, TASK_TITLES
 from sim.orders.order import Order
 from sim.report.theatres import POGROM
 from sim.vocab import theatre as words
@@ -150,6 +150,8 @@ class BattleView(Battlefield):
         )
         if kind == "task":
             key = list(TASK_TITLES).index(order.option)
+        elif kind == "plan":
+            key = list(PLAN_TITLES).index(order.option)
         else:
             key = self.battle.places.index(place) if kind in ("move", "assign") else 0
         return OrderOption(order, title, icon, place, refusal, key)
@@ -159,6 +161,8 @@ class BattleView(Battlefield):
         battle, icon = self.battle, ORDER_ICONS[ORDERS.index(kind)]
         if kind == "assign":
             return [(battle.order("assign", float(place)), self.location_name(place), icon, place) for place in battle.places]
+        if kind == "plan":
+            return [(order, translate(PLAN_TITLES[order.option]), PLAN_ICONS[order.option], -1) for order in battle.plans]
         if kind in ("reinforce", "talks"):
             value = max(1.0, battle.reserves()) if kind == "reinforce" else 0.0
             return [(battle.order(kind, value), translate(ORDER_TITLES[kind]), icon, -1)]
@@ -217,6 +221,8 @@ class BattleView(Battlefield):
         unit = self.unit_of(order)
         others = tuple(one for one in self.orders if unit < 0 or self.unit_of(one) != unit)
         self.orders = (*others, order)
+        if order.option in PLAN_TITLES:  # it comes first, because it cancels the orders to units that precede it
+            self.orders = (order, *(one for one in others if one.option not in PLAN_TITLES))
         self.chosen = ""
         if unit >= 0 or order.option == "assign":
             self.place = int(order.value) % words.PACKED
@@ -240,6 +246,8 @@ class BattleView(Battlefield):
             return translate("Our contingent goes home")
         if order.option == "reinforce":
             return translate("{n} reservists", n=format_number(order.value))
+        if order.option in PLAN_TITLES:
+            return translate(PLAN_TITLES[order.option])
         return translate("Envoys offer talks")
 
     def close(self) -> None:

@@ -39,18 +39,20 @@ TASK_ICONS = {
     "relief": "heart-pulse", "train": "graduation-cap",
 }  # fmt: skip
 
-ORDERS = ("assign", "move", "task", "reinforce", "home", "talks")
-"""The six orders, by their keys 1 to 6."""
-ORDER_ICONS = ("users", "route", "clipboard-list", "plus", "undo-2", "message-square")
+ORDERS = ("assign", "move", "task", "reinforce", "home", "talks", "plan")
+"""The orders, by their keys from 1. Only the defender of a front has the last."""
+ORDER_ICONS = ("users", "route", "clipboard-list", "plus", "undo-2", "message-square", "swords")
 ORDER_TITLES = {
     "assign": "Assign", "move": "Move", "task": "Set a task", "reinforce": "Reinforce", "home": "Bring home",
-    "talks": "Offer talks",
+    "talks": "Offer talks", "plan": "Plan",
 }  # fmt: skip
 ORDER_MEANINGS = {
     "assign": "a brigade for 1 influence", "move": "to another place", "task": "guard, patrol, attack",
     "reinforce": "call up reserves",
-    "home": "while you still can", "talks": "no attacks meanwhile",
+    "home": "while you still can", "talks": "no attacks meanwhile", "plan": "fight forward or fall back",
 }  # fmt: skip
+PLAN_TITLES = {"fight_forward": "Fight forward", "fall_back": "Fall back"}
+PLAN_ICONS = {"fight_forward": "shield", "fall_back": "undo-2"}
 
 
 def format_troops(men: float) -> str:
