@@ -182,7 +182,8 @@ def reckon(world, setting, theatre, days):
     contest = world.theatres[theatre]
     aid = aid_of(contest)
     is_holders = side_helped(contest) == words.HOLDER
-    fresh0 = recruit(holder, aid if is_holders else 1.0, days) + bring_up(setting, holder, days)
+    unoccupied = 1.0 - ratio(contest.taken, contest.wanted) if contest.is_front == 1 else 1.0  # lost land sends no recruits
+    fresh0 = recruit(holder, unoccupied * (aid if is_holders else 1.0), days) + bring_up(setting, holder, days)
     fresh1 = recruit(challenger, contest.fed * (1.0 if is_holders else aid), days)
     share0, share1 = fresh0 / max(1, standing(world, theatre, 0)), fresh1 / max(1, standing(world, theatre, 1))
     help0, help1 = 0.0, 0.0

@@ -159,9 +159,9 @@ def change_hands(world: WorldRows, setting: SettingRows, theatre: int, index: in
         if formation.side == 1 - winner and formation.guest == 0 and formation.task != words.PATROL:
             if formation.stood == index and formation.arrives <= world.now[0].day and is_engaged(formation, place):
                 formation.men *= 1.0 - OVERRUN * rout
-    stake = setting.parameters[0].will_place * place.worth
+    stake = 2.0 * setting.parameters[0].will_place * place.worth  # elsewhere, two assaults take a place
     win_ground(world.theatre_sides[theatre, 1 - winner], -stake)
-    win_ground(world.theatre_sides[theatre, winner], 0.5 * stake)
+    win_ground(world.theatre_sides[theatre, winner], stake)
     place.has_fallen, place.dug = 1 if winner == words.CHALLENGER else 0, 0.0
     place.status = words.LOST if winner == words.CHALLENGER else words.CONTESTED
 

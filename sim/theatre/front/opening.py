@@ -8,6 +8,9 @@ from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.row_types import SettingRows, WorldRows
 
+PREPARED = 0.5
+"""The entrenchment with which a town at the border begins a war. An army that falls back gives it up. An assumption."""
+
 
 @rule
 def is_linked(world: WorldRows, theatre: int) -> bool:
@@ -79,6 +82,8 @@ def draw_line(world: WorldRows, setting: SettingRows, theatre: int, ground: int)
             place.behind, place.km = -1, 0.0  # a bridgehead behind the holder's line begins an axis of its own
         if setting.ground_places[ground, index].status < 0 and is_next_target(world, theatre, index):
             place.status = words.CONTESTED
+        if place.behind < 0 and place.gained == 0.0:
+            place.dug = PREPARED
 
 
 @rarely_called

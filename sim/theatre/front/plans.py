@@ -14,7 +14,7 @@ from sim.vocab.arithmetic import share
 from sim.vocab.calendar import WEEK
 from sim.world.row_types import SettingRows, TheatreRow, WorldRows
 
-UNTENABLE = 1.3
+UNTENABLE = 1.1
 """The invader's odds, after cover, above which a staff falls back. It goes forward again at even odds. An assumption."""
 
 
@@ -68,7 +68,9 @@ def review_plan(world: WorldRows, setting: SettingRows, theatre: int, main: int)
     """
     contest, odds = world.theatres[theatre], expected_odds(world, setting, theatre, main, WEEK)
     has_turned = contest.staff_plan == words.FALL_BACK and max(odds, expected_odds(world, setting, theatre, main, 0)) < 1.0
-    contest.staff_plan = words.FALL_BACK if odds > UNTENABLE else words.FORWARD if has_turned else contest.staff_plan
+    town = world.theatre_places[theatre, main]
+    is_untenable = odds > UNTENABLE * (1.0 + DEEPEST * town.dug * (1 - town.has_fallen))
+    contest.staff_plan = words.FALL_BACK if is_untenable else words.FORWARD if has_turned else contest.staff_plan
     is_at_bay = contest.rally >= 0 and is_besieged(world.theatre_places[theatre, contest.rally])
     if contest.plan == words.FALL_BACK and (has_turned or (is_at_bay and contest.staff_plan == words.FORWARD)):
         contest.plan = words.NO_PLAN
