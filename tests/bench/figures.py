@@ -74,6 +74,7 @@ GROUPS = {
         },
     ),
     "fights": Group("fights:measure_fights", {"fights": VALIDATION}),
+    "build-up": Group("build_up:measure_build_up", {"build-up": VALIDATION}),
     "history": Group("history:measure_history", dict.fromkeys(("regional-counts", "recorded-events", "what-ifs"), VALIDATION)),
     "causes": Group("causes:measure_causes", dict.fromkeys(("placebos", "turning-points"), VALIDATION)),
     "rulings": Group("rulings:measure_rulings", {"september-2022": STUDY, "forced-rulings": VALIDATION}),
