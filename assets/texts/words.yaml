@@ -37,7 +37,7 @@ Attack on one: "The case in which the Treaty obliges all members to help: an arm
 Mandate: "What troops may do, and until when. They leave sooner if the crisis ends. Help that the treaty owes is renewed while the crisis lasts."
 Peacekeepers: "Troops that separate the sides and guard places, but never attack. Members contribute them voluntarily."
 Rapid reaction force: "Units that members have assigned to the alliance in advance. They go first when a member is attacked. When they arrive depends on the route and on who flies them."
-Own help: "Troops that the leading power sends to an invaded ally without the council, or beside its force. Another member's veto cannot stop them."
+Own help: "Troops that the leading power sends to an invaded ally without the council, beside its force, or after its mandate. Another member's veto cannot stop them."
 Stake: "How much an ally matters to a state: by their dependence, a common border and its word. It is weighed against the price of fighting the enemy."
 Guests: "Allied troops in your country. If you ask them to stay after a crisis, they join your next fight, but are unpopular at home."
 Place: "A town, pass or airport at stake in a fight. It is held, contested or lost."

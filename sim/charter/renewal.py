@@ -3,10 +3,11 @@
 from sim.compiler import rarely_called, rule
 from sim.vocab import deals, kinds
 from sim.world.chronicle import log_event, schedule_wakeup
+from sim.world.crises.patrons import ask_for_own_help, patron_in_force
 from sim.world.forces import order_home
 from sim.world.pools import crisis_slot, deployment_slot, open_proposal
 from sim.world.rng import derive_key
-from sim.world.row_types import DeploymentRow, WorldRows
+from sim.world.row_types import DeploymentRow, SettingRows, WorldRows
 
 LONGEST_RENEWAL = 365
 """Days. Beyond the charter's own term, no renewal is longer."""
@@ -18,6 +19,13 @@ def extend_mandate(world: WorldRows, deployment: DeploymentRow, days: int) -> No
     deployment.mandate_until = world.now[0].day + max(1, days)
     deployment.leaves = deployment.mandate_until
     schedule_wakeup(world, deployment.mandate_until)
+
+
+@rule
+def is_renewed_without_vote(world: WorldRows, deployment: DeploymentRow, day: int) -> bool:
+    """Return True for a council's force for collective defence that has served a full term by a day. Clause 4.3."""
+    term = int(world.charters[deployment.organisation].mandate_days)
+    return deployment.instrument == kinds.COLLECTIVE_DEFENCE and day - deployment.decided >= term
 
 
 @rarely_called
@@ -32,7 +40,7 @@ def end_mandate(world: WorldRows, force: int) -> None:
     crisis = crisis_slot(world, deployment.crisis) if deployment.organisation >= 0 else -1
     if crisis >= 0 and world.crises[crisis].stage == kinds.CRISIS_OPEN and deployment.troops > 0.0:
         charter = world.charters[deployment.organisation]
-        if deployment.instrument == kinds.COLLECTIVE_DEFENCE and today - deployment.decided >= int(charter.mandate_days):
+        if is_renewed_without_vote(world, deployment, today):
             extend_mandate(world, deployment, int(charter.mandate_days))
             return
         is_heard_here = world.crises[crisis].organisation == deployment.organisation
@@ -58,7 +66,25 @@ def table_renewal(world: WorldRows, deployment: DeploymentRow, days: int) -> boo
 
 
 @rule
-def settle_renewal(world: WorldRows, motion: int, is_adopted: bool) -> None:
+def ask_patron_to_stay(world: WorldRows, setting: SettingRows, motion: int, force: int) -> bool:
+    """After a failed renewal, hold a force for a day while its patron decides whether to stay. Return True if it was asked.
+
+    One that has voted against the renewal has given its answer. `sim.dynamics.staying` then orders the force home.
+    """
+    deployment, patron = world.deployments[force], patron_in_force(world, setting, force)
+    if patron < 0 or world.votes[motion, patron].choice == kinds.NO:
+        return False
+    crisis = world.crises[crisis_slot(world, deployment.crisis)]
+    question = ask_for_own_help(world, crisis, patron, world.contingents[force, patron].troops)
+    if question >= 0:
+        decision = world.decisions[question]
+        deployment.awaited_decision, deployment.leaves = decision.serial, decision.deadline
+        deployment.mandate_until = decision.deadline + 1  # or the law, which acts first, would table another renewal
+    return question >= 0
+
+
+@rule
+def settle_renewal(world: WorldRows, setting: SettingRows, motion: int, is_adopted: bool) -> None:
     """Keep a force for as long again as it has been there, or send it home. One whose fight is over leaves as it would have."""
     proposal, today = world.proposals[motion], world.now[0].day
     force = deployment_slot(world, int(proposal.value))
@@ -73,6 +99,6 @@ def settle_renewal(world: WorldRows, motion: int, is_adopted: bool) -> None:
         )  # fmt: skip
     if is_adopted:
         extend_mandate(world, deployment, days)
-    else:
+    elif not ask_patron_to_stay(world, setting, motion, force):
         deployment.leaves = today
         order_home(world, force)

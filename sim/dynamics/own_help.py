@@ -6,19 +6,17 @@ flag and the other contingents, but not the patron. Its troops are an expedition
 
 from sim.compiler import rarely_called, rule
 from sim.dynamics.logistics import dispatch
-from sim.dynamics.rupture import is_invasion
+from sim.dynamics.staying import end_lapsed_force, force_awaiting
 from sim.vocab import deeds, kinds
-from sim.vocab.calendar import NEVER
 from sim.vocab.theatre import CHALLENGER, HOLDER
 from sim.world.chronicle import log_event, schedule_wakeup
-from sim.world.crises.expeditions import count_troops, open_expedition
+from sim.world.crises.expeditions import count_troops, open_own_help
 from sim.world.crises.memory import remember_troops
-from sim.world.crises.patrons import able_patron, most_own_help
+from sim.world.crises.patrons import ask_for_own_help, is_patron_deciding, most_own_help, patron_to_ask
 from sim.world.military.belligerents import fighters_sent
-from sim.world.pools import close_decision, crisis_slot, open_decision
+from sim.world.pools import close_decision, crisis_slot
 from sim.world.row_types import SettingRows, WorldRows
 
-NO_OR_YES = 0b11
 WORTH_ADDING = 0.5
 """The least reinforcement that a patron sends on its own, relative to its contingent in the council's force."""
 
@@ -45,27 +43,14 @@ def troops_to_add(world: WorldRows, setting: SettingRows, crisis: int, patron: i
 @rarely_called
 @rule
 def ask_patron(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
-    """Ask the leading power, once in an invasion, whether it sends troops of its own by tomorrow. Return True if it was asked.
-
-    One that has itself refused the request or a contingent, or has left the fight, has given its answer.
-    """
-    record = world.crises[crisis]
-    if record.stage != kinds.CRISIS_OPEN or record.theatre < 0 or not is_invasion(setting, record):
-        return False
-    patron = able_patron(world, setting, record)
-    if patron < 0:
-        return False
-    position = world.positions[crisis, patron]
-    has_refused = position.deed in (deeds.VOTED_AGAINST, deeds.STOOD_ASIDE, deeds.LEFT_EARLY)
-    troops = 0.0 if has_refused or position.asked_alone == 1 else troops_to_add(world, setting, crisis, patron)
+    """Ask the leading power, once in an invasion, whether it sends troops of its own by tomorrow. Return True if it was asked."""
+    patron = patron_to_ask(world, setting, crisis)
+    troops = troops_to_add(world, setting, crisis, patron) if patron >= 0 else 0.0
     if troops <= 0.0:
         return False
-    question = open_decision(
-        world, patron, kind=kinds.OWN_HELP, subject=record.serial, organisation=record.organisation,
-        deadline=world.now[0].day + 1, legal=NO_OR_YES,
-    )  # fmt: skip
+    question = ask_for_own_help(world, world.crises[crisis], patron, troops)
     if question >= 0:
-        world.decisions[question].value, world.decisions[question].whom, position.asked_alone = troops, record.target, 1
+        world.positions[crisis, patron].asked_alone = 1
     return question >= 0
 
 
@@ -75,11 +60,7 @@ def awaits_patron(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
     record = world.crises[crisis]
     if record.kind != kinds.AGGRESSION:
         return False
-    for question in range(world.now[0].decisions_used):
-        decision = world.decisions[question]
-        if decision.serial > 0 and decision.kind == kinds.OWN_HELP and decision.subject == record.serial:
-            return True
-    return ask_patron(world, setting, crisis)
+    return is_patron_deciding(world, record.serial) or ask_patron(world, setting, crisis)
 
 
 @rule
@@ -98,12 +79,11 @@ def has_come_alone(world: WorldRows, crisis: int, patron: int) -> bool:
 def send_own_troops(world: WorldRows, setting: SettingRows, crisis: int, patron: int, troops: float) -> None:
     """Send a patron's expedition to the target of a crisis, at its own cost."""
     record, cost = world.crises[crisis], troops * setting.parameters[0].mobilisation_cost
-    force = open_expedition(world, record.target, serial=record.serial, side=HOLDER, until=NEVER)
+    force = open_own_help(world, record)
     if force < 0:
         return
     deployment, contingent = world.deployments[force], world.contingents[force, patron]
-    deployment.instrument, deployment.task = kinds.COLLECTIVE_DEFENCE, kinds.REPEL_AGGRESSION
-    deployment.event, deployment.cost = record.event, cost
+    deployment.cost = cost
     contingent.answer, contingent.troops = 1, troops
     world.states[patron].treasury = max(0.0, world.states[patron].treasury - cost)
     dispatch(world, setting, force, patron)
@@ -125,8 +105,12 @@ def take_answers(world: WorldRows, setting: SettingRows) -> None:
         decision = world.decisions[question]
         if decision.serial > 0 and decision.kind == kinds.OWN_HELP and decision.deadline <= world.now[0].day:
             crisis, patron, is_sent = crisis_slot(world, decision.subject), decision.state, decision.option == 1
+            lapsed = force_awaiting(world, decision.serial)
             close_decision(world, question)
-            if crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN or world.states[patron].present == 0:
+            is_moot = crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN or world.states[patron].present == 0
+            if lapsed >= 0:
+                end_lapsed_force(world, setting, lapsed, patron, decision.value if is_sent and not is_moot else 0.0)
+            if lapsed >= 0 or is_moot:
                 continue
             record = world.crises[crisis]
             if is_sent:

@@ -8,19 +8,10 @@ alliance or was granted troops. These are assumptions. A player decides for thei
 from sim.compiler import rule
 from sim.vocab import kinds
 from sim.world.chronicle import log_event, schedule_wakeup
+from sim.world.crises.patrons import is_invasion
 from sim.world.memberships import set_status
 from sim.world.queries import in_force, is_member
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
-
-
-@rule
-def is_invasion(setting: SettingRows, crisis: CrisisRow) -> bool:
-    """Return True for a large attack by a state's own army, unless on land outside the treaty that has no agreed border."""
-    if crisis.kind != kinds.AGGRESSION or crisis.aggressor < 0 or crisis.peak < setting.parameters[0].rupture_intensity:
-        return False
-    if crisis.ground >= 0 and setting.grounds[crisis.ground].actor >= 0:
-        return False
-    return crisis.treaty_territory == 1 or crisis.delimited == 1
 
 
 @rule

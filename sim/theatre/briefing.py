@@ -36,7 +36,7 @@ def move_guests_alone(world: WorldRows, setting: SettingRows, theatre: int) -> N
     """Before a turn of a forecast, do to the allied formations what the law and logistics do to their contingents in a run.
 
     They wait or divert while no airhead is open, and leave when their term or their government's patience ends. A council is
-    expected to renew their mandate.
+    expected to renew their mandate, unless `sim.engine.council_days.renew_ahead` has dated their departure.
     """
     today = world.now[0].day
     for index in range(words.FIRST[2], words.FIRST[3]):

@@ -5,7 +5,7 @@ troops come, it ends as the fight would have ended.
 """
 
 from sim.compiler import rarely_called, rule
-from sim.theatre.commitment import engaged_by
+from sim.theatre.commitment import engaged_by, is_being_raised
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -65,10 +65,7 @@ def is_mustering(world: WorldRows, contest: TheatreRow) -> bool:
     for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
         if deployment.serial > 0 and deployment.crisis == contest.crisis and deployment.instrument != kinds.PEACEKEEPERS:
-            is_at_home = deployment.stage == kinds.MOBILISING or deployment.stage == kinds.MOVING
-            for state in range(world.states.shape[0]):
-                is_at_home = is_at_home and world.contingents[force, state].route == 0
-            if is_at_home:
+            if is_being_raised(world, force):
                 return side_helped(contest) == words.HOLDER
     return False
 

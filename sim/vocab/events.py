@@ -904,6 +904,10 @@ E_RAPID_FORCE_FIRST = event(
     "rapid force goes first", "forces",
     "{rapid_force|The rapid reaction force} goes first to {who}, with {troops|0} troops",
 )
+E_TROOPS_STAY = event(
+    "troops stay", "forces",
+    "{who} keeps {troops|0} troops in {whom|an allied country} on its own, without a mandate",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

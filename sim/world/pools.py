@@ -467,7 +467,7 @@ def open_deployment(world, organisation, instrument, crisis, event, host, task, 
             deployment.planned = planned
             deployment.peak = 0.0
             deployment.cost = 0.0
-            deployment.occasion, deployment.side, deployment.is_half_there = occasion, 0, 0
+            deployment.occasion, deployment.side, deployment.is_half_there, deployment.awaited_decision = occasion, 0, 0, 0
             for state in range(world.states.shape[0]):
                 contingent = world.contingents[force, state]
                 contingent.asked = 0.0

@@ -9,11 +9,24 @@ from sim.utils.messages import translatable
 from sim.utils.translation import translate
 from sim.vocab import kinds
 
-NOT_ASKED, NOT_SENT, TOO_FEW = translatable((
+NOT_ASKED, NOT_SENT, TOO_FEW, LAPSED = translatable((
     "{enemy} has invaded {state}, which has not asked {organisation} for troops.",
     "{enemy} has invaded {state}, and {organisation} sends no troops.",
     "{enemy} has invaded {state}, and the force of {organisation} is too small to match it.",
+    "The mandate of {organisation} in {state} has lapsed, and the war with {enemy} goes on.",
 ))  # fmt: skip
+
+
+def is_about_staying(game: Game, decision: OpenDecision) -> bool:
+    """Return whether a decision on own help is about a contingent whose mandate has lapsed."""
+    return decision.serial in game.space.world.deployments["awaited_decision"]
+
+
+def question_of(game: Game, decision: OpenDecision) -> str:
+    """Return the question, with the number of troops."""
+    if is_about_staying(game, decision):
+        return translate("Do your {n:,.0f} troops fight on without a mandate?", game.names.language, n=decision.value)
+    return translate("Do you send {n:,.0f} troops of your own?", game.names.language, n=decision.value)
 
 
 def situation_of(game: Game, decision: OpenDecision) -> str:
@@ -22,6 +35,7 @@ def situation_of(game: Game, decision: OpenDecision) -> str:
     crisis = crises[crises["serial"] == decision.subject][0]
     has_asked = crisis["appeal"] == kinds.APPEAL_ANSWERED and crisis["sought"] in kinds.TROOPS
     template = TOO_FEW if crisis["granted"] in kinds.TROOPS else NOT_SENT if has_asked else NOT_ASKED
+    template = LAPSED if is_about_staying(game, decision) else template
     enemy, state = (wording.states_words(names, int(crisis[side])) for side in ("aggressor", "target"))
     organisation = names.called(int(crisis["organisation"]), game.day)
     return sentence_case(translate(template, names.language, enemy=enemy, state=state, organisation=organisation))
@@ -39,6 +53,13 @@ def own_help_brief(game: Game, decision: OpenDecision, brief: Brief) -> Brief:
         "own_help:yes": brief.captions["own_help:yes"]._replace(icon="send", effects=sending, price=price),
         "own_help:no": brief.captions["own_help:no"]._replace(effects=staying),
     }
+    if is_about_staying(game, decision):
+        brief = brief._replace(ask=translate("Do your troops stay?", language))
+        leaving = (Effect(translate("The defence loses these troops", language), "bad"),)
+        captions["own_help:yes"] = captions["own_help:yes"]._replace(title=translate("Stay and fight", language))
+        captions["own_help:no"] = captions["own_help:no"]._replace(
+            title=translate("Leave with the force", language), effects=leaving
+        )
     return brief._replace(
         title=wording.crisis_title(game.space, names, decision.subject), text=situation_of(game, decision), captions=captions,
         crisis=decision.subject, speaker=names.states[int(crisis["target"])],

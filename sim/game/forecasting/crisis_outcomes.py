@@ -2,7 +2,7 @@
 
 A forecast rolls the theatre out with seeds that depend only on the game, the day and the crisis. Forecasts of one day therefore
 differ only by what they assume, and can be compared rollout by rollout. None knows a recorded end or the enemy's true plan.
-Votes that are still open are sampled, and offers of talks that stand are repeated.
+Votes and a patron's decisions that are still open are sampled, and offers of talks that stand are repeated.
 """
 
 from collections.abc import Callable
@@ -12,7 +12,7 @@ import numpy as np
 
 from sim.batch.intervals import Estimate, share
 from sim.compiler import call
-from sim.engine.council_days import FREE, LONGEST, answer_ahead
+from sim.engine.council_days import FREE, LONGEST, REFUSED, answer_ahead, force_to_renew, renew_ahead
 from sim.game.core.protocols import Played
 from sim.game.core.standing_orders import standing_offers
 from sim.game.forecasting.hidden_information import fork_rng_key, fork_without_script, seeds_of
@@ -27,6 +27,7 @@ from sim.vocab.calendar import NEVER
 from sim.world.buffer import StateBuffer
 from sim.world.calendars import is_announced
 from sim.world.crises.appeals import is_before_council
+from sim.world.crises.patrons import patron_to_ask
 from sim.world.layout import Setting
 
 LIVES = 300
@@ -128,6 +129,19 @@ class Fight(NamedTuple):
             troops["place"] = np.where(troops["side"] == 1 - side, troops["stood"], troops["place"])
         return cls(space, setting, serial, side, first, standing_offers(game, serial))
 
+    def given(self, verdict: int) -> Rollouts:
+        """Return rollouts in which the council gives a verdict on troops (`sim.engine.council_days`).
+
+        A forced refusal casts the patron's vote too, which rules out its own help. Where it could help, the refusals are
+        therefore taken from free votes, unless they are too rare to be drawn.
+        """
+        crisis = open_crisis_index(self.space, self.serial)
+        if verdict == REFUSED and call(patron_to_ask, self.space.world, self.setting, crisis) >= 0:
+            free = self._replace(is_spare=False).simulate()
+            if (is_refused := ~np.isin(free.granted, kinds.TROOPS)).any():
+                return Rollouts(*(column[is_refused] for column in free))
+        return self.simulate(verdict=verdict)
+
     def rollouts(self, lives: int = LIVES, fresh: int = 0) -> np.ndarray:
         """Return the `Rollouts.seen` of `simulate`."""
         return self.simulate(lives, fresh).seen
@@ -145,9 +159,10 @@ class Fight(NamedTuple):
         known, first = self.space.world, self.first + fresh * SEEDS_APART
         is_scored, today = call(is_announced, known, self.setting, self.serial), known.now["day"].item(0)
         is_open = bool(votes is not None or is_scored or call(is_before_council, known, self.serial))
+        is_sampled = is_open or force_to_renew(known, self.setting, self.serial) >= 0
         longest = self.setting.calendar_plan["last_day"].item(0) + 1 - today if is_scored else LOOKED_AHEAD
-        fork = self.space if self.is_spare and not is_open else self.space.fork()
-        world, draws = fork.world, min(DRAWS, lives) if is_open else 1
+        fork = self.space if self.is_spare and not is_sampled else self.space.fork()
+        world, draws = fork.world, min(DRAWS, lives) if is_sampled else 1
         found = Rollouts(np.zeros((lives, len(SEEN))), np.zeros(lives), np.zeros((lives, 3)), np.zeros((lives, 2)))
         for draw, seed in enumerate(seeds_of(first, draws)):
             if draw > 0:
@@ -166,6 +181,7 @@ class Fight(NamedTuple):
                 found.seen[rows, [SEEN.index(name) for name in ("outcome", "kept", "security")]] = words.HELD_OUT, 1.0, 1.0
                 continue
             brief(world, self.setting, slot, crisis)
+            renew_ahead(world, self.setting, crisis)
             if 0 < world.theatres["reacts_on"][slot] < NEVER:
                 found.reactions[rows] = world.theatres["withdraws"][slot], world.theatres["presses"][slot]
             look_ahead(

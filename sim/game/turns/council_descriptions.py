@@ -1,7 +1,7 @@
 """Motions, offers, initiatives and decisions without a card, as a text seat reads them. Texts are in the game's language."""
 
 from sim.game.briefs.goals import describe_bearings
-from sim.game.briefs.own_help import situation_of
+from sim.game.briefs.own_help import question_of, situation_of
 from sim.game.cards.ledger import season_price
 from sim.game.session import Game
 from sim.game.turns.appeal_descriptions import describe_appeal, describe_visit
@@ -48,7 +48,7 @@ def describe_decision(game: Game, decision: OpenDecision) -> Description:
         text, details, _ = describe(Fights(game, str(decision.state)), decision)
         return Description(text, {**facts, **details})
     if decision.kind == "own_help":
-        question = translate("Do you send {n:,.0f} troops of your own?", language, n=decision.value)
+        question = question_of(game, decision)
         return Description(f"{situation_of(game, decision)} {question}", {**facts, "troops": round(decision.value)})
     matter = translate_message(decision.kind, language) + (f" ({decision.organisation})" if decision.organisation else "")
     return Description(translate("Decide: {matter}.", language, matter=matter), facts)

@@ -20,7 +20,7 @@ from sim.theatre.allied_forces import tolerated_losses
 from sim.theatre.outcome import SPENT
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
-from sim.vocab import kinds, law
+from sim.vocab import deals, kinds, law
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.crises.rapid_force import standing_force
@@ -265,10 +265,18 @@ class Battlefield:
 
     @property
     def assumption(self) -> str:
-        """What an outlook assumes while a council has yet to answer; otherwise empty."""
-        motions = self._world.proposals
-        is_tabled = ((motions["crisis"] == self.battle.serial) & (motions["stage"] == kinds.PROPOSAL_OPEN)).any()
-        is_awaited = is_tabled or self._theatre["reacts_on"] == NEVER
+        """What an outlook assumes while a council, its members or its patron have yet to answer; otherwise empty."""
+        world, serial = self._world, self.battle.serial
+        motions = world.proposals[(world.proposals["crisis"] == serial) & (world.proposals["stage"] == kinds.PROPOSAL_OPEN)]
+        forces = world.deployments[(world.deployments["crisis"] == serial) & (world.deployments["serial"] > 0)]
+        decisions = world.decisions[(world.decisions["subject"] == serial) & (world.decisions["serial"] > 0)]
+        if kinds.OWN_HELP in decisions["kind"]:
+            return Message("The leading power has yet to decide on its own help; this forecast allows for either answer.")
+        if deals.RENEWAL in motions["business"]:
+            return Message("The council has yet to renew the mandate; this forecast allows for either answer.")
+        if kinds.MOBILISING in forces["stage"]:
+            return Message("The allies have yet to name their contingents; this forecast allows for any answer.")
+        is_awaited = len(motions) > 0 or self._theatre["reacts_on"] == NEVER
         if is_awaited and self.is_ruled_out:
             return Message("The council may yet grant lesser help; this forecast allows for it.")
         return Message("The council has yet to answer; this forecast allows for any answer.") if is_awaited else ""

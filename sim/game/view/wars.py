@@ -91,7 +91,7 @@ def _forecast(fight: Fight, order: Order, chance: float | None, is_scored: bool)
     """Return the forecast of an answer. Given the exact `chance` of troops, it weighs the fights without and with them."""
     asked = kinds.INSTRUMENTS.index(order.option) if order.kind == "appeal" else None
     weights = {FREE: 1.0} if chance is None or asked not in (None, *kinds.TROOPS) else {REFUSED: 1.0 - chance, GRANTED: chance}
-    cases = [fight.simulate(verdict=verdict) for verdict in weights]
+    cases = [fight.given(verdict) for verdict in weights]
     scores = [scores_of(case, fight.setting) for case in cases]
 
     def mean(values: Iterable[np.ndarray]) -> float:

@@ -37,6 +37,8 @@ def with_senders(episode: Episode, world_on: Callable[[int], World], last_day: i
     if (order := episode.patron_sent) is None:
         return episode
     own = [one for one in (*_departures(order, world_on, end), episode.own_help) if one is not None and one.state == order["who"]]
+    if own and own[0].first_day <= order["day"]:  # the force also holds troops that the council had brought, and that stay on
+        own = [own[0]._replace(troops=float(order["value"]), first_day=int(order["day"]) + 1)]
     return episode._replace(own_help=next(iter(_largest(own)), None))
 
 

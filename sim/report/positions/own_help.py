@@ -49,9 +49,9 @@ def own_help_decisions(events: np.ndarray, names: Names) -> list[OwnHelp]:
 
 def _decision(weighed: np.record, rows: np.recarray, names: Names) -> OwnHelp:
     is_same = (rows["subject"] == weighed.subject) & (rows["day"] == weighed.day) & (rows["who"] == weighed.who)
-    sent = rows[is_same & (rows["kind"] == kinds.E_TROOPS_SENT) & (rows["organisation"] >= 0)][:1]
+    sent = rows[is_same & np.isin(rows["kind"], (kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY)) & (rows["organisation"] >= 0)][:1]
     answer = sent[0] if len(sent) else weighed.copy()
-    answer.kind = kinds.E_TROOPS_SENT if len(sent) else kinds.E_OWN_HELP_REFUSED
+    answer.kind = answer.kind if len(sent) else kinds.E_OWN_HELP_REFUSED
     motive = kinds.VOTE_TERMS[int(weighed.detail) - 1] if weighed.detail else None
     ally = state_in_sentence(names.on(int(weighed.day)), int(weighed.whom), names.language)
     parties = {"voter": "its patron", "patron": "its patron", "target": ally, "aggressor": ""}
