@@ -94,7 +94,8 @@ def mandates():
         for force in np.flatnonzero(is_its & (world.contingents["troops"][:, leader_of(run)] > 0.0))[:1]:
             if theatre_of(run, serial) >= 0:
                 world.deployments["mandate_until"][force] = world.now["wake"] = run.day
-                world.theatres["next_turn"][theatre_of(run, serial)] = run.day + 20  # so that only the mandate changes troops
+                contest = world.theatres[theatre_of(run, serial)]
+                contest["next_turn"] = contest["next_step"] = run.day + 20  # so that only the mandate changes troops
                 cases.append((war._replace(morning=run.space.content()), serial, force))
     return cases
 
