@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The Union that was signed after all. README.md describes the setting, the files and the sources.
-format: 6
+format: 7
 id: preserved-ussr
 title: "The preserved Union, 1991 to 2024"
 premise: >-
@@ -25,6 +25,7 @@ remove:
   - states.BLR.goals
   - states.TJK.goals
   - states.KAZ.towns.almaty
+  - states.KAZ.front_towns.astana
   - map.former_capitals
   - states.SRB
   - pairs.RUS-SRB

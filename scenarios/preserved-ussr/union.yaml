@@ -22,6 +22,11 @@ states:
   TAT:
     name: "Tatarstan"
     capital: {name: "Kazan", at: [49.12, 55.79]}
+    front_towns:
+      zelenodolsk: {name: "Zelenodolsk", at: [48.52, 55.84], inhabitants: 99000}
+      buinsk: {name: "Buinsk", at: [48.29, 54.97], inhabitants: 20000}
+    approaches:
+      RUS: [{km: 5, via: [zelenodolsk, capital]}, {km: 30, via: [buinsk]}]
     flag: {bands: [green, green, green, white, red, red, red]}
     neighbours: [RUS]
     population: 3700000
@@ -29,17 +34,33 @@ states:
     active_military: 8000
     appears: 1992-06-01
   # Forces outside the garrisons below: guards, police troops and whatever a republic raises for itself.
-  RUS: {active_military: 350000, neighbours: [BLR, KAZ, AZE, GEO, UKR, CHN, TAT]}
+  RUS:
+    active_military: 350000
+    neighbours: [BLR, KAZ, AZE, GEO, UKR, CHN, TAT]
+    front_towns:   # with the sources of the real timeline's fronts.yaml
+      kanash: {name: "Kanash", at: [47.49, 55.51], inhabitants: 50000}
+      cheboksary: {name: "Cheboksary", at: [47.25, 56.13], inhabitants: 490000, airfield: true}
+      ulyanovsk: {name: "Ulyanovsk", at: [48.39, 54.33], inhabitants: 630000, airfield: true}
+    approaches:
+      TAT: [{km: 25, via: [kanash, cheboksary]}, {km: 35, via: [ulyanovsk]}]
   BLR: {active_military: 12000}
   KAZ:
     active_military: 12000
     capital: {name: "Alma-Ata", at: [76.95, 43.24]}
     towns:
-      tselinograd: {name: "Tselinograd", at: [71.47, 51.12]}
+      tselinograd: {name: "Tselinograd", at: [71.47, 51.12], inhabitants: 280000, airfield: true}
       shymkent: {name: "Chimkent"}
       aktobe: {name: "Aktyubinsk"}
       taraz: {name: "Dzhambul"}
       kyzylorda: {name: "Kzyl-Orda"}
+    front_towns:
+      almaty: {name: "Alma-Ata", at: [76.95, 43.24], inhabitants: 1100000, terrain: rugged}
+      petropavl: {name: "Petropavlovsk"}
+      kokshetau: {name: "Kokchetav"}
+      zhanaozen: {name: "Novy Uzen"}
+      dostyk: {name: "Druzhba"}
+    approaches:
+      RUS: [{km: 47, via: [petropavl, kokshetau, tselinograd]}, {km: 108, via: [pavlodar, ekibastuz]}]
   KGZ: {active_military: 4000}
   TJK: {active_military: 4000, government: {regime: party, born: 1930, successors: generated}}
   UZB: {active_military: 15000}
@@ -49,6 +70,9 @@ states:
       turkmenabat: {name: "Chardzhou"}
       dashoguz: {name: "Tashauz"}
       serhetabat: {name: "Kushka"}
+    front_towns:
+      turkmenbashi: {name: "Krasnovodsk"}
+      garabogaz: {name: "Bekdash"}
 
 organisations:
   CSTO:

@@ -27,6 +27,9 @@ map:
     Kurgan-Tyube: {2018-01-22: Bokhtar}
     Isfana: {2022-03-18: Razzakov}
     Turkmenabat: {1940: Chardzhou, 1999: Turkmenabat}
+    Kokshetau: {1868: Kokchetav, 1993-10-07: Kokshetau}
+    Zhanaozen: {1968: Novy Uzen, 1993-10-07: Zhanaozen}
+    Turkmenbashi: {1869: Krasnovodsk, 1993-12-27: Turkmenbashi}
     Serhetabat: {1890: Kushka, 2000: Serhetabat}
   pieces:
     UA-CRIMEA:

@@ -50,8 +50,8 @@ states:
       leader: Francois Mitterrand
       elections: {years: 5, term: 2, next: 1995-05-17}
     towns:
-      marseille: {name: Marseille, at: [5.4, 43.3]}
-      lyon: {name: Lyon, at: [4.8, 45.8]}
+      marseille: {name: Marseille, at: [5.4, 43.3], inhabitants: 870000, terrain: rolling, airfield: true}
+      lyon: {name: Lyon, at: [4.8, 45.8], inhabitants: 520000, terrain: rolling, airfield: true}
     source: "see the head of the file"
 
   DEU:

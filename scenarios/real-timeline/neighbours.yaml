@@ -8,6 +8,7 @@
 #   democracy, regime  V-Dem's index of electoral democracy, and REIGN (Bell)
 #   votes in the UN    Voeten's roll calls of the General Assembly, an abstention counting half
 #   rivalries          Thompson, Sakuwa and Suhas
+# Front towns, approaches, and the inhabitants, terrain and airfields of towns have the sources that fronts.yaml names.
 # Capitals and borders are from GeoNames (CC BY 4.0), and NATO's accessions are those of map.yaml.
 #
 # Everything else is model-labelled, from memory: leaders (without caretakers), elections, orientations, towns, ties, dependence,
@@ -35,9 +36,27 @@ states:
       elections: {years: 5, next: 1995-12-23}
     towns:
       krakow: {name: {en: Krakow, ru: Краков}, at: [19.9, 50.1]}
-      gdansk: {name: {en: Gdansk, ru: Гданьск}, at: [18.6, 54.4]}
-      bialystok: {name: {en: Bialystok, ru: Белосток}, at: [23.2, 53.1]}
-      suwalki: {name: {en: Suwalki, ru: Сувалки}, at: [22.9, 54.1]}
+      gdansk: {name: {en: Gdansk, ru: Гданьск}, at: [18.6, 54.4], inhabitants: 460000, airfield: true}
+      bialystok: {name: {en: Bialystok, ru: Белосток}, at: [23.2, 53.1], inhabitants: 290000}
+      suwalki: {name: {en: Suwalki, ru: Сувалки}, at: [22.9, 54.1], inhabitants: 69000}
+    front_towns:
+      biala-podlaska: {name: {en: Biala Podlaska, ru: Бяла-Подляска}, at: [23.12, 52.03], inhabitants: 58000}
+      siedlce: {name: {en: Siedlce, ru: Седльце}, at: [22.29, 52.17], inhabitants: 77000}
+      warsaw: {name: {en: Warsaw, ru: Варшава}, at: [21.01, 52.23], inhabitants: 1700000}
+      lomza: {name: {en: Lomza, ru: Ломжа}, at: [22.06, 53.18], inhabitants: 64000}
+      bartoszyce: {name: {en: Bartoszyce, ru: Бартошице}, at: [20.81, 54.25], inhabitants: 23000}
+      olsztyn: {name: {en: Olsztyn, ru: Ольштын}, at: [20.49, 53.78], inhabitants: 170000}
+      chelm: {name: {en: Chelm, ru: Хелм}, at: [23.47, 51.14], inhabitants: 64000}
+      lublin: {name: {en: Lublin, ru: Люблин}, at: [22.57, 51.25], inhabitants: 360000, airfield: true}
+      slubice: {name: {en: Slubice, ru: Слубице}, at: [14.56, 52.36], inhabitants: 18000}
+      poznan: {name: {en: Poznan, ru: Познань}, at: [16.93, 52.41], inhabitants: 570000, airfield: true}
+    approaches:
+      BLR: [{km: 23, via: [biala-podlaska, siedlce, warsaw]}, {km: 43, via: [bialystok, lomza]}]
+      RUS: [{km: 17, via: [bartoszyce, olsztyn, warsaw]}, {km: 30, via: [suwalki]}]
+      UKR: [{km: 21, via: [chelm, lublin, warsaw]}]
+      LTU: [{km: 24, via: [suwalki, lomza, warsaw]}]
+      DEU: [{km: 3, via: [slubice, poznan, warsaw]}]
+      sea: [{km: 3, via: [gdansk, olsztyn, warsaw]}]
     source: "see the head of neighbours.yaml"
 
   LTU:
@@ -59,9 +78,23 @@ states:
       orientation: 0.8
       elections: {years: 5, next: 1993-02-25}
     towns:
-      kaunas: {name: {en: Kaunas, ru: Каунас}, at: [23.9, 54.9]}
-      klaipeda: {name: {en: Klaipeda, ru: Клайпеда}, at: [21.1, 55.7]}
-      marijampole: {name: {en: Marijampole, ru: Мариямполе}, at: [23.4, 54.6]}
+      kaunas: {name: {en: Kaunas, ru: Каунас}, at: [23.9, 54.9], inhabitants: 290000, airfield: true}
+      klaipeda: {name: {en: Klaipeda, ru: Клайпеда}, at: [21.1, 55.7], inhabitants: 170000, airfield: true}
+      marijampole: {name: {en: Marijampole, ru: Мариямполе}, at: [23.4, 54.6], inhabitants: 35000}
+    front_towns:
+      vilnius: {name: {en: Vilnius, ru: Вильнюс}, at: [25.28, 54.69], inhabitants: 540000}
+      taurage: {name: {en: Taurage, ru: Таураге}, at: [22.29, 55.25], inhabitants: 21000}
+      siauliai: {name: {en: Siauliai, ru: Шяуляй}, at: [23.32, 55.93], inhabitants: 99000, airfield: true}
+      salcininkai: {name: {en: Salcininkai, ru: Шальчининкай}, at: [25.39, 54.31], inhabitants: 7000}
+      druskininkai: {name: {en: Druskininkai, ru: Друскининкай}, at: [23.97, 54.02], inhabitants: 13000}
+      alytus: {name: {en: Alytus, ru: Алитус}, at: [24.04, 54.4], inhabitants: 49000}
+      panevezys: {name: {en: Panevezys, ru: Паневежис}, at: [24.36, 55.73], inhabitants: 86000, airfield: true}
+    approaches:
+      RUS: [{km: 41, via: [marijampole, kaunas, vilnius]}, {km: 20, via: [taurage, siauliai]}]
+      BLR: [{km: 4, via: [salcininkai, vilnius]}, {km: 9, via: [druskininkai, alytus]}]
+      POL: [{km: 37, via: [marijampole, kaunas, vilnius]}]
+      LVA: [{km: 59, via: [panevezys, vilnius]}, {km: 44, via: [siauliai]}]
+      sea: [{km: 3, via: [klaipeda, kaunas, vilnius]}]
     source: "see the head of neighbours.yaml"
 
   LVA:
@@ -83,9 +116,21 @@ states:
       orientation: 0.8
       elections: {next: 1993-07-08}
     towns:
-      daugavpils: {name: {en: Daugavpils, ru: Даугавпилс}, at: [26.5, 55.9]}
-      liepaja: {name: {en: Liepaja, ru: Лиепая}, at: [21.0, 56.5]}
-      rezekne: {name: {en: Rezekne, ru: Резекне}, at: [27.3, 56.5]}
+      daugavpils: {name: {en: Daugavpils, ru: Даугавпилс}, at: [26.5, 55.9], inhabitants: 110000, airfield: true}
+      liepaja: {name: {en: Liepaja, ru: Лиепая}, at: [21.0, 56.5], inhabitants: 85000, airfield: true}
+      rezekne: {name: {en: Rezekne, ru: Резекне}, at: [27.3, 56.5], inhabitants: 38000}
+    front_towns:
+      jekabpils: {name: {en: Jekabpils, ru: Екабпилс}, at: [25.86, 56.5], inhabitants: 27000}
+      ogre: {name: {en: Ogre, ru: Огре}, at: [24.61, 56.82], inhabitants: 27000}
+      riga: {name: {en: Riga, ru: Рига}, at: [24.11, 56.95], inhabitants: 740000}
+      valmiera: {name: {en: Valmiera, ru: Валмиера}, at: [25.43, 57.54], inhabitants: 27000}
+      jelgava: {name: {en: Jelgava, ru: Елгава}, at: [23.71, 56.65], inhabitants: 62000}
+    approaches:
+      RUS: [{km: 43, via: [rezekne, jekabpils, ogre, riga]}]
+      BLR: [{km: 24, via: [daugavpils, jekabpils, ogre, riga]}]
+      EST: [{km: 41, via: [valmiera, riga]}]
+      LTU: [{km: 33, via: [jelgava, riga]}, {km: 20, via: [daugavpils]}]
+      sea: [{km: 1, via: [liepaja, jelgava, riga]}]
     source: "see the head of neighbours.yaml"
 
   EST:
@@ -107,10 +152,18 @@ states:
       orientation: 0.8
       elections: {years: 5, next: 1992-10-06}
     towns:
-      tartu: {name: {en: Tartu, ru: Тарту}, at: [26.7, 58.4]}
-      narva: {name: {en: Narva, ru: Нарва}, at: [28.2, 59.4]}
-      johvi: {name: {en: Johvi, ru: Йыхви}, at: [27.4, 59.4]}
-      voru: {name: {en: Voru, ru: Выру}, at: [27.0, 57.8]}
+      tartu: {name: {en: Tartu, ru: Тарту}, at: [26.7, 58.4], inhabitants: 91000}
+      narva: {name: {en: Narva, ru: Нарва}, at: [28.2, 59.4], inhabitants: 54000}
+      johvi: {name: {en: Johvi, ru: Йыхви}, at: [27.4, 59.4], inhabitants: 11000}
+      voru: {name: {en: Voru, ru: Выру}, at: [27.0, 57.8], inhabitants: 12000}
+    front_towns:
+      tallinn: {name: {en: Tallinn, ru: Таллин}, at: [24.75, 59.44], inhabitants: 390000}
+      parnu: {name: {en: Parnu, ru: Пярну}, at: [24.5, 58.39], inhabitants: 40000}
+      paldiski: {name: {en: Paldiski, ru: Палдиски}, at: [24.05, 59.35], inhabitants: 4000}
+    approaches:
+      RUS: [{km: 3, via: [narva, johvi, tallinn]}, {km: 27, via: [voru, tartu]}]
+      LVA: [{km: 46, via: [parnu, tallinn]}, {km: 21, via: [voru, tartu]}]
+      sea: [{km: 3, via: [paldiski, tallinn]}]
     source: "see the head of neighbours.yaml"
 
   FIN:
@@ -133,7 +186,14 @@ states:
     towns:
       tampere: {name: {en: Tampere, ru: Тампере}, at: [23.8, 61.5]}
       oulu: {name: {en: Oulu, ru: Оулу}, at: [25.5, 65.0]}
-      lappeenranta: {name: {en: Lappeenranta, ru: Лаппеэнранта}, at: [28.2, 61.1]}
+      lappeenranta: {name: {en: Lappeenranta, ru: Лаппеэнранта}, at: [28.2, 61.1], inhabitants: 73000, airfield: true}
+    front_towns:
+      kouvola: {name: {en: Kouvola, ru: Коувола}, at: [26.7, 60.87], inhabitants: 80000}
+      helsinki: {name: {en: Helsinki, ru: Хельсинки}, at: [24.94, 60.17], inhabitants: 660000}
+      hanko: {name: {en: Hanko, ru: Ханко}, at: [22.97, 59.83], inhabitants: 8000}
+    approaches:
+      RUS: [{km: 24, via: [lappeenranta, kouvola, helsinki]}]
+      sea: [{km: 2, via: [hanko, helsinki]}]
     source: "see the head of neighbours.yaml"
 
   ROU:
@@ -155,8 +215,20 @@ states:
       elections: {years: 5, next: 1996-11-29}
     towns:
       cluj: {name: {en: Cluj, ru: Клуж}, at: [23.6, 46.8]}
-      iasi: {name: {en: Iasi, ru: Яссы}, at: [27.6, 47.2]}
-      constanta: {name: {en: Constanta, ru: Констанца}, at: [28.6, 44.2]}
+      iasi: {name: {en: Iasi, ru: Яссы}, at: [27.6, 47.2], inhabitants: 380000, airfield: true}
+      constanta: {name: {en: Constanta, ru: Констанца}, at: [28.6, 44.2], inhabitants: 320000, airfield: true}
+    front_towns:
+      galati: {name: {en: Galati, ru: Галац}, at: [28.05, 45.44], inhabitants: 290000}
+      buzau: {name: {en: Buzau, ru: Бузэу}, at: [26.83, 45.15], inhabitants: 130000, airfield: true}
+      bucharest: {name: {en: Bucharest, ru: Бухарест}, at: [26.1, 44.43], inhabitants: 1900000}
+      drobeta-turnu-severin: {name: {en: Drobeta-Turnu Severin, ru: Дробета-Турну-Северин}, at: [22.65, 44.64],
+        inhabitants: 100000, terrain: rolling}
+      craiova: {name: {en: Craiova, ru: Крайова}, at: [23.8, 44.32], inhabitants: 310000, airfield: true}
+    approaches:
+      MDA: [{km: 11, via: [galati, buzau, bucharest]}, {km: 12, via: [iasi]}]
+      UKR: [{km: 12, via: [galati, buzau, bucharest]}]
+      SRB: [{km: 2, via: [drobeta-turnu-severin, craiova, bucharest]}]
+      sea: [{km: 5, via: [constanta, bucharest]}]
     source: "see the head of neighbours.yaml"
 
   JPN:
@@ -177,8 +249,17 @@ states:
       elections: {term_limit: 0, next: 1993-08-09}
     towns:
       osaka: {name: {en: Osaka, ru: Осака}, at: [135.5, 34.7]}
-      sapporo: {name: {en: Sapporo, ru: Саппоро}, at: [141.4, 43.1]}
-      nemuro: {name: {en: Nemuro, ru: Немуро}, at: [145.6, 43.3]}
+      sapporo: {name: {en: Sapporo, ru: Саппоро}, at: [141.4, 43.1], inhabitants: 2000000, airfield: true}
+      nemuro: {name: {en: Nemuro, ru: Немуро}, at: [145.6, 43.3], inhabitants: 31000}
+    front_towns:
+      wakkanai: {name: {en: Wakkanai, ru: Вакканай}, at: [141.67, 45.41], inhabitants: 34000, airfield: true}
+      asahikawa: {name: {en: Asahikawa, ru: Асахикава}, at: [142.36, 43.77],
+        inhabitants: 330000, terrain: rolling, airfield: true}
+      niigata: {name: {en: Niigata, ru: Ниигата}, at: [139.01, 37.89], inhabitants: 800000, airfield: true}
+      tokyo: {name: {en: Tokyo, ru: Токио}, at: [139.69, 35.69], inhabitants: 8300000}
+    approaches:
+      RUS: [{km: 2, via: [wakkanai, asahikawa, sapporo]}, {km: 3, via: [nemuro]}]
+      sea: [{km: 3, via: [niigata, tokyo]}]
     source: "see the head of neighbours.yaml"
 
   MNG:
@@ -200,8 +281,16 @@ states:
       elections: {next: 1993-06-06}
     towns:
       erdenet: {name: {en: Erdenet, ru: Эрдэнэт}, at: [104.1, 49.0]}
-      darkhan: {name: {en: Darkhan, ru: Дархан}, at: [105.9, 49.5]}
-      sainshand: {name: {en: Sainshand, ru: Сайншанд}, at: [110.1, 44.9]}
+      darkhan: {name: {en: Darkhan, ru: Дархан}, at: [105.9, 49.5], inhabitants: 84000}
+      sainshand: {name: {en: Sainshand, ru: Сайншанд}, at: [110.1, 44.9], inhabitants: 20000}
+    front_towns:
+      sukhbaatar: {name: {en: Sukhbaatar, ru: Сухэ-Батор}, at: [106.21, 50.23], inhabitants: 23000, terrain: rolling}
+      ulaanbaatar: {name: {en: Ulaanbaatar, ru: Улан-Батор}, at: [106.92, 47.92], inhabitants: 840000, terrain: rolling}
+      zamyn-uud: {name: {en: Zamyn-Uud, ru: Замын-Ууд}, at: [111.9, 43.72], inhabitants: 15000}
+      choir: {name: {en: Choir, ru: Чойр}, at: [108.36, 46.36], inhabitants: 10000, terrain: rolling}
+    approaches:
+      RUS: [{km: 7, via: [sukhbaatar, darkhan, ulaanbaatar]}]
+      CHN: [{km: 4, via: [zamyn-uud, sainshand, choir, ulaanbaatar]}]
     source: "see the head of neighbours.yaml"
 
   IND:
@@ -222,10 +311,20 @@ states:
       orientation: 0
       elections: {years: 5, term_limit: 0, next: 1996-05-16}
     towns:
-      mumbai: {name: {en: Mumbai, ru: Мумбаи}, at: [72.9, 19.1]}
-      srinagar: {name: {en: Srinagar, ru: Сринагар}, at: [74.8, 34.1], restive: true}
-      amritsar: {name: {en: Amritsar, ru: Амритсар}, at: [74.9, 31.6]}
-      leh: {name: {en: Leh, ru: Лех}, at: [77.6, 34.2]}
+      mumbai: {name: {en: Mumbai, ru: Мумбаи}, at: [72.9, 19.1], inhabitants: 13000000, airfield: true}
+      srinagar: {name: {en: Srinagar, ru: Сринагар}, at: [74.8, 34.1], restive: true,
+        inhabitants: 980000, terrain: rugged, airfield: true}
+      amritsar: {name: {en: Amritsar, ru: Амритсар}, at: [74.9, 31.6], inhabitants: 1100000, airfield: true}
+      leh: {name: {en: Leh, ru: Лех}, at: [77.6, 34.2], inhabitants: 37000, terrain: rugged, airfield: true}
+    front_towns:
+      ludhiana: {name: {en: Ludhiana, ru: Лудхияна}, at: [75.85, 30.91], inhabitants: 1500000}
+      new-delhi: {name: {en: New Delhi, ru: Нью-Дели}, at: [77.21, 28.61], inhabitants: 11000000}
+      tangtse: {name: {en: Tangtse, ru: Тангце}, at: [78.17, 34.03], inhabitants: 1000, terrain: rugged}
+      pune: {name: {en: Pune, ru: Пуна}, at: [73.86, 18.52], inhabitants: 3100000, airfield: true}
+    approaches:
+      PAK: [{km: 30, via: [amritsar, ludhiana, new-delhi]}, {km: 51, via: [srinagar]}]
+      CHN: [{km: 51, via: [tangtse, leh]}]
+      sea: [{km: 4, via: [mumbai, pune]}]
     source: "see the head of neighbours.yaml"
 
   PAK:
@@ -246,10 +345,26 @@ states:
       orientation: 0.2
       elections: {years: 5, term_limit: 0, next: 1993-10-19}
     towns:
-      karachi: {name: {en: Karachi, ru: Карачи}, at: [67.0, 24.9]}
-      lahore: {name: {en: Lahore, ru: Лахор}, at: [74.3, 31.6]}
-      peshawar: {name: {en: Peshawar, ru: Пешавар}, at: [71.6, 34.0], restive: true}
-      quetta: {name: {en: Quetta, ru: Кветта}, at: [67.0, 30.2], restive: true}
+      karachi: {name: {en: Karachi, ru: Карачи}, at: [67.0, 24.9], inhabitants: 12000000, airfield: true}
+      lahore: {name: {en: Lahore, ru: Лахор}, at: [74.3, 31.6], inhabitants: 6300000, airfield: true}
+      peshawar: {name: {en: Peshawar, ru: Пешавар}, at: [71.6, 34.0], restive: true,
+        inhabitants: 1200000, terrain: rolling, airfield: true}
+      quetta: {name: {en: Quetta, ru: Кветта}, at: [67.0, 30.2], restive: true,
+        inhabitants: 730000, terrain: rugged, airfield: true}
+    front_towns:
+      gujranwala: {name: {en: Gujranwala, ru: Гуджранвала}, at: [74.19, 32.16], inhabitants: 1400000}
+      islamabad: {name: {en: Islamabad, ru: Исламабад}, at: [73.04, 33.72], inhabitants: 1700000, terrain: rugged}
+      taftan: {name: {en: Taftan, ru: Тафтан}, at: [61.58, 28.97], inhabitants: 8000, terrain: rolling}
+      dalbandin: {name: {en: Dalbandin, ru: Далбандин}, at: [64.41, 28.89], inhabitants: 16000}
+      sost: {name: {en: Sost, ru: Сост}, at: [74.82, 36.69], inhabitants: 2000, terrain: rugged}
+      gilgit: {name: {en: Gilgit, ru: Гилгит}, at: [74.3, 35.92], inhabitants: 220000, terrain: rugged, airfield: true}
+      hyderabad: {name: {en: Hyderabad, ru: Хайдарабад}, at: [68.37, 25.39], inhabitants: 1400000, airfield: true}
+    approaches:
+      IND: [{km: 22, via: [lahore, gujranwala, islamabad]}]
+      AFG: [{km: 49, via: [peshawar, islamabad]}, {km: 67, via: [quetta]}]
+      IRN: [{km: 6, via: [taftan, dalbandin, quetta]}]
+      CHN: [{km: 25, via: [sost, gilgit]}]
+      sea: [{km: 8, via: [karachi, hyderabad]}]
     source: "see the head of neighbours.yaml"
 
   SYR:
@@ -270,10 +385,19 @@ states:
       orientation: -0.7
       elections: {years: 7}
     towns:
-      aleppo: {name: {en: Aleppo, ru: Алеппо}, at: [37.2, 36.2], restive: true}
-      homs: {name: {en: Homs, ru: Хомс}, at: [36.7, 34.7], restive: true}
-      latakia: {name: {en: Latakia, ru: Латакия}, at: [35.8, 35.5]}
-      daraa: {name: {en: Daraa, ru: Деръа}, at: [36.1, 32.6], restive: true}
+      aleppo: {name: {en: Aleppo, ru: Алеппо}, at: [37.2, 36.2], restive: true, inhabitants: 2100000, airfield: true}
+      homs: {name: {en: Homs, ru: Хомс}, at: [36.7, 34.7], restive: true, inhabitants: 780000, terrain: rolling, airfield: true}
+      latakia: {name: {en: Latakia, ru: Латакия}, at: [35.8, 35.5], inhabitants: 710000, airfield: true}
+      daraa: {name: {en: Daraa, ru: Деръа}, at: [36.1, 32.6], restive: true, inhabitants: 98000, terrain: rolling}
+    front_towns:
+      hama: {name: {en: Hama, ru: Хама}, at: [36.76, 35.13], inhabitants: 460000, terrain: rolling}
+      damascus: {name: {en: Damascus, ru: Дамаск}, at: [36.29, 33.51], inhabitants: 1600000, terrain: rugged}
+      qatana: {name: {en: Qatana, ru: Катана}, at: [36.08, 33.44], inhabitants: 34000, terrain: rugged}
+      tartus: {name: {en: Tartus, ru: Тартус}, at: [35.89, 34.89], inhabitants: 120000, terrain: rolling}
+    approaches:
+      TUR: [{km: 48, via: [aleppo, hama, homs, damascus]}, {km: 45, via: [latakia]}]
+      ISR: [{km: 24, via: [qatana, damascus]}, {km: 35, via: [daraa]}]
+      sea: [{km: 2, via: [tartus, homs, damascus]}]
     source: "see the head of neighbours.yaml"
 
   ISR:
@@ -294,26 +418,106 @@ states:
       orientation: 0.9
       elections: {term_limit: 0, next: 1992-07-13}
     towns:
-      tel-aviv: {name: {en: Tel Aviv, ru: Тель-Авив}, at: [34.8, 32.1]}
-      haifa: {name: {en: Haifa, ru: Хайфа}, at: [35.0, 32.8]}
-      kiryat-shmona: {name: {en: Kiryat Shmona, ru: Кирьят-Шмона}, at: [35.6, 33.2]}
+      tel-aviv: {name: {en: Tel Aviv, ru: Тель-Авив}, at: [34.8, 32.1], inhabitants: 430000, airfield: true}
+      haifa: {name: {en: Haifa, ru: Хайфа}, at: [35.0, 32.8], inhabitants: 290000, terrain: rolling, airfield: true}
+      kiryat-shmona: {name: {en: Kiryat Shmona, ru: Кирьят-Шмона}, at: [35.6, 33.2], inhabitants: 23000, terrain: rugged}
+    front_towns:
+      safed: {name: {en: Safed, ru: Цфат}, at: [35.5, 32.96], inhabitants: 35000, terrain: rugged}
+      jerusalem: {name: {en: Jerusalem, ru: Иерусалим}, at: [35.22, 31.77], inhabitants: 970000, terrain: rugged}
+    approaches:
+      SYR: [{km: 18, via: [kiryat-shmona, safed, haifa]}]
+      sea: [{km: 3, via: [tel-aviv, jerusalem]}]
     source: "see the head of neighbours.yaml"
 
   # Towns that face the neighbours, so that a fight with one has its place.
   RUS:
     towns:
-      kaliningrad: {name: {en: Kaliningrad, ru: Калининград}, at: [20.5, 54.7]}
-      ulan-ude: {name: {en: Ulan-Ude, ru: Улан-Удэ}, at: [107.6, 51.8]}
-      pskov: {name: {en: Pskov, ru: Псков}, at: [28.3, 57.8]}
-      vyborg: {name: {en: Vyborg, ru: Выборг}, at: [28.7, 60.7]}
+      kaliningrad: {name: {en: Kaliningrad, ru: Калининград}, at: [20.5, 54.7], inhabitants: 480000, airfield: true}
+      ulan-ude: {name: {en: Ulan-Ude, ru: Улан-Удэ}, at: [107.6, 51.8], inhabitants: 360000, terrain: rolling, airfield: true}
+      pskov: {name: {en: Pskov, ru: Псков}, at: [28.3, 57.8], inhabitants: 210000, airfield: true}
+      vyborg: {name: {en: Vyborg, ru: Выборг}, at: [28.7, 60.7], inhabitants: 79000}
       yuzhno-kurilsk: {name: {en: Yuzhno-Kurilsk, ru: Южно-Курильск}, at: [145.9, 44.0]}
+    front_towns:
+      bagrationovsk: {name: {en: Bagrationovsk, ru: Багратионовск}, at: [20.64, 54.39], inhabitants: 6500}
+      gusev: {name: {en: Gusev, ru: Гусев}, at: [22.2, 54.59], inhabitants: 29000}
+      chernyakhovsk: {name: {en: Chernyakhovsk, ru: Черняховск}, at: [21.82, 54.63], inhabitants: 45000}
+      sovetsk: {name: {en: Sovetsk, ru: Советск}, at: [21.88, 55.08], inhabitants: 43000}
+      gvardeysk: {name: {en: Gvardeysk, ru: Гвардейск}, at: [21.07, 54.65], inhabitants: 13000}
+      pytalovo: {name: {en: Pytalovo, ru: Пыталово}, at: [27.92, 57.07], inhabitants: 5500}
+      ostrov: {name: {en: Ostrov, ru: Остров}, at: [28.35, 57.34], inhabitants: 24000}
+      sebezh: {name: {en: Sebezh, ru: Себеж}, at: [28.48, 56.29], inhabitants: 6000}
+      velikiye-luki: {name: {en: Velikiye Luki, ru: Великие Луки}, at: [30.55, 56.34], inhabitants: 100000}
+      kingisepp: {name: {en: Kingisepp, ru: Кингисепп}, at: [28.61, 59.37], inhabitants: 51000}
+      pechory: {name: {en: Pechory, ru: Печоры}, at: [27.61, 57.81], inhabitants: 11000}
+      sestroretsk: {name: {en: Sestroretsk, ru: Сестрорецк}, at: [29.96, 60.1], inhabitants: 40000}
+      sortavala: {name: {en: Sortavala, ru: Сортавала}, at: [30.71, 61.71], inhabitants: 21000}
+      kyakhta: {name: {en: Kyakhta, ru: Кяхта}, at: [106.45, 50.36], inhabitants: 18000, terrain: rolling}
+      gusinoozyorsk: {name: {en: Gusinoozyorsk, ru: Гусиноозёрск}, at: [106.5, 51.28], inhabitants: 24000, terrain: rolling}
+      korsakov: {name: {en: Korsakov, ru: Корсаков}, at: [142.78, 46.63], inhabitants: 35000}
+      yuzhno-sakhalinsk: {name: {en: Yuzhno-Sakhalinsk, ru: Южно-Сахалинск}, at: [142.74, 46.95],
+        inhabitants: 200000, terrain: rugged, airfield: true}
+    approaches:
+      POL: [{km: 2, via: [bagrationovsk, kaliningrad]}, {km: 26, via: [gusev, chernyakhovsk]}]
+      LTU: [{km: 2, via: [sovetsk, gvardeysk, kaliningrad]}, {km: 31, via: [gusev, chernyakhovsk]}]
+      LVA: [{km: 11, via: [pytalovo, ostrov, pskov]}, {km: 16, via: [sebezh, velikiye-luki]}]
+      EST: [{km: 24, via: [kingisepp, gatchina, saint-petersburg]}, {km: 1, via: [pechory, pskov]}]
+      FIN: [{km: 26, via: [vyborg, sestroretsk, saint-petersburg]}, {km: 33, via: [sortavala]}]
+      MNG: [{km: 4, via: [kyakhta, gusinoozyorsk, ulan-ude]}]
+      JPN: [{km: 2, via: [korsakov, yuzhno-sakhalinsk]}]
   CHN:
     towns:
-      erenhot: {name: {en: Erenhot, ru: Эрэн-Хото}, at: [112.0, 43.7]}
-      shiquanhe: {name: {en: Shiquanhe, ru: Шицюаньхэ}, at: [80.1, 32.5]}
+      erenhot: {name: {en: Erenhot, ru: Эрэн-Хото}, at: [112.0, 43.7], inhabitants: 16000, airfield: true}
+      shiquanhe: {name: {en: Shiquanhe, ru: Шицюаньхэ}, at: [80.1, 32.5], inhabitants: 20000, terrain: rugged, airfield: true}
+    front_towns:
+      zhangjiakou: {name: {en: Zhangjiakou, ru: Чжанцзякоу}, at: [114.87, 40.78],
+        inhabitants: 690000, terrain: rugged, airfield: true}
+    approaches:
+      MNG: [{km: 5, via: [erenhot, zhangjiakou, beijing]}]
+      IND: [{km: 52, via: [shiquanhe]}]
+      PAK: [{km: 87, via: [tashkurgan, kashgar]}]
   TUR:
     towns:
-      gaziantep: {name: {en: Gaziantep, ru: Газиантеп}, at: [37.4, 37.1]}
+      gaziantep: {name: {en: Gaziantep, ru: Газиантеп}, at: [37.4, 37.1], inhabitants: 1800000, terrain: rolling, airfield: true}
+    front_towns:
+      kilis: {name: {en: Kilis, ru: Килис}, at: [37.12, 36.72], inhabitants: 110000, terrain: rolling}
+    approaches:
+      SYR: [{km: 8, via: [kilis, gaziantep]}]
+  BLR:
+    front_towns:
+      oshmyany: {name: {en: Oshmyany, ru: Ошмяны}, at: [25.94, 54.42], inhabitants: 17000}
+      molodechno: {name: {en: Molodechno, ru: Молодечно}, at: [26.85, 54.32], inhabitants: 100000}
+      braslav: {name: {en: Braslav, ru: Браслав}, at: [27.04, 55.64], inhabitants: 9500}
+      glubokoye: {name: {en: Glubokoye, ru: Глубокое}, at: [27.69, 55.14], inhabitants: 22000}
+      verkhnedvinsk: {name: {en: Verkhnedvinsk, ru: Верхнедвинск}, at: [27.94, 55.78], inhabitants: 7000}
+      polotsk: {name: {en: Polotsk, ru: Полоцк}, at: [28.79, 55.49], inhabitants: 82000}
+    approaches:
+      LTU: [{km: 19, via: [oshmyany, molodechno, minsk]}, {km: 32, via: [lida, baranovichi]}]
+      LVA: [{km: 15, via: [braslav, glubokoye, minsk]}, {km: 22, via: [verkhnedvinsk, polotsk]}]
+  UKR:
+    front_towns:
+      yavoriv: {name: {en: Yavoriv, ru: Яворов}, at: [23.38, 49.94], inhabitants: 13000}
+      chernivtsi: {name: {en: Chernivtsi, ru: Черновцы}, at: [25.93, 48.29],
+        inhabitants: 270000, terrain: rolling, airfield: true}
+      ivano-frankivsk: {name: {en: Ivano-Frankivsk, ru: Ивано-Франковск}, at: [24.71, 48.92], inhabitants: 240000, airfield: true}
+    approaches:
+      POL: [{km: 16, via: [yavoriv, lviv]}, {km: 56, via: [kovel, lutsk]}]
+      ROU: [{km: 29, via: [chernivtsi, ivano-frankivsk, lviv]}]
+  MDA:
+    front_towns:
+      ungheni: {name: {en: Ungheni, ru: Унгены}, at: [27.8, 47.21], inhabitants: 34000}
+    approaches:
+      ROU: [{km: 1, via: [ungheni, chisinau]}]
+  AFG:
+    front_towns:
+      jalalabad: {name: {en: Jalalabad, ru: Джелалабад}, at: [70.45, 34.43],
+        inhabitants: 270000, terrain: rolling, airfield: true}
+    approaches:
+      PAK: [{km: 48, via: [jalalabad, kabul]}, {km: 6, via: [spin-boldak, kandahar]}]
+  IRN:
+    front_towns:
+      mirjaveh: {name: {en: Mirjaveh, ru: Мирджаве}, at: [61.45, 29.01], inhabitants: 9000, terrain: rugged}
+    approaches:
+      PAK: [{km: 3, via: [mirjaveh, zahedan]}]
 
 # With Russia, the United States and China, affinity is the share of votes cast alike in the UN less 0.6, limited to 0.3 either
 # way, plus the ties that the source names. Other pairs are judgements on the same scale. Pairs that are not listed stand at 0.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The setting of 1983: Doomsday, from the day on which a new alliance is proposed at Krasnoyarsk. README.md describes the setting
 # and the files.
-format: 6
+format: 7
 id: siberia
 title: "The alliance of Krasnoyarsk, 2009 to 2020 (1983: Doomsday)"
 premise: >-
@@ -24,6 +24,7 @@ include:
   - facts.yaml
   - threads.yaml
   - states.yaml
+  - fronts.yaml
   - pairs.yaml
   - organisations.yaml
   - forces.yaml

@@ -40,6 +40,12 @@ events:
       cause: 0.8
       holders: 200000
       loyalty: 0.95
+      places:
+        sumy-road: {kind: road, name: "road at Sumy", at: [34.8, 50.9]}
+        luhansk-pass: {kind: pass, name: "pass at Luhansk", at: [39.3, 48.6], worth: 0.2, cover: 1.6}
+        chernihiv-bridge: {kind: bridge, name: "bridge at Chernihiv", at: [31.3, 51.5]}
+        sumy-town: {kind: town, name: "Sumy", at: [34.8, 50.9]}
+        kharkiv-city: {kind: city, name: "Kharkiv", at: [36.2, 50.0], cover: 1.3}
     do:
       - war_effort: {state: RUS, engaged: 0.6}
       - war_effort: {state: UKR, engaged: 0.95}
@@ -109,6 +115,12 @@ events:
       treaty_territory: true
       delimited: false
       decay: 0.25
+      places:
+        sisian-road: {kind: road, name: "road at Sisian", at: [46.0, 39.5]}
+        goris-pass: {kind: pass, name: "pass at Goris", at: [46.3, 39.5], worth: 0.2, cover: 1.6}
+        jermuk-bridge: {kind: bridge, name: "bridge at Jermuk", at: [45.7, 39.8]}
+        sisian-town: {kind: town, name: "Sisian", at: [46.0, 39.5]}
+        gyumri-city: {kind: city, name: "Gyumri", at: [43.8, 40.8], cover: 1.3}
     source: "decisions.yaml armenia_sept_2022"
 
   batken_2022:
@@ -179,6 +191,12 @@ events:
       until: 2023-09-21
       ends: territory_lost
       decay: 0.0
+      places:
+        sisian-road: {kind: road, name: "road at Sisian", at: [46.0, 39.5]}
+        goris-pass: {kind: pass, name: "pass at Goris", at: [46.3, 39.5], worth: 0.2, cover: 1.6}
+        jermuk-bridge: {kind: bridge, name: "bridge at Jermuk", at: [45.7, 39.8]}
+        sisian-town: {kind: town, name: "Sisian", at: [46.0, 39.5]}
+        gyumri-city: {kind: city, name: "Gyumri", at: [43.8, 40.8], cover: 1.3}
     do:
       - shift: {stability: ARM, by: -0.05}
     source: "decisions.yaml karabakh_2023"
@@ -199,6 +217,12 @@ events:
       treaty_territory: true
       self_inflicted: true
       decay: 0.02
+      places:
+        sudzha-road: {kind: road, name: "road at Sudzha", at: [35.3, 51.2]}
+        rostov-pass: {kind: pass, name: "pass at Rostov-on-Don", at: [39.7, 47.2], worth: 0.2, cover: 1.6}
+        belgorod-bridge: {kind: bridge, name: "bridge at Belgorod", at: [36.6, 50.6]}
+        sudzha-town: {kind: town, name: "Sudzha", at: [35.3, 51.2]}
+        kursk-city: {kind: city, name: "Kursk", at: [36.2, 51.7], cover: 1.3}
     source: "decisions.yaml kursk_2024"
 
   months_of_war:   # without a title: the chronicle does not report each season

@@ -12,6 +12,7 @@ from sim.scenario.land_claims import LandClaims
 from sim.scenario.models.battlefields import (
     CAPITAL,
     LAYOUTS,
+    OF_CLASHES,
     capital_coordinates,
     default_sites,
     distance_degrees,
@@ -23,6 +24,7 @@ from sim.scenario.models.common import Text
 from sim.scenario.models.crises import At
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.states import Split
+from sim.scenario.models.fronts import Country
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.vocab import kinds, theatre
@@ -88,17 +90,23 @@ class Places:
             enemy: The id of the attacking state, if there is one.
             day: Its first day, as an ordinal.
         """
-        state, layout, today = self.scenario.states[target], LAYOUTS[theatre.LAYOUT_OF[kind]], date.fromordinal(day)
+        state, today = self.scenario.states[target], date.fromordinal(day)
+        layout = LAYOUTS[theatre.LAYOUT_OF[kind] or OF_CLASHES]  # a crisis without a fight is placed like a clash
         if layout[0].where == CAPITAL:
             capital = capital_on(self.scenario, target, today)
             return capital.name if self._is_held(target, (capital.longitude, capital.latitude), day) else None
-        is_rising = enemy is None and theatre.LAYOUT_OF[kind] == theatre.RISING_LAYOUT
-        scene = rising_scene(state, day) if is_rising else scene_in(self.scenario.states, target, enemy)
-        sites = default_sites(target, state, layout, scene)
-        for town in (town for site in sites for town in state.towns.values() if town.at == site.at):
-            is_true = distance_degrees(town.at, sites[0].at) <= NEAR and self._is_held(target, town.at, day)
+        if kind == kinds.AGGRESSION:
+            country = Country(self.scenario.states, target)
+            towns = [country.towns[id] for axis in country.front(enemy).axes for id in axis.towns]
+        else:
+            is_rising = enemy is None and theatre.LAYOUT_OF[kind] == theatre.RISING_LAYOUT
+            scene = rising_scene(state, day) if is_rising else scene_in(self.scenario.states, target, enemy)
+            sites = default_sites(target, state, layout, scene)
+            towns = [town for site in sites for town in state.towns.values() if town.at == site.at]
+        for town in towns:
+            is_true = distance_degrees(town.at, towns[0].at) <= NEAR and self._is_held(target, town.at, day)
             if is_true and (enemy is None or self._is_facing(enemy, town.at, day)):
-                return self.scenario.map.name_on(town.name, today)
+                return self.scenario.map.name_on(dict(town.name), today)
         return None
 
     def has_lost_land_of(self, state: str, owner: str, day: int) -> bool:

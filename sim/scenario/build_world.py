@@ -1,5 +1,6 @@
 """Fill the initial world state of a scenario, with one function per mutable table. The pools start empty."""
 
+from sim.scenario.base_sites import base_site
 from sim.scenario.build_law import LONG_AGO, NOBODY, fill_law, fill_organisations, fill_seats
 from sim.scenario.models.card_logic.card_events import TRIGGER_PREFIX
 from sim.scenario.models.name_index import Names
@@ -164,6 +165,7 @@ def _fill_bases(world: World, setting: Setting, scenario: Scenario, names: Names
         row.holder = names.state(base.holder) if held_by_state else -2 - names.organisation(base.holder)
         row.since, row.until = base.since.toordinal(), ordinal(base.until, NEVER)
         row.personnel, row.combat = base.personnel, base.combat
+        row.longitude, row.latitude = base_site(scenario, name)
         row.piece = NOBODY if base.piece is None else names.place("pieces", base.piece)
         row.status = (
             kinds.BASE_NOT_YET if row.since > first_day else kinds.BASE_CLOSED if row.until <= first_day else kinds.BASE_OPEN

@@ -36,7 +36,7 @@ IRREGULAR = {
 }  # fmt: skip
 PREFIXES = frozenset(("North", "South", "East", "West", "Central", "New", "Lake"))
 """Ordinary words that belong to the name that follows them."""
-PLACE_KEYS = frozenset(("towns", "places", "place", "pieces", "over", "headquarters"))
+PLACE_KEYS = frozenset(("towns", "front_towns", "places", "place", "pieces", "over", "headquarters"))
 """The scenario's keys under which names are those of places."""
 
 Text = tuple[tuple[str, ...], str]

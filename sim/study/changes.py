@@ -104,9 +104,10 @@ def _whole_states(verb: str, scenario: Scenario, data: dict[str, Any], other: di
                     one: seat for one, seat in data[section][name]["members"].items() if one not in states
                 }
     for state in other["states"].keys() & data["states"].keys() if states else ():  # the towns that face them
-        towns = data["states"][state].get("towns", {})
-        for town in towns.keys() - other["states"][state].get("towns", {}).keys():
-            del towns[town]
+        for key in ("towns", "front_towns", "approaches"):
+            entries = data["states"][state].get(key, {})
+            for name in entries.keys() - other["states"][state].get(key, {}).keys():
+                del entries[name]
     for name, event in list(data.get("events", {}).items()) if states else ():
         if name not in other.get("events", {}) and _is_routine(scenario.events[name], states):
             del data["events"][name]

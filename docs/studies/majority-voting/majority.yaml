@@ -1,4 +1,4 @@
-format: 6
+format: 7
 id: majority
 title: Majority voting on force
 extends: real-timeline

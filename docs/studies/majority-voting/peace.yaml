@@ -1,4 +1,4 @@
-format: 6
+format: 7
 id: peace
 title: No invasion of Ukraine
 extends: real-timeline

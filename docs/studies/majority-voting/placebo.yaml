@@ -1,4 +1,4 @@
-format: 6
+format: 7
 id: placebo
 title: Majority voting on sanctions
 extends: real-timeline

@@ -12,7 +12,7 @@ from sim.gui.date_format import format_with_pattern
 from sim.gui.i18n import translate
 from sim.gui.map.atlas import SEA, atlas
 from sim.gui.map.base_layer import BaseLayer
-from sim.gui.map.bases import base_place, base_slots, towns_in
+from sim.gui.map.bases import base_place, base_slots
 from sim.gui.map.blocs import united_in
 from sim.gui.map.marker_anchors import land_at, spot_in
 from sim.gui.map.marker_data import Base, Capital, CrisisMarker, Deployment, ForceMarker, Marks, Mission, Place
@@ -22,6 +22,7 @@ from sim.gui.map.territory_styles import membership
 from sim.gui.number_format import format_number
 from sim.presentation.flags import flag_code
 from sim.report.names import sentence_case
+from sim.scenario.base_sites import towns_in
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.maps import Regions

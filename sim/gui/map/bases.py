@@ -1,43 +1,25 @@
 """Position bases that have no coordinates: at a town in the base's name, or else in a ring around the host's capital.
 
-The simulation records only a base's host state, because no rule needs more. A marker at the wrong end of a country would mislead,
-so `assets/map/towns.json` lists town coordinates in degrees. A marker that would cover the capital is moved outwards, within the
-country, so that both stay readable.
+`sim.scenario.base_sites` finds the town. A marker that would cover the capital is moved outwards, within the country, so that
+both stay readable.
 """
 
-import json
 import math
-import re
-from functools import cache, lru_cache
+from functools import lru_cache
 
 import numpy as np
 
 from sim.gui.map.atlas import atlas
 from sim.gui.map.marker_data import Place
+from sim.scenario.base_sites import SAME, main_site, towns_in
 from sim.scenario.models.maps import Regions
-from sim.utils.asset_paths import asset
 
 SLOTS = ((1.4, -1.0), (-1.5, -0.9), (1.7, 0.9), (-1.7, 1.0), (0.2, -1.6), (2.6, -0.2), (-2.7, 0.1), (0.9, -0.5), (-0.9, -0.5))
 """Offsets from a capital for base markers, in degrees."""
 APART = 1.1
 """Distance of a marker from the capital, in degrees, if the country is large enough."""
-SAME = 0.5
-"""If a town is closer to the capital than this (degrees), prefer another town in the base's name."""
 SHORE = 1.0
 """How far a town may be outside the drawn land, in degrees. Coasts are simplified and small islands are omitted."""
-
-
-@cache
-def towns() -> dict[str, Place]:
-    """Return town coordinates by name."""
-    read: dict[str, list[float]] = json.loads(asset("map", "towns.json").read_text(encoding="utf-8"))
-    return {name: (place[0], place[1]) for name, place in read.items()}
-
-
-def towns_in(name: str) -> list[Place]:
-    """Return the coordinates of the towns mentioned in `name`, in order of appearance."""
-    found = [(at.start(), place) for town, place in towns().items() if (at := re.search(rf"\b{re.escape(town)}\b", name))]
-    return [place for _, place in sorted(found)]
 
 
 def rings_of(owners: tuple[str, ...], state: str, regions: Regions = ()) -> list[np.ndarray]:
@@ -73,7 +55,7 @@ def base_place(owners: tuple[str, ...], state: str, capital: Place, name: str, r
     there = [place for place in towns_in(name) if belongs(rings, place) and math.dist(place, capital) > 0.1]
     if not there:
         return None
-    place = next((one for one in there if math.dist(one, capital) >= SAME), there[0])
+    place = main_site(there, capital)
     far = math.dist(place, capital)
     for reach in (APART, (APART + far) / 2):
         moved = (

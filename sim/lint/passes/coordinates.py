@@ -33,7 +33,8 @@ def _points(view: LintContext) -> Iterator[tuple[KeyPath, Sequence[float], Seque
     """Yield the path of each point, its longitude and latitude, and the states near which it is expected."""
     scenario = view.scenario
     for name, state in scenario.states.items():
-        yield from ((("states", name, "towns", town, "at"), entry.at, [name]) for town, entry in state.towns.items())
+        for key, towns in (("towns", state.towns), ("front_towns", state.front_towns)):
+            yield from ((("states", name, key, town, "at"), entry.at, [name]) for town, entry in towns.items())
     yield from ((("bases", name, "at"), base.at, [base.host]) for name, base in scenario.bases.items() if base.at)
     for name, bookmark in scenario.bookmarks.items():
         yield from ((("bookmarks", name, "places", place), at, [*scenario.states]) for place, at in bookmark.places.items())

@@ -9,7 +9,7 @@ def unknown_dated_places(view: LintContext) -> None:
     """Report dated names and former capitals of places that the scenario does not have, which would never be shown."""
     scenario = view.scenario
     capitals = {state.capital.name.get("en", "") for state in scenario.states.values()}
-    named = [town.name for state in scenario.states.values() for town in state.towns.values()]
+    named = [town.name for state in scenario.states.values() for town in (state.front_towns | state.towns).values()]
     named += [place.name or {} for event in scenario.events.values() if event.crisis for place in event.crisis.places.values()]
     named += [one.name for one in scenario.map.former_capitals.values()]
     places = {

@@ -1,42 +1,35 @@
-"""Build the locations ("grounds") of crises: those that the scenario names, or a default layout for the kind of crisis.
+"""Build the locations ("grounds") of crises: those that the scenario names, a front, or the layout for the kind of crisis.
 
-Layouts are per kind because a mountain insurgency, a siege of parliament and a border war contest different things, but much the
-same ones in every country. The worth, cover and civilian exposure of each kind of location are set by judgement, tuned together
-with the constants of `sim.theatre` against documented crises.
+Layouts are per kind because a mountain insurgency, a siege of parliament and a border clash contest different things, but much
+the same ones in every country. The worth, cover and civilian exposure of each kind of location are set by judgement, tuned
+together with the constants of `sim.theatre` against documented crises.
 """
 
 import math
+from collections import Counter
 from collections.abc import Iterator, Mapping
-from functools import cache
-from itertools import product
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from sim.scenario.models.crises import At, CrisisEffect, PlaceEntry
-from sim.scenario.models.protocols import NameIndex, ScenarioView, StateView
+from sim.scenario.models.fronts import Country, Front, km_between
+from sim.scenario.models.protocols import ScenarioView, StateView
 from sim.vocab import theatre as words
 from sim.world.rng_keys import hash_id
 
-if TYPE_CHECKING:
-    from sim.world.layout import Setting
-
-SCENE, FLANK, CENTRE, CAPITAL, LARGEST = range(5)
+SCENE, CENTRE, CAPITAL, LARGEST = range(4)
 """Anchors of a layout's locations.
 
-In order: the town where the fight starts and its neighbours, the flank (`Scene`), the largest other town of that region, the
-capital, and the largest town of the state.
+In order: the town where the fight starts and its neighbours, the largest other town of that region, the capital, and the
+largest town of the state.
 """
 REGION = 300.0 / words.KM_A_DEGREE
 """Radius of a fight around its starting point, in degrees of latitude. Set by judgement."""
-FLANKS = (words.MARCH / words.KM_A_DEGREE, 700.0 / words.KM_A_DEGREE)
-"""Distance range of a second axis of attack: beyond a day's march, but on the same front. Set by judgement."""
-
-
-class Scene(NamedTuple):
-    """The position of a fight within a state, as zero-based town indices."""
-
-    town: int = 0
-    flank: int | None = None
-    """The town on the enemy's second axis of attack. A narrow country has none."""
+COVER = {"flat": 1.1, "rolling": 1.3, "rugged": 1.6}
+"""The cover of a town on a front, by its terrain. Set by judgement."""
+CITY = 100_000
+"""The inhabitants from which a town on a front is a city."""
+OBJECTIVE_WORTH, STAGE_WORTH, SECOND_AXIS_WORTH, REAR_WORTH = 0.4, 0.175, 0.25, 0.1
+"""The relative worth of a front's objective, of each town before it, of the whole second axis, and of an airfield in the rear."""
 
 
 class LocationDefaults(NamedTuple):
@@ -82,41 +75,34 @@ class Feature(NamedTuple):
     people: float
 
 
-LAYOUTS: tuple[tuple[Feature, ...], ...] = (
-    (
-        Feature("road", SCENE, 0, 0.15, 1.0, 0.2),
-        Feature("pass", FLANK, 0, 0.2, 1.6, 0.1),
-        Feature("bridge", SCENE, 2, 0.15, 1.2, 0.1),
-        Feature("town", SCENE, 0, 0.25, 1.1, 0.4),
-        Feature("city", CENTRE, 0, 0.25, 1.3, 0.6),
-    ),
-    (
+LAYOUTS: dict[int, tuple[Feature, ...]] = {
+    1: (
         Feature("crossing", SCENE, 0, 0.3, 1.1, 0.1),
         Feature("water_intake", SCENE, 1, 0.2, 1.2, 0.1),
         Feature("villages", SCENE, 0, 0.5, 1.2, 0.4),
     ),
-    (
+    2: (
         Feature("television", CAPITAL, 0, 0.1, 1.1, 0.1),
         Feature("airport", CAPITAL, 0, 0.15, 1.2, 0.1),
         Feature("city", LARGEST, 0, 0.3, 1.0, 0.6),
         Feature("government_quarter", CAPITAL, 0, 0.45, 1.3, 0.6),
     ),
-    (
+    3: (
         Feature("valley", SCENE, 0, 0.15, 1.8, 0.4),
         Feature("pass", SCENE, 1, 0.15, 1.8, 0.1),
         Feature("crossing", SCENE, 0, 0.15, 1.3, 0.2),
         Feature("city", CENTRE, 0, 0.2, 1.1, 0.8),
         Feature("capital", CAPITAL, 0, 0.35, 1.3, 0.7),
     ),
-    (
+    4: (
         Feature("barracks", CAPITAL, 0, 0.2, 1.2, 0.1),
         Feature("television", CAPITAL, 0, 0.15, 1.1, 0.1),
         Feature("airport", CAPITAL, 0, 0.15, 1.2, 0.1),
         Feature("government_quarter", CAPITAL, 0, 0.5, 1.3, 0.4),
     ),
-)
-"""The layouts of a war, a border clash, unrest, an insurgency and a coup, with locations in the order they are contested."""
-OF_COUPS = 4
+}
+"""The layouts of a border clash, unrest, an insurgency and a coup by `LAYOUT_OF`, with locations in the order of contest."""
+OF_CLASHES, OF_COUPS = 1, 4
 INHABITANTS = {"capital": 800_000.0, "city": 250_000.0, "town": 60_000.0, "valley": 60_000.0, "villages": 20_000.0}
 """Default population by kind of location. Set by judgement."""
 GATES = ("crossing", "corridor", "pass")
@@ -143,6 +129,8 @@ class Site(NamedTuple):
     behind: int = -1
     inhabitants: float = 0.0
     piece: str | None = None
+    km: float = 0.0
+    landing: bool = False
 
     @property
     def number(self) -> int:
@@ -150,18 +138,76 @@ class Site(NamedTuple):
         return hash_id(self.id)
 
 
-def sites_of(scenario: ScenarioView, crisis: CrisisEffect) -> tuple[Site, ...]:
-    """Return the locations of a scripted crisis: those that it names, or else the default layout for its kind."""
-    country = crisis.country or crisis.target
-    state = scenario.states[country]
-    if not crisis.places:
-        scene = scene_in(scenario.states, country, attacker_of(scenario, crisis))
-        return default_sites(country, state, LAYOUTS[layout_of(crisis.kind)], scene)
-    names = [*crisis.places]
-    return tuple(
-        written_site(name, entry, capital_coordinates(state), names.index(entry.behind) if entry.behind else -1)
-        for name, entry in crisis.places.items()
-    )
+def sites_of(scenario: ScenarioView, crisis: CrisisEffect, *, has_capital: bool = True) -> tuple[Site, ...]:
+    """Return the locations of a scripted crisis: those that it names, or else a front or the layout for its kind.
+
+    A kind of crisis without a fight has none by default. `has_capital` is as for `front_sites`.
+    """
+    name = crisis.country or crisis.target
+    state = scenario.states[name]
+    if crisis.places:
+        return written_sites(crisis.places, capital_coordinates(state))
+    if crisis.kind == "aggression":
+        country, group = Country(scenario.states, name), scenario.actors.get(crisis.by or "")
+        origin = group.base if group is not None and group.base not in (None, name) else attacker_of(scenario, crisis)
+        sites = front_sites(country, country.front(origin), has_capital=has_capital)
+        # Only the rules of a fight for land know distances.
+        return sites if crisis.aim in (None, "land") else tuple(site._replace(behind=-1, km=0.0) for site in sites)
+    layout = LAYOUTS.get(layout_of(crisis.kind), ())
+    return default_sites(name, state, layout, scene_in(scenario.states, name, attacker_of(scenario, crisis)))
+
+
+def front_sites(country: Country, front: Front, *, has_capital: bool = True) -> tuple[Site, ...]:
+    """Return the locations of a front: its axes from the border inland, then any airfield in the rear.
+
+    Without `has_capital`, the government may still sit elsewhere, so the capital counts as an ordinary city.
+    """
+    main = front.axes[0].towns
+    links: dict[str, tuple[int, float, float]] = {}
+    for axis in front.axes:
+        for before, id in zip((None, *axis.towns), axis.towns, strict=False):
+            worth = OBJECTIVE_WORTH if id == main[-1] else STAGE_WORTH if id in main else SECOND_AXIS_WORTH / len(axis.towns)
+            links[id] = (-1, axis.km, worth) if before is None else (len(links) - 1, country.km(before, id), worth)
+    wanted = {*links}
+    links.setdefault(front.landing, (len(main) - 1, country.km(main[-1], front.landing), REAR_WORTH))
+    total, sites = math.fsum(worth for *_, worth in links.values()), []
+    for id, (behind, km, worth) in links.items():
+        town = country.towns[id]
+        kind = "city" if id == country.capital or (town.inhabitants or 0.0) >= CITY else "town"
+        kind = "capital" if id == country.capital and has_capital else kind
+        sites.append(
+            Site(
+                f"{id}-{kind}", town.name, kind, town.at, worth / total, COVER[town.terrain], HABITS[kind].people, False,
+                wanted=id in wanted, behind=behind, km=max(1, round(km)), landing=id == front.landing,
+                inhabitants=INHABITANTS[kind] if town.inhabitants is None else town.inhabitants,
+            )
+        )  # fmt: skip
+    return tuple(sites)
+
+
+def circles_in(behind: Mapping[str, str | None]) -> Iterator[list[str]]:
+    """Yield each circle of places that lie behind each other, beginning with the one that is listed first."""
+    seen: set[str] = set()
+    for name in behind:
+        chain = [name]
+        while (before := behind.get(chain[-1])) is not None and before not in chain:
+            chain.append(before)
+        if before == name and name not in seen:
+            seen.update(chain)
+            yield chain
+
+
+def written_sites(places: Mapping[str, PlaceEntry], capital: At) -> tuple[Site, ...]:
+    """Build the locations that a crisis names. A circle, of which `check` warns, is opened at its first place."""
+    behind = {name: entry.behind for name, entry in places.items()}
+    behind |= {circle[0]: None for circle in circles_in(behind)}
+    sites = []
+    for name, entry in places.items():
+        before = behind[name]
+        site = written_site(name, entry, capital, -1 if before is None else [*places].index(before))
+        straight = 0 if before is None else round(km_between(site.at, places[before].at or capital))
+        sites.append(site._replace(km=straight if entry.km is None else entry.km))
+    return tuple(sites)
 
 
 def attacker_of(scenario: ScenarioView, crisis: CrisisEffect) -> str | None:
@@ -180,7 +226,7 @@ def is_against_government(crisis: CrisisEffect) -> bool:
 
 
 def layout_of(kind: str) -> int:
-    """Return the index in `LAYOUTS` for a kind of crisis."""
+    """Return the key in `LAYOUTS` for a kind of crisis, or 0 if it has no layout."""
     from sim.vocab import kinds
 
     return words.LAYOUT_OF[kinds.CRISIS_KINDS.index(kind)]
@@ -212,52 +258,36 @@ def name_of(name: str, entry: PlaceEntry) -> Mapping[Any, str]:
     return entry.name or {"en": name.replace("_", " ").replace("-", " ").title()}
 
 
-def scene_in(states: Mapping[str, StateView], target: str, enemy: str | None) -> Scene:
-    """Choose where in the target state a fight takes place.
+def scene_in(states: Mapping[str, StateView], target: str, enemy: str | None) -> int:
+    """Choose the town of the target state at which a layout begins, and return its index in `towns`.
 
-    Against a neighbour it is the town closest to one of the enemy's; a flank town must be closer to the enemy than the capital
-    is, and closer to the enemy than to any other neighbour. Against a non-neighbour it is the town closest to the enemy's
-    capital. Without an enemy it is the first `restive` town, or else the one farthest from the capital.
+    Against a neighbour it is the town closest to one of the enemy's. Against a non-neighbour it is the town closest to the
+    enemy's capital. Without an enemy it is the first `restive` town, or else the one farthest from the capital.
     """
     state, towns = states[target], [*states[target].towns.values()]
     if len(towns) < 2:
-        return Scene()
+        return 0
     if enemy is None or enemy == target or enemy not in states:
         ways = [-math.inf if town.restive else -distance_degrees(town.at, capital_coordinates(state)) for town in towns]
-        return Scene(ways.index(min(ways)))
-    if enemy not in state.neighbours and target not in states[enemy].neighbours:
-        ways = [distance_degrees(town.at, capital_coordinates(states[enemy])) for town in towns]
-        return Scene(ways.index(min(ways)))
-
-    @cache
-    def way_to(name: str, here: At) -> float:
-        return min(
-            distance_degrees(here, at)
-            for at in (capital_coordinates(states[name]), *(one.at for one in states[name].towns.values()))
-        )
-
-    neighbours = [name for name, other in states.items() if name in state.neighbours or target in other.neighbours]
-    first, *others = sorted(range(len(towns)), key=lambda town: way_to(enemy, towns[town].at))
-    apart = (town for town in others if FLANKS[0] < distance_degrees(towns[first].at, towns[town].at) <= FLANKS[1])
-    facing = (town for town in apart if way_to(enemy, towns[town].at) <= min(way_to(name, towns[town].at) for name in neighbours))
-    return Scene(
-        first, next((town for town in facing if way_to(enemy, towns[town].at) < way_to(enemy, capital_coordinates(state))), None)
-    )
-
-
-def most_scenes(states: Mapping[str, StateView]) -> int:
-    """Return an upper bound on the number of scenes: one per town, plus one with a flank on each side of each border."""
-    borders = {frozenset((name, other)) for name, state in states.items() for other in state.neighbours}
-    flanks = sum(len(states[name].towns) > 1 for border in borders for name in border if name in states)
-    return flanks + sum(len(state.towns) or 1 for state in states.values())
+        return ways.index(min(ways))
+    theirs = [capital_coordinates(states[enemy])]
+    if enemy in state.neighbours or target in states[enemy].neighbours:
+        theirs += [town.at for town in states[enemy].towns.values()]
+    return min((distance_degrees(town.at, at), index) for index, town in enumerate(towns) for at in theirs)[1]
 
 
 def most_grounds(states: Mapping[str, StateView]) -> int:
-    """Return an upper bound on the number of grounds for generated crises."""
-    return most_scenes(states) * len(LAYOUTS) + len(states) * words.RISING_SCENES
+    """Return an upper bound on the number of grounds for generated crises, from the pairs of a scene and a front."""
+    borders = {pair for name, state in states.items() for other in state.neighbours for pair in ((name, other), (other, name))}
+    neighbours, pairs = Counter(name for name, _ in borders), 0
+    for name, state in states.items():
+        # A distant enemy takes an approach, or else enters at the scene's town, at the capital or at a front town.
+        ways = sum(map(len, state.approaches.values())) + 1 + bool(state.towns) + len(state.front_towns)
+        pairs += min(len(states), 1 + neighbours[name] + ways * (len(state.towns) or 1))
+    return pairs * words.LAYOUTS + len(states) * words.RISING_SCENES
 
 
-def rising_scene(state: StateView, day: int) -> Scene:
+def rising_scene(state: StateView, day: int) -> int:
     """Choose where a generated rising without a state sponsor begins on a day (an ordinal).
 
     It is one of the `restive` towns or, if none is marked, one of the half of the towns that is farther from the capital.
@@ -265,19 +295,18 @@ def rising_scene(state: StateView, day: int) -> Scene:
     towns = [*state.towns.values()]
     remote = sorted(range(len(towns)), key=lambda town: -distance_degrees(towns[town].at, capital_coordinates(state)))
     choices = [index for index, town in enumerate(towns) if town.restive] or remote[: (len(towns) + 1) // 2] or [0]
-    return Scene(choices[day % words.RISING_SCENES % len(choices)])
+    return choices[day % words.RISING_SCENES % len(choices)]
 
 
-def default_sites(state_id: str, state: StateView, layout: tuple[Feature, ...], scene: Scene) -> tuple[Site, ...]:
+def default_sites(state_id: str, state: StateView, layout: tuple[Feature, ...], scene: int) -> tuple[Site, ...]:
     """Place a layout's locations at a state's towns. A state without towns has them all in its capital."""
     capital = (f"{state_id}-capital", dict(state.capital.name), capital_coordinates(state))
     towns = towns_of(state) or [capital]
-    first = towns[scene.town]
+    first = towns[scene]
     region = [town for town in towns if distance_degrees(first[2], town[2]) <= REGION]
     around = sorted(region, key=lambda town: distance_degrees(first[2], town[2]))
     rows = {
         SCENE: around,
-        FLANK: around[1:] + around if scene.flank is None else [towns[scene.flank]],
         CENTRE: [town for town in region if town is not first] or region,
         CAPITAL: [capital],
         LARGEST: towns,
@@ -311,8 +340,12 @@ def site_at(feature: Feature, town: str, name: Mapping[Any, str], at: At) -> Sit
 
 
 def sites_anywhere(state_id: str, state: StateView) -> Iterator[Site]:
-    """Yield every location that any layout may have in a state: each kind at each town and at the capital."""
-    features = {feature.kind: feature for layout in LAYOUTS for feature in layout}
+    """Yield a location with the id and name of each that a front or a layout may have in a state."""
+    # A war in a save of 0.5.0 or earlier also has a road and a bridge.
+    kinds = dict.fromkeys((*(feature.kind for layout in LAYOUTS.values() for feature in layout), *OF_TOWNS, "road", "bridge"))
+    features = {kind: Feature(kind, SCENE, 0, *HABITS[kind][:3]) for kind in kinds}
+    for id, entry in state.front_towns.items():
+        yield from (site_at(features[kind], id, entry.name, entry.at) for kind in ("city", "town"))
     capital = (f"{state_id}-capital", dict(state.capital.name), capital_coordinates(state))
     for town in (capital, *towns_of(state)):
         yield from (site_at(feature, *town) for feature in features.values())
@@ -333,65 +366,3 @@ def aim_of(crisis: CrisisEffect) -> int:
     if crisis.kind == "unrest" and crisis.aim == "power" and crisis.troops == "crowd":
         return words.PROTEST
     return 0 if crisis.aim is None else words.AIMS.index(crisis.aim)
-
-
-def fill_grounds(setting: "Setting", scenario: ScenarioView, names: NameIndex, scripted: tuple[CrisisEffect, ...]) -> None:
-    """Fill the grounds: scripted crises in script order, then each layout at each scene of each state."""
-    for row, crisis in enumerate(scripted):
-        setting.grounds[row] = (
-            aim_of(crisis),
-            names.place("actors", crisis.by) if crisis.by in names.actors else -1,
-            is_against_government(crisis),
-            0 if crisis.ends is None else words.OUTCOMES.index(crisis.ends),
-            crisis.united,
-            crisis.modest,
-            crisis.aged_ruler,
-            crisis.minority,
-            crisis.enough,
-            words.BY_KIND if crisis.fire is None else crisis.fire,
-            crisis.men or 0.0,
-            crisis.holders or 0.0,
-            0.0 if crisis.troops is None else words.SKILLS[words.TROOPS.index(crisis.troops)],
-            crisis.cause or 0.0,
-            crisis.loyalty or 0.0,
-            0 if crisis.country is None else 1 + names.place("states", crisis.country),
-        )
-        write_sites(setting, names, row, sites_of(scenario, crisis))
-    row = len(scripted)
-    for target, (name, state) in enumerate(scenario.states.items()):
-        scenes = [scene_in(scenario.states, name, enemy) for enemy in scenario.states]
-        distinct = sorted(dict.fromkeys(scenes), key=scenes[target].__eq__)  # its own comes last, before those of risings
-        firsts = {scene: row + order * len(LAYOUTS) for order, scene in enumerate(distinct)}
-        setting.fronts["ground"][target] = [firsts[scene] for scene in scenes]
-        risings = [(rising_scene(state, day), LAYOUTS[words.RISING_LAYOUT]) for day in range(words.RISING_SCENES)]
-        written: dict[tuple[Scene, tuple[Feature, ...]], int] = {}
-        for scene, layout in (*product(firsts, LAYOUTS), *risings):
-            against = layout is LAYOUTS[OF_COUPS]
-            setting.grounds[row] = (0, -1, against, 0, False, False, False, False, 1.0, words.BY_KIND, 0.0, 0.0, 0.0, 0.0, 0.0, 0)
-            if (earlier := written.setdefault((scene, layout), row)) == row:
-                write_sites(setting, names, row, default_sites(name, state, layout, scene))
-            else:
-                setting.ground_places[row] = setting.ground_places[earlier]
-            row += 1
-
-
-def write_sites(setting: "Setting", names: NameIndex, row: int, sites: tuple[Site, ...]) -> None:
-    """Write the locations of one ground."""
-    setting.ground_places["behind"][row] = -1
-    for index, site in enumerate(sites):
-        setting.ground_places[row, index] = (
-            site.number,
-            words.PLACE_KINDS.index(site.kind),
-            *site.at,
-            site.status,
-            site.wanted,
-            site.kept,
-            site.behind,
-            words.GATE if site.gate else words.LANDING if site.kind in LANDINGS else words.NO_USE,
-            site.worth,
-            site.cover,
-            site.people,
-            site.inhabitants,
-            names.place("pieces", site.piece) if site.piece in names.pieces else -1,
-            0.0 if site.behind < 0 else round(words.KM_A_DEGREE * distance_degrees(site.at, sites[site.behind].at)),
-        )

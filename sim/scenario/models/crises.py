@@ -7,6 +7,8 @@ from pydantic import Field, model_validator
 from sim.scenario.models.common import CrisisKind, Day, Identifier, Positive, Quantity, Share, Strict, Text
 from sim.vocab import theatre as words
 
+LONGEST_LINK = 5000
+"""The most km that a scenario may state for a link of a front."""
 At = Annotated[
     tuple[Annotated[float, Field(ge=-180, le=180)], Annotated[float, Field(ge=-90, le=90)]],
     Field(strict=False, description="longitude and latitude in degrees"),
@@ -45,11 +47,30 @@ class Located(Strict):
         return self.at[1]
 
 
-class TownEntry(Strict):
-    """A town of a state. List the largest first. Crises that name no places are fought over these towns."""
+class FrontTownEntry(Strict):
+    """A town that only invasions are fought over. One at the capital's position describes the capital."""
 
     name: Text
     at: At
+    inhabitants: Positive | None = Field(None, description="its population in an invasion; from 100,000 it is a city")
+    terrain: Literal["flat", "rolling", "rugged"] = Field("flat", description="the ground around it, which covers its defenders")
+    airfield: bool = Field(False, description="whether allies can land there; they always can at the capital")
+
+
+class AxisEntry(Strict):
+    """A way by which an invader advances from a border or coast."""
+
+    km: Annotated[float, Field(ge=1, le=LONGEST_LINK)] = Field(description="distance from the border or coast to the first town")
+    via: list[Identifier] = Field(
+        min_length=1,
+        max_length=words.PLACES,
+        description="ids from the state's `towns` or `front_towns`, or `capital`, from the border inland",
+    )
+
+
+class TownEntry(FrontTownEntry):
+    """A town of a state. List the largest first. Crises that name no places are fought over these towns."""
+
     restive: bool = Field(
         False,
         description="risings without a state sponsor start at such a town; if none is marked, far from the capital",
@@ -72,6 +93,9 @@ class PlaceEntry(Strict):
     piece: Identifier | None = Field(None, description="the map piece that goes to the side holding this place at the end")
     inhabitants: Positive | None = Field(None, description="population of the place")
     behind: Identifier | None = Field(None, description="the place that must be taken before this one can be reached")
+    km: Annotated[float, Field(ge=0, le=LONGEST_LINK)] | None = Field(
+        None, description="distance from the place in `behind` (by default the straight line), or else from the border (0)"
+    )
 
 
 class ActorEntry(Strict):

@@ -9,7 +9,7 @@ from typing import Protocol
 from sim.scenario.models.charters import Charter
 from sim.scenario.models.clauses import ClauseEntry
 from sim.scenario.models.common import Strict, Text
-from sim.scenario.models.crises import ActorEntry, TownEntry
+from sim.scenario.models.crises import ActorEntry, AxisEntry, FrontTownEntry, TownEntry
 
 
 class CapitalView(Protocol):
@@ -34,6 +34,10 @@ class StateView(Protocol):
     def neighbours(self) -> Sequence[str]: ...
     @property
     def towns(self) -> Mapping[str, TownEntry]: ...
+    @property
+    def front_towns(self) -> Mapping[str, FrontTownEntry]: ...
+    @property
+    def approaches(self) -> Mapping[str, Sequence[AxisEntry]]: ...
 
 
 class OrganisationView(Protocol):

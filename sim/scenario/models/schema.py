@@ -33,7 +33,7 @@ from sim.scenario.models.common import (
 )
 from sim.scenario.models.common import Coded as Coded
 from sim.scenario.models.common import first_day_of as first_day_of
-from sim.scenario.models.crises import ActorEntry, At, CrisisEffect, Located, TownEntry
+from sim.scenario.models.crises import ActorEntry, At, AxisEntry, CrisisEffect, FrontTownEntry, Located, TownEntry
 from sim.scenario.models.effects import Effect
 from sim.scenario.models.endings import EndingEntry, IndicatorEntry
 from sim.scenario.models.facts import FactEntry
@@ -83,6 +83,13 @@ class StateEntry(Strict):
     appears: Day | None = Field(None, description="first day of a state that does not exist from the start")
     towns: dict[Identifier, TownEntry] = Field(
         default_factory=dict, description="largest first; crises that specify no places are fought here"
+    )
+    front_towns: dict[Identifier, FrontTownEntry] = Field(
+        default_factory=dict, description="further towns for invasions, which no other crisis, card or condition uses"
+    )
+    approaches: dict[Identifier, list[AxisEntry]] = Field(
+        default_factory=dict,
+        description="by neighbour, the main axis of an invasion and perhaps a second; under `sea`, one axis for each coast",
     )
     flag: FlagEntry | None = Field(
         None, description="its flag; defaults to the flag of the country with this code, or else a plain shield with its letters"
@@ -335,8 +342,8 @@ Dotted = Annotated[str, AfterValidator(_dotted)]
 class Scenario(Strict):
     """A whole scenario."""
 
-    format: Literal[2, 3, 4, 5, 6] = Field(
-        description="version of this file format: write 6. Older files still load, and `article4 upgrade` rewrites them"
+    format: Literal[2, 3, 4, 5, 6, 7] = Field(
+        description="version of this file format: write 7. Older files still load, and `article4 upgrade` rewrites them"
     )
     id: Identifier = Field(description="with `extends`, by default the name of the file or folder")
     title: Text = Field(description="with `extends`, by default its id")

@@ -7,15 +7,15 @@ import pytest
 
 from sim.game.session import Game
 from sim.gui.app import App
-from sim.gui.map import bases
 from sim.gui.map.adapter import marks
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.scenario.base_sites import towns, towns_in
 
 
 def test_towns_are_found_in_a_name_in_its_order():
-    assert bases.towns_in("102nd base, Gyumri and Yerevan") == [bases.towns()["Gyumri"], bases.towns()["Yerevan"]]
-    assert bases.towns_in("Russian troops in Armenia before the base") == []
-    assert bases.towns_in("Kantonment") == [], "only whole words are names of towns"
+    assert towns_in("102nd base, Gyumri and Yerevan") == [towns()["Gyumri"], towns()["Yerevan"]]
+    assert towns_in("Russian troops in Armenia before the base") == []
+    assert towns_in("Kantonment") == [], "only whole words are names of towns"
 
 
 @pytest.fixture
@@ -42,7 +42,7 @@ def placed(tmp_path, monkeypatch):
 def test_signs_stand_at_their_towns_and_not_on_a_capital(placed):
     at, capital = placed("real-timeline", date(2004, 6, 1))
     for id, town in (("baikonur", "Baikonur"), ("sevastopol", "Sevastopol"), ("georgian-bases", "Batumi"), ("gabala", "Gabala")):
-        assert math.dist(at[id], bases.towns()[town]) < 0.3, id
+        assert math.dist(at[id], towns()[town]) < 0.3, id
     assert at["kant"][0] > capital["kant"][0], "east of Bishkek"
     assert all(math.dist(at[id], capital[id]) > 0.5 for id in at)
     assert len(set(at.values())) == len(at)

@@ -9,10 +9,10 @@ from gate.cases import MULTI_FILE_SCENARIOS
 from sim.game.core.snapshot import Snapshot
 from sim.game.session import Game
 from sim.gui.map.adapter import FIGHTS, border_between, crisis_location, marks, scene_of_the_fight, with_places
-from sim.gui.map.bases import towns
 from sim.gui.map.marker_anchors import far, land_at, owned, spot_in
 from sim.gui.map.modes import ModeResult
 from sim.gui.map.territory import Territory
+from sim.scenario.base_sites import towns
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.vocab.theatre import STATUSES
