@@ -107,17 +107,9 @@ def lethality(world: WorldRows, setting: SettingRows, theatre: int) -> float:
 
 
 @rule
-def apply_casualties(world, setting, theatre, formation, days):
-    """Record a formation's casualties and the associated civilian deaths. Return the troops lost."""
+def record_losses(world: WorldRows, setting: SettingRows, theatre: int, formation: FormationRow, lost: float) -> None:
+    """Count the dead among a formation's losses, and the civilians who die with them."""
     contest, place = world.theatres[theatre], world.theatre_places[theatre, formation.stood]
-    if contest.is_front == 1 and not is_engaged(formation, place):
-        return 0.0
-    toll = ratio(place.toll1, place.men1) if formation.side == words.CHALLENGER else ratio(place.toll0, place.men0)
-    if toll == 0.0 and not is_pogrom(contest):
-        return 0.0  # no losses at this location
-    part = toll * BETWEEN_THE_LINES if formation.task == words.SEPARATE else toll
-    most = days * DAILY_LOSS * square_root(CORPS / max(1.0, formation.men))
-    lost = present(formation) * min(MOST_LOST, lethality(world, setting, theatre) * min(most, contest.fire * part))
     dead = KILLED * lost
     formation.lost += lost
     contest.dead += dead
@@ -130,7 +122,23 @@ def apply_casualties(world, setting, theatre, formation, days):
         contest.own_dead += dead if formation.opposes == 0 else 0.0
     elif formation.owner >= 0:  # a force's dead are shared among its contingents (`report_losses`)
         world.setbacks[formation.owner].soldiers_lost += dead
+
+
+@rule
+def apply_casualties(world, setting, theatre, formation, days):
+    """Record a formation's casualties and the associated civilian deaths. Return the troops lost."""
+    contest, place = world.theatres[theatre], world.theatre_places[theatre, formation.stood]
+    if contest.is_front == 1 and not is_engaged(formation, place):
+        return 0.0
+    toll = ratio(place.toll1, place.men1) if formation.side == words.CHALLENGER else ratio(place.toll0, place.men0)
+    if toll == 0.0 and not is_pogrom(contest):
+        return 0.0  # no losses at this location
+    part = toll * BETWEEN_THE_LINES if formation.task == words.SEPARATE else toll
+    most = days * DAILY_LOSS * square_root(CORPS / max(1.0, formation.men))
+    lost = present(formation) * min(MOST_LOST, lethality(world, setting, theatre) * min(most, contest.fire * part))
+    record_losses(world, setting, theatre, formation, lost)
     if formation.side == words.CHALLENGER and is_pogrom(contest):
+        spared = ratio(PROTECTION, PROTECTION + place.watch)
         contest.civilians += HUNTED * days * contest.level * contest.level * formation.men * place.people * spared
     return lost
 

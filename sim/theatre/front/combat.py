@@ -18,6 +18,7 @@ from sim.theatre.battle import (
 )
 from sim.theatre.front.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland
 from sim.theatre.front.opening import is_sought
+from sim.theatre.losses import record_losses
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import WEEK
@@ -31,7 +32,11 @@ OVERSTRETCH_KM = 600.0
 SLIPS_AWAY = 0.75
 """The share of the fighting that a rearguard avoids by giving ground."""
 OVERRUN = 0.3
-"""The largest share that is captured or scatters of the troops that stand their ground in a town when it falls."""
+"""The largest share that is lost of the troops that stand their ground in a town when it falls."""
+HIT_IN_ROUT = 0.3
+"""The share of those who are killed or wounded. The others are captured or scatter."""
+IN_STREETS = 0.4
+"""The pace of an attack through a town, relative to that on the road."""
 OCCUPIER_DIGS = 0.04
 """The entrenchment that an invader adds each day to a captured town. A third of the holder's army adds `DIGGING` to its own."""
 FORTUNE = 0.5
@@ -130,7 +135,8 @@ def attack(setting: SettingRows, place: TheatrePlaceRow, attacker: int, fortune:
     suffered, dealt = fought * defence * cover, fought * power / cover
     place.toll0 += dealt if is_invader else suffered
     place.toll1 += suffered if is_invader else dealt
-    return pace_at(setting, fortune * power / (1.0 + cover * defence)) / place.cover
+    km = pace_at(setting, fortune * power / (1.0 + cover * defence)) / place.cover
+    return km * IN_STREETS if is_besieged(place) else km
 
 
 @rule
@@ -152,15 +158,17 @@ def fight_on_line(world: WorldRows, setting: SettingRows, theatre: int, key: int
 @rule
 def change_hands(world: WorldRows, setting: SettingRows, theatre: int, index: int, winner: int) -> None:
     """Give a town to a side, which moves both sides' will. Losers that stood their ground there scatter, by the odds."""
-    place = world.theatre_places[theatre, index]
+    place, loser = world.theatre_places[theatre, index], world.theatre_sides[theatre, 1 - winner]
     rout = share(1.0 - ratio(cover_against(place, winner) * power_against(place, winner), power_against(place, 1 - winner)))
     for row in range(words.FORMATIONS):
         formation = world.formations[theatre, row]
         if formation.side == 1 - winner and formation.guest == 0 and formation.task != words.PATROL:
             if formation.stood == index and formation.arrives <= world.now[0].day and is_engaged(formation, place):
-                formation.men *= 1.0 - OVERRUN * rout
+                gone = OVERRUN * rout * formation.men
+                record_losses(world, setting, theatre, formation, HIT_IN_ROUT * gone)
+                loser.lost, loser.men, formation.men = loser.lost + HIT_IN_ROUT * gone, loser.men - gone, formation.men - gone
     stake = 2.0 * setting.parameters[0].will_place * place.worth  # elsewhere, two assaults take a place
-    win_ground(world.theatre_sides[theatre, 1 - winner], -stake)
+    win_ground(loser, -stake)
     win_ground(world.theatre_sides[theatre, winner], stake)
     place.has_fallen, place.dug = 1 if winner == words.CHALLENGER else 0, 0.0
     place.status = words.LOST if winner == words.CHALLENGER else words.CONTESTED

@@ -6,7 +6,7 @@ from sim.theatre.commitment import weigh_commitment
 from sim.theatre.front.axes import is_on_line
 from sim.theatre.front.combat import fight_on_line, form_line, move_line
 from sim.theatre.front.movement import follow_line, move_troops
-from sim.theatre.front.opening import cross_border
+from sim.theatre.front.opening import cross_border, is_first_onslaught
 from sim.theatre.front.peace import front_verdict, has_its_aim
 from sim.theatre.front.staff import direct_troops, order_attack
 from sim.theatre.losses import reckon
@@ -68,7 +68,7 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
     weigh_commitment(world, setting, theatre)
     sample_reaction(world, setting, theatre, key)
     if not keeps_standing_off(world, theatre):
-        if contest.turn == 0:
+        if is_first_onslaught(world, theatre):
             cross_border(world, theatre)
         direct_troops(world, setting, theatre)
         move_troops(world, setting, theatre)

@@ -3,9 +3,10 @@
 from sim.compiler import rarely_called, rule
 from sim.theatre.front.axes import TOWN_KM, depth_held, entry_of, length_of, line_through, next_inland
 from sim.theatre.marches import squared_distance
+from sim.theatre.prospects import COMMITTED_A_DAY
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
+from sim.vocab.calendar import NEVER, WEEK
 from sim.world.row_types import SettingRows, WorldRows
 
 PREPARED = 0.5
@@ -56,6 +57,13 @@ def is_next_target(world: WorldRows, theatre: int, index: int) -> bool:
     """Return True for a sector that the invader seeks and that begins at the border, or behind one that it holds in full."""
     before = world.theatre_places[theatre, index].behind
     return (before < 0 or world.theatre_places[theatre, before].gained >= 1.0) and is_sought(world, theatre, index)
+
+
+@rule
+def is_first_onslaught(world: WorldRows, theatre: int) -> bool:
+    """Return True in a war's first week, and for as long as a large invading army is still entering the battle."""
+    days = world.now[0].day - world.theatres[theatre].opened
+    return days < WEEK or days * COMMITTED_A_DAY < world.theatre_sides[theatre, words.CHALLENGER].start
 
 
 @rule

@@ -3,6 +3,7 @@
 from sim.compiler import rule
 from sim.theatre.front.axes import fallen_places, has_lost_capital, is_engaged, main_line
 from sim.theatre.front.combat import cover_against, share_at_front
+from sim.theatre.front.opening import is_first_onslaught
 from sim.theatre.front.plans import strength_by
 from sim.theatre.front.staff import CONFIDENT, has_halted
 from sim.theatre.outcome import DRAW_TALKS, ended_by_others, ripe_for_talks
@@ -91,9 +92,9 @@ def is_repulsed(world: WorldRows, theatre: int) -> bool:
     contest, invader = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER]
     if invader.men + invader.allied < 1.0:
         return True
-    if invader.target >= 0 or fallen_places(world, theatre) != 0:
+    if invader.target >= 0 or fallen_places(world, theatre) != 0 or is_first_onslaught(world, theatre):
         return False
-    is_out = contest.taken <= 0.0 and contest.turn >= words.DAILY
+    is_out = contest.taken <= 0.0
     return is_out or is_spent(invader) or is_outmatched(contest, world.theatre_sides[theatre, words.HOLDER], invader)
 
 

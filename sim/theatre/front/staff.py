@@ -3,7 +3,7 @@
 from sim.compiler import rule
 from sim.theatre.front.axes import flank_line, is_besieged, is_engaged, main_line
 from sim.theatre.front.combat import cover_against, fighting_power, power_against, with_support
-from sim.theatre.front.opening import is_sought
+from sim.theatre.front.opening import is_first_onslaught, is_sought
 from sim.theatre.front.plans import review_plan
 from sim.theatre.prospects import is_spent
 from sim.theatre.standoff import has_enough
@@ -68,11 +68,11 @@ def is_free_to_attack(world: WorldRows, theatre: int, formation: FormationRow, s
 
 @rule
 def order_attack(world: WorldRows, setting: SettingRows, theatre: int, side: int, index: int) -> None:
-    """Let a side's staff attack in a sector if the odds are better than even. In the first days, an invader needs only hope."""
+    """Let a side's staff attack in a sector if the odds are better than even. A first onslaught needs only to gain ground."""
     contest, place, is_invader = world.theatres[theatre], world.theatre_places[theatre, index], side == words.CHALLENGER
     strike, guard = (place.strike1, place.guard1) if is_invader else (place.strike0, place.guard0)
     defence, free = 1.0 + cover_against(place, side) * power_against(place, side), 0.0
-    needed = setting.parameters[0].assault_even * defence if is_invader and contest.turn < words.DAILY else defence
+    needed = setting.parameters[0].assault_even * defence if is_invader and is_first_onslaught(world, theatre) else defence
     may_attack = strike + guard > needed and (contest.offer >> side) & 1 == 0
     if may_attack and (not is_invader or (not has_halted(world, theatre) and has_ground_to_take(world, theatre, index))):
         for row in range(words.FORMATIONS):
