@@ -9,8 +9,16 @@ import polars as pl
 from sim import lab
 
 TOWNS = {f"town{i}": {"kind": "town", "at": [43.5 - 0.2 * i, 44.6], "status": "held" if i else "contested"} for i in range(4)}
+ROAD = {
+    "border": {"kind": "town", "at": [44.0, 45.0], "worth": 0.2},
+    "middle": {"kind": "town", "at": [43.1, 45.0], "worth": 0.2, "behind": "border"},
+    "capital": {"kind": "capital", "at": [42.0, 45.0], "worth": 0.4, "behind": "middle"},
+    "flank": {"kind": "town", "at": [44.0, 44.2], "worth": 0.2},
+}
+"""A main axis of 160 km, and a town on a second one."""
 FIGHTS = {
     "war": {"kind": "aggression", "by": "OST", "intensity": 0.7, "external": 1.0, "places": TOWNS},
+    "front": {"kind": "aggression", "by": "OST", "intensity": 0.7, "external": 1.0, "places": ROAD},
     "incursion": {"kind": "aggression", "by": "OST", "intensity": 0.5, "external": 1.0, "men": 5_000, "holders": 2_500},
     "clash": {"kind": "border_clash", "by": "OST", "intensity": 0.6, "delimited": False},
     "rising": {"kind": "insurgency", "aim": "power", "intensity": 0.8},

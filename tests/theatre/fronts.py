@@ -5,7 +5,7 @@ from functools import cache
 from tempfile import TemporaryDirectory
 
 import numpy as np
-from theatre.arena import arena, write_world
+from theatre.arena import ROAD, arena, write_world
 from theatre.rollouts import COLUMNS, foresee
 
 from sim.engine.run import Run
@@ -13,13 +13,6 @@ from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.vocab import theatre as words
 
-ROAD = {
-    "border": {"kind": "town", "at": [44.0, 45.0], "worth": 0.2},
-    "middle": {"kind": "town", "at": [43.1, 45.0], "worth": 0.2, "behind": "border"},
-    "capital": {"kind": "capital", "at": [42.0, 45.0], "worth": 0.4, "behind": "middle"},
-    "flank": {"kind": "town", "at": [44.0, 44.2], "worth": 0.2},
-}
-"""A main axis of 160 km, and a town on a second one."""
 OPENED = date(2000, 1, 10).toordinal()
 ALLY = words.FIRST[2]
 

@@ -100,6 +100,8 @@ def move_troops(world: WorldRows, setting: SettingRows, theatre: int) -> None:
         formation = world.formations[theatre, index]
         if formation.men <= 0.0 or formation.arrives > today:
             continue
+        if formation.arrives == today and formation.by_road > today and formation.deployment > 0:  # by air, where it is safe
+            formation.place = formation.stood = entry_of(world, theatre, formation.side)
         follow_line(world, theatre, formation)
         if formation.arrives < today or formation.stationed == 1:  # the day of landing is spent on unloading
             march(world, theatre, formation, setting.parameters[0].march_speed)

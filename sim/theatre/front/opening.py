@@ -9,7 +9,7 @@ from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER, WEEK
 from sim.world.row_types import SettingRows, WorldRows
 
-PREPARED = 0.5
+PREPARED = 0.3
 """The entrenchment with which a town at the border begins a war. An army that falls back gives it up. An assumption."""
 
 

@@ -14,7 +14,7 @@ from sim.vocab.arithmetic import share
 from sim.vocab.calendar import WEEK
 from sim.world.row_types import SettingRows, TheatreRow, WorldRows
 
-UNTENABLE = 1.1
+UNTENABLE = 1.2
 """The invader's odds, after cover, above which a staff falls back. It goes forward again at even odds. An assumption."""
 
 

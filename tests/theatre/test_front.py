@@ -1,0 +1,123 @@
+"""Fronts over written places: what makes one, its first day, the orders of governments, and what decides it."""
+
+import numpy as np
+import pytest
+from theatre.arena import ROAD, arena, defeats
+from theatre.fronts import OPENED, first_morning, road_war, set_odds, start_with
+
+from sim.compiler import call
+from sim.dynamics.escalation import change_course
+from sim.game.battles.battle import Battle
+from sim.game.session import Game
+from sim.orders.order import Order
+from sim.vocab import kinds
+from sim.vocab import theatre as words
+
+RUNS = 300
+
+
+def with_status(**statuses):
+    return {name: place | ({"status": statuses[name]} if name in statuses else {}) for name, place in ROAD.items()}
+
+
+@pytest.mark.parametrize(
+    ("fight", "crisis", "is_front"),
+    [
+        ("war", {"places": ROAD}, True),
+        ("war", {"places": with_status(border="lost", middle="held")}, True),
+        ("secession", {"places": ROAD}, True),
+        ("incursion", {}, True),
+        ("war", {}, False),
+        ("war", {"places": ROAD, "until": "2000-03-01", "ends": "held"}, False),
+        ("rising", {"places": ROAD}, False),
+        ("raid", {"places": ROAD}, False),
+    ],
+)
+def test_a_front_is_an_open_ended_fight_for_land_over_linked_places(fight, crisis, is_front):
+    assert first_morning(start_with(arena(fight, crisis))).space.world.theatres["is_front"][0] == is_front
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("border", words.STATUSES)
+@pytest.mark.parametrize("middle", words.STATUSES)
+@pytest.mark.parametrize(("odds", "outcomes"), [(8, {words.TERRITORY_LOST}), (0.1, {words.HELD_OUT, words.SETTLED})])
+def test_any_written_first_day_is_kept_and_then_the_stronger_side_wins(border, middle, odds, outcomes):
+    run = first_morning(start_with(arena("war", {"places": with_status(border=border, middle=middle)})))
+    world = run.space.world
+    assert [words.STATUSES[status] for status in world.theatre_places["status"][0, :2]] == [border, middle]
+    set_odds(world, 0, odds)
+    list(run.live(OPENED + 200))
+    assert world.theatres["outcome"][0] in outcomes
+
+
+@pytest.mark.parametrize(("odds", "is_accepted"), [(1.5, True), (0.6, False)])
+def test_a_ceasefire_does_not_stop_a_counter_attack(odds, is_accepted):
+    run = first_morning(start_with(arena("war", {"places": with_status(border="lost", middle="contested")})))
+    world = run.space.world
+    set_odds(world, 0, odds)
+    list(run.live(OPENED + 3))
+    call(change_course, world, run.setting, 0, kinds.STAND_DOWN, -1)
+    events = np.concatenate([drained.events for drained in run.live(OPENED + 200)])
+    assert kinds.E_CEASEFIRE_OFFERED in events["kind"]
+    assert (world.theatres["outcome"][0] == words.FROZEN_LINE) == is_accepted
+    assert kinds.E_CEASEFIRE in events["kind"] or not is_accepted
+
+
+def test_only_the_defender_chooses_a_plan_and_its_army_follows_it():
+    game = Game(road_war(), 1, ("SUD", "OST"))
+    game.advance(OPENED + 1 - game.day)
+    world = game.space.world
+    serial = int(world.theatres["crisis"][0])
+    assert [order.option for order in Battle(game, serial, "SUD").plans] == ["fight_forward", "fall_back"]
+    assert "only the defender" in game.give(Order("OST", "command", "fall_back", serial)).text
+    for option, goals in (("fall_back", [1, 0, 1]), ("fight_forward", [0, 0, 3])):
+        assert game.give(Order("SUD", "command", option, serial)) is None
+        game.advance(1)
+        assert world.formations["place"][0, : words.EACH_SIDE].tolist() == goals
+
+
+def lost(world):
+    return (defeats(world, RUNS) == 1.0).mean()
+
+
+def war(victim=None, attacker=None, **crisis):
+    return arena("war", {"places": ROAD, **crisis}, victim, attacker)
+
+
+@pytest.mark.extended
+def test_one_soldier_does_not_decide_but_overwhelming_odds_do():
+    few, before, after, many = (lost(war(men=men, holders=2_500)) for men in (2_000, 5_000, 5_001, 50_000))
+    assert abs(after - before) <= 0.05 and few <= 0.3 and many >= 0.9
+
+
+@pytest.mark.extended
+def test_a_wavering_army_keeps_fewer_towns_and_its_war_ends():
+    kept = {}
+    for loyalty in (0.2, 0.8):
+        start = start_with(war(men=30_000, holders=15_000, loyalty=loyalty))
+        for seed in range(100):
+            run = first_morning(start, seed)
+            list(run.live(OPENED + 700))
+            assert run.space.world.theatres["outcome"][0]
+            kept.setdefault(loyalty, []).append((run.space.world.places["lost"] == 0).sum())
+    assert np.mean(kept[0.2]) <= np.mean(kept[0.8]) - 0.3
+
+
+@pytest.mark.extended
+def test_quality_counts_on_either_side():
+    better = {"great_power": True, "gdp": 5 * 10**11}
+    assert lost(war(victim=better)) + 0.1 <= lost(war()) <= lost(war(attacker=better)) - 0.1
+
+
+@pytest.mark.extended
+def test_a_stationed_corps_counts_but_neither_ten_soldiers_nor_a_distant_corps():
+    def with_corps(personnel, home):
+        world = war()
+        members = {"NRD": {"dues_share": 0.6}, "WES": {"dues_share": 0.2}, "SUD": {"dues_share": 0.2}}
+        world["organisations"]["PACT"]["members"] = members
+        corps = {"organisation": "PACT", "owner": "NRD", "name": "Corps", "force": "force", "readiness": 0.9}
+        world["units"] = {"corps": {**corps, "personnel": personnel, "home": home}} if personnel else {}
+        return lost(world)
+
+    none, there, ten, far = with_corps(0, "SUD"), with_corps(46_000, "SUD"), with_corps(10, "SUD"), with_corps(46_000, "WES")
+    assert there <= none - 0.15 and max(abs(ten - none), abs(far - none)) <= 0.05
