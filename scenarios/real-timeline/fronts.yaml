@@ -43,6 +43,8 @@ states:
   KAZ:
     front_towns:
       saryagash: {name: Saryagash, at: [69.17, 41.46], inhabitants: 25000}
+      kazygurt: {name: Kazygurt, at: [69.39, 41.76], inhabitants: 15000, terrain: rolling}
+      zhetysay: {name: Zhetysay, at: [68.33, 40.78], inhabitants: 36000}
       petropavl: {name: Petropavl, at: [69.15, 54.87], inhabitants: 200000, airfield: true}
       kokshetau: {name: Kokshetau, at: [69.4, 53.28], inhabitants: 150000, airfield: true}
       astana: {name: Astana, at: [71.47, 51.12], inhabitants: 850000, airfield: true}
@@ -57,7 +59,7 @@ states:
       zhanaozen: {name: Zhanaozen, at: [52.86, 43.34], inhabitants: 100000}
       zhetybay: {name: Zhetybay, at: [52.08, 43.59], inhabitants: 12000}
     approaches:
-      UZB: [{km: 3, via: [saryagash, shymkent, taraz]}]
+      UZB: [{km: 3, via: [saryagash, kazygurt, shymkent]}, {km: 14, via: [zhetysay]}]
       RUS: [{km: 47, via: [petropavl, kokshetau, astana]}, {km: 108, via: [pavlodar, ekibastuz]}]
       CHN: [{km: 27, via: [zharkent, shelek, almaty]}, {km: 11, via: [dostyk, usharal]}]
       KGZ: [{km: 4, via: [korday, uzynagash, almaty]}, {km: 12, via: [taraz]}]
@@ -67,10 +69,8 @@ states:
       kyzyl-kiya: {name: Kyzyl-Kiya, at: [72.13, 40.26], inhabitants: 32000, terrain: rugged}
       kara-suu: {name: Kara-Suu, at: [72.87, 40.69], inhabitants: 27000, terrain: rolling}
       uzgen: {name: Uzgen, at: [73.3, 40.77], inhabitants: 49000, terrain: rugged}
-      tokmok: {name: Tokmok, at: [75.3, 42.84], inhabitants: 71000, terrain: rugged}
       kant: {name: Kant, at: [74.85, 42.89], inhabitants: 23000, terrain: rolling, airfield: true}
       bishkek: {name: Bishkek, at: [74.6, 42.88], inhabitants: 900000, terrain: rolling}
-      kara-balta: {name: Kara-Balta, at: [73.85, 42.81], inhabitants: 48000, terrain: rugged}
       at-bashy: {name: At-Bashy, at: [75.8, 41.17], inhabitants: 16000, terrain: rugged}
       naryn: {name: Naryn, at: [75.99, 41.43], inhabitants: 41000, terrain: rugged}
       balykchy: {name: Balykchy, at: [76.19, 42.46], inhabitants: 43000, terrain: rolling}
@@ -78,7 +78,7 @@ states:
     approaches:
       TJK: [{km: 6, via: [batken, kyzyl-kiya, osh]}, {km: 13, via: [isfana]}]
       UZB: [{km: 2, via: [kara-suu, osh]}, {km: 3, via: [jalal-abad, uzgen]}]
-      KAZ: [{km: 3, via: [tokmok, kant, bishkek]}, {km: 28, via: [kara-balta]}]
+      KAZ: [{km: 9, via: [kant, bishkek]}, {km: 29, via: [talas]}]
       CHN: [{km: 63, via: [at-bashy, naryn, balykchy, bishkek]}, {km: 45, via: [sary-tash]}]
   TJK:
     front_towns:
@@ -101,8 +101,6 @@ states:
       lgov: {name: Lgov, at: [35.28, 51.63], inhabitants: 24000}
       nalchik: {name: Nalchik, at: [43.62, 43.5], inhabitants: 240000, terrain: rugged, airfield: true}
       mineralnye-vody: {name: Mineralnye Vody, at: [43.14, 44.21], inhabitants: 75000, terrain: rolling, airfield: true}
-      sochi: {name: Sochi, at: [39.73, 43.6], inhabitants: 330000, terrain: rugged, airfield: true}
-      tuapse: {name: Tuapse, at: [39.08, 44.11], inhabitants: 64000, terrain: rolling}
       derbent: {name: Derbent, at: [48.29, 42.07], inhabitants: 110000, terrain: rolling}
       izberbash: {name: Izberbash, at: [47.86, 42.57], inhabitants: 42000}
       smolensk: {name: Smolensk, at: [32.04, 54.78], inhabitants: 330000, airfield: true}
@@ -118,7 +116,6 @@ states:
       pogranichny: {name: Pogranichny, at: [131.38, 44.41], inhabitants: 10000, terrain: rolling}
       ussuriysk: {name: Ussuriysk, at: [131.95, 43.8], inhabitants: 160000, airfield: true}
       vladivostok: {name: Vladivostok, at: [131.87, 43.11], inhabitants: 600000, airfield: true}
-      bikin: {name: Bikin, at: [134.25, 46.81], inhabitants: 20000, terrain: rolling}
       khabarovsk: {name: Khabarovsk, at: [135.08, 48.48], inhabitants: 620000, airfield: true}
       ust-luga: {name: Ust-Luga, at: [28.28, 59.66], inhabitants: 2000}
       gatchina: {name: Gatchina, at: [30.13, 59.58], inhabitants: 90000}
@@ -129,11 +126,11 @@ states:
       artyom: {name: Artyom, at: [132.19, 43.36], inhabitants: 100000, terrain: rolling, airfield: true}
     approaches:
       UKR: [{km: 35, via: [belgorod, oboyan, kursk]}, {km: 14, via: [sudzha, lgov]}]
-      GEO: [{km: 29, via: [vladikavkaz, nalchik, mineralnye-vody]}, {km: 28, via: [sochi, tuapse]}]
+      GEO: [{km: 29, via: [vladikavkaz, nalchik, mineralnye-vody]}]
       AZE: [{km: 35, via: [derbent, izberbash, makhachkala]}]
       BLR: [{km: 59, via: [smolensk, vyazma, moscow]}, {km: 37, via: [klintsy, bryansk]}]
       KAZ: [{km: 12, via: [troitsk, chelyabinsk, yekaterinburg]}, {km: 19, via: [isilkul, omsk]}]
-      CHN: [{km: 18, via: [pogranichny, ussuriysk, vladivostok]}, {km: 16, via: [bikin, khabarovsk]}]
+      CHN: [{km: 18, via: [pogranichny, ussuriysk, vladivostok]}, {km: 37, via: [khabarovsk]}]
       sea:
         - {km: 2, via: [ust-luga, gatchina, saint-petersburg]}
         - {km: 1, via: [novorossiysk, krymsk, krasnodar]}

@@ -436,7 +436,7 @@ states:
       ulan-ude: {name: {en: Ulan-Ude, ru: Улан-Удэ}, at: [107.6, 51.8], inhabitants: 360000, terrain: rolling, airfield: true}
       pskov: {name: {en: Pskov, ru: Псков}, at: [28.3, 57.8], inhabitants: 210000, airfield: true}
       vyborg: {name: {en: Vyborg, ru: Выборг}, at: [28.7, 60.7], inhabitants: 79000}
-      yuzhno-kurilsk: {name: {en: Yuzhno-Kurilsk, ru: Южно-Курильск}, at: [145.9, 44.0]}
+      yuzhno-kurilsk: {name: {en: Yuzhno-Kurilsk, ru: Южно-Курильск}, at: [145.9, 44.0], inhabitants: 7000, airfield: true}
     front_towns:
       bagrationovsk: {name: {en: Bagrationovsk, ru: Багратионовск}, at: [20.64, 54.39], inhabitants: 6500}
       gusev: {name: {en: Gusev, ru: Гусев}, at: [22.2, 54.59], inhabitants: 29000}
@@ -453,9 +453,7 @@ states:
       sortavala: {name: {en: Sortavala, ru: Сортавала}, at: [30.71, 61.71], inhabitants: 21000}
       kyakhta: {name: {en: Kyakhta, ru: Кяхта}, at: [106.45, 50.36], inhabitants: 18000, terrain: rolling}
       gusinoozyorsk: {name: {en: Gusinoozyorsk, ru: Гусиноозёрск}, at: [106.5, 51.28], inhabitants: 24000, terrain: rolling}
-      korsakov: {name: {en: Korsakov, ru: Корсаков}, at: [142.78, 46.63], inhabitants: 35000}
-      yuzhno-sakhalinsk: {name: {en: Yuzhno-Sakhalinsk, ru: Южно-Сахалинск}, at: [142.74, 46.95],
-        inhabitants: 200000, terrain: rugged, airfield: true}
+      golovnino: {name: {en: Golovnino, ru: Головнино}, at: [145.52, 43.74], inhabitants: 100}
     approaches:
       POL: [{km: 2, via: [bagrationovsk, kaliningrad]}, {km: 26, via: [gusev, chernyakhovsk]}]
       LTU: [{km: 2, via: [sovetsk, gvardeysk, kaliningrad]}, {km: 31, via: [gusev, chernyakhovsk]}]
@@ -463,7 +461,7 @@ states:
       EST: [{km: 24, via: [kingisepp, gatchina, saint-petersburg]}, {km: 1, via: [pechory, pskov]}]
       FIN: [{km: 26, via: [vyborg, sestroretsk, saint-petersburg]}, {km: 33, via: [sortavala]}]
       MNG: [{km: 4, via: [kyakhta, gusinoozyorsk, ulan-ude]}]
-      JPN: [{km: 2, via: [korsakov, yuzhno-sakhalinsk]}]
+      JPN: [{km: 1, via: [golovnino, yuzhno-kurilsk]}]
   CHN:
     towns:
       erenhot: {name: {en: Erenhot, ru: Эрэн-Хото}, at: [112.0, 43.7], inhabitants: 16000, airfield: true}

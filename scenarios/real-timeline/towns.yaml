@@ -45,7 +45,7 @@ states:
       osh: {name: Osh, at: [72.8, 40.5], inhabitants: 320000, terrain: rugged, airfield: true}
       jalal-abad: {name: Jalal-Abad, at: [73.0, 40.9], inhabitants: 120000, terrain: rugged}
       karakol: {name: Karakol, at: [78.4, 42.5]}
-      talas: {name: Talas, at: [72.2, 42.5]}
+      talas: {name: Talas, at: [72.2, 42.5], inhabitants: 40000, terrain: rugged}
       batken: {name: Batken, at: [70.8, 40.1], restive: true, inhabitants: 28000, terrain: rugged}
       isfana: {name: Isfana, at: [69.5, 39.8], restive: true, inhabitants: 34000, terrain: rugged}
   TJK:

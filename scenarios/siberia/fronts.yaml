@@ -14,14 +14,14 @@ states:
   SIB:
     front_towns:
       taonan: {name: Taonan, at: [122.78, 45.33], inhabitants: 110000}
-      dalai: {name: Dalai, at: [124.3, 45.5], inhabitants: 93000}
+      daan: {name: Da'an, at: [124.3, 45.5], inhabitants: 93000}
       harbin: {name: Harbin, at: [126.65, 45.75], inhabitants: 5200000, airfield: true}
       ulanhot: {name: Ulanhot, at: [122.08, 46.08], inhabitants: 170000}
       nakhodka: {name: Nakhodka, at: [132.87, 42.82], inhabitants: 150000, terrain: rolling}
       artyom: {name: Artyom, at: [132.19, 43.36], inhabitants: 100000, terrain: rolling, airfield: true}
       vladivostok: {name: Vladivostok, at: [131.87, 43.11], inhabitants: 600000, airfield: true}
     approaches:
-      IMC: [{km: 43, via: [taonan, dalai, harbin]}, {km: 85, via: [ulanhot, qiqihar]}]
+      IMC: [{km: 43, via: [taonan, daan, harbin]}, {km: 85, via: [ulanhot, qiqihar]}]
       sea: [{km: 3, via: [nakhodka, artyom, vladivostok]}]
   DOM:
     front_towns:

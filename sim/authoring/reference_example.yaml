@@ -31,6 +31,10 @@ states:
     lift: 4
     towns:
       millford: {name: Millford, at: [39, 52], restive: true}
+    front_towns:
+      saltby: {name: Saltby, at: [38, 51.5], inhabitants: 40000, terrain: rolling, airfield: true}
+    approaches:
+      sea: [{km: 2, via: [saltby, millford, capital]}]
     flag: {bands: [white, light-blue, white]}
     government:
       regime: democracy

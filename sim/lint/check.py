@@ -18,8 +18,8 @@ from sim.scenario.merging.removals import LEFT_OUT, mapping_entries
 from sim.scenario.models.card_logic.card_events import is_in_trigger_event
 from sim.utils.gc_control import gc_paused
 
-OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused")
-"""Findings that are suppressed in a parent's files: its flags are its own concern, even if a child removes their readers."""
+OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused", "unusable-approach")
+"""Findings that are suppressed in a parent's files: a child may remove the readers of its flags, or the towns of its axes."""
 
 
 OF_A_SPAN = ("event-cannot-fire", "condition-always-true", "goal-never-holds", "card-never-dealt")

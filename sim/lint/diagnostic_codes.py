@@ -463,6 +463,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
     ),
     CodeInfo("land-of-two", "meaning", "a map piece is assigned to two states", "assign it to only one"),
     CodeInfo("unknown-place-name", "meaning", "dated names of a place that the scenario lacks", "use the place's English name"),
+    CodeInfo("circular-places", "meaning", "places lie behind each other in a circle", "remove `behind` from the first of them"),
+    CodeInfo("unusable-approach", "meaning", "no front can use a side, axis or town in `approaches`", "correct or remove it"),
     CodeInfo("shift-of-nothing", "meaning", "an effect that changes nothing", "give it an amount, or remove it"),
     CodeInfo(
         "amends-nothing",

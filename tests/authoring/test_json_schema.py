@@ -256,5 +256,5 @@ def test_a_repeated_subschema_is_written_once_and_keeps_its_descriptions():
 
 
 def test_only_a_scenario_that_extends_another_may_omit_its_id_and_title():
-    assert is_valid("format: 6\nextends: tutorial")
-    assert not is_valid("format: 6\ninclude: [states.yaml]")
+    assert is_valid("format: 7\nextends: tutorial")
+    assert not is_valid("format: 7\ninclude: [states.yaml]")

@@ -36,7 +36,7 @@ def draw_front(panel: Axes, sites: Sequence[Site], main: int) -> None:
         if site.landing:
             panel.plot(*site.at, "o", markersize=13, fillstyle="none", color="blue")
         label = f"{site.name['en']} {site.km:.0f} km"
-        panel.annotate(label, site.at, (0, -14 if index % 2 else 8), textcoords="offset points", ha="center", size=8)
+        panel.annotate(label, site.at, (7, 2), textcoords="offset points", size=8, rotation=20, in_layout=False)
     points = np.array([site.at for site in sites])
     x, y = (points.min(axis=0) + points.max(axis=0)) / 2
     squeeze = math.cos(math.radians(y))

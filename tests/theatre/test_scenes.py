@@ -37,38 +37,9 @@ def towns_fought_at(kind: str, target: str, enemy: str | None, *overrides: str) 
         ("UZB", "AFG", "Termez"), ("UZB", "KGZ", "Andijan"), ("ARM", "AZE", "Sisian"), ("ARM", "TUR", "Gyumri"),
     ],
 )  # fmt: skip
-@pytest.mark.parametrize("kind", ["aggression", "border_clash", "insurgency"])
+@pytest.mark.parametrize("kind", ["border_clash", "insurgency"])
 def test_an_enemy_comes_by_the_town_that_is_nearest_to_him(kind, target, enemy, first):
     assert towns_fought_at(kind, target, enemy)[0] == first
-
-
-def test_a_war_in_the_caucasus_is_not_fought_for_saint_petersburg():
-    assert set(towns_fought_at("aggression", "RUS", "GEO")) == {"Vladikavkaz", "Makhachkala"}
-
-
-@pytest.mark.parametrize(
-    ("target", "enemy", "flank"),
-    [("RUS", "UKR", "Rostov-on-Don"), ("UKR", "RUS", "Luhansk"), ("ARM", "AZE", "Goris"), ("RUS", "CHN", "Blagoveshchensk")],
-)
-def test_a_war_has_a_second_way_in_where_the_front_is_long(target, enemy, flank):
-    assert towns_fought_at("aggression", target, enemy)[1] == flank
-
-
-FACING = {
-    ("rostov", "UKR"), ("luhansk", "RUS"), ("brest", "UKR"), ("kyzylorda", "UZB"), ("almaty", "KGZ"), ("karakol", "KAZ"),
-    ("turkmenabat", "UZB"), ("beylagan", "ARM"),
-}  # fmt: skip
-"""Towns whose regions lie on the border, or on the line of contact, with a state (general knowledge)."""
-INLAND = {("kandahar", "IRN"), ("diyarbakir", "GEO")}
-"""Flanks that are wrong: they face Pakistan and Syria, which this world has not. Neither pair has a dispute to fight over."""
-
-
-def test_flanks_lie_on_the_border_with_that_enemy_as_far_as_towns_can_tell():
-    """Uzbekistan came into Kazakhstan at Almaty, and Tajikistan into Kyrgyzstan at Jalal-Abad."""
-    states = load("real-timeline").scenario.states
-    scenes = {(name, enemy): scene_in(states, name, enemy) for name in states for enemy in states}
-    flanks = {([*states[name].towns][one.flank], enemy) for (name, enemy), one in scenes.items() if one.flank is not None}
-    assert flanks == FACING | INLAND
 
 
 def test_a_rising_begins_at_the_restive_town_else_far_from_the_capital():
@@ -85,7 +56,7 @@ def test_the_places_of_a_scene_lie_together(world):
     states = load(world).scenario.states
     for name, state in states.items():
         for scene in {scene_in(states, name, enemy) for enemy in states}:
-            for layout in LAYOUTS:
+            for layout in LAYOUTS.values():
                 sites = zip(layout, default_sites(name, state, layout, scene), strict=True)
                 there = [site.at for feature, site in sites if feature.where == SCENE]
                 assert all(distance_degrees(*two) <= 2.1 * REGION for two in combinations(there, 2)), name

@@ -38,6 +38,7 @@ from sim.lint.passes.names import (
     verdicts_of_players,
 )
 from sim.lint.passes.outcomes import presumed_outcomes
+from sim.lint.passes.fronts import circular_places, unusable_approaches
 from sim.lint.passes.place_names import unknown_dated_places
 from sim.lint.passes.policies import rulers_without_policy
 from sim.lint.passes.presumptions import cards_with_empty_claims, undeclared_presumptions
@@ -104,6 +105,8 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     payments_to_oneself,
     lands_of_the_map,
     unknown_dated_places,
+    circular_places,
+    unusable_approaches,
     land_of_two_states,
     swapped_capitals,
     swapped_points,

@@ -6,6 +6,7 @@ straight lines, and all constants are set by judgement.
 
 import math
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 from sim.scenario.models.crises import At
@@ -60,6 +61,15 @@ def km_between(first: At, second: At) -> float:
     return int(1000.0 * words.KM_A_DEGREE * math.hypot(east, first[1] - second[1]) + 0.5) / 1000.0
 
 
+@lru_cache(maxsize=2048)
+def _km_to_nearest(at: At, points: tuple[At, ...]) -> float:
+    return min(km_between(at, point) for point in points)
+
+
+def _points_of(state: StateView) -> tuple[At, ...]:
+    return (state.capital.longitude, state.capital.latitude), *(town.at for town in state.towns.values())
+
+
 class Country:
     """The towns of one state, and the ways into it."""
 
@@ -80,6 +90,7 @@ class Country:
                 if towns := tuple(ids[id] for id in way.via if id in ids):
                     km = way.km if way.via[0] in ids else way.km + TOWN_DEPTH
                     self.approaches.setdefault(side, []).append(Axis(km, towns))
+        self._beyond = {side: _points_of(states[side]) for side in self.approaches if side in states}
         self._fronts: dict[tuple[Axis, ...], Front] = {}
 
     def front(self, enemy: str | None) -> Front:
@@ -103,21 +114,27 @@ class Country:
         other = self.states[enemy]
         home = (other.capital.longitude, other.capital.latitude)
         if enemy in self.states[self.name].neighbours or self.name in other.neighbours:
-            return self._axes_facing([home, *(town.at for town in (*other.towns.values(), *other.front_towns.values()))])
+            return self._axes_facing((*_points_of(other), *(town.at for town in other.front_towns.values())))
         if not self.approaches:
             return [self._axis_from(min(self.towns, key=lambda town: km_between(home, self.towns[town].at)))]
 
         def distance(axis: Axis) -> float:
             return km_between(home, self.towns[axis.towns[0]].at)
 
-        ways = [(min(map(distance, axes[:2])), axes[:2]) for side, axes in self.approaches.items() if side != SEA]
+        def remoteness(side: str) -> float:
+            # A border is long, so the distance to the country beyond it counts as much as that to its first town.
+            entry = distance(self.approaches[side][0])
+            return entry + (_km_to_nearest(home, self._beyond[side]) if side in self._beyond else entry)
+
+        border = min((side for side in self.approaches if side != SEA), key=remoteness, default=None)
+        ways = [] if border is None else [(distance(self.approaches[border][0]), self.approaches[border][:2])]
         if SEA in other.approaches or not other.approaches or not ways:
             ways += [(OVERLAND * distance(axis), [axis]) for axis in self.approaches.get(SEA, ())]
         return min(ways)[1]
 
-    def _axes_facing(self, theirs: Sequence[At]) -> list[Axis]:
+    def _axes_facing(self, theirs: tuple[At, ...]) -> list[Axis]:
         """Return the axis from the town nearest to a neighbour's, and a second town if that is nearly as exposed."""
-        gaps = {id: min(km_between(town.at, at) for at in theirs) for id, town in self.towns.items()}
+        gaps = {id: _km_to_nearest(town.at, theirs) for id, town in self.towns.items()}
         first, *others = sorted(gaps, key=gaps.__getitem__)
         main = self._axis_from(first, gaps[first])
         limit = min(gaps[first] + 2.0 * TOWN_DEPTH, gaps[main.towns[-1]])
