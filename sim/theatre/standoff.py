@@ -5,7 +5,8 @@ troops come, it ends as the fight would have ended.
 """
 
 from sim.compiler import rarely_called, rule
-from sim.theatre.commitment import engaged_by
+from sim.theatre.commitment import engaged_by, is_being_raised
+from sim.theatre.front.axes import has_lost_capital
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -65,10 +66,7 @@ def is_mustering(world: WorldRows, contest: TheatreRow) -> bool:
     for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
         if deployment.serial > 0 and deployment.crisis == contest.crisis and deployment.instrument != kinds.PEACEKEEPERS:
-            is_at_home = deployment.stage == kinds.MOBILISING or deployment.stage == kinds.MOVING
-            for state in range(world.states.shape[0]):
-                is_at_home = is_at_home and world.contingents[force, state].route == 0
-            if is_at_home:
+            if is_being_raised(world, force):
                 return side_helped(contest) == words.HOLDER
     return False
 
@@ -79,6 +77,8 @@ def awaits_allies(world: WorldRows, theatre: int) -> bool:
     contest = world.theatres[theatre]
     if contest.offer == words.BOTH_OFFER:  # a ceasefire that both governments have asked for waits for nobody
         return False
+    if has_lost_capital(world, theatre):  # the council still answers, but its troops would be too late
+        return contest.reacts_on != 0
     return contest.reacts_on != 0 or world.now[0].day < first_relief(world, theatre) < NEVER or is_mustering(world, contest)
 
 
@@ -140,7 +140,7 @@ def keeps_standing_off(world: WorldRows, theatre: int) -> bool:
             return False
         if awaits_allies(world, theatre):
             return True
-        if is_relieved(world, theatre) and contest.offer != words.BOTH_OFFER:
+        if is_relieved(world, theatre) and contest.offer != words.BOTH_OFFER and not has_lost_capital(world, theatre):
             contest.standoff, holder.will = words.RUNNING, max(holder.will, holder.cause)
             return False
     contest.outcome = contest.standoff
