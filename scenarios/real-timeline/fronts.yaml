@@ -180,7 +180,7 @@ states:
       akhaltsikhe: {name: Akhaltsikhe, at: [42.98, 41.64], inhabitants: 17000, terrain: rugged}
       poti: {name: Poti, at: [41.67, 42.14], inhabitants: 41000}
     approaches:
-      RUS: [{km: 25, via: [gori, mtskheta, tbilisi]}, {km: 8, via: [zugdidi, kutaisi]}]
+      RUS: [{km: 63, via: [gori, mtskheta, tbilisi]}, {km: 76, via: [zugdidi, kutaisi]}]
       ARM: [{km: 24, via: [marneuli, tbilisi]}]
       AZE: [{km: 22, via: [rustavi, tbilisi]}]
       TUR: [{km: 15, via: [akhaltsikhe, gori, tbilisi]}, {km: 12, via: [batumi, poti]}]

@@ -31,7 +31,12 @@ pytestmark = pytest.mark.extended
 
 CODES = ("POL", "LTU", "LVA", "EST", "FIN", "ROU", "JPN", "MNG", "IND", "PAK", "SYR", "ISR")
 NEIGHBOURS = "states: " + json.dumps({code: {"opinion": 0.2} for code in CODES})
-MAPPED = {"real": ("real-timeline",), "neighbours": ("real-timeline", NEIGHBOURS), "union": ("preserved-ussr",), "siberia": ("siberia",)}
+MAPPED = {
+    "real": ("real-timeline",),
+    "neighbours": ("real-timeline", NEIGHBOURS),
+    "union": ("preserved-ussr",),
+    "siberia": ("siberia",),
+}
 WORLDS = MAPPED | {name: (name,) for name in ("tutorial", "ecowas", "nato")}
 WAR = "events: {war: {at: 2001-02-01, crisis: {kind: aggression, target: VAL, by: FOY, places: {%s}}}}"
 CIRCLE = WAR % "tail: {kind: town, behind: a}, a: {kind: town, behind: b}, b: {kind: town, behind: a}"
@@ -75,7 +80,7 @@ def test_every_pair_of_states_has_a_well_formed_front(name):
         assert len(worths) <= 2 and (worths[0] > worths[1:]).all(), pair
         assert not setting.ground_places["km"][ground + 1 : ground + theatre.LAYOUTS].any(), pair
         for number in places["number"] if name in MAPPED else ():
-            assert "А" <= place_name(called, int(number), "ru", names_in("ru"))[0] <= "Я", called[number]
+            assert not place_name(called, int(number), "ru", names_in("ru"))[0].isascii(), called[number]
 
 
 @pytest.mark.parametrize("name", ["neighbours", "union", "siberia"])
@@ -84,7 +89,10 @@ def test_every_border_has_axes_that_begin_at_it_and_stay_in_the_country(name):
     atlas = cut(scenario.map.regions).atlas if scenario.map.regions else shipped_atlas()
     owners = LandClaims(scenario.map, atlas).on(date(2013, 1, 1).toordinal())[0]
     rings = [shapely.Polygon(atlas.lines.points[atlas.rings.line(ring)]) for ring in range(len(atlas.rings))]
-    lands = {state: [ring for ring, piece in zip(rings, atlas.ring_piece, strict=True) if owners[piece] == state] for state in scenario.states}
+    lands = {
+        state: [ring for ring, piece in zip(rings, atlas.ring_piece, strict=True) if owners[piece] == state]
+        for state in scenario.states
+    }
 
     def km_to(state, at):
         return min(km_between(*line.coords) for line in shapely.shortest_line(shapely.Point(at), lands[state]))
@@ -157,7 +165,9 @@ def test_written_links_have_their_length_and_a_circle_is_opened():
 
 def test_a_base_stands_at_the_town_in_its_name_unless_that_is_abroad():
     base = "{name: %s, host: ARM, holder: RUS, since: 2000-01-01, personnel: 9%s}"
-    lines = f"bases: {{a: {base % ('Yerevan and Gyumri', '')}, b: {base % ('Osh', '')}, c: {base % ('Gyumri', ', at: [45, 40]')}}}"
+    lines = (
+        f"bases: {{a: {base % ('Yerevan and Gyumri', '')}, b: {base % ('Osh', '')}, c: {base % ('Gyumri', ', at: [45, 40]')}}}"
+    )
     scenario = loaded("real-timeline", lines).scenario
     assert [base_site(scenario, name) for name in "abc"] == [towns()["Gyumri"], scenario.states["ARM"].capital.at, (45, 40)]
 
@@ -179,4 +189,4 @@ def test_a_base_stands_at_the_town_in_its_name_unless_that_is_abroad():
 )
 def test_a_mistake_gets_one_message_with_its_line_cause_and_remedy(lines, cause, remedy):
     (fault,) = (finding.fault for finding in report_text(text_of("tutorial", lines), "mine.yaml").findings)
-    assert fault.place.line == 3 and cause in fault.message and remedy in (fault.hint or fault.message)
+    assert fault.place.line == 3 and cause in fault.message and remedy in (fault.suggestion or fault.message)

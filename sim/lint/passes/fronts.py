@@ -5,8 +5,8 @@ from sim.lint.finding import CERTAIN
 from sim.lint.map_regions import lands
 from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.models.battlefields import circles_in
-from sim.scenario.models.fronts import CAPITAL_ID, SEA, SAME_PLACE, km_between
 from sim.scenario.models.crises import At
+from sim.scenario.models.fronts import CAPITAL_ID, SAME_PLACE, SEA, km_between
 from sim.scenario.reader.document import KeyPath
 
 

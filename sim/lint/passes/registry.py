@@ -17,6 +17,7 @@ from sim.lint.passes.effects import clauses_without_use, effects_of_nothing
 from sim.lint.passes.endings import endings_that_never_hold
 from sim.lint.passes.events import always_true_conditions, dead_events, unused_own
 from sim.lint.passes.fonts import letters_without_font
+from sim.lint.passes.fronts import circular_places, unusable_approaches
 from sim.lint.passes.goals import goals_that_never_hold
 from sim.lint.passes.impossible_effects import effects_ruled_out
 from sim.lint.passes.lands import (
@@ -38,7 +39,6 @@ from sim.lint.passes.names import (
     verdicts_of_players,
 )
 from sim.lint.passes.outcomes import presumed_outcomes
-from sim.lint.passes.fronts import circular_places, unusable_approaches
 from sim.lint.passes.place_names import unknown_dated_places
 from sim.lint.passes.policies import rulers_without_policy
 from sim.lint.passes.presumptions import cards_with_empty_claims, undeclared_presumptions
