@@ -15,7 +15,6 @@ include:
   - threads.yaml
   - states.yaml
   - towns.yaml
-  - fronts.yaml
   - pairs.yaml
   - disputes.yaml
   - organisations.yaml
@@ -24,6 +23,7 @@ include:
   - memberships.yaml
   - observers.yaml
   - nato.yaml
+  - fronts.yaml   # after all states are declared, since their first mention sets their order
   - crises.yaml
   - pressures.yaml
   - hindsight.yaml
