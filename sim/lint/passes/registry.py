@@ -17,6 +17,7 @@ from sim.lint.passes.effects import clauses_without_use, effects_of_nothing
 from sim.lint.passes.endings import endings_that_never_hold
 from sim.lint.passes.events import always_true_conditions, dead_events, unused_own
 from sim.lint.passes.fonts import letters_without_font
+from sim.lint.passes.fronts import circular_places, unusable_approaches
 from sim.lint.passes.goals import goals_that_never_hold
 from sim.lint.passes.impossible_effects import effects_ruled_out
 from sim.lint.passes.lands import (
@@ -104,6 +105,8 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     payments_to_oneself,
     lands_of_the_map,
     unknown_dated_places,
+    circular_places,
+    unusable_approaches,
     land_of_two_states,
     swapped_capitals,
     swapped_points,
