@@ -32,7 +32,8 @@ WORDS_ONLY = (kinds.E_NO_APPEAL, kinds.E_SPOKE, kinds.E_MEDIATED)
 OF_A_CRISIS = (kinds.E_CRISIS_OPENED, kinds.E_CEASEFIRE, *ENDS, *WORDS_ONLY)
 """Kinds whose subject is the serial of a crisis, and which are folded with it."""
 GRAVE = (
-    kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD, kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_OWN_HELP_REFUSED, *CAPTURES,
+    kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD, kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_OWN_HELP_REFUSED,
+    *CAPTURES,
 )  # fmt: skip
 """Kinds that, like an escalation, make a crisis more than routine, however few die."""
 BEGAN = Message("{text}; the fighting began in {year}")

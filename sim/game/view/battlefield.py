@@ -265,7 +265,7 @@ class Battlefield:
 
     @property
     def assumption(self) -> str:
-        """What an outlook assumes while a council, its members or its patron have yet to answer; otherwise empty."""
+        """What an outlook assumes while a council or its patron has yet to answer; otherwise empty."""
         world, serial = self._world, self.battle.serial
         motions = world.proposals[(world.proposals["crisis"] == serial) & (world.proposals["stage"] == kinds.PROPOSAL_OPEN)]
         forces = world.deployments[(world.deployments["crisis"] == serial) & (world.deployments["serial"] > 0)]
@@ -274,9 +274,7 @@ class Battlefield:
             return Message("The leading power has yet to decide on its own help; this forecast allows for either answer.")
         if deals.RENEWAL in motions["business"]:
             return Message("The council has yet to renew the mandate; this forecast allows for either answer.")
-        if kinds.MOBILISING in forces["stage"]:
-            return Message("The allies have yet to name their contingents; this forecast allows for any answer.")
-        is_awaited = len(motions) > 0 or self._theatre["reacts_on"] == NEVER
+        is_awaited = len(motions) > 0 or (self._theatre["reacts_on"] == NEVER and kinds.MOBILISING not in forces["stage"])
         if is_awaited and self.is_ruled_out:
             return Message("The council may yet grant lesser help; this forecast allows for it.")
         return Message("The council has yet to answer; this forecast allows for any answer.") if is_awaited else ""
