@@ -76,7 +76,7 @@ def test_the_table_the_screen_and_the_map_agree_with_the_chronicle(capsys):
 
 
 def test_places_at_one_point_are_drawn_apart_and_their_names_stay_text(capsys):
-    what_if(road(MARKUP, "Long " * 15, "戦" * 40, "Fourth", "Fifth") | {"men": 200_000})
+    what_if(road(*(MARKUP + rest for rest in ("", " Long" * 12, "戦" * 40, " 4", " 5"))) | {"men": 200_000})
     assert MARKUP in screen(capsys, "batch", "mine.yaml", "--runs", 3)
     (front,) = assert_true_of_the_tables(OUT).fronts
     assert all(math.dist(first.place["at"], second.place["at"]) > 26 for first, second in combinations(front.towns, 2))
@@ -92,6 +92,15 @@ def test_each_added_front_has_a_map_even_if_it_outlasts_the_run(capsys):
     crises = pl.read_parquet(OUT / "crises.parquet")
     assert crises.filter(event="war1", outcome="running")["advance"].min() > 0
     assert crises.filter(event="war2")["advance"].is_null().all()
+
+
+def test_a_war_that_is_chosen_has_a_map_with_the_towns_of_its_time(capsys):
+    options = {name: {"title": name, "do": [{"war": {"from": "RUS", "on": "KAZ"}}]} for name in ("strike", "invade")}
+    event = {"at": "1995-05-01", "do": [{"choice": {"state": "RUS", "title": "War?", "options": options}}]}
+    Path("mine.yaml").write_text(json.dumps({"format": 6, "extends": "real-timeline", "events": {"war": event}}))
+    screen(capsys, "batch", "mine.yaml", "--runs", 3)
+    (front,) = assert_true_of_the_tables(OUT).fronts
+    assert [town.place["is_capital"] for town in front.towns if town.name == "Akmola"] == [False]
 
 
 def test_a_place_is_named_by_its_date_its_language_and_its_event():

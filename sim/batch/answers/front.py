@@ -35,15 +35,25 @@ def _km(distance: float) -> str:
     return f"{words.roughly(distance)} km"
 
 
+def _depth(town: Town, towns: list[Town]) -> int:
+    """Return the number of places between the border and a town."""
+    depth = 0
+    while town.place["behind"] >= 0 and depth < len(towns):
+        town, depth = towns[town.place["behind"]], depth + 1
+    return depth
+
+
 def _sentence(counts: Data, towns: list[Town], noun: str) -> str:
-    """Return the median advance, the place that falls most often, and the capital or else the one that falls least often."""
+    """Return the median advance, the last place that usually falls, and the capital or else the next place to fall."""
     median = counts["median"]
     advance = f"usually advances about {_km(median)}" if round(median) else "usually gains no ground"
     held = [town for town in towns if not town.place["starts_lost"]]
-    falling = sorted((town for town in held if town.falls), key=lambda town: -town.falls)
+    falling = sorted((town for town in held if town.falls), key=lambda town: (-town.falls, _depth(town, towns)))
     if not falling:
         return f"The invader {advance}, and captures no place."
-    first, last = falling[0], next((town for town in held if town.place["is_capital"]), falling[-1])
+    usual = [town for town in falling if town.falls > 0.5] or falling[:1]
+    first = max(usual, key=lambda town: (town.place["is_capital"], _depth(town, towns)))
+    last = [*(town for town in held if town.place["is_capital"]), *falling[len(usual) :], first][0]
     text = sentence_case(f"{first.name} falls {words.in_runs(first.falls, noun)}")
     if last is not first:
         text += f", and {last.name} in {f'{percentage(last.falls)} %' if last.falls else 'none'}"

@@ -405,7 +405,7 @@ def _place_texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[
     """Yield the names of capitals, towns and written places, and the dated names of any of them."""
     for name, state in scenario.states.items():
         yield ("places", f"{name}/{name}-capital"), state.capital.name
-        yield from ((("places", f"{name}/{key}"), town.name) for key, town in state.towns.items())
+        yield from ((("places", f"{name}/{key}"), town.name) for key, town in {**state.front_towns, **state.towns}.items())
     for name, event in scenario.events.items():
         for crisis in (event.crisis, *bodies(event.do)):
             if isinstance(crisis, CrisisEffect):

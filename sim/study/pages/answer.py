@@ -106,10 +106,11 @@ def _bar(shares: Sequence[Share]) -> str:
 
 def _front(front: Front, is_titled: bool) -> str:
     """Return the map of a front, beside the same figures as a table."""
+    has_landing = any(town.place["is_landing"] for town in front.towns)
     notes = (
         "The red part of a circle shows how often the place falls, even if the peace returns it.",
-        "Arrows are the axes of attack, and dotted roads are never reached.",
-        "A blue ring marks where allies land." * any(town.place["is_landing"] for town in front.towns),
+        "Arrows are the axes of attack.",
+        "A blue ring marks where allies land." if has_landing else "Allies land at the invader's objective.",
         "Places that would hide each other are drawn apart." * front.map["is_spread"],
         "Map data: Natural Earth." if front.map["paths"] else "The scenario's map gives this state no land here.",
     )

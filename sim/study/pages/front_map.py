@@ -53,10 +53,8 @@ def draw_front(front: Front) -> str:
     for town in front.towns:
         end, behind = town.place["at"], town.place["behind"]
         if start := front.towns[behind].place["at"] if behind >= 0 else town.place["attacked_from"]:
-            is_reached = behind < 0 or front.towns[behind].falls > 0.0 or front.towns[behind].place["starts_lost"]
-            parts.append(
-                _arrow(start, end, 1.0 if behind < 0 else _lost(front.towns[behind])) if is_reached else _road(start, end)
-            )
+            share = 1.0 if behind < 0 else _lost(front.towns[behind])
+            parts.append(_arrow(start, end, share) if town.place["is_sought"] else _road(start, end))
             taken += [Box(*_between(start, end, step / 16), 6, 6) for step in range(17)]
     taken += [Box(*town.place["at"], 3 * RADIUS, 3 * RADIUS) for town in front.towns]
     parts += [*_labels(front.towns, taken), *map(_pie, front.towns), _scale(front.map["km_a_unit"])]
