@@ -2,7 +2,7 @@
 
 from sim.compiler import rule
 from sim.theatre.allied_forces import bring_home
-from sim.theatre.front.axes import entry_of
+from sim.theatre.axes import entry_of
 from sim.theatre.marches import is_in_reach
 from sim.theatre.recorded_end import open_end
 from sim.theatre.setup import clear_formation, own_skill

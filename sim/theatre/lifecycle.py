@@ -2,10 +2,10 @@
 
 from sim.compiler import rule
 from sim.theatre.allied_forces import lose_patience, report_losses
+from sim.theatre.axes import fallen_places
 from sim.theatre.briefing import brief
 from sim.theatre.consequences import apply_theatre_consequences
 from sim.theatre.entry_points import hold_back
-from sim.theatre.front.axes import fallen_places
 from sim.theatre.front.chronicle import log_advance, log_capture
 from sim.theatre.front.peace import imposed_end
 from sim.theatre.outcome import count_places

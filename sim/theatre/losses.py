@@ -1,8 +1,8 @@
 """Attrition in one turn: casualties, civilian deaths, recruits and rest, and each side's strength for the next assault."""
 
 from sim.compiler import entry, rule
+from sim.theatre.axes import is_engaged
 from sim.theatre.battle import EVEN, believed_troops, power_of, present, troops_by
-from sim.theatre.front.axes import is_engaged
 from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import clamp, ratio, share, square_root

@@ -1,8 +1,8 @@
 """Record what a fight has cost its sides, for the conditions that ask about it later."""
 
 from sim.compiler import rule
+from sim.theatre.axes import TOWN_KM, depth_held
 from sim.theatre.consequences import final_status
-from sim.theatre.front.axes import is_besieged
 from sim.theatre.losses import KILLED
 from sim.theatre.prospects import share_taken
 from sim.vocab import theatre as words
@@ -22,7 +22,7 @@ def record_setbacks(world: WorldRows, theatre: int) -> None:
         for location in range(world.places.shape[0]):
             if is_same_place(world, location, theatre, index):
                 status, place = final_status(world, theatre, index), world.theatre_places[theatre, index]
-                is_spared = contest.is_front == 1 and status == words.CONTESTED and not is_besieged(place)
+                is_spared = contest.is_front == 1 and status == words.CONTESTED and depth_held(place) > 0.5 * TOWN_KM
                 world.places[location].lost = 0 if status == words.HELD or is_spared else 1
     if holder < 0:
         return

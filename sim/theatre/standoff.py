@@ -5,8 +5,8 @@ troops come, it ends as the fight would have ended.
 """
 
 from sim.compiler import rarely_called, rule
+from sim.theatre.axes import has_lost_capital
 from sim.theatre.commitment import engaged_by, is_being_raised
-from sim.theatre.front.axes import has_lost_capital
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER

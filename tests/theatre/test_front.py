@@ -8,6 +8,7 @@ from theatre.fronts import OPENED, first_morning, road_war, set_odds, start_with
 from sim.compiler import call
 from sim.dynamics.escalation import change_course
 from sim.game.battles.battle import Battle
+from sim.game.core.setup import GameStart, Setup
 from sim.game.session import Game
 from sim.orders.order import Order
 from sim.vocab import kinds
@@ -64,15 +65,15 @@ def test_a_ceasefire_does_not_stop_a_counter_attack(odds, is_accepted):
 
 
 def test_only_the_defender_chooses_a_plan_and_its_army_follows_it():
-    game = Game(road_war(), 1, ("SUD", "OST"))
-    game.advance(OPENED + 1 - game.day)
+    game = Game(GameStart(Setup("arena", 1, {"SUD": "person", "OST": "person"}), road_war()))
+    game.advance(OPENED + 1, answers=False)
     world = game.space.world
     serial = int(world.theatres["crisis"][0])
     assert [order.option for order in Battle(game, serial, "SUD").plans] == ["fight_forward", "fall_back"]
     assert "only the defender" in game.give(Order("OST", "command", "fall_back", serial)).text
     for option, goals in (("fall_back", [1, 0, 1]), ("fight_forward", [0, 0, 3])):
         assert game.give(Order("SUD", "command", option, serial)) is None
-        game.advance(1)
+        game.advance(game.day + 1, answers=False)
         assert world.formations["place"][0, : words.EACH_SIDE].tolist() == goals
 
 

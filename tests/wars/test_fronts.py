@@ -10,7 +10,7 @@ from theatre.fronts import roll_out
 from wars.generated_wars import live, wars
 
 from sim.compiler import call
-from sim.theatre.front.axes import TOWN_KM, entry_of
+from sim.theatre.axes import TOWN_KM, entry_of
 from sim.theatre.front.peace import cannot_hold
 from sim.theatre.prospects import is_border_village
 from sim.vocab import kinds
@@ -146,7 +146,7 @@ def test_stationed_troops_start_at_the_town_nearest_to_their_base():
             base, places = bases[np.argmax(bases["personnel"] * bases["combat"])], first.places[first.places["worth"] > 0]
             east = (places["longitude"] - base["longitude"]) * np.cos(np.radians(base["latitude"]))
             km = words.KM_A_DEGREE * np.hypot(east, places["latitude"] - base["latitude"])
-            assert km[unit["stood"]] <= km.min() + MARCH, war
+            assert km[unit["stood"]] <= km.min() + 1.0, war
             tested += 1
     assert tested >= 10
 

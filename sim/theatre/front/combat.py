@@ -4,6 +4,7 @@ All constants are assumptions. `docs/validation.md` compares the resulting pace 
 """
 
 from sim.compiler import rarely_called, rule
+from sim.theatre.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland
 from sim.theatre.battle import (
     DEEPEST,
     DIGGING,
@@ -16,8 +17,7 @@ from sim.theatre.battle import (
     take_position,
     win_ground,
 )
-from sim.theatre.front.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland
-from sim.theatre.front.opening import is_sought
+from sim.theatre.front_setup import is_sought
 from sim.theatre.losses import record_losses
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share

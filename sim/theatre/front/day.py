@@ -1,14 +1,14 @@
 """One day on a front. Troops march and fight daily, while talks and the orders of governments keep the dates of the turns."""
 
 from sim.compiler import rarely_called, rule
+from sim.theatre.axes import is_on_line
 from sim.theatre.battle import win_ground
 from sim.theatre.commitment import weigh_commitment
-from sim.theatre.front.axes import is_on_line
 from sim.theatre.front.combat import fight_on_line, form_line, move_line
 from sim.theatre.front.movement import follow_line, move_troops
-from sim.theatre.front.opening import cross_border, is_first_onslaught
 from sim.theatre.front.peace import front_verdict, has_its_aim
 from sim.theatre.front.staff import direct_troops, order_attack
+from sim.theatre.front_setup import cross_border, is_first_onslaught
 from sim.theatre.losses import reckon
 from sim.theatre.outcome import count_places, feel, shock_of_losses
 from sim.theatre.standoff import keeps_standing_off, pause_if_awaited, sample_reaction

@@ -1,8 +1,8 @@
 """Marches on a front: along the road on an axis, across country between axes, and never past the line."""
 
 from sim.compiler import rule
+from sim.theatre.axes import TOWN_KM, depth_held, entry_of, km_between, length_of, line_through, next_inland
 from sim.theatre.battle import troops_by
-from sim.theatre.front.axes import TOWN_KM, depth_held, entry_of, km_between, length_of, line_through, next_inland
 from sim.vocab import contingents
 from sim.vocab import theatre as words
 from sim.world.row_types import FormationRow, SettingRows, WorldRows
@@ -103,7 +103,7 @@ def move_troops(world: WorldRows, setting: SettingRows, theatre: int) -> None:
         if formation.arrives == today and formation.by_road > today and formation.deployment > 0:  # by air, where it is safe
             formation.place = formation.stood = entry_of(world, theatre, formation.side)
         follow_line(world, theatre, formation)
-        if formation.arrives < today or formation.stationed == 1:  # the day of landing is spent on unloading
+        if formation.arrives < today:  # the first day is spent on unloading, or on leaving the barracks
             march(world, theatre, formation, setting.parameters[0].march_speed)
         if formation.guest == 1:
             landed_by = max(formation.arrives, today - days_from_landing(world, setting, theatre, formation))

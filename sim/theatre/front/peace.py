@@ -1,11 +1,11 @@
 """How a war on a front ends. The peace follows the line: an invader gives back ground only if it has a reason to."""
 
 from sim.compiler import rule
-from sim.theatre.front.axes import fallen_places, has_lost_capital, is_engaged, main_line
+from sim.theatre.axes import fallen_places, has_lost_capital, is_engaged, main_line
 from sim.theatre.front.combat import cover_against, share_at_front
-from sim.theatre.front.opening import is_first_onslaught
 from sim.theatre.front.plans import strength_by
 from sim.theatre.front.staff import CONFIDENT, has_halted
+from sim.theatre.front_setup import is_first_onslaught
 from sim.theatre.outcome import DRAW_TALKS, ended_by_others, ripe_for_talks
 from sim.theatre.prospects import is_advancing, is_border_village, is_outmatched, is_spent, withdraws
 from sim.theatre.standoff import awaits_allies, has_enough, is_relieved

@@ -5,8 +5,8 @@ rearguard on the main axis, while the rest of the army and its allies fortify a 
 """
 
 from sim.compiler import rule
+from sim.theatre.axes import depth_held, is_besieged, main_line, next_inland
 from sim.theatre.battle import DEEPEST, DIGGING, troops_by
-from sim.theatre.front.axes import depth_held, is_besieged, main_line, next_inland
 from sim.theatre.front.combat import share_at_front, spirit_of
 from sim.vocab import contingents
 from sim.vocab import theatre as words
@@ -47,7 +47,7 @@ def choose_rally(world: WorldRows, setting: SettingRows, theatre: int) -> int:
         place = world.theatre_places[theatre, index]
         km += depth_held(place)
         dug = share(place.dug + (words.EACH_SIDE - 1) * DIGGING * km / setting.parameters[0].advance_speed)
-        if not is_besieged(place) and expected_odds(world, setting, theatre, index, WEEK) <= 1.0 + DEEPEST * dug:
+        if not is_besieged(place) and expected_odds(world, setting, theatre, index, WEEK) <= UNTENABLE * (1.0 + DEEPEST * dug):
             return index
         index = next_inland(world, theatre, index, contest.objective)
     return contest.objective

@@ -1,10 +1,10 @@
 """The staffs on a front: where each formation goes under the plan, and who attacks."""
 
 from sim.compiler import rule
-from sim.theatre.front.axes import flank_line, is_besieged, is_engaged, main_line
+from sim.theatre.axes import flank_line, is_besieged, is_engaged, main_line
 from sim.theatre.front.combat import cover_against, fighting_power, power_against, with_support
-from sim.theatre.front.opening import is_first_onslaught, is_sought
 from sim.theatre.front.plans import review_plan
+from sim.theatre.front_setup import is_first_onslaught, is_sought
 from sim.theatre.prospects import is_spent
 from sim.theatre.standoff import has_enough
 from sim.vocab import contingents

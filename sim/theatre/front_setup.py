@@ -1,7 +1,7 @@
 """The first day of a front: its objective, the line, and where everybody stands."""
 
 from sim.compiler import rarely_called, rule
-from sim.theatre.front.axes import TOWN_KM, depth_held, entry_of, length_of, line_through, next_inland
+from sim.theatre.axes import TOWN_KM, depth_held, entry_of, length_of, line_through, next_inland
 from sim.theatre.marches import squared_distance
 from sim.theatre.prospects import COMMITTED_A_DAY
 from sim.vocab import kinds
