@@ -19,12 +19,12 @@ from sim.hindcast.scores import paired_losses, scored
 PROGRAM = """
 import json, sys
 from bench.measures.fights import fights
-print(json.dumps([(one.ended, one.kind, one.shares.tolist()) for one in fights(sys.argv[1] == "held out", True, 1000)]))
+print(json.dumps([(one.ended, one.shares.tolist()) for one in fights(sys.argv[1] == "held out", True, 1000)]))
 """
 
 
 def forecasts(checkout, sample):
-    """Return the recorded outcomes, the kinds with their aims, and a checkout's forecasts."""
+    """Return the recorded outcomes and a checkout's forecasts."""
     environment = os.environ | {"PYTHONPATH": f"{checkout}{os.pathsep}{checkout / 'tests'}"}
     output = subprocess.check_output([sys.executable, "-c", PROGRAM, sample], cwd=checkout, env=environment)
     return map(np.array, zip(*json.loads(output), strict=True))
@@ -36,13 +36,14 @@ def main():
     parser.add_argument("--development", action="store_true")
     arguments = parser.parse_args()
     for sample in ("development",) if arguments.development else ("held out", "development"):
-        (ended, _, own), (_, _, other) = (forecasts(one.resolve(), sample) for one in (Path(__file__).parents[2], arguments.other))
+        (ended, own), (_, other) = (forecasts(one.resolve(), sample) for one in (Path(__file__).parents[2], arguments.other))
         ids = [str(index) for index in range(len(ended))]
         here, there = (scored("", one, ended, (), ids, ranks=False).log.value for one in (own, other))
         mean, low, high = paired_losses(own, other, ended, ids)[0][1:]
         print(f"{len(ended)} {sample}: {here:.3f} against {there:.3f}, difference {mean:+.3f} [{low:+.3f}, {high:+.3f}]")
         for index in np.flatnonzero(abs(own - other).max(axis=1) > 0.05):
-            print(f"  fight {index}: chance of its recorded end {own[index, ended[index]]:.2f} against {other[index, ended[index]]:.2f}")
+            here, there = own[index, ended[index]], other[index, ended[index]]
+            print(f"  fight {index}: chance of its recorded end {here:.2f} against {there:.2f}")
 
 
 if __name__ == "__main__":

@@ -132,3 +132,11 @@ def live(run, days, answer=lambda decision: None):
         events += [drained.events for drained in run.live(run.day + 1)]
     assert run.fault is None
     return np.concatenate(events)
+
+
+def opened(war):
+    """Return a run after the day on which a war opens, and its theatre."""
+    run = war.run()
+    serial = war.begin(run)
+    live(run, 1)
+    return run, int(np.flatnonzero(run.space.world.theatres["crisis"] == serial)[0])

@@ -7,7 +7,7 @@ from typing import NamedTuple
 import numpy as np
 import pytest
 from theatre.fronts import roll_out
-from wars.generated_wars import live, wars
+from wars.generated_wars import live, opened, wars
 
 from sim.compiler import call
 from sim.theatre.axes import TOWN_KM, entry_of
@@ -28,14 +28,6 @@ class Evening(NamedTuple):
     places: np.ndarray
     troops: np.ndarray
     landing: int
-
-
-def opened(war):
-    """Return a run after the day on which a war opens, and its theatre."""
-    run = war.run()
-    serial = war.begin(run)
-    live(run, 1)
-    return run, int(np.flatnonzero(run.space.world.theatres["crisis"] == serial)[0])
 
 
 @cache
@@ -158,9 +150,10 @@ def real_fronts():
 
 @cache
 def averages(odds, help=0.0, day=0, plan=words.NO_PLAN):
-    """Return the share of the ground kept, and of the objectives lost, over many fronts."""
+    """Return the share of the ground kept, of the objectives lost and of the wars that cost no land, over many fronts."""
     results = [roll_out(run, row, odds, help, day, plan, runs=20) for run, row in real_fronts()]
-    return np.mean([one["kept"] for one in results]), np.mean([one["outcome"] == words.TERRITORY_LOST for one in results])
+    kept, outcomes = (np.array([one[column] for one in results]) for column in ("kept", "outcome"))
+    return kept.mean(), (outcomes == words.TERRITORY_LOST).mean(), np.isin(outcomes, (words.HELD_OUT, words.SETTLED)).mean()
 
 
 @pytest.mark.parametrize("odds", [1.5, 2.5, 4])
@@ -168,13 +161,13 @@ def averages(odds, help=0.0, day=0, plan=words.NO_PLAN):
     "helps", [[(size, 7) for size in (0, 0.1, 0.3, 0.8, 1.5)], [(0.8, day) for day in (60, 30, 14, 3)]], ids=["more", "earlier"]
 )
 def test_more_or_earlier_help_does_no_worse(odds, helps):
-    kept, defeats = np.array([averages(odds, *help) for help in helps]).T
+    kept, defeats, _ = np.array([averages(odds, *help) for help in helps]).T
     assert np.diff(kept).min() > -0.02 and np.diff(defeats).max() < 0.02, (kept, defeats)
     assert odds < 2 or kept[-1] > kept[0] + 0.1, kept
 
 
 def test_each_plan_is_clearly_the_better_one_somewhere_and_the_staff_finds_it():
-    forward, back, staff = (averages(1.2, plan=plan)[0] for plan in (words.FORWARD, words.FALL_BACK, words.NO_PLAN))
-    assert min(forward, staff) > back + 0.1
-    forward, back, staff = (averages(3, 1.5, 35, plan)[1] for plan in (words.FORWARD, words.FALL_BACK, words.NO_PLAN))
-    assert max(back, staff) < forward - 0.1
+    forward, back, staff = (averages(1.2, plan=plan)[2] for plan in (words.FORWARD, words.FALL_BACK, words.NO_PLAN))
+    assert min(forward, staff) > back + 0.2
+    forward, back, staff = (averages(3, 0.5, 14, plan)[1] for plan in (words.FORWARD, words.FALL_BACK, words.NO_PLAN))
+    assert max(back, staff) < forward - 0.2

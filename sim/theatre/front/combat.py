@@ -11,7 +11,6 @@ from sim.theatre.battle import (
     DRAW_ASSAULT,
     EVEN,
     clear_places,
-    cover_of,
     power_of,
     present,
     take_position,
@@ -94,14 +93,16 @@ def form_line(world: WorldRows, setting: SettingRows, theatre: int) -> None:
 
 
 @rule
-def cover_against(place: TheatrePlaceRow, attacker: int) -> float:
-    """Return the defender's multiplier on the line.
+def terrain_of(place: TheatrePlaceRow) -> float:
+    """Return the defender's multiplier in the field. It has half of a place's cover, since terrain mainly slows an attack."""
+    return 0.5 * (1.0 + place.cover)
 
-    Fortifications count in a town, for the side that has it. The invader, on foreign ground, has half the terrain's benefit.
-    """
-    if attacker == words.HOLDER:
-        return 0.5 * (1.0 + place.cover) * (1.0 + DEEPEST * place.dug * place.has_fallen)
-    return cover_of(place) if is_besieged(place) and place.has_fallen == 0 else place.cover
+
+@rule
+def cover_against(place: TheatrePlaceRow, attacker: int) -> float:
+    """Return the defender's multiplier on the line. Fortifications count in a town, for the side that has it."""
+    is_fortified = is_besieged(place) and (place.has_fallen == 1) == (attacker == words.HOLDER)
+    return terrain_of(place) * (1.0 + DEEPEST * place.dug if is_fortified else 1.0)
 
 
 @rule

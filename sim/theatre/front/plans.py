@@ -7,7 +7,7 @@ rearguard on the main axis, while the rest of the army and its allies fortify a 
 from sim.compiler import rule
 from sim.theatre.axes import depth_held, is_besieged, main_line, next_inland
 from sim.theatre.battle import DEEPEST, DIGGING, troops_by
-from sim.theatre.front.combat import share_at_front, spirit_of
+from sim.theatre.front.combat import share_at_front, spirit_of, terrain_of
 from sim.vocab import contingents
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import share
@@ -36,7 +36,8 @@ def strength_by(world: WorldRows, setting: SettingRows, theatre: int, side: int,
 def expected_odds(world: WorldRows, setting: SettingRows, theatre: int, index: int, days: int) -> float:
     """Return the invader's odds in so many days, if both sides' whole forces met in a sector without fortifications."""
     enemy = strength_by(world, setting, theatre, words.CHALLENGER, days) * share_at_front(world, theatre, index)
-    return enemy / (1.0 + strength_by(world, setting, theatre, words.HOLDER, days) * world.theatre_places[theatre, index].cover)
+    own = strength_by(world, setting, theatre, words.HOLDER, days) * terrain_of(world.theatre_places[theatre, index])
+    return enemy / (1.0 + own)
 
 
 @rule
