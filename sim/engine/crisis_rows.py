@@ -27,8 +27,9 @@ def add_row(harvested: Harvest, number: int, serial: int) -> int:
     row = harvested.crises[index]
     row.serial, row.risk, row.first_asked, row.reaction = serial, history.NO_RISK, -1, kinds.NO_ESCALATION
     row.ended, row.outcome, row.chance, row.belief, row.dead, row.advance = 0, -1, 0.0, -1.0, 0.0, -1.0
-    for slot in range(harvested.captures.shape[2]):
-        harvested.captures[index, 0, slot], harvested.captures[index, 1, slot] = 0, 0
+    for position in range(harvested.captures.shape[2]):
+        harvested.captures[index, 0, position] = 0
+        harvested.captures[index, 1, position] = 0
     for motive in range(harvested.motives.shape[1]):
         harvested.motives[index, motive] = 0.0
     for organisation in range(harvested.requests.shape[1]):
@@ -60,18 +61,18 @@ def note_request(harvested: Harvest, index: int, organisation: int, sought: int)
 def note_capture(harvested: Harvest, index: int, is_retaken: bool, place: int) -> None:
     """Add a place's number to those that fell in a crisis, or to those retaken, unless it is among them."""
     side = 1 if is_retaken else 0
-    for slot in range(harvested.captures.shape[2]):
-        if harvested.captures[index, side, slot] == 0 or harvested.captures[index, side, slot] == place:
-            harvested.captures[index, side, slot] = place
+    for position in range(harvested.captures.shape[2]):
+        if harvested.captures[index, side, position] == 0 or harvested.captures[index, side, position] == place:
+            harvested.captures[index, side, position] = place
             return
 
 
 @rule
 def note_earlier_captures(world: WorldRows, harvested: Harvest, index: int, theatre: int) -> None:
     """Record the places that the attacker holds when a run starts in the middle of a war."""
-    for slot in range(world.theatre_places.shape[1]):
-        if world.theatres[theatre].is_front == 1 and world.theatre_places[theatre, slot].has_fallen == 1:
-            note_capture(harvested, index, False, int(world.theatre_places[theatre, slot].number))
+    for position in range(world.theatre_places.shape[1]):
+        if world.theatres[theatre].is_front == 1 and world.theatre_places[theatre, position].has_fallen == 1:
+            note_capture(harvested, index, False, int(world.theatre_places[theatre, position].number))
 
 
 @rule

@@ -9,11 +9,11 @@ import numpy as np
 
 from sim.report import phrases
 from sim.report.deals import payment_words, term_words
+from sim.report.front.captures import find_place, name_place
 from sim.report.history_phrases import OF_LIVING_HISTORY, POSTPONED, SETTLEMENTS, SUCCESSION
 from sim.report.motions import finding_words, motion_phrase
 from sim.report.names import date_text, describe_clause, instrument_words, sentence_case, state_in_sentence, state_or
 from sim.report.templates import CONTEXT, fill_template
-from sim.report.wars.captures import find_place, name_place
 from sim.scenario.models.name_index import Names
 from sim.utils.messages import Message, translatable
 from sim.utils.translation import format_number, list_names, translate, translate_message

@@ -11,10 +11,10 @@ import numpy as np
 from sim.report.appeals import format_delay
 from sim.report.chronicle import Chronicler, Line
 from sim.report.events import VOTE_RESULTS
+from sim.report.front.captures import CAPTURES
 from sim.report.matters import Matter
 from sim.report.names import sentence_case
 from sim.report.script import WITHOUT_FIGHT
-from sim.report.wars.captures import CAPTURES
 from sim.report.year_summary import Routine, summarise_year
 from sim.scenario.models.name_index import Names
 from sim.scenario.start import Start

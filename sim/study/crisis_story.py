@@ -7,12 +7,12 @@ import numpy as np
 
 from sim.engine.run import Ruling
 from sim.report.chronicle import Chronicler, Line
+from sim.report.front.captures import CAPTURES
 from sim.report.matters import Matter
 from sim.report.motions import describe_motion
 from sim.report.names import date_text, sentence_case
 from sim.report.rulings import article_of, reasons, verdict_words
 from sim.report.short_chronicle import OF_A_CRISIS
-from sim.report.wars.captures import CAPTURES
 from sim.scenario.models.name_index import Names
 from sim.scenario.start import Start
 from sim.vocab import kinds

@@ -15,8 +15,8 @@ from answer_checks import assert_true_of_the_tables, page_text, screen
 from sim import lab
 from sim.batch.fronts.outlines import is_inside
 from sim.cli import main
+from sim.report.front.captures import find_place
 from sim.report.sentences import EventContext, Row, format_event
-from sim.report.wars.captures import find_place
 from sim.scenario.load import load_text
 from sim.scenario.models.battlefields import sites_anywhere
 from sim.scenario.models.name_index import Names
@@ -61,37 +61,40 @@ def test_the_table_the_screen_and_the_map_agree_with_the_chronicle(capsys):
     called = {town.place["id"]: town.place["name"] for town in front.towns}
     assert wars["places_retaken"][0] and wars["places_retaken"][-1] is None
     for war in wars[[0, -1]].to_dicts():
-        events = lab.run("mine.yaml", seed=war["seed"]).filter(subject=war["crisis"])
+        events = lab.run("mine.yaml", seed=war["seed"]).filter(who="TJK", whom="AFG")
         assert main(["run", "mine.yaml", "--seed", str(war["seed"])]) == 0
         chronicle = capsys.readouterr().out
         for kind, column, words in (("fell", "fallen", "Afghanistan captures"), ("retaken", "retaken", "Tajikistan retakes")):
             lines = [f"{words} {called[place]}" for place in (war[f"places_{column}"] or "").split()]
             assert [*dict.fromkeys(events.filter(kind=f"place {kind}")["text"])] == lines
             assert all(line in chronicle for line in lines)
-        assert events.filter(kind="front closed")["value"].item() == war["advance"]
+        assert events.filter(kind="front closed")["text"][0].endswith(f" {war['advance']:.0f} km")
     origins = [town.place["attacked_from"] for town in front.towns if town.place["attacked_from"]]
     capitals = [town.place["at"] for town in front.towns if town.place["is_capital"]]
     for points, layer in ((origins, "enemy"), (capitals, "country")):
         assert points and is_inside(np.array(points), rings_of(front.map["paths"][layer])).all()
 
 
-def test_places_at_one_point_are_drawn_apart_and_their_names_stay_text(capsys):
-    what_if(road(*(MARKUP + rest for rest in ("", " Long" * 12, "戦" * 40, " 4", " 5"))) | {"men": 200_000})
+@pytest.mark.parametrize("first", [{}, {"at": [69.1, 37.24]}], ids=["diagram", "map"])
+def test_places_at_one_point_are_drawn_apart_and_their_names_stay_text(first, capsys):
+    crisis = road(*(MARKUP + rest for rest in ("", " Long" * 12, "戦" * 40, " 4", " 5")))
+    crisis["places"]["p0"] |= first
+    what_if(crisis | {"men": 200_000})
     assert MARKUP in screen(capsys, "batch", "mine.yaml", "--runs", 3)
     (front,) = assert_true_of_the_tables(OUT).fronts
     assert all(math.dist(first.place["at"], second.place["at"]) > 26 for first, second in combinations(front.towns, 2))
-    assert "drawn apart" in page_text(OUT)
+    assert "drawn apart" in page_text(OUT) and bool(front.map["paths"]) == ("advances" in front.sentence) == bool(first)
     assert all("<script" not in (OUT / name).read_text("utf-8") for name in ("report.html", "summary.md"))
 
 
 def test_each_added_front_has_a_map_even_if_it_outlasts_the_run(capsys):
-    unlinked = {"target": "KGZ", "by": "UZB", "places": {"hill": {"kind": "town"}}}
+    unlinked = {"target": "KGZ", "by": "CHN", "places": {"hill": {"kind": "town"}}}
     what_if({}, {"target": "KAZ", "by": "CHN", "men": 150_000}, unlinked, at="2024-12-27")
     screen(capsys, "batch", "mine.yaml", "--runs", 3)
     assert len(assert_true_of_the_tables(OUT).fronts) == 2
     crises = pl.read_parquet(OUT / "crises.parquet")
     assert crises.filter(event="war1", outcome="running")["advance"].min() > 0
-    assert crises.filter(event="war2")["advance"].is_null().all()
+    assert crises.filter(event="war2")["advance"].to_list() == [None] * 3
 
 
 def test_a_war_that_is_chosen_has_a_map_with_the_towns_of_its_time(capsys):

@@ -23,7 +23,7 @@ def front_of(crisis: CrisisWords) -> Front | None:
         Town(
             words.short_title(place["name"], LONGEST_NAME),
             *(counts[name].get(place["id"], 0) / counts["wars"] for name in ("fallen", "retaken")),
-            place,
+            place=place,
         )
         for place in front["places"]
     ]
@@ -46,18 +46,19 @@ def _depth(town: Town, towns: list[Town]) -> int:
 def _sentence(counts: Data, towns: list[Town], noun: str) -> str:
     """Return the median advance, the last place that usually falls, and the capital or else the next place to fall."""
     median = counts["median"]
-    advance = f"usually advances about {_km(median)}" if round(median) else "usually gains no ground"
+    # Written places may lie at the border or at one point, and then fall without any advance.
+    advance = f"The invader usually advances about {_km(median)}. " if round(median) else ""
     held = [town for town in towns if not town.place["starts_lost"]]
     falling = sorted((town for town in held if town.falls), key=lambda town: (-town.falls, _depth(town, towns)))
     if not falling:
-        return f"The invader {advance}, and captures no place."
+        return f"{advance}{'It' if advance else 'The invader'} captures no place."
     usual = [town for town in falling if town.falls > 0.5] or falling[:1]
     first = max(usual, key=lambda town: (town.place["is_capital"], _depth(town, towns)))
     last = [*(town for town in held if town.place["is_capital"]), *falling[len(usual) :], first][0]
     text = sentence_case(f"{first.name} falls {words.in_runs(first.falls, noun)}")
     if last is not first:
         text += f", and {last.name} in {f'{percentage(last.falls)} %' if last.falls else 'none'}"
-    return f"The invader {advance}. {text}."
+    return f"{advance}{text}."
 
 
 def _spread(front: Data, noun: str) -> str:

@@ -7,7 +7,7 @@ import polars as pl
 
 from sim.batch.columns import where, words
 from sim.batch.worker import RunResults
-from sim.report.wars.captures import find_place
+from sim.report.front.captures import find_place
 from sim.scenario.models.name_index import Names
 
 

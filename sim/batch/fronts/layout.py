@@ -8,11 +8,12 @@ import numpy as np
 
 from sim.batch.fronts.grounds import Fight, linked_fights, sought_places
 from sim.batch.fronts.outlines import HEIGHT, WIDTH, Frame, is_inside, path_of, rings_by_holder, unwrapped
+from sim.report.front.captures import find_place, name_place
 from sim.report.places import Places
-from sim.report.wars.captures import find_place, name_place
 from sim.scenario.atlas import Atlas
 from sim.scenario.models.battlefields import capital_coordinates
 from sim.scenario.models.name_index import Names
+from sim.scenario.models.schema import Scenario
 from sim.scenario.start import Start
 from sim.vocab import theatre
 
@@ -23,7 +24,7 @@ MOST_FRONTS = 6
 """Limits the size of a summary and of its page."""
 WATER = "~"
 """Stands for the holder of the sea. No state can have this id."""
-FURTHEST_ENTRY_KM = 300.0
+FURTHEST_ENTRY_KM = 150.0
 """How far beyond the start of its road the enemy's border may be for the attack to be drawn from there."""
 TOLERANCE_KM = 20.0
 """The same for a coast or a third state's border, in either direction."""
@@ -45,24 +46,41 @@ def _describe(start: Start, fight: Fight) -> Data:
     atlas, holders = Places(scenario, start.names, world).land_on(day)
     places, sides = [*_places(start.names, fight, day)], np.array([*holders, WATER])[atlas.sides]
     points = unwrapped(rows[["longitude", "latitude"]].tolist())
+    front = {"event": fight.event, "kind": fight.kind, "target": fight.target, "places": places}
+    if len(points) > 1 and (points == points[0]).all():
+        return front | _diagram(places)
     firsts = [index for index, place in enumerate(places) if place["behind"] < 0 and place["is_sought"]]
-    entries = {index: _entry(atlas, sides, points[index], float(rows["km"][index]), fight) for index in firsts}
-    frame = Frame(np.array([*points, *(entry for entry in entries.values() if entry is not None)]))
+    entries = {index: entry for index in firsts if (entry := _entry(scenario, atlas, sides, fight, index)) is not None}
+    frame = Frame(np.array([*points, *entries.values()]))
     exact, rings = frame.project(points), rings_by_holder(frame, atlas, holders)
     home = frame.project(unwrapped([capital_coordinates(scenario.states[fight.origin or fight.country])]))[0]
     positions = _spread(exact, _direction(exact.mean(axis=0) - home))
-    for index, (place, position) in enumerate(zip(places, positions, strict=True)):
+    for place, position in zip(places, positions, strict=True):
         place |= {"at": _rounded(position), "attacked_from": None}
-        if (entry := entries.get(index)) is not None or (index in firsts and fight.origin):
-            crossing = position if entry is None else frame.project(entry)
-            place["attacked_from"] = _rounded(_tail(position, crossing, home, rings, fight))
+    for index, entry in entries.items():
+        crossing = frame.project(entry)
+        inland = next(iter(positions[rows["behind"] == index]), 2.0 * crossing - home)
+        outward = _direction(crossing - positions[index] + ARROW / 2.0 * _direction(crossing - inland))
+        places[index]["attacked_from"] = _rounded(_tail(crossing, outward, rings, fight))
     drawn: Data = {"km_a_unit": round(frame.km_a_unit, 3), "is_spread": bool((positions != exact).any())}
     drawn |= {"paths": {}, "countries": []}
     if fight.country in rings:  # an invented state need not be on the map, and other states' borders would then mislead
         taken = np.array([*positions, *filter(None, (place["attacked_from"] for place in places))])
         called = {state: start.names.words("states", state) for state in rings}
         drawn |= {"paths": _paths(frame, atlas, sides, rings, fight), "countries": [*_labels(rings, called, taken)]}
-    return {"event": fight.event, "kind": fight.kind, "target": fight.target, "places": places, "map": drawn}
+    return front | {"map": drawn}
+
+
+def _diagram(places: list[Data]) -> Data:
+    """Arrange places that all lie at one point, as those without coordinates do, from left to right along their links."""
+    depths = [0] * len(places)
+    for _ in places:
+        depths = [0 if place["behind"] < 0 else depths[place["behind"]] + 1 for place in places]
+    arranged = []
+    for index, (place, depth) in enumerate(zip(places, depths, strict=True)):
+        x, y = WIDTH * (depth + 1) // (max(depths) + 2), HEIGHT * (index + 1) // (len(places) + 1)
+        arranged.append(place | {"at": [x, y], "attacked_from": [20, y] if place["is_sought"] and not depth else None})
+    return {"places": arranged, "map": {"km_a_unit": None, "is_spread": True, "paths": {}, "countries": []}}
 
 
 def _places(names: Names, fight: Fight, day: int) -> Iterator[Data]:
@@ -94,21 +112,33 @@ def _direction(vector: np.ndarray) -> np.ndarray:
     return vector / length if length > 1e-6 else np.array([1.0, 0.0])
 
 
-def _entry(atlas: Atlas, sides: np.ndarray, point: np.ndarray, road_km: float, fight: Fight) -> np.ndarray | None:
-    """Return the nearest point of the enemy's border, or else of the coast or border that is `road_km` away, or else None."""
+def _entry(scenario: Scenario, atlas: Atlas, sides: np.ndarray, fight: Fight, index: int) -> np.ndarray | None:
+    """Return where the road to a first place begins, or None if nothing tells.
+
+    That is at the enemy's border, or else at the coast or border to which an approach was measured, or else towards its capital.
+    """
+    point, road_km = unwrapped(fight.places[["longitude", "latitude"]].tolist())[index], float(fight.places["km"][index])
     frame, is_own, nearest = Frame(point[np.newaxis]), (sides == fight.country).any(axis=1), []
+
+    def km_to(others: np.ndarray) -> np.ndarray:
+        return (np.linalg.norm(frame.project(others) - frame.project(point), axis=1) * frame.km_a_unit).round(3)
+
     for other in sorted({*sides[is_own].ravel().tolist()} - {fight.country}):
         border = atlas.lines.points[np.repeat(is_own & (sides == other).any(axis=1), np.diff(atlas.lines.start))]
-        km = (np.linalg.norm(frame.project(border) - frame.project(point), axis=1) * frame.km_a_unit).round(3)
+        km = km_to(border)
         if other == fight.origin and km.min() <= road_km + FURTHEST_ENTRY_KM:
             return border[km.argmin()]
         nearest.append((abs(km.min() - road_km), other, border[km.argmin()]))
-    return next((entry for error, _, entry in sorted(nearest) if error <= TOLERANCE_KM), None)
+    if scenario.states[fight.country].approaches and nearest and min(nearest)[0] <= TOLERANCE_KM:
+        return min(nearest)[2]
+    if fight.origin is None:
+        return None
+    home = unwrapped([capital_coordinates(scenario.states[fight.origin])])
+    return point + (home[0] - point) * road_km / max(1.0, road_km, km_to(home)[0])
 
 
-def _tail(place: np.ndarray, crossing: np.ndarray, home: np.ndarray, rings: Rings, fight: Fight) -> np.ndarray:
-    """Return where the arrow towards a first place begins: beyond the crossing, and if possible on the enemy's land or at sea."""
-    outward = _direction(crossing - place if (crossing != place).any() else home - place)
+def _tail(crossing: np.ndarray, outward: np.ndarray, rings: Rings, fight: Fight) -> np.ndarray:
+    """Return where the arrow towards a first place begins: beyond the crossing, if possible on the enemy's land or at sea."""
     turns = np.array([outward, *(_direction(np.array(step)) for step in product(range(-2, 3), repeat=2) if any(step))])
     merits = turns @ outward
     for (state, outlines), reach in product(rings.items() if fight.country in rings else (), (ARROW / 2.0, ARROW)):

@@ -106,13 +106,16 @@ def _bar(shares: Sequence[Share]) -> str:
 
 def _front(front: Front, is_titled: bool) -> str:
     """Return the map of a front, beside the same figures as a table."""
+    paths = front.map["paths"]
+    no_map = "This state has no borders on the map." if front.map["km_a_unit"] else "For a map, give each place its own “at”."
     has_landing = any(town.place["is_landing"] for town in front.towns)
     notes = (
         "The red part of a circle shows how often the place falls, even if the peace returns it.",
         "Arrows are the axes of attack.",
         "A blue ring marks where allies land." if has_landing else "Allies land at the invader's objective.",
         "Places that would hide each other are drawn apart." * front.map["is_spread"],
-        "Map data: Natural Earth." if front.map["paths"] else "The scenario's map gives this state no land here.",
+        "The attack comes from the red land." * bool(paths.get("enemy")),
+        "Borders show who holds the land. Map data: Natural Earth." if paths else no_map,
     )
     head = "".join(f'<th scope="col">{name}</th>' for name in ("Place", "Falls", "Falls and is retaken"))
     table = f"<table><thead><tr>{head}</tr></thead><tbody>{''.join(map(_town, front.towns))}</tbody></table>"

@@ -49,15 +49,17 @@ def draw_front(front: Front) -> str:
     parts = [svg.element("rect", class_="sea" if paths else "country", width=WIDTH, height=HEIGHT)]
     parts += [svg.element("path", class_=layer, d=path) for layer, path in paths.items() if path]
     parts += [svg.text(one["name"], class_="state", x=one["at"][0], y=one["at"][1] + 4) for one in countries]
-    taken = [Box(*one["at"], 10.0 * cell_len(one["name"]), LINE) for one in countries] + [Box(75, HEIGHT - 20, 150, 40)]
+    taken = [Box(*one["at"], width=10.0 * cell_len(one["name"]), height=LINE) for one in countries]
+    taken.append(Box(75, HEIGHT - 20, 150, 40))  # the scale
     for town in front.towns:
         end, behind = town.place["at"], town.place["behind"]
         if start := front.towns[behind].place["at"] if behind >= 0 else town.place["attacked_from"]:
             share = 1.0 if behind < 0 else _lost(front.towns[behind])
             parts.append(_arrow(start, end, share) if town.place["is_sought"] else _road(start, end))
             taken += [Box(*_between(start, end, step / 16), 6, 6) for step in range(17)]
-    taken += [Box(*town.place["at"], 3 * RADIUS, 3 * RADIUS) for town in front.towns]
-    parts += [*_labels(front.towns, taken), *map(_pie, front.towns), _scale(front.map["km_a_unit"])]
+    taken += [Box(*town.place["at"], width=3 * RADIUS, height=3 * RADIUS) for town in front.towns]
+    parts += [*_labels(front.towns, taken), *map(_pie, front.towns)]
+    parts += [_scale(front.map["km_a_unit"])] if front.map["km_a_unit"] else []
     return svg.inline("map", WIDTH, HEIGHT, f"Map of the front. {front.sentence}", "".join(parts))
 
 
@@ -97,7 +99,7 @@ def _labels(towns: Sequence[Town], taken: list[Box]) -> Iterator[str]:
     """Yield each place's name and share where it covers least of the boxes `taken`, and add its own box to those."""
     whole = Box(WIDTH / 2, HEIGHT / 2, WIDTH - 8, HEIGHT - 8)
     for town in towns:
-        share = "occupied" if town.place["starts_lost"] else f"{percentage(town.falls)} %"
+        share = "(occupied)" if town.place["starts_lost"] else f"{percentage(town.falls)} %"
         label, (x, y) = f"{'★ ' * town.place['is_capital']}{town_name(town)} {share}", town.place["at"]
         width, choices = LETTER * cell_len(label), []
         for gap, (east, south) in product((NEAR, FAR), DIRECTIONS):

@@ -1,0 +1,1 @@
+"""The words for the events of a front."""
