@@ -40,12 +40,18 @@ def is_reinforcing(world: WorldRows, theatre: int) -> bool:
 
 
 @rule
-def fights_on(world: WorldRows, theatre: int) -> bool:
-    """Return True if the holder will not stop along the line, because it is counter-attacking or its strength is growing."""
-    contest = world.theatres[theatre]
+def fights_on(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
+    """Return True if the holder will not stop along the line.
+
+    It fights on while it regains ground or its strength grows. If it is the stronger side, it also waits out a lull.
+    """
+    contest, today = world.theatres[theatre], world.now[0].day
     if contest.offer & 1 << words.HOLDER != 0 or has_lost_capital(world, theatre):
         return False
-    return world.now[0].day - contest.regained_on < WEEK or is_reinforcing(world, theatre)
+    if today - contest.regained_on < WEEK or is_reinforcing(world, theatre):
+        return True
+    own, enemy = strength_by(world, setting, theatre, words.HOLDER, 0), strength_by(world, setting, theatre, words.CHALLENGER, 0)
+    return own > enemy and today - contest.moved_on < LULL
 
 
 @rule
@@ -63,13 +69,13 @@ def cannot_hold(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
 def terms_of_peace(world: WorldRows, setting: SettingRows, theatre: int) -> int:
     """Return the outcome if the fighting stopped today.
 
-    The invader leaves for one of three reasons: it cannot hold its gains, they include no town and it has no claim to them, or
-    its force is too small to defy other states. A state cedes land only to another state that has taken its objective.
+    The invader leaves if it cannot hold its gains, or if they include no town and it has no claim to them. A state cedes land
+    only to another state that has taken its objective.
     """
     contest, is_state = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER].state >= 0
     if contest.taken <= 0.0:
         return words.HELD_OUT
-    if is_border_village(world, theatre) or cannot_hold(world, setting, theatre):
+    if cannot_hold(world, setting, theatre):
         return words.SETTLED
     if fallen_places(world, theatre) == 0 and not has_enough(contest) and (not is_state or withdraws(world, theatre)):
         return words.SETTLED
@@ -122,4 +128,6 @@ def front_verdict(world: WorldRows, setting: SettingRows, theatre: int, key: int
     terms = terms_of_peace(world, setting, theatre)
     if terms in (words.HELD_OUT, words.SETTLED):
         return terms
-    return words.RUNNING if fights_on(world, theatre) or (not has_won and awaits_allies(world, theatre)) else terms
+    if is_agreed and not has_its_aim(world, theatre) and is_border_village(world, theatre):
+        return words.SETTLED  # so small a force cannot defy the states that insist on a withdrawal
+    return words.RUNNING if fights_on(world, setting, theatre) or (not has_won and awaits_allies(world, theatre)) else terms
