@@ -120,4 +120,6 @@ def test_a_place_is_named_by_its_date_its_language_and_its_event():
     assert [told("p0", "TJK", 2023, event) for event in ("war0", "war1")] == ["loses Ford", "loses Mill"]
     assert told("p0", "TJK", 2023, "war0", "ru") == "теряет Переправу"
     for state, entry in scenario.states.items():
+        for town in names.place_texts[state]:
+            assert not re.search("[a-z]", told(f"{town}-city", state, 1992, language="ru"))
         assert all(find_place(names, site.number, -1, names.state(state)).id == site.id for site in sites_anywhere(state, entry))

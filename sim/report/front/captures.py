@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from sim.report.theatres import SITES
 from sim.scenario.models.name_index import Names
-from sim.utils.translation import translate
+from sim.utils.translation import get_language, translate
 from sim.vocab import kinds
 from sim.vocab.theatre import PLACE_KINDS
 from sim.world.rng_keys import hash_id
@@ -55,7 +55,8 @@ def name_place(names: Names, place: NamedPlace, day: int, language: str) -> str:
     dated = names.texts.get(("place_names", place.name.get("en", "")), {})
     begun = [since for since in dated if since <= day]
     texts = dated[max(begun)] if begun else place.name
-    name = texts.get(language) or next(iter(texts.values()))
+    usual = texts.get("en") or next(iter(texts.values()))
+    name = texts.get(language) or get_language(language).names.get(usual, usual)
     if place.feature not in SITES:
         return name
     return translate("the {feature}", language, feature=translate(SITES[place.feature], language, town=name))
