@@ -2,10 +2,10 @@
 
 from sim.compiler import rule
 from sim.theatre.allied_forces import lose_patience, report_losses
+from sim.theatre.axes import fallen_places
 from sim.theatre.briefing import brief
 from sim.theatre.consequences import apply_theatre_consequences
 from sim.theatre.entry_points import hold_back
-from sim.theatre.front.axes import fallen_places
 from sim.theatre.front.chronicle import log_advance, log_capture
 from sim.theatre.front.peace import imposed_end
 from sim.theatre.outcome import count_places
@@ -44,6 +44,13 @@ def close_theatre(world, setting, theatre, outcome):
     record_setbacks(world, theatre)
     lose_security(world, setting, theatre)
     target, other = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
+    crisis = crisis_slot(world, contest.crisis)
+    if contest.has_ceasefire == 1 and outcome != words.HELD_OUT and crisis >= 0:
+        record = world.crises[crisis]
+        log_event(
+            world, kinds.E_CEASEFIRE, who=record.aggressor, whom=target, subject=record.serial, detail=record.kind,
+            value=record.intensity,
+        )  # fmt: skip
     log_event(
         world,
         kinds.E_OUTCOME,
@@ -55,7 +62,6 @@ def close_theatre(world, setting, theatre, outcome):
     )
     if contest.event >= 0 and world.events[contest.event].crisis == contest.crisis:
         world.events[contest.event].outcome = outcome
-    crisis = crisis_slot(world, contest.crisis)
     if crisis >= 0:
         apply_theatre_consequences(world, setting, theatre, world.crises[crisis])
         world.crises[crisis].theatre, world.crises[crisis].outcome = -1, outcome

@@ -17,10 +17,10 @@ from sim.orders.troop_orders import BY_MANDATE, free_orders, instrument_of, is_b
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
 from sim.theatre.allied_forces import tolerated_losses
-from sim.theatre.outcome import SPENT
+from sim.theatre.prospects import SPENT
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
-from sim.vocab import kinds, law
+from sim.vocab import deals, kinds, law
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.crises.rapid_force import standing_force
@@ -192,6 +192,15 @@ class Battlefield:
         return join_messages(" ", sentences + ([Message("Alliance troops are on their way.")] if self.is_help_coming else []))
 
     @property
+    def plan(self) -> str:
+        """The plan that the defenders of a front follow. It is empty for their enemy, and before the first day of fighting."""
+        if not self._theatre["is_front"] or self.is_challenger or not self._theatre["turn"]:
+            return ""
+        if self._theatre["rally"] < 0:
+            return Message("The army fights forward.")
+        return Message("The army falls back on {}.", self.location_name(int(self._theatre["rally"])))
+
+    @property
     def faces_crowd(self) -> bool:
         """Whether the seat's enemy is a crowd, whose people are no troops."""
         return bool(self._theatre["aim"] == words.PROTEST) and not self.is_challenger
@@ -210,6 +219,8 @@ class Battlefield:
         """Return a unit's name from the scenario, or else a generic one for its role."""
         if self._troops["stationed"][row]:
             return Message("Stationed allies")
+        if row < words.FIRST[2] and row % words.EACH_SIDE == 0 and self._theatre["is_front"]:
+            return Message("Reserve brigade")
         if row < words.FIRST[2]:
             return UNIT_NAMES.get(int(self._theatre["aim"]), UNIT_NAMES[words.LAND])[row % words.EACH_SIDE]
         owner, force = (int(self._troops[column][row]) for column in ("owner", "deployment"))
@@ -265,10 +276,16 @@ class Battlefield:
 
     @property
     def assumption(self) -> str:
-        """What an outlook assumes while a council has yet to answer; otherwise empty."""
-        motions = self._world.proposals
-        is_tabled = ((motions["crisis"] == self.battle.serial) & (motions["stage"] == kinds.PROPOSAL_OPEN)).any()
-        is_awaited = is_tabled or self._theatre["reacts_on"] == NEVER
+        """What an outlook assumes while a council or its patron has yet to answer; otherwise empty."""
+        world, serial = self._world, self.battle.serial
+        motions = world.proposals[(world.proposals["crisis"] == serial) & (world.proposals["stage"] == kinds.PROPOSAL_OPEN)]
+        forces = world.deployments[(world.deployments["crisis"] == serial) & (world.deployments["serial"] > 0)]
+        decisions = world.decisions[(world.decisions["subject"] == serial) & (world.decisions["serial"] > 0)]
+        if kinds.OWN_HELP in decisions["kind"]:
+            return Message("The leading power has yet to decide on its own help; this forecast allows for either answer.")
+        if deals.RENEWAL in motions["business"]:
+            return Message("The council has yet to renew the mandate; this forecast allows for either answer.")
+        is_awaited = len(motions) > 0 or (self._theatre["reacts_on"] == NEVER and kinds.MOBILISING not in forces["stage"])
         if is_awaited and self.is_ruled_out:
             return Message("The council may yet grant lesser help; this forecast allows for it.")
         return Message("The council has yet to answer; this forecast allows for any answer.") if is_awaited else ""

@@ -4,19 +4,20 @@ All constants are assumptions. `docs/validation.md` compares the resulting pace 
 """
 
 from sim.compiler import rarely_called, rule
+from sim.theatre.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland
 from sim.theatre.battle import (
+    DEEPEST,
     DIGGING,
     DRAW_ASSAULT,
     EVEN,
     clear_places,
-    cover_of,
     power_of,
     present,
     take_position,
     win_ground,
 )
-from sim.theatre.front.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland
-from sim.theatre.front.opening import is_sought
+from sim.theatre.front_setup import is_sought
+from sim.theatre.losses import record_losses
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import WEEK
@@ -30,7 +31,13 @@ OVERSTRETCH_KM = 600.0
 SLIPS_AWAY = 0.75
 """The share of the fighting that a rearguard avoids by giving ground."""
 OVERRUN = 0.3
-"""The largest share that is captured or scatters of the troops that stand their ground in a town when it falls."""
+"""The largest share that is lost of the troops that stand their ground in a town when it falls."""
+HIT_IN_ROUT = 0.3
+"""The share of those who are killed or wounded. The others are captured or scatter."""
+IN_STREETS = 0.4
+"""The pace of an attack through a town, relative to that on the road."""
+OCCUPIER_DIGS = 0.04
+"""The entrenchment that an invader adds each day to a captured town. A third of the holder's army adds `DIGGING` to its own."""
 FORTUNE = 0.5
 """The range over which chance varies an attack's power from one turn to the next, as a share of that power."""
 
@@ -62,7 +69,7 @@ def fighting_power(world: WorldRows, setting: SettingRows, theatre: int, formati
 
 @rule
 def form_line(world: WorldRows, setting: SettingRows, theatre: int) -> None:
-    """Total each side's power in each sector. The holder's troops that wait in a town fortify it."""
+    """Total each side's power in each sector. Troops that wait in a town fortify it, and so does its occupier."""
     clear_places(world, setting, theatre)
     third = world.theatre_sides[theatre, words.HOLDER].start / words.EACH_SIDE
     for index in range(words.FORMATIONS):
@@ -81,12 +88,21 @@ def form_line(world: WorldRows, setting: SettingRows, theatre: int) -> None:
         place = world.theatre_places[theatre, index]
         if place.gained > 0.0 and place.men1 == 0.0:  # so that no platoon retakes it
             place.guard1 = garrison
+        if place.has_fallen == 1 and place.gained >= 1.0:
+            place.dug = share(place.dug + OCCUPIER_DIGS)
+
+
+@rule
+def terrain_of(place: TheatrePlaceRow) -> float:
+    """Return the defender's multiplier in the field. It has half of a place's cover, since terrain mainly slows an attack."""
+    return 0.5 * (1.0 + place.cover)
 
 
 @rule
 def cover_against(place: TheatrePlaceRow, attacker: int) -> float:
-    """Return the defender's multiplier on the line. Fortifications are the holder's, and count only in the town."""
-    return cover_of(place) if attacker == words.CHALLENGER and is_besieged(place) else place.cover
+    """Return the defender's multiplier on the line. Fortifications count in a town, for the side that has it."""
+    is_fortified = is_besieged(place) and (place.has_fallen == 1) == (attacker == words.HOLDER)
+    return terrain_of(place) * (1.0 + DEEPEST * place.dug if is_fortified else 1.0)
 
 
 @rule
@@ -117,10 +133,11 @@ def attack(setting: SettingRows, place: TheatrePlaceRow, attacker: int, fortune:
     defence, cover = power_against(place, attacker), cover_against(place, attacker)
     fought = EVEN * setting.parameters[0].fight_losses * ratio(power * defence, (power + defence) * (power + defence)) / WEEK
     fought *= 1.0 - SLIPS_AWAY * ratio(place.watch, place.men0) if is_invader else 1.0
-    suffered, dealt = fought * defence * cover, fought * power * place.cover / cover
+    suffered, dealt = fought * defence * cover, fought * power / cover
     place.toll0 += dealt if is_invader else suffered
     place.toll1 += suffered if is_invader else dealt
-    return pace_at(setting, fortune * power / (1.0 + cover * defence)) / place.cover
+    km = pace_at(setting, fortune * power / (1.0 + cover * defence)) / place.cover
+    return km * IN_STREETS if is_besieged(place) else km
 
 
 @rule
@@ -142,16 +159,18 @@ def fight_on_line(world: WorldRows, setting: SettingRows, theatre: int, key: int
 @rule
 def change_hands(world: WorldRows, setting: SettingRows, theatre: int, index: int, winner: int) -> None:
     """Give a town to a side, which moves both sides' will. Losers that stood their ground there scatter, by the odds."""
-    place = world.theatre_places[theatre, index]
+    place, loser = world.theatre_places[theatre, index], world.theatre_sides[theatre, 1 - winner]
     rout = share(1.0 - ratio(cover_against(place, winner) * power_against(place, winner), power_against(place, 1 - winner)))
     for row in range(words.FORMATIONS):
         formation = world.formations[theatre, row]
         if formation.side == 1 - winner and formation.guest == 0 and formation.task != words.PATROL:
             if formation.stood == index and formation.arrives <= world.now[0].day and is_engaged(formation, place):
-                formation.men *= 1.0 - OVERRUN * rout
-    stake = setting.parameters[0].will_place * place.worth
-    win_ground(world.theatre_sides[theatre, 1 - winner], -stake)
-    win_ground(world.theatre_sides[theatre, winner], 0.5 * stake)
+                gone = OVERRUN * rout * formation.men
+                record_losses(world, setting, theatre, formation, HIT_IN_ROUT * gone)
+                loser.lost, loser.men, formation.men = loser.lost + HIT_IN_ROUT * gone, loser.men - gone, formation.men - gone
+    stake = 2.0 * setting.parameters[0].will_place * place.worth  # elsewhere, two assaults take a place
+    win_ground(loser, -stake)
+    win_ground(world.theatre_sides[theatre, winner], stake)
     place.has_fallen, place.dug = 1 if winner == words.CHALLENGER else 0, 0.0
     place.status = words.LOST if winner == words.CHALLENGER else words.CONTESTED
 

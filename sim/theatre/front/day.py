@@ -1,13 +1,14 @@
 """One day on a front. Troops march and fight daily, while talks and the orders of governments keep the dates of the turns."""
 
 from sim.compiler import rarely_called, rule
+from sim.theatre.axes import is_on_line
+from sim.theatre.battle import win_ground
 from sim.theatre.commitment import weigh_commitment
-from sim.theatre.front.axes import is_on_line
 from sim.theatre.front.combat import fight_on_line, form_line, move_line
 from sim.theatre.front.movement import follow_line, move_troops
-from sim.theatre.front.opening import cross_border
-from sim.theatre.front.peace import front_verdict
+from sim.theatre.front.peace import front_verdict, has_its_aim
 from sim.theatre.front.staff import direct_troops, order_attack
+from sim.theatre.front_setup import cross_border, is_first_onslaught
 from sim.theatre.losses import reckon
 from sim.theatre.outcome import count_places, feel, shock_of_losses
 from sim.theatre.standoff import keeps_standing_off, pause_if_awaited, sample_reaction
@@ -16,6 +17,9 @@ from sim.vocab import theatre as words
 from sim.vocab.arithmetic import share
 from sim.world.rng import L_COURSE, derive_key, partial_key
 from sim.world.row_types import SettingRows, WorldRows
+
+FRUSTRATION = 0.005
+"""The will that an invader loses on each day on which it is halted short of its aim. An assumption."""
 
 
 @rule
@@ -38,6 +42,8 @@ def fight_along_front(world: WorldRows, setting: SettingRows, theatre: int, key:
     for index in range(words.PLACES):
         if world.theatre_places[theatre, index].advance != 0.0:
             move_line(world, setting, theatre, index, world.theatre_places[theatre, index].advance)
+    if invader.target < 0 and not has_its_aim(world, theatre):
+        win_ground(invader, -FRUSTRATION)
     holder.will, invader.will = share(holder.will), share(invader.will)
     for index in range(words.FORMATIONS):
         if world.formations[theatre, index].men > 0.0:
@@ -46,11 +52,9 @@ def fight_along_front(world: WorldRows, setting: SettingRows, theatre: int, key:
 
 
 @rule
-def end_turn(world: WorldRows, theatre: int) -> None:
-    """Let offers lapse and orders age."""
+def count_turn(world: WorldRows, theatre: int) -> None:
+    """Count a turn, whose offers lapse."""
     contest, today = world.theatres[theatre], world.now[0].day
-    for index in range(words.FORMATIONS):
-        world.formations[theatre, index].ordered = max(0, world.formations[theatre, index].ordered - 1)
     contest.quiet = 0 if today - contest.moved_on < days_of(contest.turn - 1) else contest.quiet + 1
     contest.commands, contest.offer, contest.turn = 0, 0, contest.turn + 1
 
@@ -64,7 +68,7 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
     weigh_commitment(world, setting, theatre)
     sample_reaction(world, setting, theatre, key)
     if not keeps_standing_off(world, theatre):
-        if contest.turn == 0:
+        if is_first_onslaught(world, theatre):
             cross_border(world, theatre)
         direct_troops(world, setting, theatre)
         move_troops(world, setting, theatre)
@@ -77,6 +81,9 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
         pause_if_awaited(world, theatre)
         if is_turn:
             weigh_refused_offer(world, theatre)
+    if today + 1 == (today + days_of(contest.turn) if is_turn else contest.next_turn):  # orders last to the eve of a turn
+        for index in range(words.FORMATIONS):
+            world.formations[theatre, index].ordered = max(0, world.formations[theatre, index].ordered - 1)
     if is_turn:
-        end_turn(world, theatre)
+        count_turn(world, theatre)
     contest.next_step = today + 1

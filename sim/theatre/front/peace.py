@@ -1,9 +1,11 @@
 """How a war on a front ends. The peace follows the line: an invader gives back ground only if it has a reason to."""
 
 from sim.compiler import rule
-from sim.theatre.front.axes import fallen_places, has_lost_capital, is_engaged, main_line
-from sim.theatre.front.combat import share_at_front
-from sim.theatre.front.staff import CONFIDENT, has_halted, strength_by
+from sim.theatre.axes import fallen_places, has_lost_capital, is_engaged, main_line
+from sim.theatre.front.combat import cover_against, share_at_front
+from sim.theatre.front.plans import strength_by
+from sim.theatre.front.staff import CONFIDENT, has_halted
+from sim.theatre.front_setup import is_first_onslaught
 from sim.theatre.outcome import DRAW_TALKS, ended_by_others, ripe_for_talks
 from sim.theatre.prospects import is_advancing, is_border_village, is_outmatched, is_spent, withdraws
 from sim.theatre.standoff import awaits_allies, has_enough, is_relieved
@@ -12,8 +14,14 @@ from sim.vocab.calendar import NEVER, WEEK
 from sim.world.rng import uniform_for_key
 from sim.world.row_types import SettingRows, WorldRows
 
-LULL = 28
+LULL = 56
 """The days for which the line stands still before the war ends there. An assumption."""
+
+
+@rule
+def has_its_aim(world: WorldRows, theatre: int) -> bool:
+    """Return True if the invader holds its objective, or as much as its limited offensive was to take."""
+    return world.theatre_places[theatre, world.theatres[theatre].objective].has_fallen == 1 or has_enough(world.theatres[theatre])
 
 
 @rule
@@ -47,7 +55,8 @@ def cannot_hold(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
         return False
     main = main_line(world, theatre)
     invader = strength_by(world, setting, theatre, words.CHALLENGER, 0) * share_at_front(world, theatre, main)
-    return strength_by(world, setting, theatre, words.HOLDER, 0) > CONFIDENT * world.theatre_places[theatre, main].cover * invader
+    cover = cover_against(world.theatre_places[theatre, main], words.HOLDER)
+    return strength_by(world, setting, theatre, words.HOLDER, 0) > CONFIDENT * cover * invader
 
 
 @rule
@@ -83,9 +92,9 @@ def is_repulsed(world: WorldRows, theatre: int) -> bool:
     contest, invader = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER]
     if invader.men + invader.allied < 1.0:
         return True
-    if invader.target >= 0 or fallen_places(world, theatre) != 0:
+    if invader.target >= 0 or fallen_places(world, theatre) != 0 or is_first_onslaught(world, theatre):
         return False
-    is_out = contest.taken <= 0.0 and contest.turn >= words.DAILY
+    is_out = contest.taken <= 0.0
     return is_out or is_spent(invader) or is_outmatched(contest, world.theatre_sides[theatre, words.HOLDER], invader)
 
 
@@ -99,16 +108,15 @@ def do_talks_succeed(world: WorldRows, setting: SettingRows, theatre: int, key: 
 
 @rule
 def front_verdict(world: WorldRows, setting: SettingRows, theatre: int, key: int, is_turn: bool) -> int:
-    """Return the outcome after a day on a front, or `RUNNING`. Talks are held on the last day of a turn."""
+    """Return the outcome after a day on a front, or `RUNNING`. Talks are held on the day of a turn."""
     contest, today = world.theatres[theatre], world.now[0].day
     if contest.until < NEVER:  # a replay of the record has dated its end
         return imposed_end(world, setting, theatre) if today >= contest.until else words.RUNNING
     if is_repulsed(world, theatre):
         return words.HELD_OUT
     is_agreed = contest.offer == words.BOTH_OFFER or (is_turn and do_talks_succeed(world, setting, theatre, key))
-    has_objective = world.theatre_places[theatre, contest.objective].has_fallen == 1
     has_stopped = world.theatre_sides[theatre, words.CHALLENGER].target < 0 and contest.turn > 0
-    has_won = has_enough(contest) or has_lost_capital(world, theatre) or (has_objective and has_stopped)
+    has_won = has_lost_capital(world, theatre) or (has_stopped and has_its_aim(world, theatre))
     if not (is_agreed or has_won or today - contest.moved_on >= LULL or (is_turn and has_halted(world, theatre))):
         return words.RUNNING
     terms = terms_of_peace(world, setting, theatre)

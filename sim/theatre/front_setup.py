@@ -1,12 +1,16 @@
 """The first day of a front: its objective, the line, and where everybody stands."""
 
 from sim.compiler import rarely_called, rule
-from sim.theatre.front.axes import TOWN_KM, depth_held, entry_of, length_of, line_through, next_inland
+from sim.theatre.axes import TOWN_KM, depth_held, entry_of, length_of, line_through, next_inland
 from sim.theatre.marches import squared_distance
+from sim.theatre.prospects import COMMITTED_A_DAY
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
+from sim.vocab.calendar import NEVER, WEEK
 from sim.world.row_types import SettingRows, WorldRows
+
+PREPARED = 0.3
+"""The entrenchment with which a town at the border begins a war. An army that falls back gives it up. An assumption."""
 
 
 @rule
@@ -56,6 +60,13 @@ def is_next_target(world: WorldRows, theatre: int, index: int) -> bool:
 
 
 @rule
+def is_first_onslaught(world: WorldRows, theatre: int) -> bool:
+    """Return True in a war's first week, and for as long as a large invading army is still entering the battle."""
+    days = world.now[0].day - world.theatres[theatre].opened
+    return days < WEEK or days * COMMITTED_A_DAY < world.theatre_sides[theatre, words.CHALLENGER].start
+
+
+@rule
 def cross_border(world: WorldRows, theatre: int) -> None:
     """Begin the fight in every sector that the invader can enter."""
     for index in range(words.PLACES):
@@ -79,6 +90,8 @@ def draw_line(world: WorldRows, setting: SettingRows, theatre: int, ground: int)
             place.behind, place.km = -1, 0.0  # a bridgehead behind the holder's line begins an axis of its own
         if setting.ground_places[ground, index].status < 0 and is_next_target(world, theatre, index):
             place.status = words.CONTESTED
+        if place.behind < 0 and place.gained == 0.0:
+            place.dug = PREPARED
 
 
 @rarely_called
