@@ -74,6 +74,7 @@ OWN: dict[str, str] = {
     "SeatEntry.status": "the state's membership status on the first day",
     "CrisisEffect.kind": "the kind of crisis, which determines who is asked for what help",
     "HazardEntry.kind": "the kind of crisis to generate",
+    "FrontTownEntry.name": "display name",
     "TownEntry.name": "display name",
     "PlaceEntry.kind": "the kind of place, which determines its cover, population and value",
     "ActorEntry.name": "display name",

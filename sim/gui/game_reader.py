@@ -21,7 +21,7 @@ from sim.orders.prices import free_influence, free_money
 from sim.presentation.flags import flag_code
 from sim.report.events import ChronicleEvent
 from sim.scenario.models.capitals import capital_on
-from sim.scenario.models.start_dates import day_of_beginning
+from sim.scenario.start_dates import day_of_beginning
 
 if TYPE_CHECKING:
     from sim.gui.app import App

@@ -6,7 +6,7 @@ from pathlib import Path
 from sim.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
-from sim.scenario.models.start_dates import day_of_beginning
+from sim.scenario.start_dates import day_of_beginning
 
 MINIMAL = (Path(__file__).resolve().parents[1] / "worlds" / "minimal.yaml").read_text(encoding="utf-8")
 LATE = Path(__file__).resolve().parents[1] / "worlds" / "late-gamma.yaml"

@@ -13,10 +13,10 @@ from sim.scenario.merging.removals import NEVER
 from sim.scenario.models.card_logic.card_events import PREFIX, is_in_trigger_event
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.scenario.models.start_dates import with_beginnings
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.text_files import MAX_FAULTS
+from sim.scenario.start_dates import with_beginnings
 from sim.scenario.validation.check_borders import check_borders
 from sim.scenario.validation.check_events import check_dates
 from sim.scenario.validation.checks import consistency_errors

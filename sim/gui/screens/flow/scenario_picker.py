@@ -37,7 +37,7 @@ from sim.presentation.flags import flag_code
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
-from sim.scenario.models.start_dates import day_of_beginning
+from sim.scenario.start_dates import day_of_beginning
 from sim.utils.alphabet import ALPHABET
 from sim.utils.translation import languages, list_names
 from sim.vocab.kinds import CRISES_MODES

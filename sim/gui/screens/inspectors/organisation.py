@@ -15,7 +15,7 @@ from sim.gui.screens.inspectors.force import day_text
 from sim.gui.screens.inspectors.quantity_rows import share_row
 from sim.gui.view_state import View
 from sim.report.names import UNSET_VALUES, clause_title, describe_clause, sentence_case
-from sim.scenario.models.start_dates import day_of_beginning
+from sim.scenario.start_dates import day_of_beginning
 from sim.vocab import kinds
 from sim.vocab.number_format import percent
 
