@@ -90,7 +90,7 @@ events:
       clarity: 0.6
       delimited: false
       enough: 1.0
-      men: 5900
+      men: 4900
       troops: regulars
       cause: 0.55  # allied troops can break it, unless offers of terms encourage it
       holders: 2650

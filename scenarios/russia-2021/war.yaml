@@ -69,10 +69,10 @@ events:
       delimited: false
       self_inflicted: true
       enough: 1.0
-      men: 7200
+      men: 3000
       troops: regulars
-      cause: 0.6  # allied troops can break it, unless offers of terms encourage it
-      holders: 2700
+      cause: 0.55  # allied troops can break it, unless offers of terms encourage it
+      holders: 1400
       loyalty: 0.75  # refused offers can break an army that is losing
       places:
         posts: {kind: villages, name: Border posts, at: [38.1, 50.0], worth: 0.2, cover: 1.0, status: held}

@@ -84,7 +84,7 @@ events:
       external: 0.35
       clarity: 0.6
       enough: 1.0
-      men: 4800
+      men: 4000
       troops: regulars
       cause: 0.62
       holders: 4000

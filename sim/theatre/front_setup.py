@@ -6,7 +6,7 @@ from sim.theatre.marches import squared_distance
 from sim.theatre.prospects import COMMITTED_A_DAY
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER, WEEK
+from sim.vocab.calendar import WEEK
 from sim.world.row_types import SettingRows, WorldRows
 
 PREPARED = 0.3
@@ -97,13 +97,13 @@ def draw_line(world: WorldRows, setting: SettingRows, theatre: int, ground: int)
 @rarely_called
 @rule
 def open_front(world: WorldRows, setting: SettingRows, theatre: int, ground: int) -> None:
-    """Make a front of a fight for land over linked places, unless it has a recorded end.
+    """Make a front of a fight for land over linked places.
 
     Each side has a third of its troops on the second axis, if there is one. The holder's stand in their towns, and another third
     of them at the objective.
     """
     contest = world.theatres[theatre]
-    if contest.aim != words.LAND or contest.until < NEVER or not is_linked(world, theatre) or find_objective(world, theatre) < 0:
+    if contest.aim != words.LAND or not is_linked(world, theatre) or find_objective(world, theatre) < 0:
         return
     draw_line(world, setting, theatre, ground)
     contest.is_front, contest.objective = 1, find_objective(world, theatre)

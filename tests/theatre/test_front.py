@@ -26,6 +26,7 @@ def with_status(**statuses):
     [
         ("war", {"places": ROAD}, True),
         ("war", {"places": with_status(border="lost", middle="held")}, True),
+        ("war", {"places": ROAD, "until": "2000-03-01"}, True),
         ("secession", {"places": ROAD}, True),
         ("incursion", {}, True),
         ("war", {}, False),
@@ -34,7 +35,7 @@ def with_status(**statuses):
         ("raid", {"places": ROAD}, False),
     ],
 )
-def test_a_front_is_an_open_ended_fight_for_land_over_linked_places(fight, crisis, is_front):
+def test_a_front_is_a_fight_for_land_over_linked_places_without_a_recorded_end(fight, crisis, is_front):
     assert first_morning(start_with(arena(fight, crisis))).space.world.theatres["is_front"][0] == is_front
 
 

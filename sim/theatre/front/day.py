@@ -56,7 +56,7 @@ def count_turn(world: WorldRows, theatre: int) -> None:
     """Count a turn, whose offers lapse."""
     contest, today = world.theatres[theatre], world.now[0].day
     contest.quiet = 0 if today - contest.moved_on < days_of(contest.turn - 1) else contest.quiet + 1
-    contest.commands, contest.offer, contest.turn = 0, 0, contest.turn + 1
+    contest.held_fire, contest.commands, contest.offer, contest.turn = contest.offer, 0, 0, contest.turn + 1
 
 
 @rarely_called
@@ -65,6 +65,7 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
     """Simulate today on a front, which may set its outcome. `seed` is the run's seed, or that of a forecast rollout."""
     contest, today = world.theatres[theatre], world.now[0].day
     key, is_turn = partial_key(seed, L_COURSE, derive_key(contest.occasion, contest.turn, 0)), today >= contest.next_turn
+    contest.held_fire = 0 if is_turn else contest.held_fire
     weigh_commitment(world, setting, theatre)
     sample_reaction(world, setting, theatre, key)
     if not keeps_standing_off(world, theatre):

@@ -116,7 +116,7 @@ def do_talks_succeed(world: WorldRows, setting: SettingRows, theatre: int, key: 
 def front_verdict(world: WorldRows, setting: SettingRows, theatre: int, key: int, is_turn: bool) -> int:
     """Return the outcome after a day on a front, or `RUNNING`. Talks are held on the day of a turn."""
     contest, today = world.theatres[theatre], world.now[0].day
-    if contest.until < NEVER:  # a replay of the record has dated its end
+    if contest.until < NEVER:  # the scenario has dated its end
         return imposed_end(world, setting, theatre) if today >= contest.until else words.RUNNING
     if is_repulsed(world, theatre):
         return words.HELD_OUT

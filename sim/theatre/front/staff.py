@@ -73,7 +73,7 @@ def order_attack(world: WorldRows, setting: SettingRows, theatre: int, side: int
     strike, guard = (place.strike1, place.guard1) if is_invader else (place.strike0, place.guard0)
     defence, free = 1.0 + cover_against(place, side) * power_against(place, side), 0.0
     needed = setting.parameters[0].assault_even * defence if is_invader and is_first_onslaught(world, theatre) else defence
-    may_attack = strike + guard > needed and (contest.offer >> side) & 1 == 0
+    may_attack = strike + guard > needed and ((contest.offer | contest.held_fire) >> side) & 1 == 0
     if may_attack and (not is_invader or (not has_halted(world, theatre) and has_ground_to_take(world, theatre, index))):
         for row in range(words.FORMATIONS):
             if is_free_to_attack(world, theatre, world.formations[theatre, row], side, index):
