@@ -41,6 +41,7 @@ Own help: "Troops that the leading power sends to an invaded ally without the co
 Stake: "How much an ally matters to a state: by their dependence, a common border and its word. It is weighed against the price of fighting the enemy."
 Guests: "Allied troops in your country. If you ask them to stay after a crisis, they join your next fight, but are unpopular at home."
 Place: "A town, pass or airport at stake in a fight. It is held, contested or lost."
+Front: "The line between an invader and the defenders. The stronger side moves it every day, and a town falls when the line has passed it. Allies land in the rear and march up. The defender can fight forward, or fall back and save its army."
 General Staff: "Commands your fights. It asks you only about reserves and terms, and in a short start about neither. If you take command, {free_orders} orders a turn cost no influence; a new brigade always does."
 Cohesion: "How far the members of the alliance act together."
 Readiness: "The share of the forces that is fit to move at once."

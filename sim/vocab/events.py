@@ -912,7 +912,7 @@ E_FRONT_CLOSED = event(
     "the deepest advance against {who} was {value:,.0f} km",
     is_quiet=True,
 )
-E_CEASEFIRE_OFFERED = event("ceasefire offered", "crises", "{who} ends its offensive and offers {whom|its enemy} a ceasefire")
+E_CEASEFIRE_OFFERED = event("ceasefire offered", "crises", "{who} ends its offensive and offers {whom|its target} a ceasefire")
 E_TROOPS_STAY = event(
     "troops stay", "forces",
     "{who} keeps {troops|0} troops in {whom|an allied country} on its own, without a mandate",
