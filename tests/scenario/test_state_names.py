@@ -88,9 +88,7 @@ def test_the_neighbours_take_no_id_of_their_worlds_and_join_nato_as_on_the_map()
         assert {name for section in own for name in own[section] if name in data[section]} <= {
             "UN",
             "crimea_2014",
-            "RUS",
-            "CHN",
-            "TUR",
+            *(code for code, entry in own["states"].items() if entry.keys() <= {"towns", "front_towns", "approaches"}),
         }
     on_the_map = {(day, state) for day, states in data["map"]["background"]["NATO"]["accessions"].items() for state in states}
     joined = {(str(event["at"]), event["do"][0]["join"]["state"]) for name, event in own["events"].items() if "_nato" in name}

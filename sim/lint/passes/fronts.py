@@ -29,8 +29,7 @@ def unusable_approaches(view: LintContext) -> None:
         for side, axes in state.approaches.items():
             path = ("states", name, "approaches", side)
             if side == name or (side != SEA and side not in states and not _is_country(side)):
-                named = [id for id, other in states.items() if side in other.name.values() and id != name]
-                hint = f"write {named[0]}" if named else did_you_mean(side, [SEA, *(id for id in states if id != name)])
+                hint = did_you_mean(side, [SEA, *(id for id in states if id != name)])
                 _warn(view, path, f"{quote(side)} is not the id of another state", hint or f"write a neighbour's id, or `{SEA}`")
             if side != SEA and len(axes) > 2:
                 _warn(view, (*path, 2), "a front has at most two axes, so this one is ignored", "remove it")

@@ -18,7 +18,9 @@ STATE_KEYS = frozenset({
     "sponsor", "target", "whom", *STATE_LISTS, *(name for name, sorts in TAKES.items() if STATE in sorts),
 })  # fmt: skip
 """The keys whose value, or whose list's items, may be states."""
-KEYED_BY_STATE = frozenset({"states", "allies", "branches", "into", "objectors", "pieces", "secretaries", "shown_as", *BY_STATE})
+KEYED_BY_STATE = frozenset(
+    {"states", "allies", "approaches", "branches", "into", "objectors", "pieces", "secretaries", "shown_as", *BY_STATE}
+)
 """The keys whose value, where it is a mapping, may have states as its keys."""
 SECTIONS_BY_STATE = (("calendar", "allies"), ("map", "shown_as"))
 """Such mappings at the depth where other sections have an entry, whose id may be any word."""
