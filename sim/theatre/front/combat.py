@@ -4,20 +4,19 @@ All constants are assumptions. `docs/validation.md` compares the resulting pace 
 """
 
 from sim.compiler import rarely_called, rule
+from sim.theatre.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland
 from sim.theatre.battle import (
     DEEPEST,
     DIGGING,
     DRAW_ASSAULT,
     EVEN,
     clear_places,
-    cover_of,
     power_of,
     present,
     take_position,
     win_ground,
 )
-from sim.theatre.front.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland
-from sim.theatre.front.opening import is_sought
+from sim.theatre.front_setup import is_sought
 from sim.theatre.losses import record_losses
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
@@ -94,14 +93,16 @@ def form_line(world: WorldRows, setting: SettingRows, theatre: int) -> None:
 
 
 @rule
-def cover_against(place: TheatrePlaceRow, attacker: int) -> float:
-    """Return the defender's multiplier on the line.
+def terrain_of(place: TheatrePlaceRow) -> float:
+    """Return the defender's multiplier in the field. It has half of a place's cover, since terrain mainly slows an attack."""
+    return 0.5 * (1.0 + place.cover)
 
-    Fortifications count in a town, for the side that has it. The invader, on foreign ground, has half the terrain's benefit.
-    """
-    if attacker == words.HOLDER:
-        return 0.5 * (1.0 + place.cover) * (1.0 + DEEPEST * place.dug * place.has_fallen)
-    return cover_of(place) if is_besieged(place) and place.has_fallen == 0 else place.cover
+
+@rule
+def cover_against(place: TheatrePlaceRow, attacker: int) -> float:
+    """Return the defender's multiplier on the line. Fortifications count in a town, for the side that has it."""
+    is_fortified = is_besieged(place) and (place.has_fallen == 1) == (attacker == words.HOLDER)
+    return terrain_of(place) * (1.0 + DEEPEST * place.dug if is_fortified else 1.0)
 
 
 @rule
