@@ -45,9 +45,11 @@ def find_objective(world: WorldRows, theatre: int) -> int:
 @rule
 def is_sought(world: WorldRows, theatre: int, index: int) -> bool:
     """Return True if the invader wants a place, or has to pass through it."""
+    if world.theatre_places[theatre, index].wanted == 1 and world.theatre_places[theatre, index].worth > 0.0:
+        return True
     for other in range(words.PLACES):
         place = world.theatre_places[theatre, other]
-        if place.wanted == 1 and place.worth > 0.0 and (other == index or next_inland(world, theatre, index, other) >= 0):
+        if place.wanted == 1 and place.worth > 0.0 and next_inland(world, theatre, index, other) >= 0:
             return True
     return False
 

@@ -1,5 +1,7 @@
 """One step of any theatre, in a run or a forecast: a day on a front, and otherwise a turn."""
 
+import numpy as np
+
 from sim.compiler import rule
 from sim.theatre.allied_forces import serve
 from sim.theatre.front.day import simulate_front_day
@@ -8,7 +10,7 @@ from sim.world.row_types import SettingRows, WorldRows
 
 
 @rule
-def simulate_step(world: WorldRows, setting: SettingRows, theatre: int, seed: int) -> None:
+def simulate_step(world: WorldRows, setting: SettingRows, theatre: int, seed: int | np.uint64) -> None:
     """Simulate what is due in a theatre today. If that ends a turn, date the next one."""
     contest, today, turn = world.theatres[theatre], world.now[0].day, world.theatres[theatre].turn
     if contest.is_front == 1:

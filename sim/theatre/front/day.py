@@ -1,5 +1,7 @@
 """One day on a front. Troops march and fight daily, while talks and the orders of governments keep the dates of the turns."""
 
+import numpy as np
+
 from sim.compiler import rarely_called, rule
 from sim.theatre.axes import is_on_line
 from sim.theatre.battle import win_ground
@@ -61,7 +63,7 @@ def count_turn(world: WorldRows, theatre: int) -> None:
 
 @rarely_called
 @rule
-def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, seed: int) -> None:
+def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, seed: int | np.uint64) -> None:
     """Simulate today on a front, which may set its outcome. `seed` is the run's seed, or that of a forecast rollout."""
     contest, today = world.theatres[theatre], world.now[0].day
     key, is_turn = partial_key(seed, L_COURSE, derive_key(contest.occasion, contest.turn, 0)), today >= contest.next_turn

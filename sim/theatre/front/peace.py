@@ -109,7 +109,7 @@ def do_talks_succeed(world: WorldRows, setting: SettingRows, theatre: int, key: 
     """Sample whether this turn's talks bring both sides to the table. An advancing invader comes only by its own offer."""
     if is_advancing(world, theatre) and world.theatres[theatre].offer & 1 << words.CHALLENGER == 0:
         return False
-    return uniform_for_key(key, DRAW_TALKS, 0) < ripe_for_talks(world, setting, theatre, 1.0)
+    return float(uniform_for_key(key, DRAW_TALKS, 0)) < float(ripe_for_talks(world, setting, theatre, 1.0))
 
 
 @rule
