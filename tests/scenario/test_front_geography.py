@@ -16,7 +16,7 @@ from sim.scenario.base_sites import base_site, towns
 from sim.scenario.border_cutting import cut
 from sim.scenario.build_grounds import fill_grounds
 from sim.scenario.land_claims import LandClaims
-from sim.scenario.load import examine_text
+from sim.scenario.load import examine_text, load_text
 from sim.scenario.models.battlefields import sites_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.fronts import Country, km_between
@@ -190,3 +190,9 @@ def test_a_base_stands_at_the_town_in_its_name_unless_that_is_abroad():
 def test_a_mistake_gets_one_message_with_its_line_cause_and_remedy(lines, cause, remedy):
     (fault,) = (finding.fault for finding in report_text(text_of("tutorial", lines), "mine.yaml").findings)
     assert fault.place.line == 3 and cause in fault.message and remedy in (fault.suggestion or fault.message)
+
+
+def test_an_older_variant_keeps_its_own_places_in_a_war_whose_places_are_now_written_out():
+    text = "format: 6\nextends: ukraine-intervention\nevents:\n  kursk_2024: {crisis: {places: {lgov: {kind: town}}}}\n"
+    events = load_text(text).scenario.events
+    assert [*events["kursk_2024"].crisis.places] == ["lgov"] and len(events["invasion_2022"].crisis.places) == theatre.PLACES

@@ -15,6 +15,7 @@ from sim.scenario.foreign_columns import ColumnFilter
 from sim.scenario.merging.authorship import files_in
 from sim.scenario.merging.cuts import TAKEN_OUT, Cut, cut_entries, path_of
 from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_difference, fit_to_span, mark_differences
+from sim.scenario.merging.inherited_places import drop_later_places
 from sim.scenario.merging.inherited_states import successions_of
 from sim.scenario.merging.removals import drop_dependents, events_outside, with_followers
 from sim.scenario.merging.retired_entries import Repairs, ignore_entries, stand_in_for_retired, undo_changes_to_retired
@@ -161,7 +162,8 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     """Merge a file's own data onto its parents."""
     parents, catalogues = list(_parents(own)), () if file is None else catalogues_of(file)
     inherited = [_parent(own, *parent, file, way, together)[0].data for parent in parents]
-    if type(own.data.get("format")) is int and own.data["format"] in OLD_FORMATS:
+    own_format = own.data.get("format")
+    if type(own_format) is int and own_format in OLD_FORMATS:
         own = together.select(_upgrade(own, inherited))
     folder = None if file is None else Path(own.origins[()][0].place(()).file).parent  # an extension lies elsewhere than `file`
     add_borders(own, folder, ColumnFilter.of([*inherited, own.data]))
@@ -233,6 +235,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     gone = with_followers(base, removed | events_outside(base, own))
     for name in gone:
         base.drop(("events", name))
+    drop_later_places(base, own, own_format, (layer.written for layer in layers if layer.file and shipped_id(layer.file)))
     merge_over(base, own)
     undo_changes_to_retired(base, own, base.never - placeholders)
     for path in unfounded:
