@@ -6,6 +6,7 @@ from sim.theatre.marches import squared_distance
 from sim.theatre.prospects import COMMITTED_A_DAY
 from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.vocab.arithmetic import square_root
 from sim.vocab.calendar import WEEK
 from sim.world.row_types import SettingRows, WorldRows
 
@@ -124,8 +125,12 @@ def open_front(world: WorldRows, setting: SettingRows, theatre: int, ground: int
 
 @rarely_called
 @rule
-def station_of(world: WorldRows, theatre: int, owner: int) -> int:
-    """Return the holder's place nearest to an ally's largest base in the country. Without a base, its troops are in the rear."""
+def station_of(world: WorldRows, theatre: int, owner: int) -> tuple[int, float]:
+    """Return the holder's place nearest to an ally's largest base in the country, and the km from there.
+
+    Without a base, its troops are in the rear.
+    """
+    km = 0.0
     host, largest, nearest = world.theatre_sides[theatre, words.HOLDER].state, 0.0, entry_of(world, theatre, words.HOLDER)
     for row in range(world.bases.shape[0]):
         base = world.bases[row]
@@ -137,4 +142,5 @@ def station_of(world: WorldRows, theatre: int, owner: int) -> int:
                 is_nearer = squared_distance(base, place) < squared_distance(base, world.theatre_places[theatre, nearest])
                 if place.worth > 0.0 and place.has_fallen == 0 and is_nearer:
                     nearest = index
-    return nearest
+            km = square_root(squared_distance(base, world.theatre_places[theatre, nearest]))
+    return nearest, km

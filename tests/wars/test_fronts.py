@@ -139,6 +139,7 @@ def test_stationed_troops_start_at_the_town_nearest_to_their_base():
             east = (places["longitude"] - base["longitude"]) * np.cos(np.radians(base["latitude"]))
             km = words.KM_A_DEGREE * np.hypot(east, places["latitude"] - base["latitude"])
             assert km[unit["stood"]] <= km.min() + 1.0, war
+            assert unit["arrives"] - second.day == pytest.approx(km.min() / MARCH, abs=1.1), war
             tested += 1
     assert tested >= 10
 

@@ -129,6 +129,7 @@ class Battle:
         self.places = [place for place in range(words.PLACES) if float(world.theatre_places["worth"][self.slot, place]) > 0.0]
         self.is_for_land = int(world.theatres["aim"][self.slot]) != words.RAID
         """False if territory is not at stake. The staff then minimises deaths and may abandon locations."""
+        self.is_front = bool(world.theatres["is_front"][self.slot])
         self.known: dict[tuple[object, ...], Outlook] = {}
         self._drafted: tuple[tuple[Order, ...], StateBuffer] = ((), self.space)
         """The last draft that `refusal` has seen, and the world state after it."""
@@ -163,7 +164,7 @@ class Battle:
     def plans(self) -> list[Order]:
         """The orders that change the plan of a front's defender. Other parties have none."""
         theatre = self.space.world.theatres[self.slot]
-        if not theatre["is_front"] or not self.is_party or self.side != words.HOLDER:
+        if not self.is_front or not self.is_party or self.side != words.HOLDER:
             return []
         return [self.order(words.PLANS[plan]) for plan in (words.FORWARD, words.FALL_BACK) if plan != theatre["plan"]]
 
@@ -211,7 +212,7 @@ class Battle:
     def gain(self, orders: tuple[Order, ...], before: tuple[Order, ...] = (), lives: int = LIVES, fresh: int = 0) -> float:
         """Return the gain in points of `orders` over `before` (by default the commanders' plan), net of influence."""
         usual, price = self.outlook((), lives, fresh), INFLUENCE * (self.price(orders) - self.price(before))
-        after, now = (self.outlook(one, lives, fresh).points(usual, self.is_for_land) for one in (orders, before))
+        after, now = (self.outlook(one, lives, fresh).points(usual, self.is_for_land, self.is_front) for one in (orders, before))
         return after - now - price
 
     @cached_property

@@ -77,8 +77,10 @@ class Outlook:
         final = self._rollouts[self.ended == words.OUTCOMES.index(end), LEFT:].astype(int)
         return tuple(words.STATUSES[int(np.bincount(final[:, place]).argmax())] for place in self._places if len(final))
 
-    def points(self, usual: "Outlook", is_for_land: bool) -> float:
+    def points(self, usual: "Outlook", is_for_land: bool, is_front: bool = False) -> float:
         """Return the value of outcome and ground minus the cost of deaths, which are scaled by those of `usual`."""
         if not is_for_land:
             return self.worth - ALL_THAT_COUNTS * self.dead / max(FEW_DEAD, self.dead + usual.dead)
-        return (1.0 - GROUND) * self.worth + GROUND * self.ground - LIFE * self.soon / max(FEW_DEAD, self.soon + usual.soon)
+        # On a front, the next days mislead: running away saves lives in them, and a sound retreat loses ground.
+        ground, dead, usual_dead = (self.kept, self.dead, usual.dead) if is_front else (self.ground, self.soon, usual.soon)
+        return (1.0 - GROUND) * self.worth + GROUND * ground - LIFE * dead / max(FEW_DEAD, dead + usual_dead)

@@ -125,6 +125,12 @@ class Battlefield:
             for place in self.battle.places
         }
 
+    @property
+    def links(self) -> list[tuple[float, int, int]]:
+        """The roads of a front, each as its km and the locations at its ends. Other fights have none."""
+        rows, places = self._world.theatre_places[self.battle.slot], self.battle.places if self.battle.is_front else []
+        return [(float(rows["km"][to]), int(rows["behind"][to]), to) for to in places if rows["behind"][to] in places]
+
     @cached_property
     def units(self) -> tuple[Unit, ...]:
         """The units, with the plan that is in force."""

@@ -210,6 +210,7 @@ def crisis_markers(
         words = title or f"{sentence_case(kind.replace('_', ' '))}, {names.text('states', int(row['target']))}"
         other = names.states[int(row["aggressor"])] if row["aggressor"] >= 0 and row["kind"] in FIGHTS else ""
         has_places = row["theatre"] >= 0 and (names.events[event] in placed if event >= 0 else not other)
+        has_places = has_places or (row["theatre"] >= 0 and snapshot.world.theatres["is_front"][row["theatre"]])
         fought = scene_of_the_fight(snapshot.world.theatre_places[int(row["theatre"])]) if has_places else None
         capital, is_inside = capitals[country][1], country != target or bool(row["treaty_territory"])
         enemy = target if other == country else other

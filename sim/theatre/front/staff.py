@@ -13,16 +13,31 @@ from sim.world.row_types import FormationRow, SettingRows, WorldRows
 
 CONFIDENT = 1.5
 """The odds, after cover, from which an attacker expects to win. An assumption."""
+FLANK_SHARE = 0.4
+"""The largest share of the allies that goes to the second axis. Contingents are not divided. An assumption."""
 REARGUARD = 1
 """The formation that delays the invader while the others fall back."""
 
 
 @rule
+def sent_to_holder(formation: FormationRow) -> float:
+    """Return the troops, before losses, of an allied formation that may defend the holder; 0 for any other."""
+    is_ally = formation.guest == 1 and formation.side != words.CHALLENGER and formation.caveat != contingents.NO_COMBAT
+    return formation.men + formation.lost if is_ally else 0.0
+
+
+@rule
 def direct_troops(world: WorldRows, setting: SettingRows, theatre: int) -> None:
-    """Give a goal and a task to each formation that has no orders. A side's third formation has the flank."""
+    """Give a goal and a task to each formation that has no orders.
+
+    A side's third formation has the flank, with those of the holder's allies that make up at most `FLANK_SHARE` of them.
+    """
     contest, main = world.theatres[theatre], main_line(world, theatre)
     flank = flank_line(world, theatre, main)
     review_plan(world, setting, theatre, main)
+    spare = 0.0
+    for index in range(words.FIRST[2], words.FIRST[3]):
+        spare += FLANK_SHARE * sent_to_holder(world.formations[theatre, index])
     for index in range(words.FORMATIONS):
         formation = world.formations[theatre, index]
         if formation.men <= 0.0 or formation.ordered > 0 or formation.arrives > world.now[0].day:
@@ -31,6 +46,8 @@ def direct_troops(world: WorldRows, setting: SettingRows, theatre: int) -> None:
             formation.task = words.RELIEF
             continue
         formation.place = flank if index < words.FIRST[2] and index % words.EACH_SIDE == 2 else main
+        if 0.0 < sent_to_holder(formation) <= spare:
+            formation.place, spare = flank, spare - sent_to_holder(formation)
         formation.task = words.SEPARATE if formation.side == words.BETWEEN else words.GUARD
         if formation.side == words.HOLDER and contest.rally >= 0:
             if index != REARGUARD:

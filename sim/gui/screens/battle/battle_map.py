@@ -155,12 +155,12 @@ class TheatreMap:
     ) -> None:
         """Draw roads between neighbours, with distances where they fit, and leader lines for displaced markers."""
         places, seen = front.battle.places, front.theatre.places
-        joined = {0}
-        while len(joined) < len(places):
-            length, one, other = min(
-                (distance(seen[a].at, seen[b].at), a, b) for a in joined for b in range(len(places)) if b not in joined
-            )
-            joined.add(other)
+        joined, roads = {0}, [(km, places.index(one), places.index(other)) for km, one, other in front.links]
+        while len(joined) < len(places) and not front.battle.is_front:
+            others = [other for other in range(len(places)) if other not in joined]
+            roads.append(min((distance(seen[a].at, seen[b].at), a, b) for a in joined for b in others))
+            joined.add(roads[-1][2])
+        for length, one, other in roads:
             start, end = centres[places[one]], centres[places[other]]
             ui.lines([start, end], (10, 16, 24), 4.0)
             ui.lines([start, end], (196, 204, 196), 1.5)

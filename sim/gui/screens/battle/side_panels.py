@@ -203,7 +203,7 @@ def coming_panel(ui: Ui, operations: BattleControls, front: BattleView, box: Box
     title = translate("They are attacking {place}", place=front.location_name(target)) if target >= 0 else front.waits()
     if seen.standoff is not None:
         title = translate(STANDOFF_TITLES[seen.standoff.awaits])
-    else:
+    elif not front.battle.is_front:
         caveat = translate("two reports in three are right")
         ui.text(box.right - 16, box.y + 11, caveat, 14, c.third, align="right", most=wide - 120)
     ui.text(x, box.y + 32, title, ui.fitting(title, 20 if not low else 16, wide, "bold", 11), c.text, "bold", most=wide)

@@ -47,6 +47,8 @@ def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site
         return named
     at = max(places, key=lambda place: place.worth * (1.0 if place.status == "held" else REACHED)).at
     worst = max(places, key=lambda place: (place.status == "lost", place.status != "held", place.worth))
+    if world.theatres["is_front"][slots[0]]:  # its weightiest place lies far behind the fighting
+        at = (places[0] if worst.status == "held" else worst).at
     towns = {place.name: place.at for place in places if place.kind in SETTLEMENTS and place.name}
     if rows["treaty_territory"][0]:
         capital = capital_on(scenario, state, day)
