@@ -7,12 +7,15 @@ from theatre.fronts import OPENED, first_morning, road_war, set_odds, start_with
 
 from sim.compiler import call
 from sim.dynamics.escalation import change_course
+from sim.engine.run import Run
 from sim.game.battles.battle import Battle
 from sim.game.core.setup import GameStart, Setup
 from sim.game.session import Game
 from sim.orders.order import Order
 from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
+from sim.world.pools import open_crisis
 
 RUNS = 300
 
@@ -76,6 +79,44 @@ def test_only_the_defender_chooses_a_plan_and_its_army_follows_it():
         assert game.give(Order("SUD", "command", option, serial)) is None
         game.advance(game.day + 1, answers=False)
         assert world.formations["place"][0, : words.EACH_SIDE].tolist() == goals
+
+
+def test_an_offer_of_talks_stops_attacks_until_the_next_turn():
+    run = first_morning(road_war())
+    world = run.space.world
+    set_odds(world, 0, 3)
+    world.theatre_sides["will"][0] = 1.0  # so that the talks fail
+    list(run.live(OPENED + 7))
+    world.theatres["offer"][0], depth = 1 << words.CHALLENGER, world.theatres["deepest"][0]
+    list(run.live(OPENED + 14))
+    assert world.theatres["deepest"][0] == depth
+    list(run.live(OPENED + 15))
+    assert world.theatres["deepest"][0] > depth
+
+
+@pytest.mark.parametrize("is_covered", [0, 1])
+def test_a_generated_war_marches_on_the_states_towns_only_if_it_is_about_its_territory(is_covered):
+    run = Run(road_war(), 1)
+    target, attacker = map(road_war().names.state, ("SUD", "OST"))
+    call(
+        open_crisis,
+        run.space.world,
+        kinds.AGGRESSION,
+        target,
+        attacker,
+        0.8,
+        1.0,
+        0.8,
+        is_covered,
+        is_covered,
+        NEVER,
+        0.0,
+        -1,
+        -1,
+        7,
+    )
+    list(run.live(run.day + 1))
+    assert run.space.world.theatres[["aim", "is_front"]][0].item() == (words.LAND, is_covered)
 
 
 def lost(world):
