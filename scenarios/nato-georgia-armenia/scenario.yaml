@@ -70,7 +70,7 @@ events:
       kind: aggression
       target: GEO
       aggressor: RUS
-      intensity: {value: 0.55, range: [0.4, 0.7]}
+      intensity: {value: 0.63, range: [0.48, 0.78]}
       external: 1.0
       clarity: 0.5
       treaty_territory: true

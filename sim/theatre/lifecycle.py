@@ -91,7 +91,8 @@ def take_turn(world, setting, theatre, crisis):
         log_event(world, kinds.E_STANDOFF, who=attacker, whom=record.target, subject=record.serial)
     report_losses(world, theatre)
     lose_patience(world, setting, theatre)
-    record.intensity = read_intensity(setting, contest)
+    is_opening = contest.is_front == 1 and contest.turn < words.DAILY  # others first judge an invasion by its size
+    record.intensity = contest.level if is_opening else read_intensity(setting, contest)
     record.peak = max(record.peak, record.intensity)
     if is_losing_rising(world, setting, record):  # others grow used to a long war, but not to a government's collapse
         record.intensity = record.peak

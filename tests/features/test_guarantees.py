@@ -18,7 +18,8 @@ UKRAINE, GEORGIA, SIBERIA = GUARANTEES[1:]
 def test_an_invaded_member_appeals_and_often_gets_troops(guarantee):
     shares = count_responses(guarantee, 400 if guarantee is SIBERIA else 100)  # Siberia's arrivals are near the bound
     assert shares.attacked >= 0.15 and shares.appealed >= 0.75
-    assert shares.granted >= 0.5 and shares.arrived > 0.5 * shares.granted
+    in_time = 1 / 3 if guarantee is SIBERIA else 0.5  # Manchuria often falls in three weeks, and the ships take five
+    assert shares.granted >= 0.5 and shares.arrived > in_time * shares.granted
 
 
 def test_crimea_is_seized_almost_without_a_shot_and_annexed_on_its_day():

@@ -61,6 +61,9 @@ cards:
        mend: {title: Mend it, act: arms, costs: {influence: 1}, days: 7, works: {says: Mended., threat: -9}}}}
 """
 CASES = (
+    ("circular-places", changed("intensity: 0.8,", "places: {a: {kind: town, behind: b}, b: {kind: town, behind: a}},")),
+    ("unusable-approach", changed("active_military: 150000",
+        "active_military: 150000\n    approaches: {sea: [{km: 5, via: [nowhere, capital]}]}")),
     ("flag-never-set", changed("pairs:", "flags: {open: false}\npairs:").replace('"member(BET, PACT)"', '"flag(open)"')),
     ("flag-never-read", changed("pairs:", "flags: {open: false}\npairs:").replace(
         "      - leader:", "      - set: {flag: open, to: true}\n      - leader:")),

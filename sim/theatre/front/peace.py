@@ -122,7 +122,7 @@ def front_verdict(world: WorldRows, setting: SettingRows, theatre: int, key: int
         return words.HELD_OUT
     is_agreed = contest.offer == words.BOTH_OFFER or (is_turn and do_talks_succeed(world, setting, theatre, key))
     has_stopped = world.theatre_sides[theatre, words.CHALLENGER].target < 0 and contest.turn > 0
-    has_won = has_lost_capital(world, theatre) or (has_stopped and has_its_aim(world, theatre))
+    has_won = has_enough(contest) or has_lost_capital(world, theatre) or (has_stopped and has_its_aim(world, theatre))
     if not (is_agreed or has_won or today - contest.moved_on >= LULL or (is_turn and has_halted(world, theatre))):
         return words.RUNNING
     terms = terms_of_peace(world, setting, theatre)

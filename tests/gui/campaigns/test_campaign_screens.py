@@ -95,7 +95,7 @@ def test_the_islands_troops_are_not_flown_in_from_siberia():
 
 def test_generated_battlefields_have_russian_names():
     named = {feature.kind.replace("_", " ") for layout in LAYOUTS.values() for feature in layout if feature.kind not in OF_TOWNS}
-    assert named == set(SITES)
+    assert named | {"road", "bridge"} == set(SITES)  # wars in earlier saves have these two
     places = {1: {"en": "pass at Malakal"}, 2: {"en": "Malakal"}}
     assert [place_name(places, one, "ru", {"Malakal": "Малакаль"}) for one in places] == ["перевал у Малакаля", "Малакаль"]
 

@@ -115,7 +115,7 @@ def test_every_size_has_all_parts_and_nothing_lies_on_another(size):
     for one, other in ((0, 1), (0, 2), (1, 2)):
         shared = boxes[one].common(boxes[other])
         assert shared.w <= 0 or shared.h <= 0
-    names = ("begin", "staff", *(f"order.{kind}" for kind in ORDERS))
+    names = ("begin", "staff", *(f"order.{kind}" for kind in ORDERS if kind != "plan"))  # unrest has no front
     assert all(stage.ui.place_of(f"operations.{name}") is not None for name in names)
     stage.app.close()
 
