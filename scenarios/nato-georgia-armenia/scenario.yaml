@@ -115,12 +115,12 @@ expect:
   war_still_mostly_comes: {measure: war_over_georgia, at_least: 0.55}
   # the invitation estranges before it protects
   often_before_accession: {measure: war_before_accession, at_least: 0.30, at_most: 0.65}
-  # 0.28 of 209 attacks in 1,500 runs: the case is unclear, and little ground has fallen by the day of the ruling
+  # 0.55 of 209 attacks in 1,500 runs: the case is unclear
   nato_may_send_troops:
     share: "granted(georgia_attacked_2008) >= \"defence\""
     if: "fired(georgia_attacked_2008)"
-    at_least: 0.15
-    at_most: 0.50
+    at_least: 0.50
+    at_most: 0.85
   # 0: two treaties exclude each other
   armenia_is_barred: {measure: armenia_in_nato, at_most: 0.05}
   armenia_stays_on_paper: {measure: armenia_in_csto, at_least: 0.90}                                   # 1.0

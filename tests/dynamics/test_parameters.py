@@ -12,6 +12,7 @@ SHARED = [
     FOLDER.parent / "world" / name for name in ("journeys.py", "routes.py", "deals.py", "crises/appeals.py", "crises/memory.py")
 ]
 SHARED += [FOLDER.parent / "charter" / "business.py", FOLDER.parent / "world" / "military" / "belligerents.py"]
+SHARED += [FOLDER.parent / "world" / "crises" / "patrons.py"]
 """The rules that the dynamics share with the council, forecasts and theatres."""
 SOURCES = "\n".join(path.read_text(encoding="utf-8") for path in (*sorted(FOLDER.glob("*.py")), *SHARED))
 

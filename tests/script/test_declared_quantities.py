@@ -33,7 +33,7 @@ CHANGES = {
 }
 """For each key, an effect and a condition that only it makes true."""
 WITH_OWN_EFFECTS = {"name", "flag", "appears", "leader"}
-GEOGRAPHY = {"capital", "neighbours", "towns", "territory"}
+GEOGRAPHY = {"capital", "neighbours", "towns", "front_towns", "approaches", "territory"}
 NO_FACTS = {
     "government",
     "elections",

@@ -75,7 +75,7 @@ def test_only_the_defender_chooses_a_plan_and_its_army_follows_it():
     serial = int(world.theatres["crisis"][0])
     assert [order.option for order in Battle(game, serial, "SUD").plans] == ["fight_forward", "fall_back"]
     assert "only the defender" in game.give(Order("OST", "command", "fall_back", serial)).text
-    for option, goals in (("fall_back", [1, 0, 1]), ("fight_forward", [0, 0, 3])):
+    for option, goals in (("fall_back", [1, 0, 1]), ("fight_forward", [0, 0, 0])):  # the empty flank has fallen
         assert game.give(Order("SUD", "command", option, serial)) is None
         game.advance(game.day + 1, answers=False)
         assert world.formations["place"][0, : words.EACH_SIDE].tolist() == goals
@@ -87,11 +87,11 @@ def test_an_offer_of_talks_stops_attacks_until_the_next_turn():
     set_odds(world, 0, 3)
     world.theatre_sides["will"][0] = 1.0  # so that the talks fail
     list(run.live(OPENED + 7))
-    world.theatres["offer"][0], depth = 1 << words.CHALLENGER, world.theatres["deepest"][0]
+    world.theatres["offer"][0], taken = 1 << words.CHALLENGER, world.theatres["taken"][0]
     list(run.live(OPENED + 14))
-    assert world.theatres["deepest"][0] == depth
+    assert world.theatres["taken"][0] == taken
     list(run.live(OPENED + 15))
-    assert world.theatres["deepest"][0] > depth
+    assert world.theatres["taken"][0] > taken
 
 
 @pytest.mark.parametrize("is_covered", [0, 1])

@@ -30,5 +30,6 @@ def measure_what_if(scale: float) -> dict[str, Figure]:
     (what_if,) = re.findall(r"```yaml\n(.*?)```", README.read_text(encoding="utf-8"), re.DOTALL)
     with tempfile.TemporaryDirectory() as folder:
         (Path(folder) / "invasion.yaml").write_text(what_if, encoding="utf-8")
-        heading, answer, *_ = run_batch("invasion.yaml", scale, folder).split("\n\n")
+        # On a full screen, the indented head of the members' table follows without an empty line.
+        heading, answer, *_ = re.split(r"\n\n|\n(?= +yes )", run_batch("invasion.yaml", scale, folder))
     return {"what-if-output": Figure(f"```text\n{heading}\n\n{answer}\n```", "")}

@@ -80,10 +80,12 @@ def test_an_appeal_needs_the_ruling_and_then_the_vote():
     assert 0.0 < found.chance < 0.9 * game.motion(table.question.turn.subject).chance
 
 
-def test_the_stakes_of_a_ruling_include_the_reaction():
-    table = play_to(table_of("DUN", DIVIDED), is_ruling)
+@pytest.mark.parametrize("own_help", [0, 1])
+def test_the_stakes_of_a_ruling_include_the_reaction(own_help):
+    game = Game.start(WORLD, 1, {"DUN": "person"}, overrides=[DIVIDED, f"parameters.own_help={own_help}"], bookmark="winter")
+    table = play_to(Table(game), is_ruling)
     (stays, _), (withdraws, _) = (fate.reactions for fate in table.game.fight_stakes(table.question.turn.subject, "DUN"))
-    assert stays.value == 0.0 and withdraws.low > 0.0
+    assert (stays.value > 0.0) == own_help and withdraws.low > 0.0  # after a refusal, only the patron can deter
 
 
 def test_each_offer_shows_how_sure_its_vote_is():
