@@ -70,6 +70,13 @@ def is_first_onslaught(world: WorldRows, theatre: int) -> bool:
 
 
 @rule
+def is_gathering(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
+    """Return True while a holder with troops elsewhere in the country only defends. They need the same notice as an ally's."""
+    days = world.now[0].day - world.theatres[theatre].opened
+    return world.theatre_sides[theatre, words.HOLDER].distant > 0.0 and days < setting.parameters[0].notice_of_others
+
+
+@rule
 def cross_border(world: WorldRows, theatre: int) -> None:
     """Begin the fight in every sector that the invader can enter."""
     for index in range(words.PLACES):

@@ -167,6 +167,8 @@ def test_a_forecast_counts_the_troops_that_the_patron_has_yet_to_send():
         ahead, alone = (war._replace(morning=run.space.content()).run() for _ in range(2))
         if not len(rows(live(run, 3), kinds.E_TROOPS_SENT, subject=serial)):
             continue
+        if world.voyages["waiting"].any():  # troops without ships have no day of arrival in the run either
+            continue
         own_table(alone, "parameters")["own_help"] = 0.0
         kept = [Fight(one.space, one.setting, serial, HOLDER, 1).rollouts(20)[:, KEPT].mean() for one in (ahead, alone)]
         gains.append(kept[0] - kept[1])

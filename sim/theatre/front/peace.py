@@ -5,7 +5,7 @@ from sim.theatre.axes import fallen_places, has_lost_capital, is_engaged, main_l
 from sim.theatre.front.combat import cover_against, share_at_front
 from sim.theatre.front.plans import strength_by
 from sim.theatre.front.staff import CONFIDENT, has_halted
-from sim.theatre.front_setup import is_first_onslaught
+from sim.theatre.front_setup import is_first_onslaught, is_gathering
 from sim.theatre.outcome import DRAW_TALKS, ended_by_others, ripe_for_talks
 from sim.theatre.prospects import is_advancing, is_border_village, is_outmatched, is_spent, withdraws
 from sim.theatre.standoff import awaits_allies, has_enough, is_relieved
@@ -93,12 +93,14 @@ def imposed_end(world: WorldRows, setting: SettingRows, theatre: int) -> int:
 
 
 @rule
-def is_repulsed(world: WorldRows, theatre: int) -> bool:
+def is_repulsed(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
     """Return True if the invader has no army left, has been driven out, or holds no town and has no hope of one."""
     contest, invader = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER]
     if invader.men + invader.allied < 1.0:
         return True
     if invader.target >= 0 or fallen_places(world, theatre) != 0 or is_first_onslaught(world, theatre):
+        return False
+    if is_gathering(world, setting, theatre):
         return False
     is_out = contest.taken <= 0.0
     return is_out or is_spent(invader) or is_outmatched(contest, world.theatre_sides[theatre, words.HOLDER], invader)
@@ -118,7 +120,7 @@ def front_verdict(world: WorldRows, setting: SettingRows, theatre: int, key: int
     contest, today = world.theatres[theatre], world.now[0].day
     if contest.until < NEVER:  # the scenario has dated its end
         return imposed_end(world, setting, theatre) if today >= contest.until else words.RUNNING
-    if is_repulsed(world, theatre):
+    if is_repulsed(world, setting, theatre):
         return words.HELD_OUT
     is_agreed = contest.offer == words.BOTH_OFFER or (is_turn and do_talks_succeed(world, setting, theatre, key))
     has_stopped = world.theatre_sides[theatre, words.CHALLENGER].target < 0 and contest.turn > 0

@@ -4,7 +4,7 @@ from sim.compiler import rule
 from sim.theatre.axes import flank_line, is_besieged, is_engaged, main_line
 from sim.theatre.front.combat import cover_against, fighting_power, power_against, with_support
 from sim.theatre.front.plans import review_plan
-from sim.theatre.front_setup import is_first_onslaught, is_sought
+from sim.theatre.front_setup import is_first_onslaught, is_gathering, is_sought
 from sim.theatre.prospects import is_spent
 from sim.theatre.standoff import has_enough
 from sim.vocab import contingents
@@ -91,7 +91,9 @@ def order_attack(world: WorldRows, setting: SettingRows, theatre: int, side: int
     defence, free = 1.0 + cover_against(place, side) * power_against(place, side), 0.0
     needed = setting.parameters[0].assault_even * defence if is_invader and is_first_onslaught(world, theatre) else defence
     may_attack = strike + guard > needed and ((contest.offer | contest.held_fire) >> side) & 1 == 0
-    if may_attack and (not is_invader or (not has_halted(world, theatre) and has_ground_to_take(world, theatre, index))):
+    if is_invader:
+        may_attack = may_attack and not has_halted(world, theatre) and has_ground_to_take(world, theatre, index)
+    if may_attack and (is_invader or not is_gathering(world, setting, theatre)):
         for row in range(words.FORMATIONS):
             if is_free_to_attack(world, theatre, world.formations[theatre, row], side, index):
                 free += fighting_power(world, setting, theatre, world.formations[theatre, row])
