@@ -196,13 +196,15 @@ def test_a_patron_may_keep_only_some_of_its_troops():
         world, patron = run.space.world, leader_of(run)
         elsewhere = world.states["troops_abroad"][patron] - world.contingents["troops"][:, patron].sum()
 
-        def keep_a_company(decision, run=run):
+        company = min(100.0, 0.5 * world.contingents["troops"][force, patron])
+
+        def keep_a_company(decision, run=run, company=company):
             if decision["kind"] == kinds.OWN_HELP:
-                decision["value"] = 100.0
+                decision["value"] = company
             return answers(run)(decision)
 
         for troops in rows(live(run, 6, keep_a_company), kinds.E_TROOPS_STAY, subject=serial)["value"]:
-            assert troops == 100.0 and world.deployments["stage"][force] == kinds.WITHDRAWING, war
+            assert troops == company and world.deployments["stage"][force] == kinds.WITHDRAWING, war
             assert world.states["troops_abroad"][patron] == pytest.approx(
                 elsewhere + world.contingents["troops"][:, patron].sum()
             )
