@@ -79,7 +79,7 @@ def test_without_such_states_nobody_is_asked():
 
 def test_of_votes_shown_as_90_to_100_percent_so_many_come_and_so_in_every_band():
     """Over many seeds and motions: the share that came, with its interval, reaches into the band in which it was shown."""
-    games = [shown_in("tutorial", seed, LOOK_AHEAD) for seed in range(1, 6)]
+    games = [shown_in("tutorial", seed, LOOK_AHEAD) for seed in range(1, 11)]
     votes = [one for found, _ in games for one in found]
     found = bands(votes)
     assert len(votes) > 140 and (found[0].low, found[-1].high) == (BANDS[0], BANDS[-1])
