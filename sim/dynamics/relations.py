@@ -6,6 +6,7 @@ from sim.dynamics.economy import carry_pressure
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, ratio, share
 from sim.world.memberships import move_affinity
+from sim.world.military.means import share_lacking
 from sim.world.queries import is_member, strength
 
 
@@ -106,7 +107,7 @@ def update_outside_patrons(world, setting, years):
         world.states[state].outside_patron = pull
         if patron >= 0 and leading >= 0 and state != leading and is_member(world, focus, state):
             pair = world.pairs[state, leading]
-            strain = share(pair.grievance + max(0.0, -pair.pressure) + world.states[leading].engaged)
+            strain = share(pair.grievance + max(0.0, -pair.pressure) + share_lacking(world, leading))
             move_affinity(world, state, patron, part * strain * (1.0 - world.pairs[state, patron].affinity))
 
 
@@ -134,7 +135,7 @@ def update_cohesion(world, setting):
     """Move cohesion and credibility towards their resting levels, and decay interoperability.
 
     Resting credibility depends on cohesion, interoperability and joint air defence, and falls as the leading power's forces are
-    tied down. One that has left counts as wholly tied down.
+    tied down or lost. One that has left counts as wholly tied down.
     """
     p = setting.parameters[0]
     group = world.organisations[world.now[0].focus]
@@ -145,7 +146,7 @@ def update_cohesion(world, setting):
     worth = p.credibility_base + p.credibility_of_cohesion * group.cohesion
     worth += p.credibility_of_command * group.interoperability + p.credibility_of_air_defence * group.air_defence
     if group.leading >= 0:
-        worth *= 1.0 - p.credibility_overstretch * world.states[group.leading].engaged
+        worth *= 1.0 - p.credibility_overstretch * share_lacking(world, group.leading)
     elif group.absent_leader >= 0:
         worth *= 1.0 - p.credibility_overstretch
     group.credibility = clamp(group.credibility + p.credibility_pull * MONTH * (worth - group.credibility), 0.0, 1.0)

@@ -114,7 +114,10 @@ def level_of_course(world, setting, course):
     sides, stretch = setting.pair_places[course], world.pair_stretches[course]
     if stretch.until <= today:
         turn_to_next_of_pair(world, setting, course)
-    return clamp(level(stretch, today), -1.0 if sides.quantity == AFFINITY else 0.0, 1.0)
+    value = level(stretch, today)
+    if stretch.bound_side != 0 and (value - stretch.lasting - stretch.bound) * stretch.bound_side < 0.0:
+        value = stretch.bound + stretch.lasting
+    return clamp(value, -1.0 if sides.quantity == AFFINITY else 0.0, 1.0)
 
 
 @rule

@@ -4,14 +4,16 @@ Dated series and deeds describe the recorded governments. They hold for any gove
 name, and end with one of another kind. Time alone changes nothing.
 """
 
-from sim.compiler import rule
+from sim.compiler import rarely_called, rule
+from sim.dynamics.trends import last_knot
 from sim.living.governments import establishment
 from sim.vocab import history, kinds
+from sim.vocab.calendar import NEVER
 from sim.world.alignment import is_patron
 from sim.world.chronicle import log_event
 from sim.world.lasting import AFFINITY, hold_at, hold_series
 from sim.world.rng import L_RECORD, derive_key, random_uniform
-from sim.world.row_types import SettingRows, WorldRows
+from sim.world.row_types import PairStretchRow, SettingRows, WorldRows
 from sim.world.tables.setting import T_DEMOCRACY
 
 CONTAGION = 5
@@ -60,6 +62,47 @@ def note_recorded_shift(world: WorldRows, setting: SettingRows, state: int, othe
 
 
 @rule
+def note_turn(world: WorldRows, setting: SettingRows, state: int, other: int, amount: float) -> None:
+    """Note a lasting shift of two states' affinity that the script makes and the record lacks."""
+    series = affinity_series(setting, state, other)
+    if series >= 0:
+        world.pair_stretches[series].turned += amount
+
+
+@rule
+def leave_series(setting: SettingRows, stretch: PairStretchRow, level: float) -> None:
+    """Keep a pair's series at a level. After a scripted turn, it still moves wherever the record goes beyond that level.
+
+    Otherwise the record would overtake the turn, and a shift towards hostility would leave two states friendlier.
+    """
+    if abs(stretch.turned) <= setting.parameters[0].course_tolerance:
+        hold_at(stretch, level)
+    elif stretch.bound_side == 0:
+        stretch.bound, stretch.bound_side = level - stretch.lasting, 1 if stretch.turned > 0.0 else -1
+
+
+@rule
+def has_later_regime(world: WorldRows, setting: SettingRows, state: int) -> bool:
+    """Return whether the last regime that the record will give a state is of the kind that it already has."""
+    day, regime = world.now[0].day, history.NO_REGIME
+    for event in range(setting.script.shape[0]):
+        recorded = setting.recorded[event]
+        if recorded.leader_of == state and recorded.regime != history.NO_REGIME and day < setting.script[event].at < NEVER:
+            day, regime = setting.script[event].at, recorded.regime
+    return regime != history.NO_REGIME and (regime == history.DEMOCRACY) == (world.governments[state].regime == history.DEMOCRACY)
+
+
+@rule
+def anticipates_record(world: WorldRows, setting: SettingRows, patron: int, reason: int) -> bool:
+    """Return whether a patron's turn, or without one its new regime, points the way that the record went."""
+    series = affinity_series(setting, setting.history[0].first_patron, setting.history[0].second_patron)
+    if series < 0 or abs(world.pair_stretches[series].turned) <= setting.parameters[0].course_tolerance:
+        return reason == history.OTHER_REGIME and has_later_regime(world, setting, patron)
+    stretch, knots = world.pair_stretches[series], setting.pair_trends[series]
+    return (knots[last_knot(knots, setting.history[0].record_until)].value - stretch.value) * stretch.turned > 0.0
+
+
+@rule
 def hold_democracy(world: WorldRows, state: int, index: float) -> None:
     """Set a state's democracy index, and stop it from following its series."""
     stretch = world.stretches[state, T_DEMOCRACY]
@@ -67,24 +110,31 @@ def hold_democracy(world: WorldRows, state: int, index: float) -> None:
     hold_series(stretch)
 
 
+@rarely_called
 @rule
 def leave_course(world: WorldRows, setting: SettingRows, state: int, reason: int, patron: int) -> None:
     """Take a state off its recorded course: its democracy index and its affinities with the patrons leave their series.
 
-    They are held at their actual values, because a series already anticipates the events that may now not come. `reason` is one
-    of `history.COURSE_CHANGES`, and `patron` the state whose change it follows, or -1.
+    They are held at their actual values, because a series already anticipates the events that may now not come. A patron that
+    only anticipates the record keeps its series until its government falls. `reason` is one of `history.COURSE_CHANGES`, and
+    `patron` the state whose change it follows, or -1.
     """
     government = world.governments[state]
-    if government.on_course == 0:
+    if government.on_course == 1:
+        government.on_course, government.left_course_on = 0, world.now[0].day
+        if has_record(world, setting):
+            log_event(world, kinds.E_COURSE_LEFT, who=state, whom=patron, detail=reason)
+            if is_patron(setting, state) and anticipates_record(world, setting, state, reason):
+                government.is_ahead = 1
+                return
+    elif government.is_ahead == 0 or reason != history.UNRECORDED_FALL:
         return
-    government.on_course, government.left_course_on = 0, world.now[0].day
+    government.is_ahead = 0
     hold_democracy(world, state, world.states[state].democracy)
     for other in range(world.states.shape[0]):
         series = affinity_series(setting, state, other)
         if series >= 0 and (is_patron(setting, state) or is_patron(setting, other)):
-            hold_at(world.pair_stretches[series], world.pairs[state, other].affinity)
-    if has_record(world, setting):
-        log_event(world, kinds.E_COURSE_LEFT, who=state, whom=patron, detail=reason)
+            leave_series(setting, world.pair_stretches[series], world.pairs[state, other].affinity)
 
 
 @rule
@@ -104,6 +154,8 @@ def follow_patron(world: WorldRows, setting: SettingRows, state: int, patron: in
     Great powers and established democracies are nobody's dependants, whatever they buy.
     """
     if patron < 0 or world.governments[patron].on_course == 1 or world.states[state].great_power == 1:
+        return
+    if world.governments[patron].is_ahead == 1:  # it is the patron that the record's dependants came to have
         return
     occasion = derive_key(world.states[state].number, world.states[patron].number, year)
     chance = setting.parameters[0].course_contagion * world.pairs[state, patron].dependence

@@ -83,6 +83,10 @@ def fill_history(setting: Setting, scenario: Scenario, names: Names) -> None:
     row.first_patron, row.second_patron = (names.state(name if name in scenario.states else None) for name in patrons)
     recorded["first"] = recorded["second"] = recorded["leader_of"] = recorded["sequel_of"] = NOBODY
     setting.consequences["event"] = NOBODY
+    for name, event in scenario.events.items():
+        if (change := leader_change(event)) is not None:
+            entry = recorded[names.event(name)]
+            entry.leader_of, entry.is_fall = names.state(change.state), change.how in ("ousted", "deposed")
     if scenario.history != "living":
         return
     row.mode, row.first_year, row.is_outdated = history.LIVING, scenario.span.first.year, is_outdated(scenario)
@@ -90,8 +94,6 @@ def fill_history(setting: Setting, scenario: Scenario, names: Names) -> None:
     chances = reference.events if reference is not None and has_usable_reference(scenario) else {}
     for name, event in scenario.events.items():
         entry = recorded[names.event(name)]
-        if (change := leader_change(event)) is not None:
-            entry.leader_of, entry.is_fall = names.state(change.state), change.how in ("ousted", "deposed")
         if event.occurs == "conditioned" and event.at is not None and (risk := risk_of(scenario, event)) is not None:
             entry.risk, entry.first, entry.second = risk.kind, names.state(risk.first), names.state(risk.second)
             entry.chance, entry.is_fall = chances.get(name, 0.0), entry.is_fall or risk.kind == history.FALL

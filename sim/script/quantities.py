@@ -1,7 +1,7 @@
 """Read registered quantities for conditions, and write them for the `shift` and `set` effects."""
 
 from sim.compiler import rule
-from sim.living.course import note_recorded_shift
+from sim.living.course import note_recorded_shift, note_turn
 from sim.script import opcodes
 from sim.script.state_quantities import (
     begin_year_early,
@@ -67,6 +67,8 @@ def change_stored(world: WorldRows, setting: SettingRows, step: InstructionRow, 
         world.wholes[word] = int(held + 0.5)
     else:
         world.reals[word] = held
+    if step.c == opcodes.ENGAGED and step.op == opcodes.SET:  # the scenario says what is still tied down
+        world.states[step.a].demobilising = 0.0
     if known.is_mirrored == 1:
         world.reals[known.word + step.b * known.step_a + step.a * known.step_b] = held
     if known.is_of_pair == 1:
@@ -89,6 +91,9 @@ def move_pair_baseline(world: WorldRows, setting: SettingRows, step: Instruction
     course = setting.pair_courses[step.a, step.b, which].course
     if step.op == opcodes.SET and course > 0:
         hold_at(world.pair_stretches[course - 1], quantity(world, setting, step.c, step.a, step.b))
+        world.pair_stretches[course - 1].bound_side = 0
     if is_recorded and which == AFFINITY:
         note_recorded_shift(world, setting, step.a, step.b, change)
         note_recorded_shift(world, setting, step.b, step.a, change)
+    elif which == AFFINITY:
+        note_turn(world, setting, step.a, step.b, change)

@@ -2,7 +2,7 @@
 
 from sim.compiler import rarely_called, rule
 from sim.dynamics.trends import reload_state
-from sim.living.course import hold_democracy, note_recorded_shift, review_course
+from sim.living.course import hold_democracy, note_recorded_shift, note_turn, review_course
 from sim.living.new_governments import change_regime, turn_between_patrons
 from sim.script import opcodes
 from sim.vocab import history
@@ -104,4 +104,7 @@ def set_orientation(world: WorldRows, setting: SettingRows, state: int, orientat
         if is_recorded:
             note_recorded_shift(world, setting, state, patrons.first_patron, -turn)
             note_recorded_shift(world, setting, state, patrons.second_patron, turn)
+        else:
+            note_turn(world, setting, state, patrons.first_patron, -turn)
+            note_turn(world, setting, state, patrons.second_patron, turn)
     world.governments[state].orientation = orientation

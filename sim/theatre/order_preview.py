@@ -12,6 +12,7 @@ from sim.compiler import entry, rule
 from sim.theatre.briefing import move_guests_alone
 from sim.theatre.commands import enlist, hold_fire, leave_to_staff
 from sim.theatre.consequences import final_status
+from sim.theatre.fallen_governments import chance_of_ousting
 from sim.theatre.plans import command, plan
 from sim.theatre.prospects import share_taken
 from sim.theatre.setbacks import security_kept
@@ -28,6 +29,7 @@ Seen = Annotated[np.ndarray, "f8[2]"]
 SEEN = (
     "outcome", "days", "dead", "civilians", "own_dead", "lost", "target", "soon", "ground",
     "place0", "place1", "place2", "place3", "place4", "kept", "left0", "left1", "left2", "left3", "left4", "turns", "security",
+    "ousted",
 )  # fmt: skip
 """The result columns of one rollout.
 
@@ -39,9 +41,10 @@ SEEN = (
 - kept, left0 to left4: the holder's share of the stake, and each location's status, at the end.
 - turns: the turns fought by then, in all.
 - security: the factor on the holder's security, if it follows a calendar.
+- ousted: the chance that the outcome costs the holder's leader the office.
 """
-PLACE, KEPT, LEFT, TURNS, SECURITY = 9, 14, 15, 20, 21
-"""Column indices of `place0`, `kept`, `left0`, `turns` and `security`."""
+PLACE, KEPT, LEFT, TURNS, SECURITY, OUSTED = 9, 14, 15, 20, 21, 22
+"""Column indices of `place0`, `kept`, `left0`, `turns`, `security` and `ousted`."""
 DRAW_REPORT, GUESSED = 60, 9998
 """RNG index for whether a report is correct, and the turn number that keys it, which no crisis reaches."""
 
@@ -170,6 +173,7 @@ def look_ahead(
         seen[run, 5] = world.theatre_sides[theatre, side].lost - lost_before
         seen[run, TURNS] = contest.turn
         seen[run, SECURITY] = security_kept(world, setting, theatre)
+        seen[run, OUSTED] = chance_of_ousting(world, setting, theatre)
         settle_places(world, theatre)
         seen[run, KEPT] = ground_of(world, theatre)
         for index in range(words.PLACES):

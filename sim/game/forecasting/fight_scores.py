@@ -6,7 +6,6 @@ import numpy as np
 
 from sim.game.forecasting.crisis_outcomes import Rollouts
 from sim.theatre.order_preview import SEEN
-from sim.vocab import theatre as words
 from sim.world.layout import Setting
 
 
@@ -21,7 +20,6 @@ class Scores(NamedTuple):
 def scores_of(found: Rollouts, setting: Setting) -> Scores:
     """Count each rollout as `sim.summits.schedule.close_calendar` would."""
     p, (security, office, independence) = setting.parameters[0], found.scores.T
-    outcome, security = found.seen[:, SEEN.index("outcome")], security * found.seen[:, SEEN.index("security")]
+    deposed, security = found.seen[:, SEEN.index("ousted")], security * found.seen[:, SEEN.index("security")]
     office = np.maximum(0.0, office - p["calendar_defeat"] * np.maximum(0.0, p["calendar_safe"] - security))
-    deposed = (outcome == words.GOVERNMENT_FALLEN) + p["mark_ousted"] * (outcome == words.TERRITORY_LOST)
     return Scores(security, (1.0 - deposed) * office, independence)

@@ -7,6 +7,7 @@ from sim.compiler import always_inlined, rarely_called, rule
 from sim.vocab import contingents, kinds
 from sim.vocab.arithmetic import ratio, share
 from sim.vocab.theatre import CHALLENGER, HOLDER
+from sim.world.military.guards import engaged_elsewhere
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
 A_WAR = 0.5
@@ -117,14 +118,14 @@ def held_in_reserve(world: WorldRows, setting: SettingRows, crisis: CrisisRow, s
 def free_for_war(world: WorldRows, setting: SettingRows, state: int, enemy: int) -> float:
     """Return the part of its `strength` that a state's wars with others leave it against an enemy, from their first day.
 
-    `strength` allows for `engaged`, which follows those wars only after months.
+    `strength` allows for `engaged`, which follows those wars only after months. Guards against this enemy raise it above 1.
     """
-    demand, engaged = 0.0, world.states[state].engaged
+    demand, engaged = engaged_elsewhere(world, state, enemy), world.states[state].engaged
     for crisis in range(world.now[0].crises_used):
         record = world.crises[crisis]
         if record.stage == kinds.CRISIS_OPEN and enemy_of(world, record, state) != enemy:
             demand = max(demand, demand_of_war(world, setting, record, state), held_in_reserve(world, setting, record, state))
-    return (1.0 - demand) / (1.0 - engaged) if demand > engaged else 1.0
+    return (1.0 - demand) / (1.0 - engaged) if demand != engaged and engaged < 1.0 else 1.0
 
 
 @rule

@@ -3,6 +3,7 @@
 from sim.compiler import rule
 from sim.vocab.theatre import CHALLENGER
 from sim.world.military.at_hand import might_of, reach_at
+from sim.world.military.means import share_lacking
 from sim.world.queries import is_member, keeps_troops_home
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
@@ -45,7 +46,7 @@ def relief_from(world: WorldRows, setting: SettingRows, organisation: int, state
     p, road = setting.parameters[0], setting.roads[state, host]
     lift = p.lift_capacity if world.organisations[organisation].leading == state else p.lift_others
     daily = lift * p.lift_range / max(road.distance, p.lift_range) + p.road_capacity * road.neighbours
-    return min(might_of(world, setting, state, host), p.relief_days * daily * (1.0 - world.states[state].engaged))
+    return min(might_of(world, setting, state, host), p.relief_days * daily * (1.0 - share_lacking(world, state)))
 
 
 @rule
