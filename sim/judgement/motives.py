@@ -8,6 +8,7 @@ from sim.vocab import deeds, kinds
 from sim.vocab.arithmetic import logistic, ratio
 from sim.world.aid_costs import part_of_bill
 from sim.world.calendars import has_calendar
+from sim.world.military.means import leadership_lacking
 from sim.world.pools import crisis_slot
 from sim.world.promises import pull_on_vote
 from sim.world.queries import has_limited_format, is_ruling
@@ -120,8 +121,8 @@ def weigh_fight(world: WorldRows, setting: SettingRows, motion: int, voter: int,
     organisation, instrument = proposal.organisation, proposal.instrument
     leading = world.organisations[organisation].leading
     vote.term_prospects, vote.term_entrapment = terms.idle(setting, crisis, leading, instrument, weight), 0.0
-    if leading < 0 <= world.organisations[organisation].absent_leader and terms.is_troops(instrument):
-        vote.term_prospects -= setting.parameters[0].contribute_unled * weight  # all know that nobody would command or carry them
+    if terms.is_troops(instrument):  # all know if nobody would command or carry them
+        vote.term_prospects -= setting.parameters[0].contribute_unled * weight * leadership_lacking(world, organisation)
     if instrument < kinds.MATERIAL_AID:
         return
     vote.term_prospects += war_terms.prospects(

@@ -10,7 +10,7 @@ from sim.judgement.position import is_truce
 from sim.judgement.terms import is_troops, is_war
 from sim.vocab.arithmetic import clamp, log, ratio, share
 from sim.world.crises.stakes import stake_in
-from sim.world.military.at_hand import defenders_in, might_of, might_of_allies
+from sim.world.military.at_hand import defenders_in, might_of, might_of_allies, stands_by
 from sim.world.military.reach import invaders_in, relief_from_allies
 from sim.world.queries import strength
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
@@ -64,6 +64,17 @@ def would_fight(world: WorldRows, crisis: CrisisRow, instrument: int, state: int
 
 
 @rule
+def great_power_risk(world: WorldRows, state: int, crisis: CrisisRow) -> float:
+    """Return how far a war means facing a great power: 1 against one, and for a lesser state a half against the ally of one."""
+    if world.states[crisis.aggressor].great_power == 1 or world.states[state].great_power == 1:
+        return float(world.states[crisis.aggressor].great_power)
+    for other in range(world.states.shape[0]):
+        if world.states[other].great_power == 1 and stands_by(world, other, crisis.aggressor, crisis.target):
+            return 0.5
+    return 0.0
+
+
+@rule
 def danger_of(world: WorldRows, setting: SettingRows, organisation: int, state: int, crisis: CrisisRow, enemies: float) -> float:
     """Return how dangerous it is to fight a side with so many ready troops. It has no upper bound.
 
@@ -75,7 +86,7 @@ def danger_of(world: WorldRows, setting: SettingRows, organisation: int, state: 
     if world.organisations[organisation].leading == state:
         allies = might_of_allies(world, setting, organisation, crisis.target, crisis.aggressor)
         side += max(0.0, allies - might_of(world, setting, state, crisis.target))
-    rank = p.great_power_danger if world.states[crisis.aggressor].great_power == 1 else 1.0
+    rank = 1.0 + (p.great_power_danger - 1.0) * great_power_risk(world, state, crisis)
     return rank * 0.5 * log(1.0 + enemies * enemies / (side * side))
 
 

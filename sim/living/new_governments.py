@@ -8,7 +8,7 @@ from sim.living.successions import schedule_election
 from sim.vocab import history, kinds
 from sim.vocab.arithmetic import clamp, share
 from sim.vocab.calendar import year_of
-from sim.world.alignment import estrangement, is_patron
+from sim.world.alignment import estrangement, is_patron, lean
 from sim.world.chronicle import log_event
 from sim.world.lasting import shift_affinity_for_good
 from sim.world.pools import open_decision
@@ -119,6 +119,8 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
     is_orderly = is_beaten and government.regime == history.DEMOCRACY  # a lost war ends a cabinet, not the constitution
     if how == kinds.DEPOSED:
         found_regime(world, state, history.MILITARY)
+    elif is_beaten and backer >= 0:  # a conqueror installs a caretaker if it is a democracy, and else a strongman
+        found_regime(world, state, history.INTERIM if world.governments[backer].regime == history.DEMOCRACY else history.PERSONAL)
     elif (how == kinds.OUSTED and not is_orderly) or government.regime == history.INTERIM:
         found_regime(world, state, regime_after_fall(random_uniform(now.seed, L_LEADER, occasion, REGIME, 0)))
     turn = normal(random_uniform(now.seed, L_LEADER, occasion, ORIENTATION, 0))
@@ -129,7 +131,10 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
     spread = p.orientation_after_fall if has_fallen else p.orientation_after_succession
     if how == kinds.VOTED_OUT:  # an opposition breaks with the past, except where both parties share a foreign policy
         spread += (p.orientation_after_fall - spread) * (1.0 - establishment(world.states[state], government, year_of(now.day)))
+    before = lean(world, setting, state)
     reorient(world, setting, state, turn * spread)
+    if is_beaten:  # a turn that a war brings is no defection, or each war would be the cause of the next
+        government.usual_lean += lean(world, setting, state) - before
 
 
 @rule

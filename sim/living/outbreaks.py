@@ -19,6 +19,7 @@ from sim.world.pools import open_crisis
 from sim.world.queries import can_attack, governs_no_land
 from sim.world.rng import L_OUTBREAK, derive_key, random_uniform
 from sim.world.row_types import OpeningRow, SettingRows, WorldRows
+from sim.world.succession import has_installed
 
 LOWEST = (0.0, 0.1, 0.3, 0.55, 0.5, 0.4, 0.4)
 HIGHEST = (0.0, 0.2, 0.5, 0.85, 0.8, 0.7, 0.7)
@@ -100,7 +101,11 @@ def may_attack(world: WorldRows, setting: SettingRows, attacker: int, target: in
     """Return whether a state has an occasion to attack another: a border or their open `dispute`, and no fighting yet."""
     if dispute < 0 and setting.roads[attacker, target].neighbours == 0:
         return False
-    if governs_no_land(world, setting, target):
+    if (
+        governs_no_land(world, setting, target)
+        or has_installed(world, attacker, target)
+        or has_installed(world, target, attacker)
+    ):
         return False
     if dispute >= 0 and world.disputes[dispute].first_initiates == 1 and world.disputes[dispute].first != attacker:
         return False

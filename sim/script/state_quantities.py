@@ -6,13 +6,18 @@ from sim.living.course import hold_democracy, note_recorded_shift, note_turn, re
 from sim.living.new_governments import change_regime, turn_between_patrons
 from sim.script import opcodes
 from sim.vocab import history
-from sim.vocab.arithmetic import clamp
+from sim.vocab.arithmetic import clamp, ratio, share
 from sim.vocab.calendar import civil, is_new_year, ordinal
 from sim.world.alignment import is_patron
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.tables.setting import T_DEMOCRACY
 from sim.world.transfers import peacetime_army, resize
 
+BLAME = 0.5
+"""The legitimacy that a government loses or gains with a sudden change of GDP, per share of the larger value. An assumption.
+
+The fitted risks count growth only up to that of an ordinary recession, so they would hardly notice a crash.
+"""
 LARGEST = 1e18
 """The most persons or USD of a state, so that growth that an event repeats cannot overflow."""
 
@@ -70,6 +75,7 @@ def change_size(world: WorldRows, op: int, which: int, state: int, amount: float
         population = changed(op, population, amount)
     elif which == opcodes.GDP:
         gdp = changed(op, gdp, amount)
+        record.legitimacy = share(record.legitimacy + BLAME * ratio(max(0.0, gdp) - record.gdp, max(gdp, record.gdp)))
     else:
         forces = changed(op, forces + garrisons, amount) - garrisons
     resize(world, state, clamp(population, 0.0, LARGEST), clamp(gdp, 0.0, LARGEST), clamp(forces, 0.0, LARGEST))

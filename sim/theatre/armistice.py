@@ -8,10 +8,12 @@ from sim.theatre.fallen_governments import oust
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
+from sim.world.alignment import lean, turn_from
 from sim.world.crises.origin import is_in_record
-from sim.world.military.belligerents import enemy_of
+from sim.world.military.belligerents import enemy_of, fighters_sent
 from sim.world.military.guards import post_guards
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
+from sim.world.succession import has_installed
 
 GUARDS = (1.0, 0.5)
 """The troops that the invaded state and the invader keep on guard, for each that the other began the war with."""
@@ -33,35 +35,55 @@ def is_part_of_larger_war(world: WorldRows, crisis: CrisisRow) -> bool:
 
 
 @rule
-def weight_of_defeat(world: WorldRows, theatre: int, side: int) -> float:
-    """Return how heavily a side has lost, from 0 to 1. A line that is frozen on the holder's land counts half."""
-    outcome, record = world.theatres[theatre].outcome, world.theatre_sides[theatre, side]
-    size = share(ratio(record.start, HEAVY * world.states[record.state].active_military))
+def weight_of_defeat(outcome: int, side: int, troops: float, army: float) -> float:
+    """Return how heavily a state has lost a war of so many troops, from 0 to 1. A line frozen on its side's land counts half."""
     if outcome == words.SETTLED or (outcome == words.HELD_OUT) != (side == words.CHALLENGER):
         return 0.0
-    return 0.5 * size if outcome == words.FROZEN_LINE else size
+    return share(ratio(troops, HEAVY * army)) * (0.5 if outcome == words.FROZEN_LINE else 1.0)
+
+
+@rule
+def stand_party_down(world: WorldRows, setting: SettingRows, theatre: int, side: int, engaged_before: float) -> None:
+    """Apply the end of a war to one party. An invader that was thrown back pays at home, as a state that cedes land does."""
+    p, contest = setting.parameters[0], world.theatres[theatre]
+    own, enemy = world.theatre_sides[theatre, side], world.theatre_sides[theatre, 1 - side]
+    state = world.states[own.state]
+    if state.present == 0:
+        return
+    defeat = weight_of_defeat(contest.outcome, side, own.start, state.active_military)
+    losses = share(ratio(own.lost, HEAVY * state.active_military))  # a victory can cost as much
+    state.defeat = max(state.defeat, max(defeat, losses))
+    state.demobilising = max(state.demobilising, state.engaged - engaged_before)
+    if contest.outcome != words.GOVERNMENT_FALLEN and not has_installed(world, enemy.state, own.state):
+        wariness = GUARDS_AFTER_TREATY if contest.outcome == words.SETTLED else 1.0
+        post_guards(world, own.state, enemy.state, wariness * GUARDS[side] * enemy.start)
+    is_free = world.now[0].day > setting.history[0].record_until  # or the record says how many wars a turn brings
+    if is_free and turn_from(world, setting, own.state, enemy.state) > 0.0:  # the patron has had its war over this turn
+        world.governments[own.state].usual_lean = lean(world, setting, own.state)
+    if side == words.CHALLENGER and contest.ends == words.RUNNING:
+        state.stability = share(state.stability - p.mark_lost * defeat * contest.level)
+        oust(world, setting, theatre, side, p.mark_ousted * defeat * contest.level)
+
+
+@rule
+def stand_allies_down(world: WorldRows, theatre: int, crisis: CrisisRow) -> None:
+    """Let the states that sent troops to fight share their side's defeat, as far as those troops were part of their armies."""
+    for index in range(world.states.shape[0]):
+        troops, enemy = fighters_sent(world, crisis, index)
+        if troops > 0.0:
+            state, side = world.states[index], words.HOLDER if enemy == crisis.aggressor else words.CHALLENGER
+            defeat = weight_of_defeat(world.theatres[theatre].outcome, side, troops, state.active_military)
+            state.defeat = max(state.defeat, defeat)
 
 
 @rarely_called
 @rule
 def stand_armies_down(world: WorldRows, setting: SettingRows, theatre: int, crisis: CrisisRow) -> None:
-    """Apply the end of a war to its parties. An invader that was thrown back pays at home, as a state that cedes land does."""
-    p, contest = setting.parameters[0], world.theatres[theatre]
+    """Apply the end of a fight to its belligerents, if it ends a war between states otherwise than the record does."""
     if crisis.kind != kinds.AGGRESSION or world.theatre_sides[theatre, words.CHALLENGER].state < 0:
         return
-    if (is_in_record(setting, crisis) and contest.until <= world.now[0].day + 1) or is_part_of_larger_war(world, crisis):
-        return
-    for side in range(2):
-        own, enemy = world.theatre_sides[theatre, side].state, world.theatre_sides[theatre, 1 - side]
-        state, defeat = world.states[own], weight_of_defeat(world, theatre, side)
-        if state.present == 0:
-            continue
-        before = crisis.target_away if side == words.HOLDER else crisis.aggressor_away
-        state.demobilising, state.defeat = max(state.demobilising, state.engaged - before), max(state.defeat, defeat)
-        if contest.outcome != words.GOVERNMENT_FALLEN:
-            wariness = GUARDS_AFTER_TREATY if contest.outcome == words.SETTLED else 1.0
-            post_guards(world, own, enemy.state, wariness * GUARDS[side] * enemy.start)
-        if side == words.CHALLENGER and contest.ends == words.RUNNING:
-            paid = defeat * contest.level
-            state.stability = share(state.stability - p.mark_lost * paid)
-            oust(world, theatre, side, p.mark_ousted * paid)
+    is_as_recorded = is_in_record(setting, crisis) and world.theatres[theatre].until <= world.now[0].day + 1
+    if not is_as_recorded and not is_part_of_larger_war(world, crisis):
+        stand_party_down(world, setting, theatre, words.HOLDER, crisis.target_away)
+        stand_party_down(world, setting, theatre, words.CHALLENGER, crisis.aggressor_away)
+        stand_allies_down(world, theatre, crisis)

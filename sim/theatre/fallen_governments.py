@@ -18,10 +18,10 @@ DRAW_OUSTED = 3
 
 
 @rule
-def new_leader(world: WorldRows, theatre: int, state: int) -> None:
-    """Replace the leader of a state that lost a theatre. If the challenger took power, its state or sponsor is the backer."""
+def new_leader(world: WorldRows, theatre: int, state: int, is_imposed: bool) -> None:
+    """Replace the leader of a state that lost a theatre. One whom the challenger imposes has its state or sponsor as backer."""
     contest, challenger, backer = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER], -1
-    if contest.outcome == words.GOVERNMENT_FALLEN and challenger.state != state:
+    if is_imposed and challenger.state != state:
         backer = world.actors[challenger.actor].sponsor if challenger.actor >= 0 else challenger.state
     how = kinds.NO_EXIT if contest.kind == kinds.COUP else kinds.OUSTED  # a junta's defeat restores the old government
     install_leader(world, state, event=contest.event, how=how, backer=backer, stability=0.0)
@@ -57,12 +57,16 @@ def chance_of_ousting(world: WorldRows, setting: SettingRows, theatre: int) -> f
 
 
 @rule
-def oust(world: WorldRows, theatre: int, side: int, chance: float) -> None:
-    """Sample whether the leader of a beaten side loses office."""
+def oust(world: WorldRows, setting: SettingRows, theatre: int, side: int, chance: float) -> None:
+    """Sample whether the leader of a beaten side loses office. Whoever has captured its capital chooses the successor."""
     key = partial_key(world.now[0].seed, L_COURSE, derive_key(world.theatres[theatre].occasion, DRAW_HIDDEN, 0))
     if uniform_for_key(key, DRAW_OUSTED, side) < chance:
-        lose_office(world, world.theatre_sides[theatre, side].state, history.BY_DEFEAT)
-        new_leader(world, theatre, world.theatre_sides[theatre, side].state)
+        state, winner = world.theatre_sides[theatre, side].state, world.theatre_sides[theatre, 1 - side].state
+        is_imposed = side == words.HOLDER and is_capital_captured(world, setting, theatre)
+        lose_office(world, state, history.BY_DEFEAT)
+        new_leader(world, theatre, state, is_imposed)
+        if is_imposed and winner >= 0:
+            world.states[state].victors_sponsor = world.states[winner].number
 
 
 @rarely_called
@@ -89,7 +93,7 @@ def follow_written_fall(world: WorldRows, setting: SettingRows, theatre: int, ta
     if state.successor_due > 0:
         state.fell_on = today  # `sim.dynamics.after_war` names one if the scenario does not
     else:
-        new_leader(world, theatre, target)
+        new_leader(world, theatre, target, True)
 
 
 @rule
@@ -100,7 +104,7 @@ def change_government(world: WorldRows, setting: SettingRows, theatre: int, cris
         lose_office(world, target, history.BY_OVERTHROW)
     has_stayed = contest.kind == kinds.COUP and not has_written_successor(setting, crisis)  # a junta has to hold out first
     if contest.ends != words.GOVERNMENT_FALLEN and not has_stayed:
-        new_leader(world, theatre, target)
+        new_leader(world, theatre, target, True)
     elif contest.kind != kinds.COUP:
         follow_written_fall(world, setting, theatre, target)
     if winner >= 0 and winner != target:

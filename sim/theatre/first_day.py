@@ -1,9 +1,11 @@
 """Who stands at the front on a fight's first day, once the size of the attack or the rising is known."""
 
 from sim.compiler import rule
+from sim.theatre.front_setup import is_linked
+from sim.theatre.marches import squared_distance
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import ratio
+from sim.vocab.arithmetic import ratio, square_root
 from sim.world.crises.occupation import country_of
 from sim.world.crises.origin import is_in_record
 from sim.world.military.reach import reach_in_attack
@@ -40,6 +42,15 @@ def limit_attacker(world: WorldRows, setting: SettingRows, theatre: int, crisis:
 
 
 @rule
+def share_in_reach(world: WorldRows, setting: SettingRows, theatre: int, crisis: CrisisRow) -> float:
+    """Return the share of its defenders that a state gets to a front in time. It falls beyond `lift_range` from the capital."""
+    if not is_linked(world, theatre) or is_in_record(setting, crisis):
+        return 1.0
+    km = square_root(squared_distance(setting.traits[crisis.target], world.theatre_places[theatre, 0]))
+    return setting.parameters[0].lift_range / max(km, setting.parameters[0].lift_range)
+
+
+@rule
 def meet_challenger(world: WorldRows, setting: SettingRows, theatre: int, crisis: CrisisRow) -> None:
     """Fit the government's troops to the enemy that it faces.
 
@@ -51,6 +62,6 @@ def meet_challenger(world: WorldRows, setting: SettingRows, theatre: int, crisis
         holder.men = max(holder.men, min(holder.reserve, setting.parameters[0].soldiers_a_fighter * challenger.men))
         holder.start = holder.men
     elif crisis.kind == kinds.AGGRESSION and challenger.state >= 0:
-        at_hand = min(holder.men, max(challenger.men, BORDER_TROOPS))
+        at_hand = min(holder.men, max(challenger.men, BORDER_TROOPS)) * share_in_reach(world, setting, theatre, crisis)
         holder.distant = holder.men - at_hand
         bring(holder, at_hand)

@@ -3,7 +3,7 @@
 from sim.compiler import rarely_called, rule
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import cosine
-from sim.world.row_types import BaseRow, TheatrePlaceRow
+from sim.world.row_types import BaseRow, TheatrePlaceRow, TraitRow
 
 UNARMED = 0.1
 """Skill below which a formation is a crowd. It separates rioters (0.04) from police (0.3), even after random variation."""
@@ -16,7 +16,7 @@ RADIANS_A_DEGREE = 0.017453292519943295
 
 
 @rule
-def squared_distance(first: BaseRow | TheatrePlaceRow, second: TheatrePlaceRow) -> float:
+def squared_distance(first: BaseRow | TheatrePlaceRow | TraitRow, second: TheatrePlaceRow) -> float:
     """Return the square of the km between two locations in a straight line. Accurate enough within a country."""
     north = words.KM_A_DEGREE * (second.latitude - first.latitude)
     middle = RADIANS_A_DEGREE * 0.5 * (first.latitude + second.latitude)

@@ -17,7 +17,8 @@ def install_victors(world: WorldRows, theatre: int) -> None:
     won = world.crises[crisis_slot(world, world.theatres[theatre].crisis)]
     actor = world.theatre_sides[theatre, words.CHALLENGER].actor
     is_sponsored = won.kind == kinds.INSURGENCY and actor < 0 and won.aggressor >= 0
-    world.states[won.target].victors_sponsor = world.states[won.aggressor].number if is_sponsored else 0
+    is_conquered = won.kind == kinds.AGGRESSION and world.theatre_sides[theatre, words.CHALLENGER].state >= 0
+    world.states[won.target].victors_sponsor = world.states[won.aggressor].number if is_sponsored or is_conquered else 0
     if actor < 0 and not is_sponsored:
         return
     for crisis in range(world.now[0].crises_used):

@@ -50,4 +50,10 @@ def lose_office(world: WorldRows, state: int, how: int) -> None:
     if government.lost_on > 0 and now.day - government.lost_on < ONE_UPHEAVAL:
         return
     government.lost_on, government.lost_by = now.day, how
-    world.states[state].legitimacy = government.usual_legitimacy
+    world.states[state].legitimacy, world.states[state].victors_sponsor = government.usual_legitimacy, 0
+
+
+@rule
+def has_installed(world: WorldRows, backer: int, state: int) -> bool:
+    """Return True while a state is governed by those whom another's army or rebels brought to power."""
+    return world.states[state].victors_sponsor == world.states[backer].number

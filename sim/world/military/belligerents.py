@@ -111,7 +111,7 @@ def held_in_reserve(world: WorldRows, setting: SettingRows, crisis: CrisisRow, s
         return 0.0
     side = world.theatre_sides[crisis.theatre, CHALLENGER]
     wanted = setting.parameters[0].war_binding * min(side.men, side.start)
-    return min(crisis.intensity, ratio(wanted, world.states[state].active_military))
+    return min(crisis.peak, ratio(wanted, world.states[state].active_military))
 
 
 @rule

@@ -1,8 +1,9 @@
 """What is left of a state's means. Its units, bases and airlift are written for the army that its dated series has."""
 
 from sim.compiler import rule
+from sim.vocab.arithmetic import square_root
 from sim.world.row_types import WorldRows
-from sim.world.tables.setting import T_ACTIVE_MILITARY
+from sim.world.tables.setting import T_ACTIVE_MILITARY, T_GDP, T_POPULATION
 
 
 @rule
@@ -16,3 +17,22 @@ def share_lacking(world: WorldRows, state: int) -> float:
     """Return the share of its dated army that a state cannot offer an ally, because it is tied down or no longer exists."""
     engaged = world.states[state].engaged
     return engaged + (1.0 - engaged) * (1.0 - army_left(world, state))
+
+
+@rule
+def leadership_lacking(world: WorldRows, organisation: int) -> float:
+    """Return how far an alliance lacks its leading power's command and transport: wholly if it has left, or as it has shrunk."""
+    group = world.organisations[organisation]
+    if group.leading >= 0:
+        return 1.0 - army_left(world, group.leading)
+    return 1.0 if group.absent_leader >= 0 else 0.0
+
+
+@rule
+def upkeep_left(world: WorldRows, state: int) -> float:
+    """Return the factor on the readiness of a state that is poorer than its series, a head.
+
+    It is the square root of the income that is left, because a government cuts its army's budget last. An assumption.
+    """
+    gdp, people = world.transfers[state, T_GDP].factor, world.transfers[state, T_POPULATION].factor
+    return square_root(gdp / people) if gdp < people else 1.0
