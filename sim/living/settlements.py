@@ -1,7 +1,7 @@
 """The end of a dispute. It needs a reason: a new government, a war that has decided it, or a mediation."""
 
 from sim.compiler import rule
-from sim.living.course import follows_record
+from sim.living.course import has_record
 from sim.vocab import history, kinds, theatre
 from sim.vocab.calendar import DAYS_IN_YEAR
 from sim.world.chronicle import log_event
@@ -52,7 +52,7 @@ def is_at_peace(world: WorldRows, first: int, second: int) -> bool:
 
 @rule
 def consider_settlement(world: WorldRows, setting: SettingRows, opening: OpeningRow) -> None:
-    """Let two states at peace settle their dispute. A state that follows the record does so only where the record says.
+    """Let two states at peace settle their dispute. One that follows or anticipates the record leaves that to the record.
 
     The logged event has the reason as its detail, and names first the state whose new government or whose attack it was.
     """
@@ -62,7 +62,8 @@ def consider_settlement(world: WorldRows, setting: SettingRows, opening: Opening
     for side in range(2):
         state, other = (opening.first, opening.second) if side == 0 else (opening.second, opening.first)
         reason = reason_to_settle(world, setting, state, other)
-        if reason != history.NO_REASON and not follows_record(world, setting, state) and is_at_peace(world, state, other):
+        is_bound = has_record(world, setting) and world.governments[state].on_course + world.governments[state].is_ahead > 0
+        if reason != history.NO_REASON and not is_bound and is_at_peace(world, state, other):
             record = world.disputes[dispute]
             record.until, record.rivals = world.now[0].day, 0
             log_event(world, kinds.E_DISPUTE_SETTLED, who=state, whom=other, subject=-1, detail=reason)

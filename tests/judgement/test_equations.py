@@ -38,6 +38,7 @@ def facts_of(fork, voter):
     lift = np.where(np.arange(len(states)) == leader, p["lift_capacity"], p["lift_others"])
     daily = lift * p["lift_range"] / np.maximum(distances, p["lift_range"]) + p["road_capacity"] * roads["neighbours"][:, target]
     friends = [state for state in range(len(states)) if is_war and state != attacker and call(allied, world, attacker, state)]
+    is_great = states["great_power"][voter]
     return p | {
         "log": math.log,
         "relief": np.minimum(might, p["relief_days"] * daily * (1 - states["engaged"]))[allies].sum(),
@@ -46,7 +47,7 @@ def facts_of(fork, voter):
         "tie": max(pairs["dependence"][target], world.pairs["dependence"][target, voter]),
         "is_neighbour": roads["neighbours"][voter, target],
         "other_allies": might[allies].sum() - might[voter],
-        "faces_great_power": states["great_power"][attacker],
+        "great_power_risk": states["great_power"][attacker] or 0.5 * (states["great_power"][friends].any() and not is_great),
         "enemies": armies[attacker] + (armies / (1 + roads["distance"][:, attacker] / p["lift_range"]))[friends].sum(),
         **{name: crisis[name] for name in ("intensity", "peak", "clarity", "external")},
         **{name: states[name][voter] for name in ("democracy", "stability", "engaged")},

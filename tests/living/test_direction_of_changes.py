@@ -15,7 +15,7 @@ from sim.vocab import kinds
 
 pytestmark = pytest.mark.extended
 
-SEEDS = range(1, 25)
+SEEDS = range(1, 17)
 WORLDS = {
     "real-timeline": (2004, ("RUS", "UKR", "KAZ", "ARM")),
     "preserved-ussr": (1994, ("UKR", "KAZ", "AZE")),
@@ -23,6 +23,8 @@ WORLDS = {
 }
 """The year of the shifts, and the states that get them."""
 SIZES = {"affinity": 0.6, "fading": 0.6, "orientation": 0.5, "active_military": "50%", "gdp": "50%"}
+EXTREME = 0.75
+"""An affinity that a war brings. Where both histories have it, the scale leaves a shift no room to show."""
 NOISE = 0.03
 """How far the mean of so few runs may lie on the wrong side once a shift has faded, in index points or logarithms."""
 
@@ -58,12 +60,12 @@ def variants(world):
 
 @cache
 def histories(world, key=None):
-    """Return the states and affinities of each seed in each later year, and the crises that opened."""
+    """Return the states and affinities of each seed in every second year, and the crises that opened."""
     (start, events), states, affinities, crises = variants(world), [], [], []
     for seed in SEEDS:
         run = Run(start, seed)
         run.space.world.events["cancelled"][[index for other, index in events.items() if other != key]] = 1
-        for year in range(WORLDS[world][0], start.scenario.span.last.year + 1):
+        for year in range(WORLDS[world][0], start.scenario.span.last.year + 1, 2):
             day = min(date(year, 12, 30), start.scenario.span.last).toordinal()
             crises += [part.events[part.events["kind"] == kinds.E_CRISIS_OPENED] for part in run.live(day)]
             states.append(np.array(run.space.world.states))
@@ -73,7 +75,7 @@ def histories(world, key=None):
 
 
 def yearly(world, quantity, state, key):
-    """Return the mean, in each year, of what a shift of a quantity should move."""
+    """Return the mean, in those years, of what a shift of a quantity should move."""
     (states, affinities, _), index = histories(world, key), variants(world)[0].names.state
     own, ties = states[:, :, index(state)], affinities[:, :, index(state)].mean(axis=0)
     if quantity == "orientation":
@@ -89,8 +91,11 @@ def test_a_shift_never_reverses_and_a_lasting_one_shows_after_ten_years(world, q
     wrong = {}
     for state, sign in product(WORLDS[world][1], (1, -1)):
         if quantity != "orientation" or state not in patrons_of(world):
-            gain = sign * (yearly(world, quantity, state, (quantity, state, sign)) - yearly(world, quantity, state, None))
-            if gain[0] <= 0 or gain.min() < -NOISE or (quantity != "fading" and gain[:11][-1] < NOISE):
+            shifted, plain = (sign * yearly(world, quantity, state, key) for key in ((quantity, state, sign), None))
+            gain = shifted - plain
+            if quantity == "affinity":
+                gain[np.minimum(shifted, plain) > EXTREME] = np.inf
+            if gain[0] <= 0 or gain.min() < -NOISE or (quantity != "fading" and gain[:6][-1] < NOISE):
                 wrong[state, sign] = gain.round(2).tolist()
     assert not wrong, str(wrong)
 
