@@ -366,7 +366,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("goal-never-holds", "meaning", "a goal can never be won", "change its condition or its date"),
     CodeInfo("ending-never-holds", "meaning", "no run can have this ending", "change its condition, or move it up"),
     CodeInfo("ask-never-arises", "meaning", "the `if` of an ask or an occasion can never hold in time", "change it, or the day"),
-    CodeInfo("end-without-consequence", "meaning", "no event brings what a scripted end implies", "add `leader` or `occupy`"),
+    CodeInfo("end-without-consequence", "meaning", "no event brings what a scripted end implies", "add `occupy`"),
     CodeInfo("measure-never-taken", "meaning", "a measure's `if` can never hold", "change that condition, or the date"),
     CodeInfo("condition-always-true", "meaning", "a condition is always true", "remove or fix it"),
     CodeInfo(

@@ -110,13 +110,14 @@ def test_an_undated_owner_that_names_nothing_is_reported():
     assert [one.suggestion for one in faults("map: {pieces: {MDA: {owner: BETT}}}")] == ['did you mean "BET"?']
 
 
-@pytest.mark.parametrize("ends", ["government_fallen", "territory_lost"])
-def test_a_scripted_end_without_its_consequence_is_reported_with_the_event_that_brings_it(ends):
+def test_a_scripted_end_without_its_consequence_is_reported_with_the_event_that_brings_it():
+    ends = "territory_lost"
     war = f"kind: aggression, target: ALF, by: GAM, until: 2001-02-01, ends: {ends}, places: {{isle: {{kind: town, piece: MDA}}}}"
     world = f"{{states: {{ALF: {{government: {{leader: Bea}}}}}}, events: {{w: {{at: 2001-01-01, crisis: {{{war}}}}}}}}}"
     (fault,) = faults(world)
     trigger, effect = fault.suggestion.split("`")[1::2]
     assert fault.key == "end-without-consequence"
+    assert not faults(world.replace(ends, "government_fallen"))  # the model names a successor
     assert not faults(world, f"events: {{after: {{{trigger.replace('on:', repr('on') + ':')}, do: [{effect}]}}}}")
 
 

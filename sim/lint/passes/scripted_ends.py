@@ -1,4 +1,4 @@
-"""Detect scripted ends whose consequence is missing. The model leaves those of a scripted end to the script."""
+"""Detect scripted losses of land that transfer nothing. The model leaves their transfers to the script."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -9,7 +9,6 @@ from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import EffectBody, bodies
 from sim.scenario.models.effects.crises import War
-from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.effects.world import Cede, Occupy
 from sim.scenario.models.schema import Scenario
 
@@ -17,7 +16,7 @@ CODE = "end-without-consequence"
 
 
 def ends_without_consequence(view: LintContext) -> None:
-    """Report a scripted fall after which the named leader stays, and a scripted loss after which the land may."""
+    """Report a scripted loss after which the land may stay with the loser."""
     scenario = view.scenario
     for name, event in scenario.events.items():
         for crisis in (body.as_crisis() if isinstance(body, War) else body for body in (event.crisis, *bodies(event.do))):
@@ -31,10 +30,7 @@ def ends_without_consequence(view: LintContext) -> None:
 def _find_gaps(scenario: Scenario, crisis: CrisisEffect, first: date, last: date) -> Iterator[tuple[str, str]]:
     """Yield each missing consequence of a crisis that lasts from `first` to `last`, with the effect that brings it."""
     target, attacker = crisis.target, attacker_of(scenario, crisis)
-    if crisis.ends == "government_fallen" and crisis.kind != "coup" and scenario.states[target].government.leader:
-        if not any(isinstance(one, Leader | LeaderExit) and one.state == target for one in _effects_near(scenario, first, last)):
-            yield f"a scripted end installs nobody, so the leader of {target} stays in office", f"leader: {{state: {target}}}"
-    elif crisis.ends == "territory_lost" and attacker is not None:
+    if crisis.ends == "territory_lost" and attacker is not None:
         moved = {one.piece for one in _effects_near(scenario, first, last) if isinstance(one, Cede | Occupy)}
         moved |= {name for name, piece in scenario.map.pieces.items() if len(piece.control or ()) > 1}
         places = [place for place in crisis.places.values() if place.piece and not place.kept]
