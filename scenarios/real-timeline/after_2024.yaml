@@ -119,7 +119,7 @@ events:
     narrative: "Russia said that it had retaken the Kursk region, which Ukraine disputed"
     at: 2025-04-26
     beyond_span: true
-    if: "fired(kursk_2024)"
+    if: 'crisis_open(ukraine_2022) and granted(kursk_2024) < "peacekeepers" and outcome(kursk_2024) == "held"'
     do:
       - end_crisis: {of: kursk_2024}
     source: >-
@@ -132,7 +132,7 @@ events:
     in_article: false
     at: 2026-03-10
     beyond_span: true
-    if: "fired(ukraine_2022) and at_war(RUS, UKR)"
+    if: "crisis_open(ukraine_2022)"
     do:
       - open_end: {of: ukraine_2022}
     source: >-

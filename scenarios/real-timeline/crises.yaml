@@ -379,6 +379,17 @@ events:
       decisions.yaml georgia_war_2008: Georgia the aggressor as declared; the agreement of 2008-08-16 by background; shifts are
       judgements
 
+  georgia_advance_2008:
+    title: "Russian troops advance beyond South Ossetia and Abkhazia into Georgia"
+    narrative: "Russian troops advanced beyond South Ossetia and Abkhazia into Georgia"
+    at: 2008-08-11
+    if: "crisis_open(georgia_war_2008) and place_held(roki) and not member(GEO, NATO)"
+    do:
+      - shift: {grievance: [GEO, RUS], by: 0.02}
+    source: >-
+      Reuters and Interfax on Senaki and Zugdidi, via http://www.finrosforum.fi/russian-forces-advanced-deeper-into-georgia/;
+      the day by http://russiangeorgianwar.blogspot.com/2008/08/august-11th-latest-summary.html; the amount is a judgement
+
   russia_recognises_2008:
     title: "Russia recognises Abkhazia and South Ossetia and keeps its troops there"
     narrative: "Russia recognised Abkhazia and South Ossetia, and kept its troops in both"
@@ -642,12 +653,14 @@ events:
 
   debaltseve_2015:
     title: "Russian regulars and separatists take Debaltseve"
-    narrative: "Russian regulars and separatists attacked Debaltseve"
-    at: 2015-01-22
+    narrative: "Russian regulars and separatists took Debaltseve"
+    at: 2015-02-18
     if: "crisis_open(donbas_2014)"
     do:
       - intensify: {of: donbas_2014, by: 0.15}
-    source: "background, confidence high; the amount is a judgement"
+    source: >-
+      Channel 4 News, 2015-02-18, https://www.channel4.com/news/ukraine-debaltseve-soldiers-withdraw-rebels-ceasefire; the amount
+      is a judgement
 
   donbas_2015:
     title: "The Secretary General offers peacekeepers for the Donbas again"
@@ -885,7 +898,9 @@ events:
     title: "Shelling along the line in the Donbas"
     narrative: "shelling intensified along the front line in the Donbas"
     at: 2022-02-17
-    if: "fired(donbas_2014) and affinity(RUS, UKR) < 0.2 and disputed(RUS, UKR)"
+    if: >-
+      (crisis_open(donbas_2014) or outcome(donbas_2014) == "frozen_line" or outcome(donbas_2014) == "territory_lost") and
+      affinity(RUS, UKR) < 0.2 and disputed(RUS, UKR)
     crisis:
       kind: border_clash
       target: UKR
@@ -949,7 +964,7 @@ events:
       - war_effort: {state: RUS, engaged: 0.6}
       - war_effort: {state: UKR, engaged: 0.95}
       - shift: {affinity: [RUS, UKR], by: -0.2}
-      - shift: {affinity: [BLR, UKR], by: -0.3}
+      - {shift: {affinity: [BLR, UKR], by: -0.3}, if: "base_open(belarus-staging)"}
     source: "decisions.yaml ukraine_2022; shares bound and shifts are judgements (ksor.yaml has no figure)"
 
   armenia_sept_2022:
@@ -983,7 +998,7 @@ events:
     presumes: "chairs(ARM, CSTO)"
     plain_title: "A declaration that names no attacker is put before the council"
     at: 2022-11-22
-    if: "fired(armenia_sept_2022) and member(ARM, CSTO) and in_force(CSTO) and fact(alliance)"
+    if: "fired(armenia_sept_2022) and member(ARM, CSTO) and member(RUS, CSTO) and in_force(CSTO) and fact(alliance)"
     do:
       - propose:
           organisation: CSTO
@@ -1044,7 +1059,7 @@ events:
     title: "Mutiny of the Wagner company in Russia"
     narrative: "the mercenaries of the Wagner company mutinied and marched on Moscow"
     at: 2023-06-23
-    if: "fired(ukraine_2022) and engaged(RUS) > 0.3"
+    if: "crisis_open(ukraine_2022) and engaged(RUS) > 0.3"
     crisis:
       kind: unrest
       target: RUS
@@ -1135,13 +1150,16 @@ events:
     source: "background; a part was held by separatists since 2014"
 
   donetsk_2022:
-    title: "Russia declares the Donetsk region annexed"
-    narrative: "Russia declared the Donetsk region annexed"
+    title: "Russia declares four regions of Ukraine annexed"
+    narrative: "Russia declared four regions of Ukraine annexed"
     at: 2022-09-30
     if: 'crisis_open(ukraine_2022) and granted(ukraine_2022) < "peacekeepers"'
     do:
       - occupy: {piece: UA-DONETSK, by: RUS}
-    source: "background: more than half of it held"
+    source: >-
+      Babel, 2022-10-05,
+      https://babel.ua/en/news/85182-putin-signed-laws-on-the-annexation-of-four-ukrainian-regions-and-appointed-so-called-leaders
+    note: "Donetsk, Luhansk, Kherson and Zaporizhzhia. Russia held over half of the first; the map has no piece for the last two."
 
   kursk_2024:
     title: "Ukrainian troops enter the Kursk region of Russia"
@@ -1157,6 +1175,9 @@ events:
       clarity: 0.8
       delimited: true
       self_inflicted: true
+      until: 2025-04-26
+      ends: held
+      unless: 'not crisis_open(ukraine_2022) or granted(kursk_2024) >= "peacekeepers"'
       enough: 0.6
       men: 12000
       troops: regulars
@@ -1165,4 +1186,4 @@ events:
         sudzha: {kind: town, name: Sudzha, at: [35.3, 51.2], worth: 0.5, status: contested, inhabitants: 5000}
         korenevo: {kind: town, name: Korenevo, at: [34.9, 51.4], worth: 0.2, status: held, inhabitants: 5000}
         kurchatov: {kind: town, name: Kurchatov, at: [35.7, 51.7], worth: 0.3, status: held, kept: true, inhabitants: 38000}
-    source: "decisions.yaml kursk_2024"
+    source: "decisions.yaml kursk_2024; the end is that of kursk_retaken_2025 in after_2024.yaml"

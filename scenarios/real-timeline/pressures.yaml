@@ -558,7 +558,7 @@ events:
     at: 2022-03-02
     if: "fired(ukraine_2022)"
     do:
-      - shift: {affinity: [RUS, BLR], by: 0.03}
+      - {shift: {affinity: [RUS, BLR], by: 0.03}, if: "on_course(BLR)"}
       - shift: {affinity: [RUS, ARM], by: -0.03}
       - shift: {affinity: [RUS, KAZ], by: -0.03}
       - shift: {affinity: [RUS, KGZ], by: -0.03}
@@ -608,16 +608,28 @@ events:
     title: "Russian forces gather in Belarus"
     narrative: "Russian forces gathered in Belarus"
     at: 2022-02-10
-    if: "affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and fired(crimea_2014) and on_course(RUS) and on_course(BLR)"
+    if: >-
+      affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and fired(crimea_2014) and on_course(RUS) and on_course(BLR) and
+      active_military(RUS) > active_military(UKR)
     do:
       - base: {base: belarus-staging, state: open}
     source: "decisions.yaml ukraine_2022: Belarus let Russian forces use its land"
+
+  belarus_staging_ends_otherwise:
+    title: "Russia ends its build-up in Belarus"
+    in_article: false
+    after: belarus_staging_2022
+    delay: 90
+    if: 'base_open(belarus-staging) and not at_war(RUS, UKR)'
+    do:
+      - base: {base: belarus-staging, state: close}
+    source: "judgement: without a war, the troops go home within three months"
 
   belarus_staging_ends_2023:
     title: "Russia ends its build-up in Belarus"
     in_article: false
     at: 2023-07-31
-    if: "fired(belarus_staging_2022)"
+    if: "fired(belarus_staging_2022) and base_open(belarus-staging)"
     do:
       - base: {base: belarus-staging, state: close}
     source: "states.yaml BLR foreign presence (to 2023); day by background"
@@ -716,6 +728,7 @@ events:
     title: "The last Russian base in Georgia closes"
     in_article: false
     at: 2007-11-13
+    if: "base_open(georgian-bases)"
     do:
       - base: {base: georgian-bases, state: close}
     source: "states.yaml GEO (2007); day by background"
@@ -724,6 +737,7 @@ events:
     title: "Russia gives up its radar at Gabala in Azerbaijan"
     in_article: false
     at: 2012-12-10
+    if: "base_open(gabala)"
     do:
       - base: {base: gabala, state: close}
     source: "states.yaml AZE (2012); day by background"
@@ -741,7 +755,7 @@ events:
     title: "The last Russian peacekeepers leave Karabakh"
     narrative: "the last Russian peacekeepers left Karabakh"
     at: 2024-06-12
-    if: "fired(karabakh_peacekeepers_2020)"
+    if: "base_open(karabakh-peacekeepers) and (fired(karabakh_2023_ends) or not disputed(ARM, AZE))"
     do:
       - base: {base: karabakh-peacekeepers, state: close}
     source: "states.yaml AZE (June 2024)"

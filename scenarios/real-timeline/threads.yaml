@@ -9,7 +9,8 @@ threads:
       new_law_2012, guam_1997, us_aid_to_uzbekistan_2012, union_state_1999]
   georgia:
     title: "the conflicts in Georgia"
-    includes: ["abkhazia_*", sukhumi_1993, geo_invited_1993, gali_1998, bucharest_2008, georgia_war_2008, "*recogni*"]
+    includes: ["abkhazia_*", sukhumi_1993, geo_invited_1993, gali_1998, bucharest_2008, georgia_war_2008,
+      georgia_advance_2008, "*recogni*"]
   armenia:
     title: "Armenia's place in the alliance"
     includes: [nakhchivan_1992, "karabakh_*", syunik_2021, "armenia_*", "yerevan_*", secgen_crisis_2018, "*_baku_*",

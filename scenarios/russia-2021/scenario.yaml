@@ -16,6 +16,7 @@ remove:
   # The war in Ukraine is not fought on the map, and these events need it there.
   - events.donbas_2022
   - events.donbas_2022_offer
+  - events.belarus_staging_ends_otherwise
   - events.kursk_2024
   - events.recruits_2022
   - events.recruits_2024

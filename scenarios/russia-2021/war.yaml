@@ -27,10 +27,11 @@ events:
     do: [{occupy: {piece: UA-LUHANSK, by: RUS}}]
     source: "as in real-timeline"
   mobilisation_2022: {if: "fired(ukraine_2022)"}
+  wagner_2023: {if: "fired(ukraine_2022) and engaged(RUS) > 0.3"}
   # article4: ignore[seizure-without-crisis] the invasion is not fought on the map
   donetsk_2022:
-    title: "Russia declares the Donetsk region annexed"
-    narrative: "Russia declared the Donetsk region annexed"
+    title: "Russia declares four regions of Ukraine annexed"
+    narrative: "Russia declared four regions of Ukraine annexed"
     at: 2022-09-30
     do: [{occupy: {piece: UA-DONETSK, by: RUS}}]
     source: "as in real-timeline"

@@ -3,9 +3,14 @@
 from sim.compiler import rule
 from sim.dynamics.decay import MONTH
 from sim.dynamics.trends import documented
-from sim.vocab.arithmetic import clamp
+from sim.vocab.arithmetic import clamp, share
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.tables import setting as layout_setting
+
+LARGE_FORCE = 0.01
+"""The troops sent or received, as a share of a state's own army, from which an intervention costs it in full. An assumption."""
+WEEKS_CHARGED = 6.0
+"""The most weekly charges that weigh on a government at once. A longer stay only delays its recovery. An assumption."""
 
 
 @rule
@@ -38,15 +43,22 @@ def monthly(world: WorldRows, setting: SettingRows) -> None:
 
 
 @rule
+def charge_government(world: WorldRows, state: int, troops: float, cost: float, anger: float) -> None:
+    """Charge a state a week's legitimacy and protest, scaled by the troops involved and limited to `WEEKS_CHARGED` such weeks."""
+    record = world.states[state]
+    size = share(troops / max(1.0, LARGE_FORCE * record.active_military))
+    lowest = world.governments[state].usual_legitimacy - WEEKS_CHARGED * size * cost
+    record.legitimacy = share(record.legitimacy - clamp(record.legitimacy - lowest, 0.0, size * cost))
+    record.protest = share(record.protest + clamp(WEEKS_CHARGED * size * anger - record.protest, 0.0, size * anger))
+
+
+@rule
 def pay_for_intervention(world: WorldRows, setting: SettingRows, force: int) -> None:
     """Charge a week of intervention against the host's people to the legitimacy of host and senders (by their democracy)."""
-    p = setting.parameters[0]
-    deployment = world.deployments[force]
+    p, host, total = setting.parameters[0], world.deployments[force].host, 0.0
     for state in range(world.states.shape[0]):
-        record = world.states[state]
-        if state == deployment.host:
-            record.legitimacy = clamp(record.legitimacy - p.intervention_host_cost, 0.0, 1.0)
-            record.protest = clamp(record.protest + p.intervention_protest, 0.0, 1.0)
-        elif world.contingents[force, state].troops > 0.0:
-            record.legitimacy = clamp(record.legitimacy - p.intervention_sender_cost * record.democracy, 0.0, 1.0)
-            record.protest = clamp(record.protest + p.intervention_protest * record.democracy, 0.0, 1.0)
+        troops, democracy = world.contingents[force, state].troops, world.states[state].democracy
+        if state != host and troops > 0.0:
+            total += troops
+            charge_government(world, state, troops, p.intervention_sender_cost * democracy, p.intervention_protest * democracy)
+    charge_government(world, host, total, p.intervention_host_cost, p.intervention_protest)

@@ -118,6 +118,7 @@ class HistoryReplay:
         self._knows = bool(every)
         self._options = {names.event(event): option for event, option in recorded_options(start.scenario).items()}
         self._openings = sorted(openings(every, start.scenario, names))
+        self._undated = {opening.event for opening in self._openings}
         self._setting = as_documented(start.setting, list(self._crises)) if every else start.setting
         if self._openings:
             self._setting.script["rate"][[opening.event for opening in self._openings]] = 0.0
@@ -222,7 +223,17 @@ class HistoryReplay:
         """Return the record's row for a crisis, or None."""
         crises = self.space.world.crises
         found = np.flatnonzero(crises["serial"] == serial)
-        return self._crises.get(int(crises["event"][found[0]])) if len(found) and serial > 0 else None
+        if not len(found) or serial <= 0:
+            return None
+        return self._row_of(int(crises["event"][found[0]]), int(crises["opened"][found[0]]))
+
+    def _row_of(self, event: int, begun: int) -> Occasion | None:
+        """Return the row for an event that fired on a day. One without a date may also fire on days that no row describes."""
+        row = self._crises.get(event)
+        if row is None or event not in self._undated:
+            return row
+        last = row.end.toordinal() if row.end else row.first.toordinal() + USUAL_LENGTH
+        return row if row.first.toordinal() <= begun <= last else None
 
     def _answer_to(self, serial: int) -> int:
         """Return the recorded response to a crisis, or `NONE` if there is none."""
@@ -276,6 +287,8 @@ class HistoryReplay:
             if event in self._settled or not world.events["fired"][event]:
                 continue
             begun = int(world.events["last_day"][event])
+            if self._row_of(event, begun) is None:
+                continue
             decided = occasion.decided.toordinal() if occasion.decided else begun + USUAL_DELAY
             if max(decided, begun + 1) < self.day:  # never at the forecast origin, where there is no response yet
                 rung = ANSWER_AT.index(occasion.answer)
@@ -284,7 +297,7 @@ class HistoryReplay:
                 self._settled.add(event)
         for slot in np.flatnonzero((world.crises["stage"] == kinds.CRISIS_OPEN) & (world.crises["event"] >= 0)):
             crisis = world.crises[slot]
-            known = self._crises.get(int(crisis.event))
+            known = self._row_of(int(crisis.event), int(crisis.opened))
             if known is not None and known.end is not None:
                 crisis.until = min(int(crisis.until), max(known.end.toordinal(), int(crisis.opened) + 1))
             elif int(crisis.kind) != kinds.AGGRESSION:

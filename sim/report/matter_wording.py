@@ -6,7 +6,7 @@ from sim.report.appeals import format_delay, vote_words
 from sim.report.history_phrases import ALIENATED
 from sim.report.matters import A_WEEK, Matter, MatterGrouper
 from sim.report.narrator import with_new_course
-from sim.report.phrases import BETWEEN, FOLDED, OWN_TALKS, RATIFIED, TOPPLED
+from sim.report.phrases import BETWEEN, FOLDED, OWN_TALKS, RATIFIED, TOPPLED, WITHIN_WAR
 from sim.report.script import outcome_to_tell, recognitions
 from sim.report.sentences import EventContext, describe_event, fill_first_complete
 from sim.scenario.models.name_index import Names
@@ -59,6 +59,8 @@ class MatterWriter:
         begun = self.grouper.crises.get(int(first.subject))
         if matter.is_folded:
             return fill_first_complete(FOLDED, EventContext(first, self.names, language=self.language))
+        if matter.is_within_war and int(first.detail) in WITHIN_WAR:
+            return fill_first_complete((WITHIN_WAR[int(first.detail)],), EventContext(first, self.names, language=self.language))
         if first.kind == kinds.E_SPOKE and begun is not None and begun.detail == kinds.INSURGENCY:
             first = first.copy()
             first.whom = -1  # a state that shelters rebels is not a party

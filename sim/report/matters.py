@@ -67,6 +67,8 @@ class Matter:
     appeal: AppealSummary | None = None
     is_folded: bool = False
     """Whether this is a conflict that was absorbed into a larger one."""
+    is_within_war: bool = field(default=False, kw_only=True)
+    """Whether this is the end of a fight whose two states remain at war."""
     states: list[int] = field(default_factory=list)
     """States to be listed after the event's title."""
     unions: dict[int, int] = field(default_factory=dict)
@@ -130,6 +132,25 @@ class MatterGrouper:
         """The crises in which a patron has sent troops of its own, each with that state."""
         """The (kind, crisis serial) pairs already reported, for kinds shown once per crisis: its end, or the lack of an appeal.
         """
+        if world is not None:
+            self.note_open_crises(world)
+
+    def note_open_crises(self, world: World) -> None:
+        """Note the crises that are open at a late start, as if their first rows had been read."""
+        for crisis in world.crises[world.crises["stage"] == kinds.CRISIS_OPEN]:
+            row = np.zeros(1, world.chronicle.dtype).view(np.recarray)[0]
+            row.day, row.kind, row.organisation = crisis["opened"], kinds.E_CRISIS_OPENED, -1
+            row.who, row.whom, row.subject = crisis["target"], crisis["aggressor"], crisis["serial"]
+            row.detail, row.value = crisis["kind"], crisis["intensity"]
+            self.note_crisis(row, int(crisis["event"]))
+
+    def note_crisis(self, row: np.record, event: int) -> None:
+        """Note the opening of a crisis, and the kind of territory that its scripted event gives it."""
+        self.crises[int(row.subject)] = row
+        if row.whom < 0 and event in self.off_land:
+            self.elsewhere.add(int(row.subject))
+        if self.off_land.get(event) is False:
+            self.fought_over.add(int(row.subject))
 
     def add(self, row: np.record, text: str = "", is_open: bool = False) -> Matter:
         """Start a new matter with a row."""
@@ -180,7 +201,8 @@ class MatterGrouper:
             if kind == kinds.E_OUTCOME:  # it may come a day after the crisis has ended, and says more
                 ended = (kinds.E_CRISIS_ENDED, row.subject)
                 self.matters = [one for one in self.matters if (one.rows[0].kind, one.rows[0].subject) != ended]
-            self.add(row, is_open=kind == kinds.E_CRISIS_ENDED)
+            matter = self.add(row, is_open=kind == kinds.E_CRISIS_ENDED)
+            matter.is_within_war = kind == kinds.E_OUTCOME and self.narrator.is_within_war(row)
 
     def is_small(self, row: np.record) -> bool:
         """Return whether a row is too minor to report."""
@@ -213,14 +235,16 @@ class MatterGrouper:
             return seat in self.frozen
         if kind in (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME):
             return self.goes_on(row) or int(row.subject) in self.elsewhere
+        if kind == kinds.E_CEASEFIRE:  # on one front only; its outcome has a line
+            return self.narrator.is_within_war(row)
         if kind == kinds.E_INADMISSIBLE:
             return row.subject <= 0  # a government considered a move that the charter does not provide for
         return kind in SMALL or EVENTS[kind].is_quiet
 
     def goes_on(self, row: np.record) -> bool:
-        """Mark a crisis as ended, and return whether the same two states are still fighting in another crisis.
+        """Mark a crisis as ended, and return whether other fighting between the same two states makes its end no news.
 
-        Conflicts absorbed by a new war on its first day are reported together in one line.
+        Conflicts absorbed by a new war on its first day are reported together in one line. Any other war's outcome is news.
         """
         ended = self.crises.get(int(row.subject), row)
         self.over.setdefault(int(row.subject), int(row.day))
@@ -229,13 +253,17 @@ class MatterGrouper:
         both = {int(ended.who), int(ended.whom)}
         others = [one for serial, one in self.crises.items() if serial not in self.over and {int(one.who), int(one.whom)} == both]
         others = [one for one in others if one.detail not in WITHOUT_FIGHT]
-        if row.kind == kinds.E_OUTCOME and row.value >= REMEMBERED and any(one.day == row.day for one in others):
+        is_absorbed = any(one.day == row.day for one in others)
+        if row.kind == kinds.E_OUTCOME and row.value >= REMEMBERED and is_absorbed:
             swallowed = [one for one in self.today(row, kinds.E_OUTCOME) if one.is_folded]
             if swallowed:
                 swallowed[0].rows[0].value += row.value
             else:
                 self.add(row.copy()).is_folded = True
-        return bool(others)
+        if row.kind == kinds.E_OUTCOME and ended.detail == kinds.AGGRESSION:
+            return is_absorbed
+        told = [one.rows[0] for one in self.today(row, kinds.E_OUTCOME)] if ended.detail == kinds.BORDER_CLASH else []
+        return bool(others) or any({int(one.who), int(one.whom)} == both for one in told)
 
     def today(self, row: np.record, kind: int) -> list[Matter]:
         """Return the matters of the row's day and organisation that began with a row of this kind."""
@@ -284,11 +312,7 @@ class MatterGrouper:
         if self.event is None or self.event.day != row.day or int(row.kind) not in self.brought:
             return False
         if row.kind == kinds.E_CRISIS_OPENED:
-            self.crises[int(row.subject)] = row
-            if row.whom < 0 and self.place in self.off_land:
-                self.elsewhere.add(int(row.subject))
-            if self.off_land.get(self.place) is False:
-                self.fought_over.add(int(row.subject))
+            self.note_crisis(row, self.place)
         if row.kind in TOGETHER:
             self.event.states.append(int(row.who))
         return True

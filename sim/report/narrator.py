@@ -10,7 +10,7 @@ from sim.report.places import Places
 from sim.report.script import effects_of
 from sim.report.secretaries import Secretaries
 from sim.report.sentences import EventContext, describe_event
-from sim.report.wars.fronts import follow_wars, front_words, open_wars
+from sim.report.wars.fronts import follow_wars, front_words, has_other_war, open_wars
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.utils.translation import list_names, translate
@@ -46,6 +46,10 @@ class Narrator:
         """The last day on which a scripted event could open a crisis."""
         self._headlines: dict[tuple[int, str], int] = {}
         self._open_wars = {} if world is None else open_wars(world)
+
+    def is_within_war(self, row: np.record) -> bool:
+        """Return whether the two states of a row about one crisis are also fighting another war."""
+        return has_other_war(self._open_wars, row)
 
     def repeats_headline(self, row: np.record, names: Names) -> bool:
         """Return whether an earlier event of the same day has this event's title, as the copies made by `for` may."""

@@ -115,6 +115,12 @@ FOLDED = translatable((
     "the earlier fighting in {who} becomes part of this war[ ({troops} dead so far)]",
 ), context="chronicle")  # fmt: skip
 """Templates for a conflict that is absorbed into a larger one between the same two states."""
+WITHIN_WAR = translatable({
+    theatre.HELD_OUT: "{who} repels the attack by {whom}[ ({troops} dead)], but their war goes on",
+    theatre.SETTLED: "{whom} withdraws from one front in {who}[ ({troops} dead)], but their war goes on",
+    theatre.FROZEN_LINE: "one front between {whom} and {who} falls quiet[ ({troops} dead)], but their war goes on",
+}, context="chronicle")  # fmt: skip
+"""Templates for the outcomes that would read as peace, if the same two states are still fighting elsewhere."""
 RATIFIED = translatable({
     kinds.E_RENEWED: "{who} {who:sg=ratifies|pl=ratify} the new law",
     kinds.E_NOT_RENEWED: "{who} {who:sg=does|pl=do} not ratify the new law and {who:sg=leaves|pl=leave} {organisation}",
@@ -146,7 +152,7 @@ EXITS = translatable({
 }, context="chronicle")  # fmt: skip
 CLAIMS = translatable({
     kinds.OWNER: ("{piece} now belongs to {who}", "{piece} now belongs to nobody"),
-    kinds.CONTROL: ("{piece} comes under the control of {who}", "{piece} comes under the control of nobody"),
+    kinds.CONTROL: ("{piece} comes under the control of {who}", "{piece} comes under the control of local forces"),
 }, context="chronicle")  # fmt: skip
 THREATS = translatable(("the situation in {who}", "the attack on {who}"), context="chronicle")
 """What concerns all members, without and with an attacker."""

@@ -2,6 +2,7 @@
 
 from sim.compiler import rule
 from sim.theatre.insurgency import is_rebel_terrain
+from sim.theatre.positional_war import exchange_fire, is_positional, is_war_in_turns, man_line
 from sim.vocab import contingents
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio, share
@@ -142,6 +143,8 @@ def gather(world, setting, theatre):
         place = world.theatre_places[theatre, index]
         if place.status == words.LOST:  # so that no platoon retakes it
             place.guard1 = max(place.guard1, rear_guard)
+    if is_positional(world, theatre):
+        man_line(world, theatre)
 
 
 @rule
@@ -268,13 +271,15 @@ def fight_for(world, setting, theatre, key, index):
 def fight(world, setting, theatre, key):
     """Carry out the previous turn's plans at every location. Return the number of assaults.
 
-    In a war with a recorded end date, both sides entrench wherever the front does not move.
+    In a war with a recorded end date, and in a positional war, both sides entrench wherever the front does not move.
     """
-    assaults = 0
+    assaults, is_digging = 0, world.theatres[theatre].until < NEVER or is_positional(world, theatre)
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]
         if place.worth > 0.0:
-            if world.theatres[theatre].until < NEVER:
+            if is_digging:
                 place.dug = share(place.dug + DIGGING)
             assaults += fight_for(world, setting, theatre, key, index)
+    if world.theatres[theatre].turn >= words.WEEKLY and is_war_in_turns(world, theatre):
+        exchange_fire(world, setting, theatre)
     return assaults

@@ -9,6 +9,7 @@ from sim.theatre.entry_points import hold_back
 from sim.theatre.front.chronicle import log_advance, log_capture
 from sim.theatre.front.peace import imposed_end
 from sim.theatre.outcome import count_places
+from sim.theatre.positional_war import note_fallen_places
 from sim.theatre.recorded_end import review_recorded_end
 from sim.theatre.setbacks import lose_security, record_setbacks
 from sim.theatre.setup import has_places, open_theatre
@@ -81,8 +82,10 @@ def take_turn(world, setting, theatre, crisis):
     if contest.until < NEVER:
         review_recorded_end(world, setting, theatre, record, days_ahead(contest))
     was_paused = contest.standoff != words.RUNNING
+    note_fallen_places(world, theatre)  # what fell under the record is no news
     fallen = fallen_places(world, theatre)
     simulate_step(world, setting, theatre, world.now[0].seed)
+    note_fallen_places(world, theatre)
     for index in range(words.PLACES):
         if world.theatre_places[theatre, index].has_fallen != (fallen >> index) & 1:
             log_capture(world, theatre, index)

@@ -3,10 +3,12 @@
 from sim.compiler import rule
 from sim.theatre.coups import received
 from sim.theatre.losses import aid_of, is_pogrom, lethality
+from sim.theatre.positional_war import is_positional
 from sim.theatre.prospects import (
     ALL,
     SPENT,
     STALEMATE,
+    freeze_probability,
     has_failed,
     has_homeland,
     has_line,
@@ -165,6 +167,8 @@ def outcome_of_exhaustion(world, setting, theatre):
         return words.FROZEN_LINE  # a limited offensive stops at its objective, unless allies have come to undo it
     if all_taken and (holder.target < 0 or contest.aim == words.LAND):
         holder.will -= SPENT  # the holder has nothing left to defend
+        if holder.target < 0 and is_positional(world, theatre):  # in turns this long, its will would recover as fast
+            holder.will = 0.0
     if is_spent(holder) or (all_taken and contest.aim == words.POWER):
         if (contest.aim == words.PROTEST and contest.modest == 1) or is_too_small_to_rule(world, setting, theatre):
             return words.SETTLED  # limited demands are met; the government stays
@@ -267,6 +271,8 @@ def agreed(world, setting, theatre, key, days):
             return outcome_without_front(contest)
         if not holds_out_for_more(world, theatre):
             return words.FROZEN_LINE
+    if uniform_for_key(key, DRAW_TALKS, 1) < freeze_probability(world, theatre):
+        return words.FROZEN_LINE
     if uniform_for_key(key, DRAW_BROKEN, 0) < rebel_defeat_probability(world, setting, theatre) * days / words.LONG_TURN:
         return words.HELD_OUT
     if uniform_for_key(key, DRAW_HOME, 0) < withdrawal_probability(world, setting, theatre, days):

@@ -2,6 +2,7 @@
 
 from sim.compiler import rule
 from sim.theatre.insurgency import NARROWLY, WIDELY, around, can_hide, has_front
+from sim.theatre.positional_war import is_positional
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import log, ratio, square_root
@@ -162,6 +163,8 @@ def withdraws(world, theatre):
     holder, invader = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
     if crisis < 0 or invader < 0 or contest.begun >= LONG_HELD or contest.taken > MOST * contest.wanted:
         return False
+    if is_positional(world, theatre):  # it has held its gains for over a year
+        return False
     if world.crises[crisis].delimited == 1:
         return True
     if holder < 0 or world.crises[crisis].treaty_territory == 0:
@@ -259,17 +262,36 @@ def rebel_defeat_probability(world, setting, theatre):
 
 
 @rule
-def is_frozen(world, theatre):
-    """Return True for a months-old territorial war with a front line that neither side attacks any more.
-
-    A war of years outlasts longer lulls, as Korea did from 1951 to 1953. The lull that ends it is exponentially distributed.
-    """
+def is_stalemate(world: WorldRows, theatre: int) -> bool:
+    """Return True for a months-old territorial war with a front line that neither side attacks any more."""
     contest = world.theatres[theatre]
     if contest.turn < words.WEEKLY or contest.quiet < STALEMATE:
         return False
+    return world.theatre_sides[theatre, 0].target < 0 and world.theatre_sides[theatre, 1].target < 0 and has_line(world, theatre)
+
+
+@rule
+def mean_lull(contest: TheatreRow) -> float:
+    """Return the mean turns of stalemate that end a war. A war of years outlasts longer ones, as Korea did from 1951 to 1953."""
     age = (contest.turn - contest.quiet) / words.WEEKLY
-    if contest.margin > 0.0 and contest.quiet < STALEMATE - max(0.0, age * age - 1.0) * log(contest.margin):
+    return max(0.0, age * age - 1.0)
+
+
+@rule
+def is_frozen(world, theatre):
+    """Return True if a stalemate has lasted long enough to end the war. That length is exponentially distributed."""
+    contest = world.theatres[theatre]
+    if not is_stalemate(world, theatre) or is_positional(world, theatre):
         return False
-    if world.theatre_sides[theatre, 0].target >= 0 or world.theatre_sides[theatre, 1].target >= 0:
-        return False
-    return has_line(world, theatre)
+    return contest.margin <= 0.0 or contest.quiet >= STALEMATE - mean_lull(contest) * log(contest.margin)
+
+
+@rule
+def freeze_probability(world: WorldRows, theatre: int) -> float:
+    """Return the probability per turn that a stalemate ends a positional war.
+
+    It replaces `is_frozen`, whose one draw dates from the war's first day and so is shared by all runs from a later start.
+    """
+    if not is_positional(world, theatre) or not is_stalemate(world, theatre):
+        return 0.0
+    return 1.0 / (1.0 + mean_lull(world.theatres[theatre]))

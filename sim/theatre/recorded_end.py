@@ -6,6 +6,7 @@ favours the recorded winner releases nothing, since more troops must never do wo
 
 from sim.compiler import rarely_called, rule
 from sim.theatre.battle import troops_by
+from sim.theatre.positional_war import balance_armies
 from sim.vocab import history, kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import clamp, exp, log, ratio, share
@@ -30,7 +31,9 @@ def open_end(world: WorldRows, crisis: CrisisRow) -> None:
     """Release a crisis from its recorded end. A lull that the record has imposed is no stalemate, so it is forgotten."""
     if crisis.theatre >= 0:
         contest = world.theatres[crisis.theatre]
-        contest.quiet = 0 if crisis.until < NEVER else contest.quiet
+        if crisis.until < NEVER:
+            contest.quiet = 0
+            balance_armies(world, crisis.theatre)
         contest.until, contest.ends = NEVER, words.RUNNING
     crisis.until = NEVER
 

@@ -664,7 +664,7 @@ E_ATTACKER_WITHDREW = event(
 )
 E_ATTACKER_HELD = event(
     "attacker held", "crises",
-    "{who} neither withdraws from {whom|the country} nor presses on after the allies' answer",
+    "{who} keeps to its plan against {whom|the country} after the allies' answer",
     Hook("attacker_held", "an attacker keeps to its plan after a council's answer", ATTACKER, TARGET),
 )
 E_RISK_CAUSE = event(

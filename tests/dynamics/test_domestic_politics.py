@@ -87,6 +87,19 @@ def test_help_against_a_hosts_own_people_costs_standing():
     assert small.world.states["protest"][VICTIM] > 0.0
 
 
+def test_the_cost_of_an_intervention_follows_its_size_and_stops_growing():
+    def cost(troops, weeks):
+        small = with_force(with_crisis(kinds.UNREST), kinds.GUARD, troops, senders=(FRIEND,))
+        small.world.states["democracy"][FRIEND] = 0.9
+        call(stability.note_usual_levels, small.world)
+        for _ in range(weeks):
+            call(stability.pay_for_intervention, small.world, small.setting, 0)
+        return 0.5 - small.world.states["legitimacy"][[VICTIM, FRIEND]]
+
+    assert (cost(10.0, 300) < 0.2 * cost(5_000.0, 300)).all()
+    assert (cost(5_000.0, 1) < cost(5_000.0, 10)).all() and (cost(5_000.0, 300) < 0.4).all()
+
+
 def due(**changes):
     small = small_world()
     write(small.setting.trends[SMALL, T_READINESS], (MONDAY, 0.4, 0.0))

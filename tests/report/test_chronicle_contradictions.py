@@ -147,3 +147,15 @@ def test_the_clash_that_opens_a_dispute_is_not_folded():
 )
 def test_the_pairs_of_a_year_stay_apart(language, expected):
     assert expected in texts(*clash(1, "ARM", "AZE"), *clash(2, "GEO", "RUS"), language=language)[0]
+
+
+@pytest.mark.parametrize("outcome", [theatre.HELD_OUT, theatre.SETTLED, theatre.FROZEN_LINE])
+def test_the_end_of_an_incursion_is_reported_but_not_as_the_end_of_the_war(outcome):
+    lines = texts(
+        row(kinds.E_CRISIS_OPENED, "UKR", "RUS", subject=1, detail=kinds.AGGRESSION),
+        row(kinds.E_CRISIS_OPENED, "RUS", "UKR", day=10, subject=2, detail=kinds.AGGRESSION),
+        row(kinds.E_CEASEFIRE, "UKR", "RUS", day=100, subject=2, detail=kinds.AGGRESSION),
+        row(kinds.E_OUTCOME, "RUS", "UKR", day=100, subject=2, detail=outcome, value=500.0),
+        row(kinds.E_CRISIS_ENDED, "RUS", "UKR", day=100, subject=2, detail=kinds.AGGRESSION),
+    )
+    assert len(lines) == 3 and lines[-1].endswith("(500 dead), but their war goes on")

@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from sim.report.sentences import EventContext
+from sim.report.sentences import EventContext, Row
 from sim.utils.translation import translate
 from sim.vocab import kinds, theatre
 from sim.world.layout import World
@@ -26,12 +26,16 @@ def follow_wars(wars: Wars, row: np.record) -> None:
         wars.pop(int(row["subject"]), None)
 
 
+def has_other_war(wars: Wars, row: np.record | Row) -> bool:
+    """Return whether the two states of a row about one crisis are also fighting another of the `wars`."""
+    return any(pair == {int(row.who), int(row.whom)} and serial != row.subject for serial, pair in wars.items())
+
+
 def front_words(wars: Wars, context: EventContext) -> str:
     """Return the clause for the end of a fight that would read as peace although one of the `wars` goes on; otherwise ""."""
     row = context.row
     is_peace = row.kind == kinds.E_OUTCOME and row.detail in (theatre.HELD_OUT, theatre.SETTLED, theatre.FROZEN_LINE)
-    parties = {int(row.who), int(row.whom)}
-    if not is_peace or not any(pair == parties and serial != row.subject for serial, pair in wars.items()):
+    if not is_peace or not has_other_war(wars, row):
         return ""
     who, whom = context.state(row.who), context.state(row.whom)
     return translate("one battle ends in the war between {whom} and {who}", context.language, who=who, whom=whom)
