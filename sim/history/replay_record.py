@@ -298,6 +298,8 @@ class HistoryReplay:
         for slot in np.flatnonzero((world.crises["stage"] == kinds.CRISIS_OPEN) & (world.crises["event"] >= 0)):
             crisis = world.crises[slot]
             known = self._row_of(int(crisis.event), int(crisis.opened))
+            if known is None and int(crisis.event) in self._undated:
+                continue  # a namesake of a recorded crisis follows the model
             if known is not None and known.end is not None:
                 crisis.until = min(int(crisis.until), max(known.end.toordinal(), int(crisis.opened) + 1))
             elif int(crisis.kind) != kinds.AGGRESSION:

@@ -24,12 +24,12 @@ def events_of(start, until=None):
     return np.concatenate([part.events for seed in SEEDS for part in Run(start, seed).live(until)])
 
 
-def rates(events, first):
-    """Return the revolts, wars and exits of a mean run in the `WINDOW` from a day."""
+def rates(events, first, alliance):
+    """Return the revolts, wars and exits from an alliance of a mean run in the `WINDOW` from a day."""
     events = events[(events["day"] >= first) & (events["day"] < first + WINDOW)]
     crises = events["detail"][events["kind"] == kinds.E_CRISIS_OPENED]
     revolts = np.isin(crises, (kinds.UNREST, kinds.INSURGENCY, kinds.COUP))
-    exits = np.isin(events["kind"], (kinds.E_LEFT, kinds.E_NOT_RENEWED))
+    exits = np.isin(events["kind"], (kinds.E_LEFT, kinds.E_NOT_RENEWED)) & (events["organisation"] == alliance)
     return np.array([revolts.sum(), (crises == kinds.AGGRESSION).sum(), exits.sum()]) / len(SEEDS)
 
 
@@ -37,12 +37,12 @@ def rates(events, first):
 def test_a_late_start_keeps_the_rates_of_revolts_wars_and_exits(world):
     """The recorded past is one of many, so rates may differ by half, and by one event that is still due in only one of them."""
     first = build(load(world))
-    whole, past = events_of(first), past_of(world)
+    whole, past, alliance = events_of(first), past_of(world), first.space.world.now["focus"][0]
     for day in (date(year, 3, 1) for year in STARTS[world]):
         until = min(day.toordinal() + WINDOW, first.scenario.span.last.toordinal() + 1)
-        usual, late = (rates(events, day.toordinal()) for events in (whole, events_of(as_recorded(first, past, day), until)))
-        print(world, day, usual.round(1), late.round(1))
-        #assert (np.maximum(usual, late) <= 1.5 * np.minimum(usual, late) + 1.0).all(), (day, usual, late)
+        usual = rates(whole, day.toordinal(), alliance)
+        late = rates(events_of(as_recorded(first, past, day), until), day.toordinal(), alliance)
+        assert (np.maximum(usual, late) <= 1.5 * np.minimum(usual, late) + 1.0).all(), (day, usual, late)
 
 
 @cache

@@ -9,6 +9,7 @@ import pytest
 from sim.engine.run import Ruling, Run
 from sim.report.appeals import AppealSummary
 from sim.report.chronicle import Chronicler
+from sim.report.narrator import Narrator
 from sim.report.sentences import Row
 from sim.report.short_chronicle import ShortChronicler
 from sim.scenario.build import build
@@ -151,11 +152,13 @@ def test_the_pairs_of_a_year_stay_apart(language, expected):
 
 @pytest.mark.parametrize("outcome", [theatre.HELD_OUT, theatre.SETTLED, theatre.FROZEN_LINE])
 def test_the_end_of_an_incursion_is_reported_but_not_as_the_end_of_the_war(outcome):
-    lines = texts(
+    rows = (
         row(kinds.E_CRISIS_OPENED, "UKR", "RUS", subject=1, detail=kinds.AGGRESSION),
         row(kinds.E_CRISIS_OPENED, "RUS", "UKR", day=10, subject=2, detail=kinds.AGGRESSION),
         row(kinds.E_CEASEFIRE, "UKR", "RUS", day=100, subject=2, detail=kinds.AGGRESSION),
         row(kinds.E_OUTCOME, "RUS", "UKR", day=100, subject=2, detail=outcome, value=500.0),
         row(kinds.E_CRISIS_ENDED, "RUS", "UKR", day=100, subject=2, detail=kinds.AGGRESSION),
     )
+    lines, narrator = texts(*rows), Narrator(free().scenario, free().names, 0)
+    assert "One battle ends in the war between Ukraine and Russia" in [narrator.follow(one, free().names) for one in table(*rows)]
     assert len(lines) == 3 and lines[-1].endswith("(500 dead), but their war goes on")

@@ -88,12 +88,11 @@ def test_the_union_opens_with_its_own_members_and_its_unpaid_army():
     assert any("payroll" in line for line in lines_of(beats[:3])) and beats[0].stage.seats[0].state == "UNI"
 
 
-def test_the_end_of_the_fight_at_kursk_is_no_peace():
+def test_the_fight_at_kursk_outlasts_the_timeline():
     history, beats = featured("real-timeline")
-    ending = "One battle ends in the war between Ukraine and Russia"
+    ending = "The crisis is not over when this history ends"
     assert lines_of(beats)[-1].endswith("Kursk region of Russia. Russia does not ask the alliance.")
     assert EpisodeBeats(history, history.folded[-1], "standard").beat(OUTCOME).stage.card.title == ending
-    assert ending in [event.text for event in history.game_on(history.last_day).events]
 
 
 def test_the_target_of_a_players_attack_is_its_enemy_on_every_map():
