@@ -15,7 +15,7 @@ from sim.report.events import VOTE_RESULTS
 from sim.report.names import state_in_sentence
 from sim.report.narrator import Narrator
 from sim.report.phrases import NOBODY_WENT, ONE_WITHDRAWN
-from sim.report.script import BRINGS, NAMES_ITSELF, WITHOUT_FIGHT, crises_off_land, effects_of
+from sim.report.script import BRINGS, NAMES_ITSELF, WITHOUT_FIGHT, counterattacks, crises_off_land, effects_of
 from sim.report.sentences import script_text
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
@@ -102,6 +102,9 @@ class MatterGrouper:
         self.brought: frozenset[int] = frozenset()
         self.crises: dict[int, np.record] = {}
         self.off_land = crises_off_land(scenario, names)
+        self.counterattacks = counterattacks(scenario, names)
+        self.of_unsimulated_war: set[int] = set()
+        """Counterattacks in a war that the scenario only narrates, and which their outcomes therefore do not end."""
         self.gone: dict[int, int] = {}
         """The day on which a state last changed its leader."""
         self.fallen: set[int] = set()
@@ -149,6 +152,8 @@ class MatterGrouper:
         self.crises[int(row.subject)] = row
         if row.whom < 0 and event in self.off_land:
             self.elsewhere.add(int(row.subject))
+        if event in self.counterattacks and row.whom >= 0 and not self.narrator.is_within_war(row):
+            self.of_unsimulated_war.add(int(row.subject))
         if self.off_land.get(event) is False:
             self.fought_over.add(int(row.subject))
 
@@ -202,7 +207,7 @@ class MatterGrouper:
                 ended = (kinds.E_CRISIS_ENDED, row.subject)
                 self.matters = [one for one in self.matters if (one.rows[0].kind, one.rows[0].subject) != ended]
             matter = self.add(row, is_open=kind == kinds.E_CRISIS_ENDED)
-            matter.is_within_war = kind == kinds.E_OUTCOME and self.narrator.is_within_war(row)
+            matter.is_within_war = kind == kinds.E_OUTCOME and self.is_within_war(row)
 
     def is_small(self, row: np.record) -> bool:
         """Return whether a row is too minor to report."""
@@ -236,10 +241,14 @@ class MatterGrouper:
         if kind in (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME):
             return self.goes_on(row) or int(row.subject) in self.elsewhere
         if kind == kinds.E_CEASEFIRE:  # on one front only; its outcome has a line
-            return self.narrator.is_within_war(row)
+            return self.is_within_war(row)
         if kind == kinds.E_INADMISSIBLE:
             return row.subject <= 0  # a government considered a move that the charter does not provide for
         return kind in SMALL or EVENTS[kind].is_quiet
+
+    def is_within_war(self, row: np.record) -> bool:
+        """Return whether a row is about one fight of a war that goes on."""
+        return int(row.subject) in self.of_unsimulated_war or self.narrator.is_within_war(row)
 
     def goes_on(self, row: np.record) -> bool:
         """Mark a crisis as ended, and return whether other fighting between the same two states makes its end no news.
@@ -313,6 +322,8 @@ class MatterGrouper:
             return False
         if row.kind == kinds.E_CRISIS_OPENED:
             self.note_crisis(row, self.place)
+        elif row.kind in (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME):
+            self.over.setdefault(int(row.subject), int(row.day))
         if row.kind in TOGETHER:
             self.event.states.append(int(row.who))
         return True

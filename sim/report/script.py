@@ -59,6 +59,11 @@ def crises_off_land(scenario: Scenario, names: Names) -> dict[int, bool]:
     return {names.event(name): crisis.delimited for name, crisis in crises.items() if not crisis.treaty_territory} | abroad
 
 
+def counterattacks(scenario: Scenario, names: Names) -> set[int]:
+    """Return the indices of the events whose crisis is part of a war that its target began."""
+    return {names.event(name) for name, event in scenario.events.items() if event.crisis and event.crisis.self_inflicted}
+
+
 def recognitions(scenario: Scenario, names: Names, language: str) -> dict[tuple[int, int], str]:
     """Return the text of each recognition request, by (organisation index, state index)."""
     found = {}

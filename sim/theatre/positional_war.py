@@ -54,7 +54,7 @@ def balance_armies(world: WorldRows, theatre: int) -> None:
 @rarely_called
 @rule
 def man_line(world: WorldRows, theatre: int) -> None:
-    """Defend each entrenched location with its side's whole power: trenches hold until reserves come from the rest of the line."""
+    """Defend each entrenched location with its side's whole power: trenches hold until reserves come from other sectors."""
     holder, challenger = world.theatre_sides[theatre, words.HOLDER], world.theatre_sides[theatre, words.CHALLENGER]
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]

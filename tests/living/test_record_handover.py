@@ -85,3 +85,7 @@ def test_the_events_of_a_war_end_with_it():
         for effect in ("", "{ceasefire: {between: [RUS, UKR], ends: settled}}")
     )
     assert all(words in war and words not in peace for words in sequels)
+
+
+def test_a_counterattack_does_not_end_a_war_that_is_only_narrated():
+    assert "but their war goes on" in chronicle(build(load("russia-2021")), date(2024, 1, 1))
