@@ -57,7 +57,7 @@ events:
               weight: "1.2 + affinity(UKR, USA)"
               do:
                 - garrison: {id: ukrainian-rockets, troops: 0}
-                - set: {flag: western-loans, to: true}
+                - {set: {flag: western-loans, to: true}, if: "not fired(western-sanctions)"}
                 - shift: {affinity: [UKR, USA], by: 0.25, lasting: true}
                 - shift: {variable: gas-debt, by: -0.1}
                 - shift: {opinion: [RUS, USS], by: -0.02}
@@ -117,6 +117,13 @@ events:
               weight: 1.0
               do: [{shift: {variable: crimean-unrest, by: 0.1}}]
 
+  black-sea-settled:
+    title: "With Ukraine in the Union, the quarrel over Crimea and the fleet ends"
+    narrative: "Ukraine's accession ended the quarrel over Crimea and the fleet"
+    when: "fact(union) and member(UKR, USS) and member(RUS, USS) and disputed(RUS, UKR) and not at_war(RUS, UKR)"
+    if: "not flag(crimea-lost)"
+    do: [{settle: {between: [RUS, UKR]}}]
+
   gas-bill:
     hazard: 0.3
     when: "status(UKR, USS) != 'observer' and not member(UKR, USS) and variable(gas-debt) < 1"
@@ -138,7 +145,7 @@ events:
   gas-valve:
     title: "Ukraine's gas debt falls due in midwinter"
     hazard: 12   # only January counts, so this is two winters in three
-    when: "month == 1 and variable(gas-debt) > 0.5 and not member(UKR, USS)"
+    when: "month == 1 and variable(gas-debt) > 0.5 and not member(UKR, USS) and not at_war(RUS, UKR)"
     once: false
     cooldown: 1400
     do:
@@ -271,6 +278,7 @@ events:
               title: "East, to China"
               narrative: "{leader} chose to pipe the oil of Tengiz east to China, out of Moscow's reach"
               text: "The oil is yours. People ask what Moscow is for."
+              if: "not disputed(KAZ, CHN)"
               weight: "0.7 + affinity(KAZ, CHN) + grievance(KAZ, RUS)"
               do:
                 - set: {flag: kazakh-oil, to: true}
@@ -389,7 +397,7 @@ events:
     title: "Azerbaijan opens an offensive in Karabakh"
     narrative: "Azerbaijan opened an offensive against the Armenians of Karabakh"
     hazard: 4
-    when: "fired(treaty_signed_1992) and year < 1995 and affinity(ARM, AZE) < 0.2"
+    when: "fired(treaty_signed_1992) and year < 1995 and affinity(ARM, AZE) < 0.2 and disputed(ARM, AZE)"
     crisis:
       kind: aggression
       target: ARM
@@ -455,7 +463,7 @@ events:
   railway-talks:
     title: "Mediators in Moscow offer Armenia a way out of the blockade"
     hazard: 0.15
-    when: "year >= 1995 and not flag(railway-open) and not flag(karabakh-lost) and not at_war(AZE, ARM)"
+    when: "year >= 1995 and not flag(railway-open) and not flag(karabakh-lost) and not at_war(AZE, ARM) and disputed(ARM, AZE)"
     once: false
     cooldown: 1800
     do:

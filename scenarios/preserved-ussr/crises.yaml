@@ -25,6 +25,7 @@ events:
     hazard: 0.25
     when: "year >= 1995"
     do:
+      - leader: {state: AFG, stability: 0, how: ousted, regime: party, born: 1960, name: Mullah Omar}
       - shift: {affinity: [AFG, RUS], by: -0.4}
       - shift: {affinity: [AFG, TJK], by: -0.5}
       - shift: {affinity: [AFG, UZB], by: -0.4}
@@ -62,7 +63,8 @@ events:
     title: "Taliban regulars cross the Panj"
     narrative: "Taliban regulars crossed the Panj into Tajikistan"
     hazard: 0.1
-    when: "fired(kabul-falls) and days_since(kabul-falls) < 3000 and not commands(UNI, dushanbe-division)"
+    when: >-
+      fired(kabul-falls) and days_since(kabul-falls) < 3000 and not commands(UNI, dushanbe-division) and regime(AFG) == 'party'
     occurs: decided
     decider: AFG
     crisis: {kind: aggression, target: TJK, aggressor: AFG, intensity: 0.6, external: 0.95, clarity: 0.85,

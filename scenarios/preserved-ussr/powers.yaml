@@ -1,6 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # NATO, China and Turkey. NATO's enlargement keeps its real dates, which the map shows; force used by Moscow adds to its reach.
 
+templates:
+  # Smaller wars are left to the alliance and to the garrison on the spot.
+  invaded:
+    title: "The Union's army marches to defend an invaded republic"
+    narrative: "the Union's army marched to defend the invaded republic"
+    on: {what: crisis_opened, state: victim, kind: aggression}
+    once: false
+    if: >-
+      fact(union) and fact(union-army) and commands(UNI, moscow-district) and member(victim, USS) and any(states, great_power(it)
+      and not member(it, USS) and at_war(it, victim))
+    do: [{send_troops: {from: UNI, to: victim}}]
+
 events:
 
   nato_1999:
@@ -15,6 +27,8 @@ events:
     title: "NATO takes in seven more, three of them once Soviet republics"
     narrative: "NATO admitted seven more states, three of them former Soviet republics"
     at: 2004-03-29
+    presumes: "not fired(western-sanctions)"
+    plain_title: "NATO expands further east"
     do:
       - shift: {variable: nato_weight, by: 0.18}
       - shift: {affinity: [RUS, USA], by: -0.15, lasting: true}
@@ -36,6 +50,29 @@ events:
       - partner: {organisation: NATO, state: UKR}
       - shift: {grievance: [RUS, UKR], by: 0.15}
       - shift: {variable: crimean-unrest, by: 0.1}
+
+  western-sanctions:
+    title: "The West answers the Kremlin's war with sanctions, and the republics ask who is next"
+    narrative: "the West answered the Kremlin's war with sanctions, and the republics asked who would be next"
+    on: {what: crisis_opened, other: UNI, kind: aggression}
+    once: false
+    if: "fact(presidency)"
+    do:
+      - set: {flag: western-loans, to: false}
+      - shift: {affinity: [UNI, USA], by: -0.6, lasting: true}
+      - shift: {affinity: [RUS, USA], by: -0.25}
+      - shift: {variable: goodwill, by: -0.1}
+      - shift: {variable: nato_weight, by: 0.15}
+
+  union-defends-RUS: {like: invaded, with: {victim: RUS}}
+  union-defends-BLR: {like: invaded, with: {victim: BLR}}
+  union-defends-KAZ: {like: invaded, with: {victim: KAZ}}
+  union-defends-KGZ: {like: invaded, with: {victim: KGZ}}
+  union-defends-TJK: {like: invaded, with: {victim: TJK}}
+  union-defends-UZB: {like: invaded, with: {victim: UZB}}
+  union-defends-TKM: {like: invaded, with: {victim: TKM}}
+  union-defends-AZE: {like: invaded, with: {victim: AZE}}
+  union-defends-UKR: {like: invaded, with: {victim: UKR}}
 
   # Each forum follows its founder's money. The ids keep the years of the real foundings.
   shanghai_2001:
@@ -71,7 +108,7 @@ events:
     for: [KAZ, KGZ, UZB, TKM]
     title: "{it} receives an offer of credit from Beijing"
     hazard: 0.08
-    when: "year >= 1999"
+    when: "year >= 1999 and not disputed(it, CHN)"
     once: false
     cooldown: 3600
     do:
@@ -105,7 +142,7 @@ events:
     for: [AZE, KAZ, UZB]
     title: "{it} receives an offer of schools and arms from Ankara"
     hazard: 0.08
-    when: "year >= 1993"
+    when: "year >= 1993 and not disputed(it, TUR)"
     once: false
     cooldown: 4500
     do:

@@ -265,6 +265,8 @@ events:
     title: "Russia has beaten off the Union's troops, and leaves the Union"
     narrative: "Russia, having beaten off the Union's troops, left the Union"
     when: "fired(garrison-war) and not crisis_open(garrison-war) and outcome(garrison-war) != 'government_fallen'"
+    presumes: "member(RUS, USS)"
+    plain_title: "The war of the garrisons ends"
     do:
       - leave: {organisation: USS, state: RUS}
       - war_effort: {state: RUS, engaged: 0.05}

@@ -8,8 +8,8 @@ endings:
     games_from: 2024-01-01
     if: "not in_force(CSTO) or members(CSTO) < 3 or not member(RUS, CSTO)"
     text: >-
-      The alliance that was built around Russia no longer exists. Each former republic looks after its own security, by bilateral
-      agreements or alone.
+      Russia no longer leads a working alliance. The former republics look after their own security: with what is left of the
+      treaty, by bilateral agreements or alone.
   wider-alliance:
     title: "The Wider Alliance"
     games_from: 2024-01-01
@@ -40,7 +40,11 @@ endings:
   guarantee-believed:
     title: "A Guarantee Believed"
     games_from: 2024-01-01
-    if: "credibility(CSTO) >= 0.5"
+    # Disappointment fades, so it shows who was let down lately, even if that state has left since. A member drifts away above
+    # 0.25 (`press_grievance`), and land that is lost without help adds 0.1 (`mark_grievance`).
+    if: >-
+      credibility(CSTO) >= 0.5 and not any(states, grievance_with(it, CSTO) > 0.25 or lost_land(it) and grievance_with(it, CSTO) >
+      0.1)
     text: "The alliance is small, but its members take part and its neighbours expect it to act."
   paper-alliance:
     title: "An Alliance on Paper"

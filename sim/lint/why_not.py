@@ -25,6 +25,7 @@ from sim.script.effects_crises import has_its_crisis
 from sim.script.ended_states import is_obsolete
 from sim.script.hooks import matches_hook
 from sim.script.joint_acts import is_act_without_partners
+from sim.script.redundant_events import is_redundant
 from sim.vocab import kinds
 from sim.vocab.calendar import WEEK
 
@@ -180,6 +181,8 @@ def _why_dropped(run: Run, place: int) -> str:
         return "it is a joint act of an organisation that had fewer than two members"
     if world.events["averted"][place]:
         return "living history averted it: its chance in this run did not suffice"
+    if call(is_redundant, world, run.setting, place):
+        return "its bases and seats were already as it would have left them"
     return ""
 
 

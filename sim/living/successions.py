@@ -108,6 +108,16 @@ def consider_exit(world: WorldRows, setting: SettingRows, opening: OpeningRow) -
 
 
 @rule
+def is_election_open(world: WorldRows, setting: SettingRows, state: int) -> bool:
+    """Return whether a government can lose a regular election. A record that names its leaders has the defeats too.
+
+    On the recorded course, a player is voted out only through discontent, so that chance alone ends no campaign.
+    """
+    is_unrecorded = world.governments[state].named_until == NEVER and world.states[state].played == 0
+    return is_unrecorded or not follows_record(world, setting, state)
+
+
+@rule
 def hold_election(world: WorldRows, setting: SettingRows, state: int) -> None:
     """End a democracy's term: its government is voted out, its leader has served the last term, or it is re-elected."""
     government, now = world.governments[state], world.now[0]
@@ -115,8 +125,7 @@ def hold_election(world: WorldRows, setting: SettingRows, state: int) -> None:
     if has_named_leader(world, setting, state):
         return
     u = random_uniform(now.seed, L_LEADER, derive_key(world.states[state].number, year_of(now.day), 0), ELECTION, 0)
-    is_open = not follows_record(world, setting, state)  # the record has the elections that were lost
-    if is_open and u < regular_defeat_chance(world, setting, state, now.day):
+    if is_election_open(world, setting, state) and u < regular_defeat_chance(world, setting, state, now.day):
         replace_leader(world, state, kinds.VOTED_OUT)
     elif 0 < government.term_limit < government.term:
         replace_leader(world, state, kinds.TERM_ENDED)

@@ -11,6 +11,7 @@ from sim.vocab import history, kinds
 from sim.vocab.calendar import is_week_start, week_of
 from sim.world.chronicle import log_event
 from sim.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance
+from sim.world.queries import has_ended
 from sim.world.row_types import SettingRows, WorldRows
 
 HALF_YEAR = 26
@@ -39,7 +40,9 @@ def weigh_event(world: WorldRows, setting: SettingRows, event: int) -> None:
     recorded = setting.recorded[event]
     if recorded.risk == history.NO_RISK or world.events[event].cancelled == 1:
         return
-    if truth(world, setting, setting.script[event].requires):
+    if has_ended(world, recorded.first) or has_ended(world, recorded.second):
+        world.events[event].averted = 1  # for good, which is no news
+    elif truth(world, setting, setting.script[event].requires):
         chance = chance_of_repeating(world, setting, event)
         given = agents_answer(world, setting, event, chance)
         if given == history.NO_RISK or (given < 0 and draw_of(world, setting, event) >= chance):

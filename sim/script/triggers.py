@@ -21,6 +21,7 @@ from sim.script.joint_acts import is_act_without_partners
 from sim.script.moved_wars import move_sequels
 from sim.script.opcodes import BY_CONDITION, BY_DATE, BY_EVENT, BY_HAZARD, BY_HOOK, CRISIS, TRIGGERS
 from sim.script.readings import take_dated, take_weekly
+from sim.script.redundant_events import is_redundant
 from sim.script.watch import find_due_checks
 from sim.vocab import kinds
 from sim.vocab.arithmetic import hazard_probability, log, logistic
@@ -284,7 +285,8 @@ def consider(world, setting, number):
     entry, event = setting.script[number], world.events[number]
     if event.cancelled == 1 or (entry.is_crisis == 1 and world.now[0].crises_mode == kinds.DRAWN):
         return
-    if is_obsolete(world, setting, number) or is_act_without_partners(world, setting, number):
+    lacks_actors = is_obsolete(world, setting, number) or is_act_without_partners(world, setting, number)
+    if lacks_actors or is_redundant(world, setting, number):
         event.fell_away = 1
         return
     is_possible = truth(world, setting, entry.requires) and (

@@ -8,6 +8,7 @@ from sim.compiler import rarely_called, rule
 from sim.vocab import kinds
 from sim.vocab.arithmetic import ratio, share
 from sim.world.chronicle import log_event
+from sim.world.economic_means import economy_left
 from sim.world.garrisons import change_command
 from sim.world.memberships import move_affinity, move_opinion
 from sim.world.queries import is_member
@@ -36,12 +37,23 @@ def takes_part(world: WorldRows, setting: SettingRows, budget: int, state: int) 
 
 
 @rule
+def contribution_of(world: WorldRows, budget: int, state: int) -> float:
+    """Return a state's monthly contribution before any withholding. It shrinks with the state's economy."""
+    return world.budget_shares[budget, state].contribution * economy_left(world, state)
+
+
+@rule
+def revenue_of(world: WorldRows, setting: SettingRows, budget: int) -> float:
+    """Return a budget's own monthly revenue. It shrinks with the holder's economy."""
+    return world.budgets[budget].revenue * economy_left(world, setting.budget_definitions[budget].payer)
+
+
+@rule
 def contribution_due(world: WorldRows, setting: SettingRows, budget: int, state: int) -> float:
     """Return what a state means to pay into a budget this month."""
     row = world.budget_shares[budget, state]
-    return (
-        row.contribution * (1.0 - row.withheld) if row.contribution > 0.0 and takes_part(world, setting, budget, state) else 0.0
-    )
+    is_owed = row.contribution > 0.0 and takes_part(world, setting, budget, state)
+    return contribution_of(world, budget, state) * (1.0 - row.withheld) if is_owed else 0.0
 
 
 @rule
@@ -55,7 +67,8 @@ def transfer_due(world: WorldRows, setting: SettingRows, budget: int, state: int
 def net_payment(world: WorldRows, setting: SettingRows, budget: int, state: int) -> float:
     """Return what a state owes a budget each month less its transfer, whether or not it withholds."""
     row = world.budget_shares[budget, state]
-    return row.contribution - row.transfer if row.contribution > 0.0 and takes_part(world, setting, budget, state) else 0.0
+    is_owed = row.contribution > 0.0 and takes_part(world, setting, budget, state)
+    return contribution_of(world, budget, state) - row.transfer if is_owed else 0.0
 
 
 @rule
@@ -107,7 +120,7 @@ def flow_between(world: WorldRows, setting: SettingRows, source: int, target: in
 @rule
 def outside_income(world: WorldRows, setting: SettingRows, budget: int) -> float:
     """Return a budget's monthly income from other sources than budgets."""
-    total = world.budgets[budget].revenue
+    total = revenue_of(world, setting, budget)
     for state in range(world.states.shape[0]):
         due = contribution_due(world, setting, budget, state)
         if due > 0.0 and budget_of(setting, state) < 0:

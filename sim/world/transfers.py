@@ -5,6 +5,7 @@ zero, as for a state without an army, is the amount added instead.
 """
 
 from sim.compiler import rule
+from sim.world.economic_means import economy_left
 from sim.world.garrisons import own_army
 from sim.world.row_types import TransferRow, WorldRows
 from sim.world.tables.setting import T_ACTIVE_MILITARY, T_GDP, T_POPULATION
@@ -43,10 +44,14 @@ def set_army(world: WorldRows, state: int, forces: float) -> None:
 
 @rule
 def resize(world: WorldRows, state: int, population: float, gdp: float, forces: float) -> None:
-    """Set a state's population, GDP and own forces for good. The garrisons that it commands are added to those."""
-    record = world.states[state]
+    """Set a state's population, GDP and own forces for good. The garrisons that it commands are added to those.
+
+    Its pool of lift shrinks and recovers with its economy.
+    """
+    record, economy = world.states[state], economy_left(world, state)
     record_change(world.transfers[state, T_POPULATION], record.population, population)
     record_change(world.transfers[state, T_GDP], record.gdp, gdp)
     record_change(world.transfers[state, T_ACTIVE_MILITARY], peacetime_army(world, state), forces)
     record.population, record.gdp = population, gdp
+    world.resources[state].lift *= economy_left(world, state) / economy
     set_army(world, state, forces)

@@ -28,7 +28,7 @@ from sim.orders.prices import free_money
 from sim.report.choices import scripted_choice
 from sim.report.clauses import declared_clauses
 from sim.utils.messages import Message, Number, join_messages
-from sim.world.budgets import payroll, settle_budgets, support_of
+from sim.world.budgets import contribution_of, payroll, revenue_of, settle_budgets, support_of
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
@@ -141,9 +141,9 @@ class Finances(Subject):
                 budgets.append(
                     BudgetReading(
                         number, id, game.names.text("budgets", number), game.names.states[holder],
-                        float(world.states["treasury"][holder]), float(row.revenue), float(row.income),
-                        float(call(payroll, world, holder)), float(row.spending), float(row.outlays), float(row.funded),
-                        tuple(sorted(shares, key=lambda share: -share.contribution)),
+                        float(world.states["treasury"][holder]), float(call(revenue_of, world, game.setting, number)),
+                        float(row.income), float(call(payroll, world, holder)), float(row.spending), float(row.outlays),
+                        float(row.funded), tuple(sorted(shares, key=lambda share: -share.contribution)),
                     )
                 )  # fmt: skip
         return tuple(budgets)
@@ -151,7 +151,7 @@ class Finances(Subject):
     def _share(self, budget: int, state: int) -> ShareReading:
         world = self.game.space.world
         row, support = world.budget_shares[budget, state], float(call(support_of, world, self.game.setting, budget, state))
-        amounts = float(row.contribution), float(row.withheld), float(row.transfer)
+        amounts = float(call(contribution_of, world, budget, state)), float(row.withheld), float(row.transfer)
         return ShareReading(self.game.names.states[state], *amounts, 100.0 * support)
 
     @cached_until_change

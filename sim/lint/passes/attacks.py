@@ -61,12 +61,25 @@ def _of_a_state(view: LintContext, crisis: CrisisEffect, first: date, last: date
         return None
     state, begin, end = scenario.states[name], first.toordinal(), last.toordinal()
     army = knots(state.active_military, scenario.span.first.toordinal())
-    if all(value_on(army, day) <= 0 for day in (begin, end, *(knot.day for knot in army if begin < knot.day < end))):
+    days = (begin, end, *(knot.day for knot in army if begin < knot.day < end))
+    if all(value_on(army, day) <= 0 for day in days) and _most_garrisoned(view, name) <= 0:
         return f"{name} has no army"
     is_war = crisis.kind == "aggression" or bounds_of(crisis.intensity)[1] >= _parameter(scenario, "clash_to_war")
     if is_war and state.troops_at_home is not None and state.troops_at_home <= first:
         return f"{name} keeps its troops at home from {state.troops_at_home}, and this is a war"
     return None
+
+
+def _most_garrisoned(view: LintContext, state: str) -> float:
+    """Return the most troops that a state can command in garrisons: those that it commands, pays or hosts at some time."""
+    effects = [effect["garrison"] for _, effect in view.gathered.effects if isinstance(effect.get("garrison"), dict)]
+    total = 0.0
+    for name, garrison in view.scenario.garrisons.items():
+        changes = [one for one in effects if one.get("id") == name]
+        if state in (garrison.commander, garrison.payer, garrison.location) or any(state in one.values() for one in changes):
+            sizes = (one["troops"] for one in changes if one.get("troops") is not None)
+            total += max([garrison.troops, *(size if isinstance(size, int | float) else math.inf for size in sizes)])
+    return total
 
 
 def _parameter(scenario: Scenario, name: str) -> float:
@@ -99,17 +112,20 @@ def attacks_that_cannot_be_delivered(view: LintContext) -> None:
             is_by_army = crisis.kind == "aggression" and crisis.ends is None and crisis.by not in scenario.actors
             if not is_by_army or state not in scenario.states or country not in scenario.states or state == country:
                 continue
-            if not view.may_change("active_military", state) and (found := _shortfall(scenario, crisis, state, country, day)):
+            if not view.may_change("active_military", state) and (found := _shortfall(view, crisis, state, country, day)):
                 place = ("events", name, *path, *(("men",) if crisis.men else ()))
                 view.tell("attack-not-delivered", place, *found, confidence=LIKELY, at_key=not crisis.men)
 
 
-def _shortfall(scenario: Scenario, crisis: CrisisEffect, state: str, country: str, day: int) -> tuple[str, str] | None:
+def _shortfall(view: LintContext, crisis: CrisisEffect, state: str, country: str, day: int) -> tuple[str, str] | None:
     """Return a message and a remedy if `sim.theatre.first_day.limit_attacker` cuts an attack noticeably."""
+    scenario, garrisoned = view.scenario, _most_garrisoned(view, state)
     attacker, target = scenario.states[state], scenario.states[country]
     army, other = (value_on(knots(one.active_military, scenario.span.first.toordinal()), day) for one in (attacker, target))
+    army += garrisoned
     usual = _parameter(scenario, "army_at_front") * min(army, _parameter(scenario, "attack_odds") * other)
     wanted, most, cause = crisis.men or usual, army, f"{state} has an army of {army:,.0f} on that day"
+    cause += ", with every garrison that it could command" if garrisoned else ""
     remedy = f"lower `men`, or raise the `active_military` of {state}"
     if country not in attacker.neighbours and state not in target.neighbours:
         ends = (math.radians(angle) for one in (attacker, target) for angle in (one.capital.latitude, one.capital.longitude))

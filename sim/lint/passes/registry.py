@@ -57,6 +57,7 @@ from sim.lint.passes.texts import (
 from sim.lint.passes.translations import missing_translations, unused_entries
 from sim.lint.passes.undone_changes import ignored_base_dates, undone_changes
 from sim.lint.passes.units import absurd_strengths, figures_in_another_unit
+from sim.lint.passes.unread_changes import changes_that_nothing_reads
 from sim.scenario.errors import Diagnostic
 
 PASSES: tuple[Callable[[LintContext], None], ...] = (
@@ -65,6 +66,7 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     dead_events,
     always_true_conditions,
     effects_of_nothing,
+    changes_that_nothing_reads,
     effects_ruled_out,
     crises_that_cannot_begin,
     attacks_that_cannot_be_delivered,

@@ -5,7 +5,7 @@ Taking a gain back costs more than the gain gave, so nothing is won by going to 
 
 from sim.compiler import entry, rule
 from sim.vocab import finance, kinds
-from sim.world.budgets import move_support, net_payment, takes_part
+from sim.world.budgets import contribution_of, move_support, net_payment, takes_part
 from sim.world.campaigns.garrison_orders import move_legitimacy, offend
 from sim.world.chronicle import log_event
 from sim.world.row_types import SettingRows, WorldRows
@@ -78,11 +78,25 @@ def change_payment(world: WorldRows, setting: SettingRows, budget: int, state: i
         move_support(world, setting, budget, state, -p.finance_support)
         offend(world, setting, holder, state)
         row.withheld = 1.0
-        log_event(world, kinds.E_CONTRIBUTION_WITHHELD, who=state, whom=holder, subject=budget, value=row.contribution)
+        log_event(
+            world,
+            kinds.E_CONTRIBUTION_WITHHELD,
+            who=state,
+            whom=holder,
+            subject=budget,
+            value=contribution_of(world, budget, state),
+        )
     else:
         move_legitimacy(world, state, -row.withheld * p.finance_legitimacy * p.finance_loss_aversion)
         row.withheld = 0.0
-        log_event(world, kinds.E_CONTRIBUTION_RESUMED, who=state, whom=holder, subject=budget, value=row.contribution)
+        log_event(
+            world,
+            kinds.E_CONTRIBUTION_RESUMED,
+            who=state,
+            whom=holder,
+            subject=budget,
+            value=contribution_of(world, budget, state),
+        )
 
 
 @rule

@@ -2,6 +2,7 @@
 
 from sim.compiler import rule
 from sim.vocab.theatre import CHALLENGER
+from sim.world.economic_means import economy_left
 from sim.world.military.at_hand import might_of, reach_at
 from sim.world.military.means import share_lacking
 from sim.world.queries import is_member, keeps_troops_home
@@ -45,6 +46,7 @@ def relief_from(world: WorldRows, setting: SettingRows, organisation: int, state
     """Return the troops that a member can spare and carry to a host in `relief_days`: by air, and by road to a neighbour."""
     p, road = setting.parameters[0], setting.roads[state, host]
     lift = p.lift_capacity if world.organisations[organisation].leading == state else p.lift_others
+    lift *= economy_left(world, state)
     daily = lift * p.lift_range / max(road.distance, p.lift_range) + p.road_capacity * road.neighbours
     return min(might_of(world, setting, state, host), p.relief_days * daily * (1.0 - share_lacking(world, state)))
 
