@@ -145,7 +145,7 @@ events:
   gas-valve:
     title: "Ukraine's gas debt falls due in midwinter"
     hazard: 12   # only January counts, so this is two winters in three
-    when: "month == 1 and variable(gas-debt) > 0.5 and not member(UKR, USS) and not at_war(RUS, UKR)"
+    when: "month == 1 and variable(gas-debt) > 0.5 and not member(UKR, USS) and not at_war(RUS, UKR) and present(UKR)"
     once: false
     cooldown: 1400
     do:
@@ -185,7 +185,7 @@ events:
     hazard: 0.15
     when: >-
       variable(nationalists) == 1 and variable(crimean-unrest) > 0.4 and not member(UKR, USS) and not flag(crimea-lost) and not
-      (commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0)
+      (commands(UKR, ukrainian-rockets) and garrison_troops(ukrainian-rockets) > 0) and present(UKR)
     once: false
     cooldown: 2500
     do:

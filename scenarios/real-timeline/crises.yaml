@@ -761,6 +761,8 @@ events:
     narrative: "Armenia signed a ceasefire brokered by Russia, and gave up the land around Karabakh"
     at: 2020-11-10
     if: 'outcome(karabakh_2020) == "territory_lost" and not flag(line-of-october)'
+    presumes: "present(RUS)"
+    plain_title: "Armenia and Azerbaijan sign a ceasefire; Armenia gives up the land around Karabakh"
     do:
       - occupy: {piece: AZ-AROUND-KARABAKH, by: AZE}
       - war_effort: {state: ARM, engaged: 0.25}

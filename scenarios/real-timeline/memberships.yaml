@@ -16,7 +16,7 @@ events:
     title: "Moscow presses Azerbaijan to accede to the Collective Security Treaty"
     narrative: "Moscow pressed Azerbaijan to accede to the treaty"
     at: 1993-09-21
-    if: "not member(AZE, CSTO) and affinity(AZE, RUS) > -0.5"
+    if: "not member(AZE, CSTO) and affinity(AZE, RUS) > -0.5 and present(RUS)"
     do:
       - pressure: {kind: aid, from: RUS, on: AZE, strength: 0.5, days: 240}
       - invite: {organisation: CSTO, state: AZE}
@@ -30,7 +30,7 @@ events:
     presumes: "fired(sukhumi_1993)"
     plain_title: "Moscow presses Georgia to accede to the Collective Security Treaty"
     at: 1993-12-06
-    if: "not member(GEO, CSTO) and affinity(GEO, RUS) > -0.6"
+    if: "not member(GEO, CSTO) and affinity(GEO, RUS) > -0.6 and present(RUS)"
     do:
       - pressure: {kind: aid, from: RUS, on: GEO, strength: 0.6, days: 240}
       - invite: {organisation: CSTO, state: GEO}
@@ -177,7 +177,7 @@ events:
     title: "Ukraine recalls its representatives from the Commonwealth of Independent States"
     in_article: false
     at: 2018-05-19
-    if: "fired(donbas_2014)"
+    if: "fired(donbas_2014) and status(UKR, CIS) != 'outside' and status(UKR, CIS) != 'left'"
     do:
       - lapse: {organisation: CIS, state: UKR}
     source: "states.yaml UKR (May 2018); day by background"
@@ -186,7 +186,7 @@ events:
     title: "Russia and Belarus found a Union State"
     narrative: "Russia and Belarus founded a Union State"
     at: 1999-12-08
-    if: "affinity(RUS, BLR) > 0.2 and on_course(RUS) and on_course(BLR)"
+    if: "affinity(RUS, BLR) > 0.2 and on_course(RUS) and on_course(BLR) and present(RUS) and present(BLR)"
     do:
       - create: {organisation: UNION_STATE}
       - join: {organisation: UNION_STATE, state: RUS}
@@ -199,6 +199,8 @@ events:
     title: "Georgia, Ukraine, Azerbaijan and Moldova found GUAM"
     narrative: "Georgia, Ukraine, Azerbaijan and Moldova founded GUAM, a grouping without Russia"
     at: 1997-10-10
+    presumes: "present(GEO) and present(UKR) and present(AZE) and present(MDA)"
+    plain_title: "GUAM is founded"
     do:
       - create: {organisation: GUAM}
       - join: {organisation: GUAM, state: GEO}
@@ -255,6 +257,8 @@ events:
     in_article: false
     at: 2012-06-07
     if: "present(SCO)"
+    presumes: "present(AFG) and present(BLR) and present(TUR)"
+    plain_title: "The Shanghai Cooperation Organisation widens its circle"
     do:
       - partner: {organisation: SCO, state: BLR}
       - partner: {organisation: SCO, state: TUR}
@@ -381,7 +385,7 @@ events:
     title: "NATO ends practical cooperation with Russia"
     in_article: false
     at: 2014-04-01
-    if: "fired(crimea_2014)"
+    if: "fired(crimea_2014) and status(RUS, NATO) == 'partner'"
     do:
       - lapse: {organisation: NATO, state: RUS}
     source: "states.yaml blocs NATO: suspended practical ties in 2014"
@@ -389,10 +393,10 @@ events:
   bucharest_2008:
     title: "NATO promises Georgia and Ukraine at Bucharest that they will be members, some day"
     narrative: "NATO promised Georgia and Ukraine that they would one day be members"
-    presumes: "not member(UKR, NATO)"
+    presumes: "not member(UKR, NATO) and present(UKR) and not member(UKR, CSTO)"
     plain_title: "NATO promises Georgia at Bucharest that it will be a member, some day"
     at: 2008-04-03
-    if: "affinity(GEO, USA) > 0 and not member(GEO, NATO) and not member(GEO, CSTO) and on_course(USA)"
+    if: "affinity(GEO, USA) > 0 and not member(GEO, NATO) and not member(GEO, CSTO) and on_course(USA) and present(GEO)"
     do:
       - shift: {grievance: [RUS, GEO], by: 0.10}
       - shift: {grievance: [RUS, UKR], by: 0.10}
@@ -413,6 +417,8 @@ events:
     in_article: false
     at: 2014-06-27
     if: "present(EU) and fired(maidan_2014)"
+    presumes: "present(GEO) and present(MDA) and present(UKR)"
+    plain_title: "The European Union signs association agreements in the east"
     do:
       - partner: {organisation: EU, state: UKR}
       - partner: {organisation: EU, state: MDA}
@@ -424,6 +430,8 @@ events:
     in_article: false
     at: 2014-06-27
     if: "present(EU) and not fired(maidan_2014)"
+    presumes: "present(GEO) and present(MDA)"
+    plain_title: "The European Union signs association agreements in the east"
     do:
       - partner: {organisation: EU, state: MDA}
       - partner: {organisation: EU, state: GEO}

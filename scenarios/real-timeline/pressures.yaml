@@ -443,7 +443,7 @@ events:
     title: "The Minsk Group, which mediates over Karabakh, gets co-chairmen at Budapest, one of them Russian"
     in_article: false
     at: 1994-12-06
-    if: "fired(karabakh_1992_94)"
+    if: "fired(karabakh_1992_94) and present(RUS)"
     do:
       - shift: {affinity: [ARM, AZE], by: 0.01}
     source: >-
@@ -455,7 +455,7 @@ events:
       Madrid
     in_article: false
     at: 2007-11-29
-    if: "fired(minsk_group_1994) and disputed(ARM, AZE)"
+    if: "fired(minsk_group_1994) and disputed(ARM, AZE) and present(RUS)"
     do:
       - shift: {affinity: [ARM, AZE], by: 0.01}
     source: "background, confidence high: ministerial council of the OSCE at Madrid; the amount is a judgement"

@@ -122,7 +122,7 @@ def leave_course(world: WorldRows, setting: SettingRows, state: int, reason: int
     government = world.governments[state]
     if government.on_course == 1:
         government.on_course, government.left_course_on = 0, world.now[0].day
-        if has_record(world, setting):
+        if has_record(world, setting) and world.states[state].ended == 0:
             log_event(world, kinds.E_COURSE_LEFT, who=state, whom=patron, detail=reason)
             if is_patron(setting, state) and anticipates_record(world, setting, state, reason):
                 government.is_ahead = 1

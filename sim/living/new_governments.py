@@ -78,7 +78,7 @@ def reorient(world: WorldRows, setting: SettingRows, state: int, turn: float) ->
         return
     turn = clamp(government.orientation + turn, -1.0, 1.0) - government.orientation
     turn_between_patrons(world, setting, state, turn)
-    if abs(turn) >= NOTICEABLE_TURN:
+    if abs(turn) >= NOTICEABLE_TURN and world.states[second if turn > 0.0 else first].ended == 0:
         log_event(world, kinds.E_REALIGNED, who=state, whom=second if turn > 0.0 else first, value=abs(turn))
 
 

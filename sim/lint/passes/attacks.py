@@ -62,7 +62,7 @@ def _of_a_state(view: LintContext, crisis: CrisisEffect, first: date, last: date
     state, begin, end = scenario.states[name], first.toordinal(), last.toordinal()
     army = knots(state.active_military, scenario.span.first.toordinal())
     days = (begin, end, *(knot.day for knot in army if begin < knot.day < end))
-    if all(value_on(army, day) <= 0 for day in days) and _most_garrisoned(view, name) <= 0:
+    if all(value_on(army, day) <= 0 for day in days) and most_garrisoned(view, name) <= 0:
         return f"{name} has no army"
     is_war = crisis.kind == "aggression" or bounds_of(crisis.intensity)[1] >= _parameter(scenario, "clash_to_war")
     if is_war and state.troops_at_home is not None and state.troops_at_home <= first:
@@ -70,7 +70,7 @@ def _of_a_state(view: LintContext, crisis: CrisisEffect, first: date, last: date
     return None
 
 
-def _most_garrisoned(view: LintContext, state: str) -> float:
+def most_garrisoned(view: LintContext, state: str) -> float:
     """Return the most troops that a state can command in garrisons: those that it commands, pays or hosts at some time."""
     effects = [effect["garrison"] for _, effect in view.gathered.effects if isinstance(effect.get("garrison"), dict)]
     total = 0.0
@@ -119,7 +119,7 @@ def attacks_that_cannot_be_delivered(view: LintContext) -> None:
 
 def _shortfall(view: LintContext, crisis: CrisisEffect, state: str, country: str, day: int) -> tuple[str, str] | None:
     """Return a message and a remedy if `sim.theatre.first_day.limit_attacker` cuts an attack noticeably."""
-    scenario, garrisoned = view.scenario, _most_garrisoned(view, state)
+    scenario, garrisoned = view.scenario, most_garrisoned(view, state)
     attacker, target = scenario.states[state], scenario.states[country]
     army, other = (value_on(knots(one.active_military, scenario.span.first.toordinal()), day) for one in (attacker, target))
     army += garrisoned

@@ -2,6 +2,7 @@
 
 from sim.lint.context import LintContext
 from sim.lint.finding import LIKELY
+from sim.lint.passes.attacks import most_garrisoned
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.common import Series
 from sim.scenario.models.effects.operands import MOST_TROOPS
@@ -41,8 +42,8 @@ def absurd_strengths(view: LintContext) -> None:
     people = {name: _largest(state.population) for name, state in scenario.states.items()}
     armies = {name: _largest(state.active_military) for name, state in scenario.states.items()}
 
-    def compare(path: KeyPath, troops: float | None, most: float, source: str) -> None:
-        if troops is not None and troops > most > 0:
+    def compare(path: KeyPath, troops: float | None, most: float, source: str, commander: str = "") -> None:
+        if troops is not None and troops > most > 0 and troops > most + most_garrisoned(view, commander):
             message = f"{troops:,.0f} is more than {source} ({most:,.0f})"
             view.tell("absurd-strength", path, message, "write the number of persons, and check its zeros", confidence=LIKELY)
 
@@ -51,16 +52,20 @@ def absurd_strengths(view: LintContext) -> None:
             at = max(numbers_in(state.active_military), key=lambda number: number[1], default=((), 0.0))[0]
             compare(("states", name, "active_military", *at), armies[name], people[name], "the whole population")
     for name, unit in scenario.units.items():
-        compare(("units", name, "personnel"), unit.personnel, armies.get(unit.owner, 0.0), f"the army of {unit.owner}")
+        compare(
+            ("units", name, "personnel"), unit.personnel, armies.get(unit.owner, 0.0), f"the army of {unit.owner}", unit.owner
+        )
     for name, base in scenario.bases.items():
-        compare(("bases", name, "personnel"), base.personnel, armies.get(base.holder, 0.0), f"the army of {base.holder}")
+        compare(
+            ("bases", name, "personnel"), base.personnel, armies.get(base.holder, 0.0), f"the army of {base.holder}", base.holder
+        )
     for name, group in scenario.actors.items():
         compare(("actors", name, "men"), group.men, MOST_TROOPS, "any army has had")
     for name, event in scenario.events.items():
         if (crisis := event.crisis) is not None:
             home = attacker_of(scenario, crisis) or crisis.target
             for key, troops, state in (("men", crisis.men, home), ("holders", crisis.holders, crisis.target)):
-                compare(("events", name, "crisis", key), troops, people.get(state, 0.0), f"the population of {state}")
+                compare(("events", name, "crisis", key), troops, people.get(state, 0.0), f"the population of {state}", state)
 
 
 def _largest(series: Series) -> float:
