@@ -5,8 +5,8 @@ zero, as for a state without an army, is the amount added instead.
 """
 
 from sim.compiler import rule
-from sim.world.economic_means import economy_left
 from sim.world.garrisons import own_army
+from sim.world.military.economic_means import economy_left
 from sim.world.row_types import TransferRow, WorldRows
 from sim.world.tables.setting import T_ACTIVE_MILITARY, T_GDP, T_POPULATION
 
