@@ -31,6 +31,7 @@ def thin_guards(world: WorldRows, state: int) -> None:
             is_open = world.now[0].day < dispute.until and world.states[dispute.first + dispute.second - state].present == 1
             if dispute.first == state:
                 dispute.first_guards *= left if is_open else 0.0
+                dispute.first_edge *= left if is_open else 0.0
             else:
                 dispute.second_guards *= left if is_open else 0.0
     count_guards(world, state)

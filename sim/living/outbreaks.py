@@ -71,7 +71,14 @@ def break_out(world: WorldRows, setting: SettingRows, opening: OpeningRow, risk:
 
 @rule
 def is_exhausted(world: WorldRows, first: int, second: int) -> bool:
-    """Return True within a year of the end of two states' war. The data would count new fighting as part of that war."""
+    """Return True if the first state begins no war on the second: it is fighting on a front, or their own war has just ended.
+
+    The data would count new fighting within a year as part of that war.
+    """
+    for theatre in range(world.theatres.shape[0]):
+        is_party = first in (world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state)
+        if is_party and world.theatres[theatre].crisis > 0 and world.theatres[theatre].is_front == 1:
+            return True
     ended = max(world.feuds[first, second].war_ended_on, world.feuds[second, first].war_ended_on)
     return ended > 0 and float(world.now[0].day - ended) < DAYS_IN_YEAR
 

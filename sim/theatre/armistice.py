@@ -5,11 +5,14 @@ A war that ends as recorded is left to the scenario, whose events and series con
 
 from sim.compiler import rarely_called, rule
 from sim.theatre.fallen_governments import oust
+from sim.theatre.positional_war import is_positional
+from sim.theatre.setup import own_skill
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import ratio, share
+from sim.vocab.arithmetic import log, ratio, share
 from sim.world.alignment import lean, turn_from
 from sim.world.crises.origin import is_in_record
+from sim.world.disputes import dispute_between
 from sim.world.military.belligerents import enemy_of, fighters_sent
 from sim.world.military.guards import post_guards
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
@@ -76,6 +79,17 @@ def stand_allies_down(world: WorldRows, theatre: int, crisis: CrisisRow) -> None
             state.defeat = max(state.defeat, defeat)
 
 
+@rule
+def remember_deadlock(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> None:
+    """Keep the balance that a positional war has shown, so that the weaker army on paper does not collapse in the next war."""
+    target, attacker = crisis.target, crisis.aggressor
+    dispute = dispute_between(world, target, attacker)
+    if dispute >= 0:
+        own = 1.0 + world.states[target].active_military * own_skill(world, setting, target, target)
+        enemy = 1.0 + world.states[attacker].active_military * own_skill(world, setting, attacker, target)
+        world.disputes[dispute].first_edge = log(enemy / own if world.disputes[dispute].first == target else own / enemy)
+
+
 @rarely_called
 @rule
 def stand_armies_down(world: WorldRows, setting: SettingRows, theatre: int, crisis: CrisisRow) -> None:
@@ -87,3 +101,5 @@ def stand_armies_down(world: WorldRows, setting: SettingRows, theatre: int, cris
         stand_party_down(world, setting, theatre, words.HOLDER, crisis.target_away)
         stand_party_down(world, setting, theatre, words.CHALLENGER, crisis.aggressor_away)
         stand_allies_down(world, theatre, crisis)
+        if is_positional(world, theatre) and world.theatres[theatre].outcome in (words.FROZEN_LINE, words.SETTLED):
+            remember_deadlock(world, setting, crisis)

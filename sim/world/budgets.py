@@ -10,7 +10,7 @@ from sim.vocab.arithmetic import ratio, share
 from sim.world.chronicle import log_event
 from sim.world.garrisons import change_command
 from sim.world.memberships import move_affinity, move_opinion
-from sim.world.military.economic_means import economy_left
+from sim.world.military.means import economy_left
 from sim.world.queries import is_member
 from sim.world.row_types import SettingRows, WorldRows
 

@@ -6,7 +6,7 @@ zero, as for a state without an army, is the amount added instead.
 
 from sim.compiler import rule
 from sim.world.garrisons import own_army
-from sim.world.military.economic_means import economy_left
+from sim.world.military.means import economy_left
 from sim.world.row_types import TransferRow, WorldRows
 from sim.world.tables.setting import T_ACTIVE_MILITARY, T_GDP, T_POPULATION
 

@@ -143,3 +143,13 @@ def test_a_patron_that_anticipates_the_record_is_never_friendlier_than_it():
         means.append(np.median(np.reshape(values, (10, -1)), axis=0))
     recorded, fading, lasting = means
     assert (fading < recorded + 0.05).all() and (lasting < recorded - 0.05).all(), means
+
+
+def test_a_war_that_ended_in_deadlock_is_not_won_in_weeks_when_it_resumes():
+    again = {"at": "2028-05-01", "crisis": {"kind": "aggression", "target": "UKR", "by": "RUS"}}
+    start = variant(change("2026-06-01", {"ceasefire": {"between": ["RUS", "UKR"]}}), again, extends="present")
+    outcomes = []
+    for seed in range(20):
+        until(run := Run(start, seed), "2028-09-01")
+        outcomes.append(run.space.world.events["outcome"][start.names.event("x1")])
+    assert outcomes.count(words.TERRITORY_LOST) <= 4, outcomes

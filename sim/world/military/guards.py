@@ -57,3 +57,12 @@ def engaged_elsewhere(world: WorldRows, state: int, enemy: int) -> float:
     """Return the share of a state's army that is tied down, and so cannot fight an enemy. `enemy` may be -1."""
     record = world.states[state]
     return record.engaged - share_facing(world, state, enemy) if record.guarding > 0.0 and enemy >= 0 else record.engaged
+
+
+@rule
+def edge_over(world: WorldRows, state: int, enemy: int) -> float:
+    """Return what a past deadlock adds to the logarithm of a state's odds against an enemy, which may be -1."""
+    dispute = dispute_between(world, state, enemy) if world.states[state].guarding > 0.0 and enemy >= 0 else -1
+    if dispute < 0:
+        return 0.0
+    return world.disputes[dispute].first_edge if world.disputes[dispute].first == state else -world.disputes[dispute].first_edge

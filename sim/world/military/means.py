@@ -1,15 +1,28 @@
-"""What is left of a state's means. Its units, bases and airlift are written for the army that its dated series has."""
+"""What is left of a state's means. Its units, bases, lift and payments are written for its dated army and GDP."""
 
 from sim.compiler import rule
-from sim.vocab.arithmetic import square_root
+from sim.vocab.arithmetic import clamp, square_root
 from sim.world.row_types import WorldRows
 from sim.world.tables.setting import T_ACTIVE_MILITARY, T_GDP, T_POPULATION
+
+SMALLEST_SHARE = 0.01
+"""The lower limit of `economy_left`. Travel times and a recovery both divide by that share."""
+
+
+@rule
+def economy_left(world: WorldRows, state: int) -> float:
+    """Return the share of its dated GDP that a state still has, at most 1. A boom builds no ships by itself."""
+    transfer = world.transfers[state, T_GDP]
+    if transfer.added > 0.0:  # a GDP that was set anew from zero has no series to fall short of
+        return 1.0
+    return clamp(transfer.factor, SMALLEST_SHARE, 1.0)
 
 
 @rule
 def army_left(world: WorldRows, state: int) -> float:
     """Return the share of its dated army that a state still has, at most 1. A larger army adds nothing to a named unit."""
-    return min(1.0, world.transfers[state, T_ACTIVE_MILITARY].factor)
+    transfer = world.transfers[state, T_ACTIVE_MILITARY]
+    return 1.0 if transfer.added > 0.0 else min(1.0, transfer.factor)  # an army raised anew has no series to fall short of
 
 
 @rule
@@ -34,5 +47,5 @@ def upkeep_left(world: WorldRows, state: int) -> float:
 
     It is the square root of the income that is left, because a government cuts its army's budget last. An assumption.
     """
-    gdp, people = world.transfers[state, T_GDP].factor, world.transfers[state, T_POPULATION].factor
+    gdp, people = economy_left(world, state), min(1.0, world.transfers[state, T_POPULATION].factor)
     return square_root(gdp / people) if gdp < people else 1.0

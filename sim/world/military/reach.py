@@ -3,8 +3,7 @@
 from sim.compiler import rule
 from sim.vocab.theatre import CHALLENGER
 from sim.world.military.at_hand import might_of, reach_at
-from sim.world.military.economic_means import economy_left
-from sim.world.military.means import share_lacking
+from sim.world.military.means import economy_left, share_lacking
 from sim.world.queries import is_member, keeps_troops_home
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
