@@ -5,7 +5,6 @@ name, and end with one of another kind. Time alone changes nothing.
 """
 
 from sim.compiler import rarely_called, rule
-from sim.dynamics.trends import last_knot
 from sim.living.governments import establishment
 from sim.vocab import history, kinds
 from sim.vocab.calendar import NEVER
@@ -98,8 +97,11 @@ def anticipates_record(world: WorldRows, setting: SettingRows, patron: int, reas
     series = affinity_series(setting, setting.history[0].first_patron, setting.history[0].second_patron)
     if series < 0 or abs(world.pair_stretches[series].turned) <= setting.parameters[0].course_tolerance:
         return reason == history.OTHER_REGIME and has_later_regime(world, setting, patron)
-    stretch, knots = world.pair_stretches[series], setting.pair_trends[series]
-    return (knots[last_knot(knots, setting.history[0].record_until)].value - stretch.value) * stretch.turned > 0.0
+    stretch, change = world.pair_stretches[series], 0.0
+    for knot in range(setting.pair_trends.shape[1]):
+        if setting.pair_trends[series, knot].day < NEVER:
+            change = setting.pair_trends[series, knot].value - stretch.value
+    return change * stretch.turned > 0.0
 
 
 @rule
