@@ -46,6 +46,11 @@ endings:
       credibility(CSTO) >= 0.5 and not any(states, grievance_with(it, CSTO) > 0.25 or lost_land(it) and grievance_with(it, CSTO) >
       0.1)
     text: "The alliance is small, but its members take part and its neighbours expect it to act."
+  uneven-guarantee:
+    title: "A Guarantee for Some"
+    games_from: 2024-01-01
+    if: "credibility(CSTO) >= 0.5"
+    text: "Its neighbours expect the alliance to act, but a state that it let down has not forgotten."
   paper-alliance:
     title: "An Alliance on Paper"
     games_from: 2024-01-01

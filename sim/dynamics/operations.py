@@ -8,12 +8,16 @@ from sim.vocab.arithmetic import ratio, share
 from sim.vocab.calendar import year_of
 from sim.vocab.theatre import FROZEN_LINE, GOVERNMENT_FALLEN, SETTLED
 from sim.world.chronicle import log_event, schedule_wakeup
+from sim.world.crises.expeditions import is_scripted_expedition
 from sim.world.forces import attach_to_next_crisis
 from sim.world.military.arrivals import force_there
 from sim.world.pools import crisis_slot
 from sim.world.rng import L_SEIZURE, random_uniform
 from sim.world.row_types import CrisisRow, DeploymentRow
 from sim.world.yearly_counters import this_year
+
+ON_THE_LINE = 180.0
+"""The days for which allies stay after a ceasefire that leaves the invader in the country. An assumption."""
 
 
 @rule
@@ -31,7 +35,9 @@ def relief(world, setting, force, crisis):
 
 @rule
 def days_of_watch(world, setting, deployment, crisis):
-    """Return the days that peacekeepers stay after a civil war is settled, in proportion to the war's length."""
+    """Return the days that a force stays on the line of a frozen war, or peacekeepers after a civil war is settled."""
+    if crisis >= 0 and world.crises[crisis].kind == kinds.AGGRESSION and world.crises[crisis].outcome == FROZEN_LINE:
+        return 0.0 if is_scripted_expedition(deployment) else ON_THE_LINE
     if crisis < 0 or deployment.instrument != kinds.PEACEKEEPERS:
         return 0.0
     record = world.crises[crisis]

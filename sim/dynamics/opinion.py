@@ -6,6 +6,7 @@ from sim.dynamics.trends import AFFINITY, documented, documented_pair
 from sim.vocab import kinds
 from sim.vocab.arithmetic import clamp, share
 from sim.world.chronicle import log_event
+from sim.world.lasting import scripted_turn
 from sim.world.memberships import move_opinion
 from sim.world.queries import is_member
 from sim.world.tables import setting as layout_setting
@@ -33,6 +34,7 @@ def support_due(world, setting, state):
         due += p.opinion_affinity * (
             affinity - documented_pair(world, setting, state, second=leading, which=AFFINITY, otherwise=affinity)
         )
+        due += p.opinion_affinity * scripted_turn(world, setting, state, leading)  # which that series has absorbed
     return share(due)
 
 

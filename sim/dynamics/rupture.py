@@ -9,9 +9,11 @@ from sim.compiler import rule
 from sim.vocab import kinds
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.crises.patrons import is_invasion
+from sim.world.lasting import hold_at
 from sim.world.memberships import set_status
 from sim.world.queries import in_force, is_member
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
+from sim.world.tables.setting import T_SUPPORT
 
 
 @rule
@@ -23,6 +25,18 @@ def split_alliances(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -
         if world.organisations[organisation].kind == kinds.ALLIANCE and in_force(world, organisation):
             if is_member(world, organisation, crisis.target) and is_member(world, organisation, crisis.aggressor):
                 give_up_seat(world, setting, organisation, crisis)
+
+
+@rule
+def alarm_members(world: WorldRows, setting: SettingRows, organisation: int, victim: int) -> None:
+    """After the leading power has invaded a member, give the others half of its grievance, and end its public's support."""
+    for state in range(world.states.shape[0]):
+        if is_member(world, organisation, state) and state != world.organisations[organisation].leading:
+            seat = world.seats[organisation, state]
+            seat.grievance = max(seat.grievance, 0.5 * setting.parameters[0].rupture_grievance)
+    world.seats[organisation, victim].opinion *= 1.0 - setting.parameters[0].rupture_grievance
+    if organisation == world.now[0].focus:
+        hold_at(world.stretches[victim, T_SUPPORT], world.seats[organisation, victim].opinion)
 
 
 @rule
@@ -40,5 +54,7 @@ def give_up_seat(world: WorldRows, setting: SettingRows, organisation: int, cris
         return
     log_event(world, kinds.E_RUPTURE, who=state, whom=enemy, organisation=organisation, subject=crisis.serial)
     set_status(world, organisation, state, kinds.LEFT if leaves else kinds.FROZEN, kinds.E_LEFT if leaves else kinds.E_FROZE)
+    if enemy == leading:
+        alarm_members(world, setting, organisation, state)
     seat.moved_on = world.now[0].day
     schedule_wakeup(world, world.now[0].day + 1)  # an office that it held falls vacant

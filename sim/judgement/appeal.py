@@ -11,6 +11,8 @@ from sim.world.queries import in_force, is_member, member_count
 from sim.world.rng import L_APPEAL, derive_key, random_uniform
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 
+ESTRANGED = 4.0
+"""Logits against calling an alliance into a crisis at home, for a member that is frozen or leaving. An assumption."""
 WAVERING = 0.35
 """Resolve below which troops begin to desert (0.2 is wavering, 0.4 indifferent)."""
 
@@ -57,7 +59,9 @@ def utility_of_asking(world: WorldRows, setting: SettingRows, crisis: int, sough
     utility += noted(world, questions.CREDIBILITY, p.appeal_credibility * world.organisations[organisation].credibility)
     utility += noted(world, questions.PRIDE, -p.appeal_pride * self_reliance(world, record) * claim)
     utility += noted(world, questions.PATRON, -p.appeal_patron * bilateral_support(world, organisation, record.target))
-    utility += noted(world, questions.GRIEVANCE, -p.appeal_grievance * world.seats[organisation, record.target].grievance)
+    seat = world.seats[organisation, record.target]
+    is_apart = seat.status in (kinds.FROZEN, kinds.LEAVING) and is_home_affair(record.kind)
+    utility += noted(world, questions.GRIEVANCE, -p.appeal_grievance * seat.grievance - (ESTRANGED if is_apart else 0.0))
     if record.self_inflicted == 1:
         utility += noted(world, questions.SELF_INFLICTED, -p.appeal_self_inflicted)
     if record.treaty_territory == 0:

@@ -122,7 +122,8 @@ def weigh_fight(world: WorldRows, setting: SettingRows, motion: int, voter: int,
     leading = world.organisations[organisation].leading
     vote.term_prospects, vote.term_entrapment = terms.idle(setting, crisis, leading, instrument, weight), 0.0
     if terms.is_troops(instrument):  # all know if nobody would command or carry them
-        vote.term_prospects -= setting.parameters[0].contribute_unled * weight * leadership_lacking(world, organisation)
+        burden = 1.0 if voter == leading else weight  # which the leader would have to do for the lightest force too
+        vote.term_prospects -= setting.parameters[0].contribute_unled * burden * leadership_lacking(world, organisation)
     if instrument < kinds.MATERIAL_AID:
         return
     vote.term_prospects += war_terms.prospects(

@@ -4,8 +4,10 @@ from sim.compiler import rule
 from sim.living.course import has_record
 from sim.vocab import history, kinds, theatre
 from sim.vocab.calendar import DAYS_IN_YEAR
+from sim.world.alignment import is_patron
 from sim.world.chronicle import log_event
 from sim.world.disputes import dispute_between
+from sim.world.lasting import scripted_turn
 from sim.world.pools import help_received
 from sim.world.row_types import CrisisRow, OpeningRow, SettingRows, WorldRows
 
@@ -27,6 +29,15 @@ def note_ending(world: WorldRows, crisis: CrisisRow, outcome: int) -> None:
 
 
 @rule
+def has_turned_against(world: WorldRows, setting: SettingRows, state: int, other: int) -> bool:
+    """Return True if a script has turned a state against another or, if it is a patron, against its rival."""
+    turn, patrons = scripted_turn(world, setting, state, other), setting.history[0]
+    if turn == 0.0 and is_patron(setting, state):
+        turn = scripted_turn(world, setting, patrons.first_patron, patrons.second_patron)
+    return turn < -setting.parameters[0].course_tolerance
+
+
+@rule
 def reason_to_settle(world: WorldRows, setting: SettingRows, state: int, other: int) -> int:
     """Return a state's reason to end its dispute with another (`history.SETTLEMENT_REASONS`); 0 if it has none."""
     feud, today, ripe = world.feuds[state, other], world.now[0].day, setting.parameters[0].settlement_years * DAYS_IN_YEAR
@@ -34,7 +45,7 @@ def reason_to_settle(world: WorldRows, setting: SettingRows, state: int, other: 
         return feud.ended_by
     since = world.states[state].leader_since
     is_new = since > world.now[0].first_day and float(today - since) < ripe and since > feud.last_attack
-    return history.AFTER_NEW_GOVERNMENT if is_new else history.NO_REASON
+    return history.AFTER_NEW_GOVERNMENT if is_new and not has_turned_against(world, setting, state, other) else history.NO_REASON
 
 
 @rule

@@ -9,19 +9,22 @@ from sim.theatre.positional_war import is_positional
 from sim.theatre.setup import own_skill
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import log, ratio, share
+from sim.vocab.arithmetic import clamp, log, ratio, share
 from sim.world.alignment import lean, turn_from
 from sim.world.crises.origin import is_in_record
 from sim.world.disputes import dispute_between
+from sim.world.military.at_hand import might_of, stands_by
 from sim.world.military.belligerents import enemy_of, fighters_sent
-from sim.world.military.guards import post_guards
+from sim.world.military.guards import MOST_GUARDING, post_guards
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
 from sim.world.succession import has_installed
 
 GUARDS = (1.0, 0.5)
-"""The troops that the invaded state and the invader keep on guard, for each that the other began the war with."""
+"""The troops that the invaded state and the invader keep on guard, for each that threatens them."""
 GUARDS_AFTER_TREATY = 0.5
 """The factor on both after a settlement."""
+MOST_FEARED = 10.0
+"""The largest attack that a state prepares for, as a multiple of the last. A giant's raid ties down no whole army."""
 HEAVY = 0.5
 """The share of its army that a state must have had in the field for a defeat to weigh in full."""
 
@@ -46,6 +49,20 @@ def weight_of_defeat(outcome: int, side: int, troops: float, army: float) -> flo
 
 
 @rule
+def guards_needed(world: WorldRows, setting: SettingRows, theatre: int, side: int) -> float:
+    """Return the troops that a side keeps on guard. The invaded side also fears what the invader and its allies could bring."""
+    country, enemy = world.theatre_sides[theatre, words.HOLDER].state, world.theatre_sides[theatre, 1 - side]
+    threat = enemy.start
+    if side == words.HOLDER:
+        might = 0.0
+        for state in range(world.states.shape[0]):
+            if state == enemy.state or stands_by(world, state, enemy.state, country):
+                might += might_of(world, setting, state, country)
+        threat = clamp(ratio(might, world.states[country].readiness), threat, MOST_FEARED * threat)
+    return threat * GUARDS[side] * (GUARDS_AFTER_TREATY if world.theatres[theatre].outcome == words.SETTLED else 1.0)
+
+
+@rule
 def stand_party_down(world: WorldRows, setting: SettingRows, theatre: int, side: int, engaged_before: float) -> None:
     """Apply the end of a war to one party. An invader that was thrown back pays at home, as a state that cedes land does."""
     p, contest = setting.parameters[0], world.theatres[theatre]
@@ -58,8 +75,7 @@ def stand_party_down(world: WorldRows, setting: SettingRows, theatre: int, side:
     state.defeat = max(state.defeat, max(defeat, losses))
     state.demobilising = max(state.demobilising, state.engaged - engaged_before)
     if contest.outcome != words.GOVERNMENT_FALLEN and not has_installed(world, enemy.state, own.state):
-        wariness = GUARDS_AFTER_TREATY if contest.outcome == words.SETTLED else 1.0
-        post_guards(world, own.state, enemy.state, wariness * GUARDS[side] * enemy.start)
+        post_guards(world, own.state, enemy.state, guards_needed(world, setting, theatre, side))
     is_free = world.now[0].day > setting.history[0].record_until  # or the record says how many wars a turn brings
     if is_free and turn_from(world, setting, own.state, enemy.state) > 0.0:  # the patron has had its war over this turn
         world.governments[own.state].usual_lean = lean(world, setting, own.state)
@@ -69,14 +85,21 @@ def stand_party_down(world: WorldRows, setting: SettingRows, theatre: int, side:
 
 
 @rule
-def stand_allies_down(world: WorldRows, theatre: int, crisis: CrisisRow) -> None:
-    """Let the states that sent troops to fight share their side's defeat, as far as those troops were part of their armies."""
+def stand_allies_down(world: WorldRows, setting: SettingRows, theatre: int, crisis: CrisisRow) -> None:
+    """Let the states that sent troops to fight share their side's defeat, as far as those troops were part of their armies.
+
+    A leading power that has defended its ally must be ready to do so again, which ties down as many troops as guards would.
+    """
+    patron = world.organisations[crisis.organisation].leading if crisis.organisation >= 0 else -1
     for index in range(world.states.shape[0]):
         troops, enemy = fighters_sent(world, crisis, index)
         if troops > 0.0:
             state, side = world.states[index], words.HOLDER if enemy == crisis.aggressor else words.CHALLENGER
             defeat = weight_of_defeat(world.theatres[theatre].outcome, side, troops, state.active_military)
             state.defeat = max(state.defeat, defeat)
+            if index == patron and side == words.HOLDER:
+                needed = ratio(guards_needed(world, setting, theatre, side), state.active_military)
+                state.engaged = max(state.engaged, min(MOST_GUARDING, state.engaged + needed))
 
 
 @rule
@@ -100,6 +123,6 @@ def stand_armies_down(world: WorldRows, setting: SettingRows, theatre: int, cris
     if not is_as_recorded and not is_part_of_larger_war(world, crisis):
         stand_party_down(world, setting, theatre, words.HOLDER, crisis.target_away)
         stand_party_down(world, setting, theatre, words.CHALLENGER, crisis.aggressor_away)
-        stand_allies_down(world, theatre, crisis)
+        stand_allies_down(world, setting, theatre, crisis)
         if is_positional(world, theatre) and world.theatres[theatre].outcome in (words.FROZEN_LINE, words.SETTLED):
             remember_deadlock(world, setting, crisis)

@@ -1,6 +1,7 @@
 """Which governments the end of a fight removes, and who follows them."""
 
 from sim.compiler import rarely_called, rule
+from sim.theatre.recorded_end import open_end
 from sim.theatre.setup import DRAW_HIDDEN
 from sim.vocab import history, kinds
 from sim.vocab import theatre as words
@@ -8,6 +9,7 @@ from sim.vocab.calendar import NEVER, WEEK
 from sim.world.crises.occupation import country_of
 from sim.world.crises.origin import has_written_successor
 from sim.world.memberships import move_affinity
+from sim.world.military.belligerents import is_open_war
 from sim.world.pools import crisis_slot
 from sim.world.rng import L_COURSE, derive_key, partial_key, uniform_for_key
 from sim.world.row_types import CrisisRow, SettingRows, WorldRows
@@ -56,6 +58,20 @@ def chance_of_ousting(world: WorldRows, setting: SettingRows, theatre: int) -> f
     return setting.parameters[0].mark_ousted if contest.outcome == words.TERRITORY_LOST and not is_written else 0.0
 
 
+@rarely_called
+@rule
+def collapse_other_fronts(world: WorldRows, theatre: int, state: int) -> None:
+    """Break the will of a conquered state's armies in its other wars, whose recorded ends no longer hold."""
+    for index in range(world.now[0].crises_used):
+        crisis = world.crises[index]
+        if crisis.theatre >= 0 and crisis.theatre != theatre and is_open_war(crisis):
+            for side in range(2):
+                army = world.theatre_sides[crisis.theatre, side]
+                if army.state == state:
+                    open_end(world, crisis)
+                    army.will, army.cause = 0.0, 0.0
+
+
 @rule
 def oust(world: WorldRows, setting: SettingRows, theatre: int, side: int, chance: float) -> None:
     """Sample whether the leader of a beaten side loses office. Whoever has captured its capital chooses the successor."""
@@ -67,6 +83,7 @@ def oust(world: WorldRows, setting: SettingRows, theatre: int, side: int, chance
         new_leader(world, theatre, state, is_imposed)
         if is_imposed and winner >= 0:
             world.states[state].victors_sponsor = world.states[winner].number
+            collapse_other_fronts(world, theatre, state)
 
 
 @rarely_called

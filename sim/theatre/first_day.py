@@ -11,6 +11,8 @@ from sim.world.crises.origin import is_in_record
 from sim.world.military.reach import reach_in_attack
 from sim.world.row_types import CrisisRow, GroundRow, SettingRows, TheatreSideRow, WorldRows
 
+LIMITED_AIM = 0.5
+"""The share of a front at which one great power halts in another's own land, for fear of a total war. An assumption."""
 BORDER_TROOPS = 7000.0
 """The defenders that even the smallest incursion meets at once, if the country has them: a brigade with its supports."""
 
@@ -39,6 +41,9 @@ def limit_attacker(world: WorldRows, setting: SettingRows, theatre: int, crisis:
         away = 0.0 if written.men > 0.0 else crisis.aggressor_away
         most = deliverable(world, setting, challenger.state, country_of(setting, crisis), away)
         bring(challenger, min(challenger.men, most))
+        are_great = world.states[challenger.state].great_power == world.states[country_of(setting, crisis)].great_power == 1
+        if are_great and written.enough >= 1.0:
+            world.theatres[theatre].enough = LIMITED_AIM
 
 
 @rule

@@ -36,3 +36,10 @@ def hold_at(stretch: StretchRow | PairStretchRow, level: float) -> None:
     """Keep a series at a level from now on."""
     stretch.value = level - stretch.lasting
     hold_series(stretch)
+
+
+@rule
+def scripted_turn(world: WorldRows, setting: SettingRows, first: int, second: int) -> float:
+    """Return what lasting shifts that the record lacks have added to two states' affinity; 0 if it has no series."""
+    course = setting.pair_courses[first, second, AFFINITY].course
+    return world.pair_stretches[course - 1].turned if course > 0 else 0.0

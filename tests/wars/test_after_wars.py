@@ -153,3 +153,31 @@ def test_a_war_that_ended_in_deadlock_is_not_won_in_weeks_when_it_resumes():
         until(run := Run(start, seed), "2028-09-01")
         outcomes.append(run.space.world.events["outcome"][start.names.event("x1")])
     assert outcomes.count(words.TERRITORY_LOST) <= 4, outcomes
+
+
+def invasion(day, by, target, men):
+    return {"at": day, "crisis": {"kind": "aggression", "target": target, "by": by, "men": men}}
+
+
+def test_a_patron_stays_on_a_frozen_line_and_keeps_troops_ready():
+    start, frozen = variant(invasion("2012-05-01", "TUR", "ARM", 100_000)), 0
+    for seed in range(15):
+        until(run := Run(start, seed), "2012-09-01")
+        world = run.space.world
+        if world.events["outcome"][start.names.event("x0")] == words.FROZEN_LINE:
+            russia = world.states[start.names.state("RUS")]
+            frozen += russia["engaged"] > 0.2 and russia["troops_abroad"] > 10_000
+    assert frozen >= 5
+
+
+def test_a_conquered_state_wins_no_other_war():
+    start = variant(invasion("1993-05-01", "TUR", "ARM", 100_000))
+    until(run := Run(start, 1), "1994-06-01")
+    assert run.space.world.events["outcome"][start.names.event("karabakh_1992_94")] == words.TERRITORY_LOST
+
+
+def test_members_resent_a_leader_that_invades_one_of_them():
+    start = variant(invasion("2015-05-01", "RUS", "KAZ", 120_000))
+    until(run := Run(start, 1), "2016-02-01")
+    seats = run.space.world.seats[start.names.organisation("CSTO")]
+    assert seats["grievance"][start.names.state("BLR")] > 0.25 > seats["opinion"][start.names.state("KAZ")]
