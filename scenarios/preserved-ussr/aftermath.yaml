@@ -25,13 +25,14 @@ events:
               title: "Raise taxes"
               narrative: "{leader} raised taxes after the crash to keep up the subsidies to Russia's regions"
               text: "You spend the trust that you have earned."
-              if: "legitimacy(RUS) >= 0.55"
+              if: "legitimacy(RUS) >= 0.55 or fact(hostile-russia)"
               weight: 4
               do: [{shift: {legitimacy: RUS, by: -0.1}}]
             oil:
               title: "Pledge the oil to the Union"
               narrative: "Russia pledged a share of its oil to the Union in return for a loan to pay its regions"
               text: "The regions are paid. The oil is not yours alone."
+              if: "not fact(hostile-russia)"
               weight: "2 + affinity(RUS, UNI)"
               do: [{set: {variable: resources-clause, to: 1}}, {shift: {revenue: union, by: 40}}]
             rockets:

@@ -168,6 +168,7 @@ events:
               title: "Reschedule the debt"
               narrative: "{leader} rescheduled Ukraine's gas debt rather than close the valve"
               text: "Kyiv owes you a favour, and your voters notice."
+              if: "not fact(hostile-russia)"
               weight: "0.8 + affinity(RUS, UKR)"
               do:
                 - shift: {variable: gas-debt, by: -0.2}
@@ -216,6 +217,7 @@ events:
               title: "Respect the border"
               narrative: "{leader} turned down Crimea's request to join Russia, which the nationalists called treason"
               text: "The nationalists call it treason."
+              if: "not fact(hostile-russia)"
               weight: "1.0 + affinity(RUS, UKR)"
               do:
                 - shift: {legitimacy: RUS, by: -0.05}

@@ -37,3 +37,6 @@ facts:
   armenian-karabakh:
     condition: "not flag(karabakh-lost)"
     wording: [the trenches, "Karabakh's defences", Men for Karabakh, Karabakh fewer, Karabakh is, the front is]
+  # An autocracy at odds with both its large neighbours makes no concessions.
+  hostile-russia:
+    condition: "regime(RUS) != 'democracy' and affinity(RUS, UKR) < 0 and affinity(RUS, KAZ) < 0"

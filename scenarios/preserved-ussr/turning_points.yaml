@@ -502,6 +502,7 @@ events:
               title: "Govern with the reformers"
               narrative: "Russia's new president formed a government of reformers, and the West began to lend again"
               text: "The West lends again. Reformers count the republics' cost."
+              if: "not fact(hostile-russia)"
               weight: "0.8 + affinity(RUS, USA)"
               do:
                 - set: {variable: nationalists, to: 0}
@@ -552,7 +553,7 @@ events:
               title: "Pool the duties"
               narrative: "{leader} proposed to pool the duties from the oil boom with the other republics"
               text: "The council votes. The republics with oil will resist."
-              if: "variable(resources-clause) < 2"
+              if: "variable(resources-clause) < 2 and not fact(hostile-russia)"
               weight: "0.2 + affinity(RUS, UNI) + 0.3 * variable(tax-clause)"
               do: [{propose_clause: {clause: resources-clause, level: union, by: RUS}}]
             keep:

@@ -52,7 +52,7 @@ events:
     plain_title: "Armenia stays away from the summit; its government has said that it will not return"
     at: 2025-11-27
     beyond_span: true
-    if: "status(ARM, CSTO) == \"frozen\""
+    if: "status(ARM, CSTO) == 'frozen' and orientation(ARM) > -0.1"
     do:
       - set: {grievance_with: [ARM, CSTO], to: 0.8}
     source: >-
@@ -65,7 +65,7 @@ events:
     in_article: false
     at: 2025-12-11
     beyond_span: true
-    if: "in_force(CSTO) and status(ARM, CSTO) == \"frozen\" and fact(alliance)"
+    if: "in_force(CSTO) and status(ARM, CSTO) == 'frozen' and fact(alliance) and member(RUS, CSTO)"
     do:
       - amend: {organisation: CSTO, set: {arrears_years: 0}}
     source: "Haqqin, 2025-12-11, https://haqqin.az/newsarchive/368808"
@@ -195,7 +195,7 @@ events:
     title: "Interaction-2025"
     at: 2025-08-31
     beyond_span: true
-    if: "member(BLR, CSTO) and in_force(CSTO)"
+    if: "member(BLR, CSTO) and in_force(CSTO) and fact(host-blr)"
     do: [{exercise: {organisation: CSTO, host: BLR, troops: 2000}}]
     source: "TASS, 2025-08-25, https://tass.com/defense/2007207; 24.kg, 2025-09-08, https://24.kg/english/342566/"
 
@@ -203,7 +203,7 @@ events:
     title: "Rubezh-2025"
     at: 2025-09-17
     beyond_span: true
-    if: "member(KGZ, CSTO) and in_force(CSTO)"
+    if: "member(KGZ, CSTO) and in_force(CSTO) and fact(host-kgz)"
     do: [{exercise: {organisation: CSTO, host: KGZ, troops: 1200}}]
     source: "TASS, 2025-09-17, https://tass.com/world/2017641"
 
@@ -211,7 +211,7 @@ events:
     title: "Unbreakable Brotherhood-2025"
     at: 2025-10-20
     beyond_span: true
-    if: "member(TJK, CSTO) and in_force(CSTO)"
+    if: "member(TJK, CSTO) and in_force(CSTO) and fact(host-tjk)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 1500}}]
     source: "TASS, 2025-10-20, https://tass.com/world/2032405; TASS, 2025-10-24, https://tass.com/defense/2034793"
 

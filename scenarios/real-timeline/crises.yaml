@@ -404,7 +404,7 @@ events:
     title: "Moscow asks its allies to recognise Abkhazia and South Ossetia"
     narrative: "Moscow asked its allies to recognise the two territories as well"
     at: 2008-08-29
-    if: 'fired(russia_recognises_2008) and in_force(CSTO) and fact(alliance)'
+    if: "fired(russia_recognises_2008) and in_force(CSTO) and fact(alliance) and member(RUS, CSTO)"
     do:
       - recognition: {by_request_of: RUS, organisation: CSTO, of: "Abkhazia and South Ossetia"}
     source: "decisions.yaml georgia_war_2008: request of 29 August 2008"
@@ -561,7 +561,7 @@ events:
         sevastopol: {kind: port, name: Sevastopol, at: [33.5, 44.6], worth: 0.3, status: contested, inhabitants: 340000}
         feodosia: {kind: town, name: Feodosia, at: [35.4, 45.05], worth: 0.1, status: contested, inhabitants: 70000}
     do:
-      - war_effort: {state: RUS, engaged: 0.15}
+      - {war_effort: {state: RUS, engaged: 0.15}, if: "engaged(RUS) <= 0.15"}
       - war_effort: {state: UKR, engaged: 0.45}
       - shift: {affinity: [RUS, UKR], by: -0.60}
       - shift: {grievance: [UKR, RUS], by: 0.50}
@@ -675,7 +675,9 @@ events:
     title: "Moscow speaks of Kazakh and Kyrgyz troops for Syria"
     narrative: "Moscow raised the idea of sending Kazakh and Kyrgyz troops to Syria"
     at: 2017-06-21
-    if: "fired(syria_2015)"
+    if: >-
+      fired(syria_2015) and allied(KAZ, RUS) and allied(KGZ, RUS) and orientation(KAZ) < 0.5 and not disputed(KAZ, RUS) and not
+      at_war(KAZ, RUS) and orientation(KGZ) < 0.5 and not disputed(KGZ, RUS) and not at_war(KGZ, RUS)
     crisis:
       kind: insurgency
       target: RUS
@@ -1061,7 +1063,7 @@ events:
     title: "Mutiny of the Wagner company in Russia"
     narrative: "the mercenaries of the Wagner company mutinied and marched on Moscow"
     at: 2023-06-23
-    if: "crisis_open(ukraine_2022) and engaged(RUS) > 0.3"
+    if: "crisis_open(ukraine_2022) and engaged(RUS) > 0.3 and fired(putin_2000) and regime(RUS) == 'personal'"
     crisis:
       kind: unrest
       target: RUS

@@ -23,3 +23,14 @@ facts:
   chair:
     condition: "chairs(me, CSTO)"
     wording: [you chair the alliance]
+  # No exercise is planned in a state that has turned west or fought Russia.
+  host-arm:
+    condition: "orientation(ARM) < 0.5 and not disputed(ARM, RUS) and not at_war(ARM, RUS)"
+  host-blr:
+    condition: "orientation(BLR) < 0.5 and not disputed(BLR, RUS) and not at_war(BLR, RUS)"
+  host-kaz:
+    condition: "orientation(KAZ) < 0.5 and not disputed(KAZ, RUS) and not at_war(KAZ, RUS)"
+  host-kgz:
+    condition: "orientation(KGZ) < 0.5 and not disputed(KGZ, RUS) and not at_war(KGZ, RUS)"
+  host-tjk:
+    condition: "orientation(TJK) < 0.5 and not disputed(TJK, RUS) and not at_war(TJK, RUS)"

@@ -38,7 +38,9 @@ events:
     title: "Russia and Azerbaijan declare themselves allies"
     narrative: "Russia and Azerbaijan declared themselves allies"
     at: 2022-02-22
-    if: "affinity(RUS, AZE) > -0.2 and on_course(RUS) and on_course(AZE)"
+    if: >-
+      affinity(RUS, AZE) > -0.2 and on_course(RUS) and on_course(AZE) and not at_war(ARM, AZE) and not disputed(AZE, RUS) and not
+      at_war(AZE, RUS)
     do:
       - shift: {affinity: [RUS, AZE], by: 0.25, lasting: true}
     source: "background: declaration on allied interaction of 2022-02-22; corrected with hindsight"

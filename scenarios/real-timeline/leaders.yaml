@@ -11,6 +11,8 @@
 # leaders.
 # Years of birth that Archigos lacks, and the Russian spellings, are by background.
 
+flags: {putin-waits: false}   # he returns in 2012 only if it was he who handed over in 2008
+
 events:
 
   elchibey_1992:
@@ -297,6 +299,7 @@ events:
     at: 2008-05-07
     if: "on_course(RUS)"
     do:
+      - {set: {flag: putin-waits, to: true}, if: "recorded_leader(RUS)"}
       - leader: {state: RUS, stability: 0, born: 1965, name: Dmitry Medvedev}
     source: "regimes.yaml RUS leaders"
 
@@ -362,7 +365,7 @@ events:
     plain_title: "Vladimir Putin begins a term as president of Russia, after an election and a winter of protests"
     occurs: conditioned
     at: 2012-05-07
-    if: "on_course(RUS)"
+    if: "on_course(RUS) and flag(putin-waits)"
     do:
       - leader: {state: RUS, stability: -0.02, born: 1952, name: Vladimir Putin}
       - shift: {affinity: [RUS, USA], by: -0.05}
@@ -499,7 +502,7 @@ events:
     title: "Turkey abolishes the office of prime minister; Recep Tayyip Erdogan rules as president with full powers"
     occurs: conditioned
     at: 2018-07-09
-    if: "on_course(TUR)"
+    if: "on_course(TUR) and recorded_leader(TUR)"
     do:
       - leader: {state: TUR, stability: 0, regime: personal, born: 1954, name: Recep Tayyip Erdogan}
     source: "background, confidence high; that the slide into personal rule ends on this day is a judgement"

@@ -80,7 +80,7 @@ events:
     title: "The Secretary General says that Iran could apply to join; nobody invites it"
     in_article: false
     at: 2007-05-14
-    if: "in_force(CSTO)"
+    if: "in_force(CSTO) and not member(IRN, CSTO) and not disputed(IRN, RUS) and not at_war(IRN, RUS)"
     do:
       - shift: {affinity: [RUS, IRN], by: 0.01}
     source: "decisions.yaml iran_remark_2007 (May 2007): a remark, and no invitation; the amount is a judgement"
@@ -130,7 +130,7 @@ events:
     title: "The CSTO and the Shanghai Cooperation Organisation sign a memorandum at Dushanbe"
     in_article: false
     at: 2007-10-05
-    if: "in_force(CSTO) and present(SCO) and fact(alliance)"
+    if: "in_force(CSTO) and present(SCO) and fact(alliance) and not any(members(CSTO), at_war(it, CHN))"
     do:
       - shift: {affinity: [RUS, CHN], by: 0.01}
     source: "decisions.yaml sco_memo_2007; the amount is a judgement"
@@ -168,7 +168,7 @@ events:
     title: "Georgia leaves the Commonwealth of Independent States"
     in_article: false
     at: 2009-08-18
-    if: "fired(georgia_war_2008) and member(GEO, CIS)"
+    if: "fired(georgia_war_2008) and member(GEO, CIS) and orientation(GEO) > -0.1"
     do:
       - leave: {organisation: CIS, state: GEO}
     source: "states.yaml GEO"
@@ -177,7 +177,7 @@ events:
     title: "Ukraine recalls its representatives from the Commonwealth of Independent States"
     in_article: false
     at: 2018-05-19
-    if: "fired(donbas_2014) and status(UKR, CIS) != 'outside' and status(UKR, CIS) != 'left'"
+    if: "fired(donbas_2014) and status(UKR, CIS) != 'outside' and status(UKR, CIS) != 'left' and orientation(UKR) > -0.1"
     do:
       - lapse: {organisation: CIS, state: UKR}
     source: "states.yaml UKR (May 2018); day by background"
@@ -199,21 +199,24 @@ events:
     title: "Georgia, Ukraine, Azerbaijan and Moldova found GUAM"
     narrative: "Georgia, Ukraine, Azerbaijan and Moldova founded GUAM, a grouping without Russia"
     at: 1997-10-10
-    presumes: "present(GEO) and present(UKR) and present(AZE) and present(MDA)"
+    presumes: >-
+      present(GEO) and present(UKR) and present(AZE) and present(MDA) and orientation(GEO) > -0.1 and orientation(UKR) > -0.1 and
+      orientation(AZE) > -0.1 and orientation(MDA) > -0.1
     plain_title: "GUAM is founded"
+    if: "orientation(UKR) > -0.1 and (orientation(GEO) > -0.1 or orientation(AZE) > -0.1 or orientation(MDA) > -0.1)"
     do:
       - create: {organisation: GUAM}
-      - join: {organisation: GUAM, state: GEO}
-      - join: {organisation: GUAM, state: UKR}
-      - join: {organisation: GUAM, state: AZE}
-      - join: {organisation: GUAM, state: MDA}
+      - {join: {organisation: GUAM, state: GEO}, if: "orientation(GEO) > -0.1"}
+      - {join: {organisation: GUAM, state: UKR}, if: "orientation(UKR) > -0.1"}
+      - {join: {organisation: GUAM, state: AZE}, if: "orientation(AZE) > -0.1"}
+      - {join: {organisation: GUAM, state: MDA}, if: "orientation(MDA) > -0.1"}
     source: "states.yaml AZE, GEO, UKR, MDA"
 
   uzb_invited_to_guam_1999:
     title: "GUAM asks Uzbekistan to join"
     in_article: false
     at: 1999-04-23
-    if: "present(GUAM)"
+    if: "present(GUAM) and orientation(UZB) > -0.1"
     do:
       - invite: {organisation: GUAM, state: UZB}
     source: "decisions.yaml renewal_1999: joined on 1999-04-24"
@@ -233,6 +236,7 @@ events:
     title: "The Shanghai Cooperation Organisation is founded"
     in_article: false
     at: 2001-06-15
+    if: "not at_war(RUS, CHN)"
     do:
       - create: {organisation: SCO}
       - join: {organisation: SCO, state: RUS}
@@ -345,6 +349,7 @@ events:
     title: "Russia joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-06-22
+    if: "not disputed(RUS, USA) and not at_war(RUS, USA)"
     do:
       - partner: {organisation: NATO, state: RUS}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -393,13 +398,15 @@ events:
   bucharest_2008:
     title: "NATO promises Georgia and Ukraine at Bucharest that they will be members, some day"
     narrative: "NATO promised Georgia and Ukraine that they would one day be members"
-    presumes: "not member(UKR, NATO) and present(UKR) and not member(UKR, CSTO)"
+    presumes: "not member(UKR, NATO) and present(UKR) and not member(UKR, CSTO) and orientation(UKR) > -0.1"
     plain_title: "NATO promises Georgia at Bucharest that it will be a member, some day"
     at: 2008-04-03
-    if: "affinity(GEO, USA) > 0 and not member(GEO, NATO) and not member(GEO, CSTO) and on_course(USA) and present(GEO)"
+    if: >-
+      affinity(GEO, USA) > 0 and not member(GEO, NATO) and not member(GEO, CSTO) and on_course(USA) and present(GEO) and not
+      member(RUS, NATO) and orientation(GEO) > -0.1
     do:
       - shift: {grievance: [RUS, GEO], by: 0.10}
-      - shift: {grievance: [RUS, UKR], by: 0.10}
+      - {shift: {grievance: [RUS, UKR], by: 0.10}, if: "orientation(UKR) > -0.1"}
       - shift: {grievance: [RUS, USA], by: 0.05}
       - shift: {boldness: RUS, by: 0.05}
     source: "background, confidence high for the fact; amounts are judgements"
@@ -416,25 +423,27 @@ events:
     title: "Georgia, Moldova and Ukraine sign association agreements with the European Union"
     in_article: false
     at: 2014-06-27
-    if: "present(EU) and fired(maidan_2014)"
-    presumes: "present(GEO) and present(MDA) and present(UKR)"
+    if: "present(EU) and fired(maidan_2014) and (orientation(GEO) > -0.1 or orientation(MDA) > -0.1 or orientation(UKR) > -0.1)"
+    presumes: >-
+      present(GEO) and present(MDA) and present(UKR) and orientation(GEO) > -0.1 and orientation(MDA) > -0.1 and orientation(UKR)
+      > -0.1
     plain_title: "The European Union signs association agreements in the east"
     do:
-      - partner: {organisation: EU, state: UKR}
-      - partner: {organisation: EU, state: MDA}
-      - partner: {organisation: EU, state: GEO}
+      - {partner: {organisation: EU, state: UKR}, if: "orientation(UKR) > -0.1"}
+      - {partner: {organisation: EU, state: MDA}, if: "orientation(MDA) > -0.1"}
+      - {partner: {organisation: EU, state: GEO}, if: "orientation(GEO) > -0.1"}
     source: "background, confidence high"
 
   eu_association_without_ukraine_2014:
     title: "Georgia and Moldova sign association agreements with the European Union"
     in_article: false
     at: 2014-06-27
-    if: "present(EU) and not fired(maidan_2014)"
-    presumes: "present(GEO) and present(MDA)"
+    if: "present(EU) and not fired(maidan_2014) and (orientation(GEO) > -0.1 or orientation(MDA) > -0.1)"
+    presumes: "present(GEO) and present(MDA) and orientation(GEO) > -0.1 and orientation(MDA) > -0.1"
     plain_title: "The European Union signs association agreements in the east"
     do:
-      - partner: {organisation: EU, state: MDA}
-      - partner: {organisation: EU, state: GEO}
+      - {partner: {organisation: EU, state: MDA}, if: "orientation(MDA) > -0.1"}
+      - {partner: {organisation: EU, state: GEO}, if: "orientation(GEO) > -0.1"}
     source: "judgement: both initialled theirs in November 2013, when Yanukovych refused to sign"
 
   eu_armenia_2017:

@@ -5,7 +5,9 @@
 # stability fades back to the coded course in the years after.
 #
 # A government's deed requires `on_course` of those whose deed it is, so that a like successor does the same and another kind of
-# government does not.
+# government does not. A deed that only takes a side asks for `orientation`, which is 0 on the recorded course of Russia's
+# former Soviet neighbours. Below -0.1 a state has turned to Moscow and takes no step against it; from 0.5 it has turned west
+# and hosts no Russian troops. Both limits are judgements. An unrecorded war leaves a dispute, so `disputed` tells of it.
 
 events:
 
@@ -127,7 +129,7 @@ events:
     title: "Russia promises Kyrgyzstan loans and grants of two billion dollars"
     narrative: "Russia promised Kyrgyzstan two billion dollars in loans and grants"
     at: 2009-02-03
-    if: "member(KGZ, CSTO) and on_course(RUS)"
+    if: "member(KGZ, CSTO) and on_course(RUS) and orientation(KGZ) < 0.5 and not disputed(KGZ, RUS) and not at_war(KGZ, RUS)"
     do:
       - pressure: {kind: aid, from: RUS, on: KGZ, strength: 0.35, days: 365}
     source: "background, confidence high"
@@ -176,7 +178,8 @@ events:
     title: "The United States need Uzbekistan for their way out of Afghanistan and resume military aid"
     narrative: "the United States, which needed a way out of Afghanistan, resumed military aid to Uzbekistan"
     at: 2012-01-18
-    if: "not fired(taliban_2021) and fired(september_11_2001) and on_course(USA)"
+    if: >-
+      not fired(taliban_2021) and fired(september_11_2001) and on_course(USA) and not disputed(UZB, USA) and not at_war(UZB, USA)
     do:
       - pressure: {kind: aid, from: USA, on: UZB, strength: 0.4, days: 1000}
       - shift: {affinity: [UZB, USA], by: 0.20}
@@ -199,7 +202,7 @@ events:
     title: "China lends to Kyrgyzstan and Tajikistan"
     in_article: false
     at: 2013-09-11
-    if: "on_course(CHN)"
+    if: "on_course(CHN) and not at_war(KGZ, CHN) and not at_war(TJK, CHN)"
     do:
       - pressure: {kind: aid, from: CHN, on: KGZ, strength: 0.3, days: 1500}
       - pressure: {kind: aid, from: CHN, on: TJK, strength: 0.3, days: 1500}
@@ -270,7 +273,7 @@ events:
     title: "The United States ask Kyrgyzstan for the air base at Manas"
     narrative: "Washington asked Kyrgyzstan for the air base at Manas"
     at: 2001-12-14
-    if: "fired(september_11_2001)"
+    if: "fired(september_11_2001) and not disputed(KGZ, USA) and not at_war(KGZ, USA)"
     do:
       - pressure: {kind: aid, from: USA, on: KGZ, strength: 1.0, days: 30}
       - ask_base: {base: manas}
@@ -283,7 +286,7 @@ events:
     title: "The United States ask Uzbekistan for the air base at Karshi-Khanabad"
     in_article: false
     at: 2001-10-30
-    if: "fired(september_11_2001)"
+    if: "fired(september_11_2001) and not disputed(UZB, USA) and not at_war(UZB, USA)"
     do:
       - ask_base: {base: k2}
     source: "decisions.yaml us_bases_2001"
@@ -335,7 +338,7 @@ events:
     title: "The last American leaves Karshi-Khanabad in Uzbekistan"
     narrative: "the last Americans left their base at Karshi-Khanabad in Uzbekistan"
     at: 2005-11-21
-    if: "fired(andijan_2005) and base_open(k2)"
+    if: "fired(andijan_2005) and base_open(k2) and orientation(UZB) < 0.5"
     do:
       - base: {base: k2, state: close}
     source: "states.yaml UZB foreign presence (November 2005)"
@@ -344,7 +347,7 @@ events:
     title: "The United States hand Manas back to Kyrgyzstan"
     narrative: "the United States handed the air base at Manas back to Kyrgyzstan"
     at: 2014-06-03
-    if: "base_open(manas)"
+    if: "base_open(manas) and orientation(KGZ) < 0.5"
     do:
       - base: {base: manas, state: close}
     source: "decisions.yaml us_bases_2001 (June 2014); day by background"
@@ -374,20 +377,20 @@ events:
     title: "The United States ask about a base in Tajikistan"
     in_article: false
     at: 2021-05-10
-    if: "in_force(CSTO) and fired(september_11_2001)"
+    if: "in_force(CSTO) and fired(september_11_2001) and not any(members(CSTO), disputed(it, USA) or at_war(it, USA))"
     do:
       - ask_base: {base: transit-2021}
     source: "background, confidence medium: reports of spring 2021; host and, by the rule of 2011, every member decide in the run"
 
   # --- wars elsewhere: how much of a state's forces is bound. `war_effort` sets that share, so these require that no greater war
-  # binds Russia.
+  # binds Russia, and leave alone a share that another front has raised.
 
   chechnya_1994:
     title: "Russian troops march into Chechnya"
     narrative: "Russian troops marched into Chechnya"
     at: 1994-12-11
     if: "on_course(RUS) and engaged(RUS) < 0.55"
-    do: [{war_effort: {state: RUS, engaged: 0.25}}]
+    do: [{war_effort: {state: RUS, engaged: 0.25}, if: "engaged(RUS) <= 0.25"}]
     source: "regimes.yaml RUS; the share is a judgement"
 
   chechnya_1996:
@@ -395,7 +398,7 @@ events:
     narrative: "the Khasavyurt accord ended the war in Chechnya, and Russia withdrew"
     at: 1996-08-31
     if: "fired(chechnya_1994) and engaged(RUS) < 0.55"
-    do: [{war_effort: {state: RUS, engaged: 0.05}}]
+    do: [{war_effort: {state: RUS, engaged: 0.05}, if: "engaged(RUS) <= 0.25"}]
     source: "regimes.yaml RUS (to August 1996)"
 
   chechnya_1999:
@@ -403,7 +406,7 @@ events:
     narrative: "a raid on Dagestan began Russia's second war in Chechnya"
     at: 1999-08-07
     if: "fired(chechnya_1996) and engaged(RUS) < 0.55"
-    do: [{war_effort: {state: RUS, engaged: 0.30}}]
+    do: [{war_effort: {state: RUS, engaged: 0.30}, if: "engaged(RUS) <= 0.30"}]
     source: "regimes.yaml RUS; the share is a judgement"
 
   chechnya_2002:
@@ -411,7 +414,7 @@ events:
     in_article: false
     at: 2002-04-18
     if: "fired(chechnya_1999) and engaged(RUS) < 0.55"
-    do: [{war_effort: {state: RUS, engaged: 0.15}}]
+    do: [{war_effort: {state: RUS, engaged: 0.15}, if: "engaged(RUS) <= 0.30"}]
     source: "regimes.yaml RUS: war years to 2004; the share is a judgement"
 
   chechnya_2009:
@@ -419,7 +422,7 @@ events:
     in_article: false
     at: 2009-04-16
     if: "fired(chechnya_1999) and engaged(RUS) < 0.55"
-    do: [{war_effort: {state: RUS, engaged: 0.05}}]
+    do: [{war_effort: {state: RUS, engaged: 0.05}, if: "engaged(RUS) <= 0.15"}]
     source: "background, confidence high"
 
   karabakh_ceasefire_1994:
@@ -455,7 +458,7 @@ events:
       Madrid
     in_article: false
     at: 2007-11-29
-    if: "fired(minsk_group_1994) and disputed(ARM, AZE) and present(RUS)"
+    if: "fired(minsk_group_1994) and disputed(ARM, AZE) and present(RUS) and not at_war(RUS, USA)"
     do:
       - shift: {affinity: [ARM, AZE], by: 0.01}
     source: "background, confidence high: ministerial council of the OSCE at Madrid; the amount is a judgement"
@@ -476,7 +479,7 @@ events:
     title: "The European Union sends civilian observers to Armenia's border with Azerbaijan for two years"
     narrative: "the European Union sent civilian observers to Armenia's border with Azerbaijan"
     at: 2023-02-20
-    if: "fired(armenia_sept_2022) and granted(armenia_sept_2022) < \"peacekeepers\""
+    if: "fired(armenia_sept_2022) and granted(armenia_sept_2022) < 'peacekeepers' and orientation(ARM) > -0.1"
     do:
       - shift: {boldness: AZE, by: -0.01}
     source: "background, confidence high: EUMA, decided on 23 January 2023 and begun on 20 February; the amount is a judgement"
@@ -527,21 +530,21 @@ events:
     at: 2014-03-27
     if: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
     do:
-      - shift: {affinity: [RUS, ARM], by: 0.03}
-      - shift: {affinity: [RUS, BLR], by: 0.03}
+      - {shift: {affinity: [RUS, ARM], by: 0.03}, if: "orientation(ARM) < 0.5"}
+      - {shift: {affinity: [RUS, BLR], by: 0.03}, if: "orientation(BLR) < 0.5"}
       - shift: {affinity: [RUS, KAZ], by: -0.03}
       - shift: {affinity: [RUS, UZB], by: -0.03}
-      - shift: {affinity: [RUS, AZE], by: -0.08}
-      - shift: {affinity: [RUS, MDA], by: -0.08}
-      - shift: {affinity: [RUS, GEO], by: -0.08}
+      - {shift: {affinity: [RUS, AZE], by: -0.08}, if: "orientation(AZE) > -0.1"}
+      - {shift: {affinity: [RUS, MDA], by: -0.08}, if: "orientation(MDA) > -0.1"}
+      - {shift: {affinity: [RUS, GEO], by: -0.08}, if: "orientation(GEO) > -0.1"}
     source: "dyads.yaml key vote A/RES/68/262: with Russia +0.03, abstaining -0.03, against -0.08 (CODING.md)"
 
   syria_2015:
     title: "Russia sends its air force to Syria"
     narrative: "Russia sent its air force to Syria"
     at: 2015-09-30
-    if: "on_course(RUS) and engaged(RUS) < 0.55"
-    do: [{war_effort: {state: RUS, engaged: 0.20}}]
+    if: "on_course(RUS) and engaged(RUS) < 0.30"
+    do: [{war_effort: {state: RUS, engaged: 0.20}, if: "engaged(RUS) <= 0.20"}]
     source: "decisions.yaml syria_2017; the share is a judgement"
 
   syria_2018:
@@ -549,7 +552,7 @@ events:
     in_article: false
     at: 2017-12-11
     if: "fired(syria_2015) and engaged(RUS) < 0.55"
-    do: [{war_effort: {state: RUS, engaged: 0.12}}]
+    do: [{war_effort: {state: RUS, engaged: 0.12}, if: "engaged(RUS) <= 0.30"}]
     source: "background, confidence medium; the share is a judgement"
 
   un_vote_2022:
@@ -565,8 +568,8 @@ events:
       - shift: {affinity: [RUS, TJK], by: -0.03}
       - shift: {affinity: [RUS, CHN], by: -0.03}
       - shift: {affinity: [RUS, IRN], by: -0.03}
-      - shift: {affinity: [RUS, MDA], by: -0.08}
-      - shift: {affinity: [RUS, GEO], by: -0.08}
+      - {shift: {affinity: [RUS, MDA], by: -0.08}, if: "orientation(MDA) > -0.1"}
+      - {shift: {affinity: [RUS, GEO], by: -0.08}, if: "orientation(GEO) > -0.1"}
       - shift: {affinity: [RUS, TUR], by: -0.08}
       - shift: {affinity: [RUS, USA], by: -0.08}
       - shift: {affinity: [RUS, AFG], by: -0.08}
@@ -700,7 +703,7 @@ events:
     title: "Russia gets a base at Gyumri in Armenia"
     narrative: "Armenia granted Russia a base at Gyumri"
     at: 1995-03-16
-    if: "affinity(ARM, RUS) > 0"
+    if: "affinity(ARM, RUS) > 0 and orientation(ARM) < 0.5 and not disputed(ARM, RUS) and not at_war(ARM, RUS)"
     do:
       - base: {base: gyumri-before, state: close}
       - base: {base: gyumri, state: open}
@@ -710,7 +713,7 @@ events:
     title: "Russia gets a radar and a naval radio station in Belarus"
     in_article: false
     at: 1995-01-06
-    if: "affinity(BLR, RUS) > 0"
+    if: "affinity(BLR, RUS) > 0 and orientation(BLR) < 0.5 and not disputed(BLR, RUS) and not at_war(BLR, RUS)"
     do:
       - base: {base: hantsavichy, state: open}
     source: "states.yaml BLR (1995); day by background"
@@ -719,7 +722,9 @@ events:
     title: "Russia opens an air base at Kant in Kyrgyzstan"
     narrative: "Russia opened an air base at Kant in Kyrgyzstan"
     at: 2003-10-23
-    if: "member(KGZ, CSTO) and member(RUS, CSTO) and on_course(RUS)"
+    if: >-
+      member(KGZ, CSTO) and member(RUS, CSTO) and on_course(RUS) and orientation(KGZ) < 0.5 and not disputed(KGZ, RUS) and not
+      at_war(KGZ, RUS)
     do:
       - base: {base: kant, state: open}
     source: "ksor.yaml kant; agreement of 2003-09-22"
@@ -728,7 +733,7 @@ events:
     title: "The last Russian base in Georgia closes"
     in_article: false
     at: 2007-11-13
-    if: "base_open(georgian-bases)"
+    if: "base_open(georgian-bases) and orientation(GEO) > -0.1"
     do:
       - base: {base: georgian-bases, state: close}
     source: "states.yaml GEO (2007); day by background"
@@ -737,7 +742,7 @@ events:
     title: "Russia gives up its radar at Gabala in Azerbaijan"
     in_article: false
     at: 2012-12-10
-    if: "base_open(gabala)"
+    if: "base_open(gabala) and orientation(AZE) > -0.1"
     do:
       - base: {base: gabala, state: close}
     source: "states.yaml AZE (2012); day by background"

@@ -23,9 +23,11 @@ facts:
     condition: "not flag(canal-closed) and assigned(cuba-oil) + assigned(dominican-oil) > 0"
     wording: [Siberian ships leave the canal, Siberian hulls in the canal, A pilot in the Panama Canal, Siberian tankers pass]
   one-party:
-    condition: "not flag(cuba-opened) and not overthrown(CUB)"
+    condition: "not flag(cuba-opened) and not overthrown(CUB) and regime(CUB) == 'party'"
     wording: [the Party]
     except: [the draft]
   free-nicoya:
     condition: "present(NCY)"
     wording: ["Nicoya's commanders", Nicoya is gathering, over Nicoya, bands from Nicoya]
+  imperial-claim:   # tribute settles the dispute too, but makes no friends
+    condition: "disputed(IMC, SIB) or affinity(IMC, SIB) < 0"

@@ -148,3 +148,24 @@ def test_a_stable_democracy_loses_elections_unless_the_record_names_its_leaders(
                 victories += row.kind == kinds.E_REELECTED
                 defeats += row.kind == kinds.E_LEADER and row.detail == kinds.VOTED_OUT
     assert defeats == 0 if world == "real-timeline" else len(SEEDS) / 4 < defeats < victories
+
+
+@pytest.mark.parametrize(
+    ("world", "day", "effects", "baseless"),
+    [
+        ("real-timeline", "2007-11-01", "set: {orientation: GEO, to: -0.2}", "georgian_bases_close_2007 bucharest_2008"),
+        ("real-timeline", "2008-03-01", "join: {organisation: NATO, state: RUS}", "bucharest_2008"),
+        ("real-timeline", "2005-01-01", "leader: {state: RUS, name: Heir, born: 1960, how: died}", "putin_2012"),
+        ("real-timeline", "2016-07-15", "leader: {state: TUR, name: Heir, born: 1960, how: died}", "erdogan_2018"),
+        ("real-timeline", "2015-09-01", "war_effort: {state: RUS, engaged: 0.35}", "syria_2015"),
+        ("real-timeline", "2019-05-01", "crisis: {kind: aggression, target: RUS, by: USA}", "us_looks_for_a_base_2021"),
+        ("real-timeline", "2020-10-01", "set: {orientation: BLR, to: 1}", "brotherhood_2020"),
+        ("real-timeline", "2023-01-01", "set: {orientation: ARM, to: -0.6}", "eu_mission_2023"),
+        ("siberia", "2011-11-01", "settle: {between: [SIB, IMC]}, set: {affinity: [SIB, IMC], to: 0.5}", "emperor-vows"),
+    ],
+)
+def test_an_event_needs_its_political_premise(world: str, day: str, effects: str, baseless: str) -> None:
+    start = build(load_text(f"format: 7\nextends: {world}\nevents:\n  change: {{at: {day}, do: [{effects}]}}\n", "variant.yaml"))
+    changed = Chronicle(start, Run(start, SEEDS[1]).finish()[0].view(np.recarray), None)
+    before, after = ({name for _, name, _ in run.titled()} for run in (chronicles(world)[1], changed))
+    assert set(baseless.split()) <= before - after
