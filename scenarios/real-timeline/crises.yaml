@@ -694,7 +694,7 @@ events:
     title: "War over Nagorno-Karabakh"
     in_article: false
     at: 2020-09-27
-    if: "affinity(ARM, AZE) < 0.2"
+    if: 'affinity(ARM, AZE) < 0.2 and outcome(karabakh_1992_94) != "territory_lost"'
     crisis:
       kind: aggression
       target: ARM

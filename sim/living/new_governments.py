@@ -1,6 +1,6 @@
 """What a change of leader brings: a regime, an orientation, a calendar, and the answer of a patron that has been left."""
 
-from sim.compiler import rule
+from sim.compiler import rarely_called, rule
 from sim.living import coefficients
 from sim.living.course import follows_record, hold_democracy, leave_course, review_course
 from sim.living.governments import establishment
@@ -8,13 +8,15 @@ from sim.living.successions import schedule_election
 from sim.vocab import history, kinds
 from sim.vocab.arithmetic import clamp, share
 from sim.vocab.calendar import year_of
-from sim.world.alignment import estrangement, is_patron, lean
-from sim.world.chronicle import log_event
+from sim.world.alignment import estrangement, is_patron, lean, turn_from
+from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.lasting import shift_affinity_for_good
+from sim.world.memberships import set_status
 from sim.world.pools import open_decision
+from sim.world.queries import in_force, is_member
 from sim.world.rng import L_LEADER, derive_key, normal, random_uniform
 from sim.world.row_types import ChronicleRow, SettingRows, WorldRows
-from sim.world.succession import count_fall
+from sim.world.succession import count_fall, has_installed
 
 REGIME, ORIENTATION, SANCTION = 1, 2, 4
 """RNG steps."""
@@ -153,6 +155,20 @@ def answer_defection(world: WorldRows, setting: SettingRows, patron: int, state:
             decision.chosen_by = kinds.BY_JUDGEMENT
 
 
+@rarely_called
+@rule
+def break_with_allies(world: WorldRows, setting: SettingRows, state: int, backer: int) -> None:
+    """After a fall, freeze the seat of a government that defects from an alliance's leader, or that an outsider installed."""
+    for organisation in range(world.organisations.shape[0]):
+        group, seat = world.organisations[organisation], world.seats[organisation, state]
+        if group.kind == kinds.ALLIANCE and seat.status == kinds.MEMBER and group.leading != state:
+            is_imposed = backer >= 0 and has_installed(world, backer, state) and not is_member(world, organisation, backer)
+            if in_force(world, organisation) and (is_imposed or turn_from(world, setting, state, group.leading) >= 1.0):
+                seat.grievance, seat.moved_on = max(seat.grievance, setting.parameters[0].rupture_grievance), world.now[0].day
+                set_status(world, organisation, state, kinds.FROZEN, kinds.E_FROZE)
+                schedule_wakeup(world, world.now[0].day + 1)  # an office that it held falls vacant
+
+
 @rule
 def note_scripted_change(world: WorldRows, setting: SettingRows, state: int, event: int) -> None:
     """Note whether a scripted arrival or exit of a leader is the recorded one. `event` is -1 for a card's effect."""
@@ -178,6 +194,8 @@ def note_leader(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> No
         government.on_record = 0
         succeed(world, setting, state, row.detail, row.whom)
     review_course(world, setting, state)
+    if government.last_fall == world.now[0].day and world.states[state].played == 0:
+        break_with_allies(world, setting, state, row.whom)
     if government.on_course == 1:
         return
     if row.detail == kinds.NO_EXIT and government.regime_set_on == world.now[0].day:

@@ -181,3 +181,11 @@ def test_members_resent_a_leader_that_invades_one_of_them():
     until(run := Run(start, 1), "2016-02-01")
     seats = run.space.world.seats[start.names.organisation("CSTO")]
     assert seats["grievance"][start.names.state("BLR")] > 0.25 > seats["opinion"][start.names.state("KAZ")]
+
+
+@pytest.mark.parametrize(("turn", "status"), [(1.0, kinds.FROZEN), (0.1, kinds.MEMBER), (-1.0, kinds.MEMBER)])
+def test_a_revolution_breaks_with_the_alliance_only_if_it_defects(turn, status):
+    leader = {"leader": {"state": "BLR", "name": "Heir", "how": "ousted"}}
+    start = variant(change("2020-08-25", leader, {"shift": {"orientation": "BLR", "by": turn}}))
+    until(run := Run(start, 1), "2020-08-30")
+    assert run.space.world.seats["status"][start.names.organisation("CSTO"), start.names.state("BLR")] == status
