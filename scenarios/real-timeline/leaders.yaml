@@ -11,7 +11,7 @@
 # leaders.
 # Years of birth that Archigos lacks, and the Russian spellings, are by background.
 
-flags: {putin-waits: false}   # he returns in 2012 only if it was he who handed over in 2008
+flags: {putin-replaced: false}   # he does not return in 2012 if another handed over in 2008
 
 events:
 
@@ -299,7 +299,7 @@ events:
     at: 2008-05-07
     if: "on_course(RUS)"
     do:
-      - {set: {flag: putin-waits, to: true}, if: "recorded_leader(RUS)"}
+      - {set: {flag: putin-replaced, to: true}, if: "not recorded_leader(RUS)"}
       - leader: {state: RUS, stability: 0, born: 1965, name: Dmitry Medvedev}
     source: "regimes.yaml RUS leaders"
 
@@ -365,7 +365,7 @@ events:
     plain_title: "Vladimir Putin begins a term as president of Russia, after an election and a winter of protests"
     occurs: conditioned
     at: 2012-05-07
-    if: "on_course(RUS) and flag(putin-waits)"
+    if: "on_course(RUS) and not flag(putin-replaced)"
     do:
       - leader: {state: RUS, stability: -0.02, born: 1952, name: Vladimir Putin}
       - shift: {affinity: [RUS, USA], by: -0.05}

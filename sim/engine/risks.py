@@ -16,7 +16,7 @@ def write_attack_inputs(world: WorldRows, setting: SettingRows, attacker: int, t
     """Write what the parameters act on in the attack that has just been assessed."""
     situation = world.situation[0]
     row.force, row.turn = attack_chance(situation, setting, history.FORCE), distance_turned(world, setting, target, attacker)
-    row.resentment = resentment(world, setting, attacker, target) if is_patron(setting, attacker) else 0.0
+    row.resentment = resentment(world, setting, attacker) if is_patron(setting, attacker) else 0.0
     row.gravity, row.tension, row.power_share = situation.gravity, situation.tension, situation.power_share
     row.heat, row.allies_share, row.belief = situation.heat, situation.allies_share, situation.belief
 

@@ -44,21 +44,21 @@ def turn_from(world: WorldRows, setting: SettingRows, state: int, patron: int) -
 
 
 @rule
-def resentment(world: WorldRows, setting: SettingRows, patron: int, state: int) -> float:
-    """Return how much a patron resents a state's full turn, from 0 to 1: its hostility to its rival times its autocracy.
+def resentment(world: WorldRows, setting: SettingRows, patron: int) -> float:
+    """Return how much a patron resents a full turn, from 0 to 1: its hostility to its rival times its autocracy.
 
-    A turn costs it nothing while that rival is its ally, and half as much while the state still is.
+    A turn costs it nothing while that rival is its ally.
     """
     first, second = setting.history[0].first_patron, setting.history[0].second_patron
     hostility = 0.0 if allied(world, first, second) else share(-world.pairs[first, second].affinity)
-    return hostility * (1.0 - world.states[patron].democracy) * (0.5 if allied(world, patron, state) else 1.0)
+    return hostility * (1.0 - world.states[patron].democracy)
 
 
 @rule
 def estrangement(world: WorldRows, setting: SettingRows, patron: int, state: int) -> float:
     """Return how much a patron resents a state's turn, from 0 to 1."""
     turn = turn_from(world, setting, state, patron)
-    return turn * resentment(world, setting, patron, state) if turn > 0.0 else 0.0
+    return turn * resentment(world, setting, patron) if turn > 0.0 else 0.0
 
 
 @rule
