@@ -97,6 +97,7 @@ def _states(small: Small) -> None:
     states["population"] = 10e6
     states["gdp"] = 50e9
     states["active_military"] = 50_000.0
+    small.world.transfers["factor"] = 1.0
     if "RUS" in small.states:
         states["active_military"][small.state("RUS")] = 900_000.0
     for field in ("democracy", "stability", "readiness", "legitimacy", "reputation"):

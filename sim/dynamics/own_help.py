@@ -17,22 +17,20 @@ from sim.world.military.belligerents import fighters_sent
 from sim.world.pools import close_decision, crisis_slot
 from sim.world.row_types import SettingRows, WorldRows
 
-SUPERIORITY = 1.5
-"""The odds that a patron wants for its side. An even match only stops an invader where it stands."""
 WORTH_ADDING = 0.5
 """The least reinforcement that a patron sends on its own, relative to its contingent in the council's force."""
 
 
 @rule
 def troops_to_add(world: WorldRows, setting: SettingRows, crisis: int, patron: int) -> float:
-    """Return the troops that the defence lacks to drive the attacker out, as far as the patron can spare and carry them.
+    """Return the troops that the defence lacks to match the attacker, as far as the patron can spare and carry them.
 
     A patron that has sent nobody yet aims at least at as many as the attacker has, up to a full collective force. The result is 0
     if it is too few to send.
     """
     p, record = setting.parameters[0], world.crises[crisis]
     holder, challenger = world.theatre_sides[record.theatre, HOLDER], world.theatre_sides[record.theatre, CHALLENGER]
-    sent, lacking = fighters_sent(world, record, patron)[0], SUPERIORITY * challenger.power - holder.power
+    sent, lacking = fighters_sent(world, record, patron)[0], challenger.power - holder.power
     if sent <= 0.0:
         lacking = max(lacking, min(challenger.start, p.planned_collective_defence * record.intensity))
     for state in range(world.states.shape[0]):

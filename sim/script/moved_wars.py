@@ -6,7 +6,7 @@ as much, for the record shows that the reference alone was not enough.
 """
 
 from sim.compiler import rarely_called, rule
-from sim.living.attack import assess, assess_allies, attack_chance, means_for, most_chance_of
+from sim.living.attack import assess, assess_allies, attack_chance, means_for
 from sim.living.outbreaks import may_attack
 from sim.living.reference import reference_of_attack, reference_of_recorded
 from sim.script.due_days import make_due
@@ -49,7 +49,7 @@ def reaches_threshold(world: WorldRows, setting: SettingRows, event: int) -> boo
     undeterred = means * attack_chance(world.situation[0], setting, history.WAR)
     if undeterred > threshold and setting.script[event].at > today:
         threshold += reference_of_attack(world, setting, attacker, target)[1]
-    if undeterred <= threshold or draw_of(world, setting, event) >= most_chance_of(world, setting, event):
+    if undeterred <= threshold or draw_of(world, setting, event) >= means:
         return False
     assess_allies(world, setting, attacker, target, dispute, event=event)
     return means * attack_chance(world.situation[0], setting, history.WAR) > threshold

@@ -63,7 +63,7 @@ def guards_needed(world: WorldRows, setting: SettingRows, theatre: int, side: in
 
 
 @rule
-def stand_party_down(world: WorldRows, setting: SettingRows, theatre: int, side: int, engaged_before: float) -> None:
+def stand_party_down(world: WorldRows, setting: SettingRows, theatre: int, side: int, crisis: CrisisRow) -> None:
     """Apply the end of a war to one party. An invader that was thrown back pays at home, as a state that cedes land does."""
     p, contest = setting.parameters[0], world.theatres[theatre]
     own, enemy = world.theatre_sides[theatre, side], world.theatre_sides[theatre, 1 - side]
@@ -72,11 +72,13 @@ def stand_party_down(world: WorldRows, setting: SettingRows, theatre: int, side:
         return
     defeat = weight_of_defeat(contest.outcome, side, own.start, state.active_military)
     losses = share(ratio(own.lost, HEAVY * state.active_military))  # a victory can cost as much
-    state.defeat = max(state.defeat, max(defeat, losses))
+    is_free = world.now[0].day > setting.history[0].record_until  # or the record says which wars follow its wars and turns
+    if is_free or not is_in_record(setting, crisis):
+        state.defeat = max(state.defeat, max(defeat, losses))
+    engaged_before = crisis.target_away if side == words.HOLDER else crisis.aggressor_away
     state.demobilising = max(state.demobilising, state.engaged - engaged_before)
     if contest.outcome != words.GOVERNMENT_FALLEN and not has_installed(world, enemy.state, own.state):
         post_guards(world, own.state, enemy.state, guards_needed(world, setting, theatre, side))
-    is_free = world.now[0].day > setting.history[0].record_until  # or the record says how many wars a turn brings
     if is_free and turn_from(world, setting, own.state, enemy.state) > 0.0:  # the patron has had its war over this turn
         world.governments[own.state].usual_lean = lean(world, setting, own.state)
     if side == words.CHALLENGER and contest.ends == words.RUNNING:
@@ -121,8 +123,8 @@ def stand_armies_down(world: WorldRows, setting: SettingRows, theatre: int, cris
         return
     is_as_recorded = is_in_record(setting, crisis) and world.theatres[theatre].until <= world.now[0].day + 1
     if not is_as_recorded and not is_part_of_larger_war(world, crisis):
-        stand_party_down(world, setting, theatre, words.HOLDER, crisis.target_away)
-        stand_party_down(world, setting, theatre, words.CHALLENGER, crisis.aggressor_away)
+        stand_party_down(world, setting, theatre, words.HOLDER, crisis)
+        stand_party_down(world, setting, theatre, words.CHALLENGER, crisis)
         stand_allies_down(world, setting, theatre, crisis)
         if is_positional(world, theatre) and world.theatres[theatre].outcome in (words.FROZEN_LINE, words.SETTLED):
             remember_deadlock(world, setting, crisis)

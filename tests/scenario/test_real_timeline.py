@@ -50,7 +50,8 @@ def decisions() -> dict[str, dict]:
 
 def effects(event: EventEntry) -> list[tuple[str, dict]]:
     """The effects of an event as (key, what stands under it)."""
-    return [pair for effect in event.do for pair in effect.model_dump(exclude_unset=True, by_alias=True).items()]
+    pairs = (pair for effect in event.do for pair in effect.model_dump(exclude_unset=True, by_alias=True).items())
+    return [(key, body) for key, body in pairs if key != "if"]
 
 
 def test_it_loads_without_a_word_of_complaint(loaded: LoadedScenario) -> None:

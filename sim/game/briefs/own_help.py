@@ -12,7 +12,7 @@ from sim.vocab import kinds
 NOT_ASKED, NOT_SENT, TOO_FEW, LAPSED = translatable((
     "{enemy} has invaded {state}, which has not asked {organisation} for troops.",
     "{enemy} has invaded {state}, and {organisation} sends no troops.",
-    "{enemy} has invaded {state}, and the force of {organisation} is too small to drive it out.",
+    "{enemy} has invaded {state}, and the force of {organisation} is too small to match it.",
     "The mandate of {organisation} in {state} has lapsed, and the war with {enemy} goes on.",
 ))  # fmt: skip
 

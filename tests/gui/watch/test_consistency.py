@@ -159,7 +159,7 @@ def test_remembered_troops_were_seen_to_be_sent(world):
 
 
 def test_an_invasion_gets_a_scene_and_unopposed_aid_a_line():
-    history = History(Setup("siberia", 859), like=featured("siberia")[0])
+    history = History(Setup("siberia", 13), like=featured("siberia")[0])
     assert [one.asked for one in history.episodes if one.kind == kinds.AGGRESSION] == [kinds.STATEMENT]
     assert kinds.MATERIAL_AID in {one.asked for one in history.folded} - {one.asked for one in history.episodes}
     assert any(line.endswith("The allies send aid.") for line in lines_of(featured("preserved-ussr")[1]))
