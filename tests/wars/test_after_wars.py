@@ -159,14 +159,16 @@ def invasion(day, by, target, men):
     return {"at": day, "crisis": {"kind": "aggression", "target": target, "by": by, "men": men}}
 
 
-def test_a_patron_stays_on_a_frozen_line_and_keeps_troops_ready():
+def test_a_patron_stays_on_a_frozen_line_for_its_mandate_and_keeps_troops_ready():
     start, frozen = variant(invasion("2012-05-01", "TUR", "ARM", 100_000)), 0
     for seed in range(15):
         until(run := Run(start, seed), "2012-09-01")
         world = run.space.world
         if world.events["outcome"][start.names.event("x0")] == words.FROZEN_LINE:
             russia = world.states[start.names.state("RUS")]
-            frozen += russia["engaged"] > 0.2 and russia["troops_abroad"] > 10_000
+            (force, *_) = world.deployments[world.deployments["event"] == start.names.event("x0")]
+            assert russia["engaged"] > 0.2 and force["leaves"] >= min(force["mandate_until"], run.day), seed
+            frozen += 1
     assert frozen >= 5
 
 
