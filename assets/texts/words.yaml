@@ -5,7 +5,7 @@ Card: "A matter that needs your answer. Up to {cards} are dealt on the first of 
 Goal: "Something to achieve by a deadline, or to preserve until then. Your score is the weighted share that you reach. A fall loses the open ones."
 Threat: "The risk of an invasion or a rising within a year, with any fighting under way. A reading of 50 is a risk of {middle_risk}."
 Home: "Your hold on power. It falls as the risk of losing office within a year grows. At 50 that risk is {middle_risk}."
-Election: "A democracy votes at the end of each term, and earlier if discontent is deep. On its recorded course it can lose only an early vote."
+Election: "A democracy votes at the end of each term, and earlier if discontent is deep. On your recorded course you can lose only an early vote."
 Recorded course: "A state repeats its real leaders and upheavals until its regime, a fall or a turn between the powers differs, or it follows a patron that has left its own course. Time alone changes nothing."
 Recorded war: "A real war comes if its causes are there. It may come earlier or later than it did, or never."
 Estrangement: "A state's turn from a great power to its rival. An autocratic power may answer with a trade ban or with force."

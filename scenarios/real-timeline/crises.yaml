@@ -341,7 +341,7 @@ events:
     title: "War of Russia and Georgia over South Ossetia"
     in_article: false
     at: 2008-08-07
-    if: "affinity(RUS, GEO) < 0.2 and not member(GEO, CSTO)"
+    if: "affinity(RUS, GEO) < 0.2 and not member(GEO, CSTO) and fired(saakashvili_2004)"
     crisis:
       kind: aggression
       target: RUS

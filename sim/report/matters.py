@@ -271,8 +271,8 @@ class MatterGrouper:
                 self.add(row.copy()).is_folded = True
         if row.kind == kinds.E_OUTCOME and ended.detail == kinds.AGGRESSION:
             return is_absorbed
-        told = [one.rows[0] for one in self.today(row, kinds.E_OUTCOME)] if ended.detail == kinds.BORDER_CLASH else []
-        return bool(others) or any({int(one.who), int(one.whom)} == both for one in told)
+        reported = [one.rows[0] for one in self.today(row, kinds.E_OUTCOME)] if ended.detail == kinds.BORDER_CLASH else []
+        return bool(others) or any({int(one.who), int(one.whom)} == both for one in reported)
 
     def today(self, row: np.record, kind: int) -> list[Matter]:
         """Return the matters of the row's day and organisation that began with a row of this kind."""

@@ -10,6 +10,7 @@ from sim.theatre.setup import own_skill
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import clamp, log, ratio, share
+from sim.vocab.calendar import WEEK
 from sim.world.alignment import lean, turn_from
 from sim.world.crises.origin import is_in_record
 from sim.world.disputes import dispute_between
@@ -38,6 +39,14 @@ def is_part_of_larger_war(world: WorldRows, crisis: CrisisRow) -> bool:
             if enemy_of(world, other, crisis.target) == crisis.aggressor:
                 return True
     return False
+
+
+@rule
+def result_in_field(world: WorldRows, theatre: int) -> int:
+    """Return a war's outcome as its armies see it: an invader that settles while it is being pushed back has been defeated."""
+    contest = world.theatres[theatre]
+    is_driven_out = contest.outcome == words.SETTLED and world.now[0].day - contest.regained_on < WEEK
+    return words.HELD_OUT if is_driven_out else contest.outcome
 
 
 @rule
@@ -70,7 +79,7 @@ def stand_party_down(world: WorldRows, setting: SettingRows, theatre: int, side:
     state = world.states[own.state]
     if state.present == 0:
         return
-    defeat = weight_of_defeat(contest.outcome, side, own.start, state.active_military)
+    defeat = weight_of_defeat(result_in_field(world, theatre), side, own.start, state.active_military)
     losses = share(ratio(own.lost, HEAVY * state.active_military))  # a victory can cost as much
     is_free = world.now[0].day > setting.history[0].record_until  # or the record says which wars follow its wars and turns
     if is_free or not is_in_record(setting, crisis):
@@ -97,7 +106,7 @@ def stand_allies_down(world: WorldRows, setting: SettingRows, theatre: int, cris
         troops, enemy = fighters_sent(world, crisis, index)
         if troops > 0.0:
             state, side = world.states[index], words.HOLDER if enemy == crisis.aggressor else words.CHALLENGER
-            defeat = weight_of_defeat(world.theatres[theatre].outcome, side, troops, state.active_military)
+            defeat = weight_of_defeat(result_in_field(world, theatre), side, troops, state.active_military)
             state.defeat = max(state.defeat, defeat)
             if index == patron and side == words.HOLDER:
                 needed = ratio(guards_needed(world, setting, theatre, side), state.active_military)

@@ -11,6 +11,7 @@ from sim.theatre.front.peace import imposed_end
 from sim.theatre.outcome import count_places
 from sim.theatre.positional_war import note_fallen_places
 from sim.theatre.recorded_end import review_recorded_end
+from sim.theatre.second_front import break_off_other_wars
 from sim.theatre.setbacks import lose_security, record_setbacks
 from sim.theatre.setup import has_places, open_theatre
 from sim.theatre.step import simulate_step
@@ -111,6 +112,7 @@ def open_theatres(world, setting):
         if record.stage == kinds.CRISIS_OPEN and record.theatre < 0 and record.opened == world.now[0].day:
             if has_places(record.kind):
                 record.theatre = open_theatre(world, setting, record)
+                break_off_other_wars(world, setting, record)
                 for force in range(world.now[0].deployments_used):
                     deployment = world.deployments[force]
                     if deployment.serial > 0 and deployment.stage == kinds.IN_PLACE and deployment.crisis == 0:

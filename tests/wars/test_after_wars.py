@@ -191,3 +191,29 @@ def test_a_revolution_breaks_with_the_alliance_only_if_it_defects(turn, status):
     start = variant(change("2020-08-25", leader, {"shift": {"orientation": "BLR", "by": turn}}))
     until(run := Run(start, 1), "2020-08-30")
     assert run.space.world.seats["status"][start.names.organisation("CSTO"), start.names.state("BLR")] == status
+
+
+@pytest.mark.parametrize(("men", "is_broken_off"), [(500_000, True), (10_000, False)])
+def test_an_invaded_state_breaks_off_its_war_abroad_only_if_it_needs_those_troops(men, is_broken_off):
+    start = variant(invasion("2023-05-01", "CHN", "RUS", men), start="2023-03-01")
+    until(run := Run(start, 1), "2023-07-01")
+    outcome = run.space.world.events["outcome"][start.names.event("ukraine_2022")]
+    assert outcome == (words.FROZEN_LINE if is_broken_off else words.RUNNING)
+
+
+def test_an_invader_that_settles_in_retreat_has_been_defeated():
+    start, settled = variant(invasion("2012-05-01", "GEO", "RUS", 20_000)), 0
+    for seed in range(60):
+        until(run := Run(start, seed), "2012-08-01")
+        settled += run.space.world.events["outcome"][start.names.event("x0")] == words.SETTLED
+        assert run.space.world.states["defeat"][start.names.state("GEO")] > 0.5, seed
+    assert settled
+
+
+@pytest.mark.parametrize(("by", "least", "most"), [("-60%", 0, 18), ("-5%", 27, 30)], ids=["ruin", "placebo"])
+def test_a_ruined_economy_makes_a_recorded_war_less_likely(by, least, most):
+    start, on_time = variant(change("2021-06-01", {"shift": {"gdp": "RUS", "by": by}})), 0
+    for seed in range(30):
+        until(run := Run(start, seed), "2022-06-01")
+        on_time += run.space.world.events["fired"][start.names.event("ukraine_2022")]
+    assert least <= on_time <= most
