@@ -202,12 +202,14 @@ def test_an_invaded_state_breaks_off_its_war_abroad_only_if_it_needs_those_troop
 
 
 def test_an_invader_that_settles_in_retreat_has_been_defeated():
-    start, settled = variant(invasion("2012-05-01", "GEO", "RUS", 20_000)), 0
-    for seed in range(60):
-        until(run := Run(start, seed), "2012-08-01")
-        settled += run.space.world.events["outcome"][start.names.event("x0")] == words.SETTLED
-        assert run.space.world.states["defeat"][start.names.state("GEO")] > 0.5, seed
-    assert settled
+    retreats = 0
+    for war, row in ended_wars():
+        run = war.run()
+        world, invader = run.space.world, run.space.world.states[war.attacker]
+        if world.theatres["outcome"][row] == words.SETTLED and run.day - world.theatres["regained_on"][row] < 7:
+            assert invader["defeat"] >= world.theatre_sides["start"][row, words.CHALLENGER] / invader["active_military"], war
+            retreats += 1
+    assert retreats >= 3
 
 
 @pytest.mark.parametrize(("by", "least", "most"), [("-60%", 0, 18), ("-5%", 27, 30)], ids=["ruin", "placebo"])
