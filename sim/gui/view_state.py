@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING, Any
 
 from sim.game.session import Game
-from sim.game.turns.questions import VOTE, WAR_KINDS, Turn
+from sim.game.turns.questions import VOTE, WINDOW_KINDS, Turn
 from sim.game.turns.schedule import Schedule
 from sim.gui.date_format import translate_refusal
 from sim.gui.i18n import translate
@@ -39,10 +39,8 @@ class View(SavingState):
         self.wish_centre: str | None = None
         self.asked: Turn | None = None
         """The turn, or the motion, for which the map is to give way to the council scene."""
-        self.schedule = Schedule(game)
+        self.schedule = Schedule(game, WINDOW_KINDS)
         """Decides who is asked what, and when."""
-        self.commands_fights = True
-        """Whether the schedule puts the turns of every fight, as a new one does (`follow_settings`)."""
 
     # -- panels -------------------------------------------------------------------------------------------------------
     def open(self, panel: str, shown: Any = None) -> None:
@@ -66,11 +64,8 @@ class View(SavingState):
     # -- turns --------------------------------------------------------------------------------------------------------
 
     def follow_settings(self) -> None:
-        """Ask about reserves and terms, unless the player has chosen to command every fight."""
-        commands = self.app.settings.nightly_orders
-        if commands != self.commands_fights:
-            ask, self.commands_fights = self.schedule.ask, commands
-            self.schedule.ask = ask.difference(WAR_KINDS) if commands else ask.union(WAR_KINDS)
+        """Ask at every turn of a fight if the player wants that, and otherwise at its turning points."""
+        self.schedule.wars.asks_every_turn = self.app.settings.nightly_orders
 
     def present(self, turn: Turn) -> None:
         """Ask for the council scene with one of the current player's decisions or votes, even if it is not due."""

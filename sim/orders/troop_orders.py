@@ -175,6 +175,14 @@ def side_of(space: StateBuffer, theatre: int, state: int) -> int:
     return leaders.index(state) if state in leaders else -1
 
 
+def side_seen_by(space: StateBuffer, slot: int, state: int) -> int:
+    """Return the side whose plans a state knows: the one that it leads or has troops with, else the holder's."""
+    led, mine = side_of(space, slot, state), commands_of(space, slot, state)
+    if led >= 0:
+        return led
+    return int(mine != [] and space.world.formations["side"][slot, mine[0]] == words.CHALLENGER)
+
+
 def check_reserves(space: StateBuffer, theatre: int, state: int, men: float) -> Refusal | None:
     """Refuse reinforcement by a state that leads neither side, or beyond its reserves."""
     side = side_of(space, theatre, state)

@@ -9,6 +9,8 @@ from typing import Annotated
 import numpy as np
 
 from sim.compiler import entry, rule
+from sim.theatre.axes import is_besieged
+from sim.theatre.battle import present
 from sim.theatre.briefing import move_guests_alone
 from sim.theatre.commands import enlist, hold_fire, leave_to_staff
 from sim.theatre.consequences import final_status
@@ -22,6 +24,7 @@ from sim.theatre.step import simulate_step
 from sim.theatre.turn import next_fighting
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio
+from sim.vocab.calendar import NEVER
 from sim.world.layout import Setting, World
 from sim.world.rng import L_COURSE, derive_key, partial_key, uniform_for_key
 
@@ -29,7 +32,8 @@ Seen = Annotated[np.ndarray, "f8[2]"]
 SEEN = (
     "outcome", "days", "dead", "civilians", "own_dead", "lost", "target", "soon", "ground",
     "place0", "place1", "place2", "place3", "place4", "kept", "left0", "left1", "left2", "left3", "left4", "turns", "security",
-    "ousted",
+    "ousted", "relieved", *(f"{name}{index}" for name in ("reached", "fell", "deepest") for index in range(words.PLACES)),
+    *(f"lost{index}" for index in range(words.FIRST[2], words.FIRST[3])),
 )  # fmt: skip
 """The result columns of one rollout.
 
@@ -42,9 +46,15 @@ SEEN = (
 - turns: the turns fought by then, in all.
 - security: the factor on the holder's security, if it follows a calendar.
 - ousted: the chance that the outcome costs the holder's leader the office.
+- relieved: the days until half of the allied troops that were sent stand at their posts.
+- reached0 to fell4: the days until the challenger stands before each location, and until it holds it. `NEVER` if it does not.
+- deepest0 to deepest4: on a front, the largest share of each sector that the challenger holds from now on.
+- lost6 to lost9: the losses of each allied formation, in the whole fight.
 """
 PLACE, KEPT, LEFT, TURNS, SECURITY, OUSTED = 9, 14, 15, 20, 21, 22
 """Column indices of `place0`, `kept`, `left0`, `turns`, `security` and `ousted`."""
+RELIEVED, REACHED, FELL, DEEPEST, GUESTS_LOST = 23, 24, 29, 34, 39
+"""Those of `relieved`, `reached0`, `fell0`, `deepest0` and `lost6`."""
 DRAW_REPORT, GUESSED = 60, 9998
 """RNG index for whether a report is correct, and the turn number that keys it, which no crisis reaches."""
 
@@ -120,6 +130,27 @@ def settle_places(world, theatre):
         place.gained, place.status = share_taken(world.theatres[theatre], place, status), status
 
 
+@rule
+def note_course(world: World, theatre: int, seen: Seen, run: int, days: float) -> None:
+    """Update a rollout's columns from `relieved` on, after a step so many days ahead."""
+    for index in range(words.PLACES):
+        place = world.theatre_places[theatre, index]
+        if is_besieged(place):
+            seen[run, REACHED + index] = min(seen[run, REACHED + index], days)
+        if place.status == words.LOST:
+            seen[run, FELL + index] = min(seen[run, FELL + index], days)
+        seen[run, DEEPEST + index] = max(seen[run, DEEPEST + index], place.gained)
+    sent, posted = 0.0, 0.0
+    for index in range(words.FIRST[3] - words.FIRST[2]):
+        guest = world.formations[theatre, words.FIRST[2] + index]
+        seen[run, GUESTS_LOST + index] = max(seen[run, GUESTS_LOST + index], guest.lost)
+        if guest.deployment > 0 and guest.opposes == 0:
+            sent += guest.men
+            posted += present(guest) if guest.arrives <= world.now[0].day and guest.stood == guest.place else 0.0
+    if posted > 0.5 * sent:
+        seen[run, RELIEVED] = min(seen[run, RELIEVED], days)
+
+
 @entry
 def look_ahead(
     world: World, setting: Setting, theatre: int, side: int, first: int, longest: int, fog: float, offers: int, joining: Seen,
@@ -153,10 +184,13 @@ def look_ahead(
         now.day = max(today, next_fighting(contest))
         first_turn, joined = contest.turn, 0
         seen[run, 8] = -1.0
+        for column in range(RELIEVED, seen.shape[1]):
+            seen[run, column] = float(NEVER) if column < DEEPEST else 0.0
         while contest.outcome == words.RUNNING and now.day - today < longest:
             prepare_turn(world, setting, theatre, offers, joining, since=joined, until=now.day - today)
             joined = now.day - today + 1
             simulate_step(world, setting, theatre, seed)
+            note_course(world, theatre, seen, run, days=float(now.day - today))
             now.day, turns = next_fighting(contest), max(1, contest.turn - first_turn)
             if turns == 1:
                 for index in range(words.PLACES):

@@ -2,12 +2,14 @@
 
 import re
 
+import numpy as np
 import pygame
 import pytest
 from gui.stage import Stage
 
 from sim.game.turns.questions import PASS
 from sim.gui.kit.painter import CUT
+from sim.gui.map.render import Picture
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.scene import backdrop
 
@@ -28,10 +30,15 @@ def assert_readable(stage):
     assert not [notes[i].text for i, a in enumerate(cores) for b in cores[:i] if a.common(b).w and a.common(b).h]
 
 
+def blank_map(view, camera, density):
+    size = camera.wide, camera.high
+    return Picture(camera, view.ground, pygame.Surface(size), np.zeros(size, np.int16))
+
+
 @pytest.fixture(autouse=True)
 def blank_maps(monkeypatch, tmp_path):
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
-    monkeypatch.setattr(backdrop, "render_view", lambda view, camera, density: pygame.Surface((camera.wide, camera.high)))
+    monkeypatch.setattr(backdrop, "render_view", blank_map)
 
 
 def skip_background_work(monkeypatch):

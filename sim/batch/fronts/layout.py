@@ -50,7 +50,7 @@ def _describe(start: Start, fight: Fight) -> Data:
     if len(points) > 1 and (points == points[0]).all():
         return front | _diagram(places)
     firsts = [index for index, place in enumerate(places) if place["behind"] < 0 and place["is_sought"]]
-    entries = {index: entry for index in firsts if (entry := _entry(scenario, atlas, sides, fight, index)) is not None}
+    entries = {index: entry for index in firsts if (entry := road_start(scenario, atlas, sides, fight, index)) is not None}
     frame = Frame(np.array([*points, *entries.values()]))
     exact, rings = frame.project(points), rings_by_holder(frame, atlas, holders)
     home = frame.project(unwrapped([capital_coordinates(scenario.states[fight.origin or fight.country])]))[0]
@@ -112,7 +112,7 @@ def _direction(vector: np.ndarray) -> np.ndarray:
     return vector / length if length > 1e-6 else np.array([1.0, 0.0])
 
 
-def _entry(scenario: Scenario, atlas: Atlas, sides: np.ndarray, fight: Fight, index: int) -> np.ndarray | None:
+def road_start(scenario: Scenario, atlas: Atlas, sides: np.ndarray, fight: Fight, index: int) -> np.ndarray | None:
     """Return where the road to a first place begins, or None if nothing tells.
 
     That is at the enemy's border, or else at the coast or border to which an approach was measured, or else towards its capital.

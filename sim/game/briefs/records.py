@@ -87,7 +87,6 @@ class Brief(NamedTuple):
         picture: The name of its illustration, if not that of its crisis, card or council.
         about: The id of the state that the map shows, if it has no crisis or card; "" for the whole alliance.
         quote: What the speaker of its card says, which is shown if there is room.
-        front: The places that are fought over, each with its name, its longitude and latitude, and how it stands.
     """
 
     kicker: str
@@ -107,4 +106,3 @@ class Brief(NamedTuple):
     picture: str = ""
     about: str = ""
     quote: str = ""
-    front: tuple[tuple[str, tuple[float, float], Stand], ...] = ()

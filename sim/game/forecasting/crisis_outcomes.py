@@ -17,7 +17,7 @@ from sim.game.core.protocols import Played
 from sim.game.core.standing_orders import standing_offers
 from sim.game.forecasting.hidden_information import fork_rng_key, fork_without_script, seeds_of
 from sim.orders.prices import open_crisis_index, rows_of
-from sim.orders.troop_orders import commands_of, side_of, theatre_of
+from sim.orders.troop_orders import side_seen_by, theatre_of
 from sim.theatre.briefing import brief
 from sim.theatre.commands import obey
 from sim.theatre.order_preview import SEEN, look_ahead
@@ -202,11 +202,3 @@ class Fight(NamedTuple):
         mediation = fork.world.theatres["mediation"]
         mediation[slot] = min(1.0, float(mediation[slot]) + float(self.setting.parameters["mediation_effect"][0]))
         return self._replace(space=fork)
-
-
-def side_seen_by(space: StateBuffer, slot: int, state: int) -> int:
-    """Return the side whose plans a state knows: the one that it leads or has troops with, else the holder's."""
-    led, mine = side_of(space, slot, state), commands_of(space, slot, state)
-    if led >= 0:
-        return led
-    return int(mine != [] and space.world.formations["side"][slot, mine[0]] == words.CHALLENGER)

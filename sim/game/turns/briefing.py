@@ -10,9 +10,10 @@ from sim.game.briefs.decisions import decision_brief
 from sim.game.briefs.goals import goal_effect, with_goals
 from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.votes import bearing_of, split_measures, vote_brief
-from sim.game.briefs.wars import fight_brief, war_brief
+from sim.game.briefs.war_plans import PlanWords
+from sim.game.briefs.wars import announced_appeal_brief
 from sim.game.diplomacy.available_orders import answer_order
-from sim.game.turns.questions import FIGHT, HAND, VOTE, Move, Turn
+from sim.game.turns.questions import HAND, PLAN, VOTE, Move, Turn
 from sim.game.turns.schedule import Schedule
 from sim.game.view.appeals import Appeals
 from sim.game.view.calendar import DECISIONS
@@ -42,12 +43,12 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
             return (brief,)
         plain, brief = decision_brief(schedule.game, decision), _with_sold_vote(seen.council, decision, brief)
         return (brief._replace(crisis=plain.crisis, organisation=plain.organisation, stands=plain.stands, note=plain.note),)
-    if turn.kind == FIGHT:
-        return (fight_brief(seen.wars, int(turn.subject)),)
-    if decision is None:
-        return (war_brief(seen.wars, turn.kind, int(turn.subject)),)
+    if turn.kind == PLAN:
+        return (PlanWords(schedule.wars.plans(turn)).brief(),)
+    if decision is None:  # the other questions of a fight are put only to programs
+        return ()
     if decision == seen.wars.appeal():
-        brief = war_brief(seen.wars, decision.kind, decision.subject)
+        brief = announced_appeal_brief(seen.wars, decision.subject)
         if isinstance(seen.calendar, Appeals):
             measure = kinds.INSTRUMENTS[schedule.game.setting.calendar_plan["measure"].item(0)]
             brief = own_appeal_brief(seen.calendar, brief, seen.wars.needs_ruling(decision.subject, measure))

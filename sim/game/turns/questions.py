@@ -18,6 +18,9 @@ WAR_KINDS = RESERVES, TERMS = "reserves", "terms"
 """The questions of a war whose turns are left to the General Staff. Beside them, `FIGHT` is put only to a player in command."""
 STAFF_KINDS = (HAND, CARD, DECISION, VOTE, *WAR_KINDS)
 """The kinds of question for a seat that gives no orders to units."""
+PLAN = "plan"
+"""The window's question at a turning point of a fight, in place of `FIGHT` and `WAR_KINDS`. It is no stable interface."""
+WINDOW_KINDS = (HAND, CARD, DECISION, VOTE, PLAN)
 
 PASS = "pass"
 """The id and category of the move that leaves the rest of a question to ministers or commanders."""

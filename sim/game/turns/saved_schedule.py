@@ -6,7 +6,7 @@ from pydantic import BaseModel, ValidationError
 
 from sim.game.session import Game
 from sim.game.storage.save_file import SaveError
-from sim.game.turns.questions import Turn
+from sim.game.turns.questions import PLAN, Turn
 from sim.game.turns.schedule import Schedule
 
 NOTE = "schedule"
@@ -41,7 +41,7 @@ def note_schedule(schedule: Schedule) -> None:
     """Write a schedule's memory into its game's notes."""
     fights, today = schedule.fights, schedule.game.day
     memory: dict[str, Any] = {
-        "ask": sorted(schedule.ask),
+        "ask": sorted(schedule.ask - {PLAN}),
         "closed": sorted((key for key in schedule.closed if key[1] >= today), key=repr),
         "worth": [item for item in schedule.worth.items() if item[0][1] >= today],
         "steadied": [],

@@ -11,8 +11,9 @@ from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import AN_ANSWER, AT_THE_DAY, Game
 from sim.game.turns.fights import Fights
 from sim.game.turns.positions import answer_by_position
-from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn
+from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, PLAN, TERMS, VOTE, WAR_KINDS, Turn
 from sim.game.turns.votes import is_grave, is_worth_asking
+from sim.game.turns.war_decisions import WarDecisions
 from sim.game.turns.wars import awaits_contingents, awaits_vote, due_question, renew_offer
 from sim.game.view.appeals import is_position
 from sim.game.view.calendar import DECISIONS, Calendar
@@ -32,10 +33,10 @@ class Schedule:
         Raises:
             ValueError: A kind is not one of `KINDS` or `WAR_KINDS`.
         """
-        if unknown := sorted(set(ask) - {*KINDS, *WAR_KINDS}):
+        if unknown := sorted(set(ask) - {*KINDS, *WAR_KINDS, PLAN}):
             raise ValueError(f"there is no kind of question {unknown[0]!r}; the kinds are {', '.join((*KINDS, *WAR_KINDS))}")
         self.game, self.ask = game, frozenset(ask)
-        self.fights = Fights(game)
+        self.fights, self.wars = Fights(game), WarDecisions(game)
         self.closed: set[tuple[int, int, Turn]] = set()
         """The turns that need no more input, as (branch, day, turn)."""
         self.closings = 0
@@ -43,14 +44,12 @@ class Schedule:
         self.worth: dict[tuple[int, int, Turn], bool] = {}
         """Whether a vote is put to its player. It is decided once a day, so that lobbying cannot take the question away."""
         self.early: Turn | None = None
-        """A card, a decision or a vote that its player wants to answer before it is due. It is put first."""
+        """A card, a decision, a vote or a plan that its player wants to answer before it is due. It is put first."""
         calendar = game.scenario.calendar
         self.routine_until = 0 if calendar is not None and calendar.brigade is not None else NEVER
         """The last day on which routine is put. After it, a player takes one position on every appeal, ministers keep the
         routine votes and refuse offers for them, and a war asks only where an answer would gain something. A calendar of appeals
         never puts routine."""
-        self.delegates_wars = False
-        """Whether ministers decide on reserves and terms in every fight in which the player has given no order."""
 
     @property
     def seats(self) -> tuple[str, ...]:
@@ -71,6 +70,8 @@ class Schedule:
         self.early = None if turn == self.early else self.early
         if turn.kind in WAR_KINDS:
             self.fights.asked.add(self._key(turn))
+        if turn.kind == PLAN:
+            self.wars.note_review(turn)
         if turn.kind == DECISION:  # it may be the answer to an offer, which the other player wants to know before voting
             for seat in self.seats:
                 self.closed -= {
@@ -91,13 +92,18 @@ class Schedule:
         if game.is_past or game.is_over:
             return
         seats = self.seats
-        if self.early is not None and (self.early.kind == CARD or self.decision_of(self.early) is not None):
-            yield self.early
+        early, plans = self.early, self._plans(seats)
+        if early is not None and (early.kind == CARD or early in plans or self.decision_of(early) is not None):
+            yield early
         yield from self._cards(seats)
         due = [one for seat in seats for one in game.waiting(seat) if one.deadline.toordinal() <= game.day]
         yield from self._decisions(sorted(due, key=lambda one: one.kind == VOTE))
         yield from self._war_questions(seats)
         yield from self.due_fights()
+        yield from filter(self.wars.is_due, plans)
+
+    def _plans(self, seats: tuple[str, ...]) -> list[Turn]:
+        return [turn._replace(kind=PLAN) for turn in self.fights.of_players(seats)] if PLAN in self.ask else []
 
     def _cards(self, seats: tuple[str, ...]) -> Iterator[Turn]:
         cabinets = [self.game.cabinets[seat] for seat in seats if seat in self.game.cabinets]
@@ -183,14 +189,14 @@ class Schedule:
                 self.close(turn)  # so that the other kind follows
 
     def _is_delegated(self, fight: Turn) -> bool:
-        """Return whether a fight asks nothing today: it is left to ministers, or a what-if's story comes first."""
+        """Return whether a fight asks nothing today, because a what-if's story comes first."""
         game, serial = self.game, int(fight.subject)
         is_story = game.setup.bookmark == ADDED_CRISIS and game.today <= game.scenario.bookmarks[ADDED_CRISIS].until
-        if not (self.delegates_wars or is_story) or own_commands(game, serial, fight.seat):
+        if not is_story or own_commands(game, serial, fight.seat):
             return False
         crises = game.space.world.crises
         is_other = not (crises["opened"][crises["serial"] == serial] == game.first_day).any()
-        return self.delegates_wars or is_other or game.day <= game.first_day + 1 or awaits_vote(game, serial)
+        return is_other or game.day <= game.first_day + 1 or awaits_vote(game, serial)
 
     def _has_choice(self, turn: Turn) -> bool:
         key = self._key(turn)
@@ -253,6 +259,8 @@ class Schedule:
             renew_offer(game, fight)
         if seats and not self.ask.isdisjoint((FIGHT, *WAR_KINDS)):
             until = min(until, max(game.day + 1, self.fights.next_day(seats)))
+        for turn in filter(self.wars.is_played, self._plans(seats)):
+            until = min(until, max(game.day + 1, self.wars.next_day(turn)))
 
         def watch(world: World) -> object:
             is_triggered = CARD in self.ask and any(cabinet.triggered for cabinet in cabinets)

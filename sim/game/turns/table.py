@@ -25,6 +25,7 @@ from sim.game.turns.questions import (
     HAND,
     KINDS,
     PASS,
+    PLAN,
     STAFF_KINDS,
     VOTE,
     WAR_KINDS,
@@ -36,6 +37,7 @@ from sim.game.turns.questions import (
 )
 from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
+from sim.game.turns.war_decisions import plan_moves
 from sim.game.view.appeals import is_position
 from sim.game.view.cards import Cards
 from sim.game.view.council import Council
@@ -52,7 +54,7 @@ PASSING = {
     HAND: Message("leave all unanswered cards to your ministers"), CARD: Message("leave the card to your ministers"),
     DECISION: Message("leave the decision to your ministers"), VOTE: Message("leave the vote to your ministers"),
     FIGHT: Message("end the turn; units without new orders follow their commanders' plan"),
-    **dict.fromkeys(WAR_KINDS, Message("give no new order")),
+    **dict.fromkeys(WAR_KINDS, Message("give no new order")), PLAN: Message("leave the whole fight to the General Staff"),
 }  # fmt: skip
 """What passing does, by kind of question."""
 
@@ -227,11 +229,11 @@ class Table:
         """Return what the schedule and its fights remember."""
         return [
             {name: copy(value) for name, value in vars(part).items() if isinstance(value, set | dict | str)}
-            for part in (self.schedule, self.schedule.fights)
+            for part in (self.schedule, self.schedule.fights, self.schedule.wars)
         ]
 
     def _set_memory(self, memory: list[dict[str, Any]]) -> None:
-        for part, values in zip((self.schedule, self.schedule.fights), memory, strict=True):
+        for part, values in zip((self.schedule, self.schedule.fights, self.schedule.wars), memory, strict=False):
             vars(part).update(values)
 
     def _put(self, turn: Turn) -> Question | None:
@@ -250,6 +252,9 @@ class Table:
         bargains = partial(
             moves.bargaining_moves, game, self.schedule.decision_of(turn) if turn.kind in (VOTE, DECISION) else None
         )
+        if turn.kind == PLAN:
+            bargains = partial(plan_moves, self.schedule.wars.plans(turn), of_units=True)
+            passing.make = partial(self.schedule.wars.leave_to_staff, turn)
         others, situation = partial(initiatives, game, turn.seat), partial(descriptions.situation, game, turn.seat)
         stakes = partial(describe_stakes, Council(game, turn.seat), int(turn.subject)) if turn.kind == VOTE else str
         briefs = partial(briefs_of, self.schedule, turn, card)
@@ -267,6 +272,10 @@ class Table:
                 cabinet.deal_cards()
             return moves.card_moves(cards, card), partial(descriptions.cards, cards, card)
         serial = int(turn.subject)
+        if turn.kind == PLAN:
+            war, field = self.schedule.wars.plans(turn), Fights(game, turn.seat).battlefield(serial)
+            has_choice = len(war.plans) > 1 or turn == self.schedule.early
+            return plan_moves(war) if has_choice else (), partial(fight_descriptions.describe_fight, field)
         if turn.kind == FIGHT:
             fights = Fights(game, turn.seat)
             field = fights.battlefield(serial)

@@ -5,7 +5,6 @@ from typing import NamedTuple
 from sim.game.battles.battle import next_turn
 from sim.game.battles.outlook import Outlook
 from sim.game.battles.worker import BattleEvaluator
-from sim.game.briefs.wars import last_turn_words
 from sim.game.session import Game
 from sim.game.turns.questions import FIGHT, Turn
 from sim.game.view.battlefield import Battlefield, Unit, likely_ends

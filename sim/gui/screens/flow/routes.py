@@ -30,15 +30,10 @@ def map_screen(app: App, game: Game, is_over_scene: bool = False) -> RunningGame
 def game_screen(app: App, game: Game, is_loaded: bool = False) -> RunningGameScreen:
     """Create the council scene for a game with players, or else its map. The caller puts it on the screen stack.
 
-    A game that `is_loaded` is asked today whatever it may have been saved at, even if that is routine. A short start that
-    begins here leaves its wars to ministers, and its saves remember that.
+    A game that `is_loaded` is asked today whatever it may have been saved at, even if that is routine.
     """
     if not game.seats.people:
         return map_screen(app, game)
     screen: RunningGameScreen = pkgutil.resolve_name(PLAY_SCREEN)(app, game)
     screen.view.schedule.routine_until = game.day if is_loaded else 0
-    calendar = game.scenario.calendar
-    if not is_loaded and game.branch.tip_day == game.first_day and calendar is not None and calendar.appeals:
-        game.notes["delegates_wars"] = [*game.seats.people] == [calendar.state]
-    screen.view.schedule.delegates_wars = bool(game.notes.get("delegates_wars"))
     return screen

@@ -44,16 +44,18 @@ def tile_in_view(ui: Ui) -> str:
     return next((id.removeprefix(PREFIX) for id in ids if id and id.startswith(PREFIX)), "")
 
 
-def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str], str], used: int) -> str:
-    """Draw some answers side by side, on a screen that has `used` words.
+def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str], str], used: int | None) -> str:
+    """Draw some answers side by side, on a screen that has `used` words. With None, no effect is dropped to save words.
 
     Returns:
         The id of the one that was pressed or whose number was typed, or "".
     """
-    used += sum(count_words(f"{tile.caption.title} {tile.caption.price}") for tile in tiles)
     wide, pressed = min(row.w, WIDEST * len(tiles)), ""
     boxes = row._replace(x=row.centre[0] - wide / 2, w=wide).columns(len(tiles), GAP) if tiles else ()
-    captions = _within([tile.caption for tile in tiles], min(MOST_EFFECT_WORDS, MOST_WORDS - used))
+    captions = [tile.caption for tile in tiles]
+    if used is not None:
+        used += sum(count_words(f"{caption.title} {caption.price}") for caption in captions)
+        captions = _within(captions, min(MOST_EFFECT_WORDS, MOST_WORDS - used))
     for index, (tile, box) in enumerate(zip(tiles, boxes, strict=True)):
         id, c = PREFIX + tile.id, ui.colours
         hit = ui.hit(id, box, text=tile.caption.title, group="play.answers")

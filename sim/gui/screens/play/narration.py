@@ -10,7 +10,7 @@ from sim.game.core.goals import Goal
 from sim.game.review.calendar_review import graded_seat
 from sim.game.review.crisis_account import account_of
 from sim.game.session import Game
-from sim.game.turns.questions import VOTE, Question
+from sim.game.turns.questions import PLAN, VOTE, Question
 from sim.game.view.appeals import Appeals, calendar_of
 from sim.game.view.calendar import Calendar
 from sim.game.watch.episodes import ADOPTED, Episode, has_stands, is_about_troops
@@ -21,8 +21,9 @@ from sim.gui.i18n import translate
 from sim.gui.screens.play import news
 from sim.gui.screens.play.answers import count_words
 from sim.gui.screens.play.appeal_news import AppealNews, with_memories
+from sim.gui.screens.play.fight_news import FightNews
 from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between, shifts_block
-from sim.gui.screens.play.prompts import stage_of
+from sim.gui.screens.play.prompts import Page, stage_of
 from sim.gui.screens.scene.roll_call import roll_call_stage, sequel_words
 from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch.beats import (
@@ -30,6 +31,7 @@ from sim.gui.screens.watch.beats import (
     BETWEEN_STATES,
     BRIDGE,
     DEPLOYMENT,
+    FIGHTING,
     OUTCOME,
     ROLL_CALL,
     Beat,
@@ -38,6 +40,7 @@ from sim.gui.screens.watch.beats import (
 )
 from sim.gui.screens.watch.bridges import bridge_between
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
+from sim.gui.screens.watch.fighting import LostLand
 from sim.report.names import sentence_case
 from sim.vocab import kinds
 from sim.vocab.cards import LEVELS
@@ -79,6 +82,9 @@ class Narration:
     def __init__(self, game: Game) -> None:
         self.game, self.story = game, PlayedStory(game, game.day)
         self._day, self._rulings, self._events = game.day, game.seen_rulings, game.seen_events
+        self.fights, self._lost_land = FightNews(), LostLand()
+        for entry in (entry for entry in game.past_orders if (entry["kind"], entry["by"]) == ("command", "person")):
+            self.fights.seats[entry["subject"]] = entry["state"]
         self._motions: set[int] = set()
         """The serials of the motions that were put to a player."""
         self._shown: set[tuple[int, str]] = set()
@@ -105,6 +111,8 @@ class Narration:
         """Note a question that is being put. It stands in for its crisis's appeal, and its vote will be shown."""
         self._shown |= {(brief.crisis, APPEAL) for brief in question.briefs}
         self.story.involved.update(brief.crisis for brief in question.briefs)
+        if question.kind == PLAN:
+            self.fights.seats[int(question.turn.subject)] = question.seat
         if question.kind == VOTE:
             self._motions.add(int(question.turn.subject))
         calendar = calendar_of(self.game, question.seat)
@@ -123,6 +131,11 @@ class Narration:
             return []
         brief = news.calendar_news(calendar, followed)
         return [] if brief is None else [self._news_beat(asked[0], brief, palette)]
+
+    def with_lost_land(self, page: Page) -> Page:
+        """Return a page of today's question with the land that earlier wars have left occupied."""
+        stage = self._lost_land.drawn_on(page.stage, self.story, self.game.day)
+        return page._replace(stage=stage, previews={id: one._replace(map=stage.map) for id, one in page.previews.items()})
 
     def _with_aftermath(self, beat: Beat) -> Beat:
         return beat if self._earlier is None else self._earlier.with_aftermath(beat)
@@ -180,7 +193,9 @@ class Narration:
         if game.is_over and not self._has_account and (seat := graded_seat(game)) and (account := account_of(game, seat)):
             self._has_account = True
             office = self.story.morning(game.day - 1).space.world.outcomes["office"].item(game.names.state(seat))
-            yield self._news_beat(seat, news.account_news(Calendar(game, seat), account, office), palette)
+            calendar = Calendar(game, seat)
+            self.fights.seats[calendar.crisis()] = seat
+            yield self._news_beat(seat, news.account_news(calendar, account, office), palette)._replace(crisis=calendar.crisis())
 
     def catch_up(self, question: Question | None, answer: str, palette: str) -> Report:
         """Return what has happened from the `answer` with this title until a question, in order of time.
@@ -215,12 +230,21 @@ class Narration:
             beats[-1], is_current = _with_shifts(beats[-1], notable), True
         elif notable:
             aside = (shifts_block(notable),)
-        shown = [*_in_sequence([*beats, *account], self._day, game.day)]
+        asked = account[0].crisis if account else question.briefs[0].crisis if question is not None and question.briefs else 0
+        beats = self.fights.among(beats, self.story, self._day, asked, palette)
+        is_current = is_current and beats[-1].name != FIGHTING
+        if account and beats and beats[-1].name == FIGHTING:  # the account stands on the map of its fight
+            fight, closing = beats.pop(), account[0].stage
+            account = [fight._replace(stage=fight.stage._replace(card=closing.card, tally=closing.tally))]
+        shown = [
+            beat._replace(stage=self._lost_land.drawn_on(beat.stage, self.story, beat.day))
+            for beat in _in_sequence([*beats, *account], self._day, game.day)
+        ]
         self._day, self._question = game.day, question
         return Report(shown, len(beats) - is_current, aside, shifts)
 
     def _shifts(self, question: Question | None) -> tuple[Shift, ...]:
-        if question is None or (before := self._meters.get(question.seat)) is None:
+        if question is None or question.kind == PLAN or (before := self._meters.get(question.seat)) is None:
             return ()
         self._meters[question.seat] = record_meters(self.game, question.seat)
         return tuple(shifts_between(self.game, before, self._meters[question.seat]))
@@ -232,7 +256,7 @@ class Narration:
 
     def _fits_beside(self, question: Question | None, item: news.Item) -> bool:
         """Return whether a question of the same seat in a campaign leaves room for a result."""
-        if question is None or question.seat != item.seat or item.seat not in self._meters:
+        if question is None or question.kind == PLAN or question.seat != item.seat or item.seat not in self._meters:
             return False
         brief = question.briefs[0]
         room = 0 if brief.readings else ASIDE_WORDS if brief.card else LINE_WORDS

@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from sim.game.briefs.chapters import news_of
 from sim.game.briefs.records import Brief, Reading, Stand
-from sim.game.briefs.wars import STANDS
 from sim.game.briefs.wording import states_words
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.ledger import CardResult
@@ -200,12 +199,8 @@ def account_news(calendar: Calendar, account: CrisisAccount, office_before: floa
     if senders:
         allies = states_words(calendar.game.names, *map(calendar.game.names.state, sorted(senders)))
         sentences.append(translate("Troops were sent by {states}.", states=allies))
-    front = []
-    for place, fate in zip((place for place in account.seen.places if place.worth > 0.0), account.fates, strict=True):
-        stand = STANDS[STATUSES.get(fate, theatre.HELD)]
-        front.append((sentence_case(place.name), place.at, stand._replace(label=translate(stand.label))))
     readings = _security_reading(calendar, account), _office_reading(calendar, office_before)
     return _news(account.seen.title, title, " ".join(sentences))._replace(
         note=dead_words(account.seen.dead), readings=readings, stands=stands, picture="column",
-        about=str(calendar.seat), front=tuple(front),
+        about=str(calendar.seat),
     )  # fmt: skip

@@ -4,9 +4,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from sim.game.battles.war_plans import WarPlans
 from sim.game.briefs.goals import goal_effect
 from sim.game.briefs.records import Brief, Caption, Reading, Way
+from sim.game.briefs.war_plans import PlanWords
 from sim.game.session import Game
+from sim.game.turns.briefing import bargain_captions
 from sim.game.turns.questions import VOTE, Move, Question
 from sim.gui.i18n import translate
 from sim.gui.illustration_choice import in_climate, scene_of
@@ -15,9 +18,11 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.place_names import towns_in, translate_place
 from sim.gui.portrait_choice import face_of, local_face
 from sim.gui.screens.play.answers import Tile, count_words
+from sim.gui.screens.play.war_page import previews_of, turning_point_stage
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.roll_call import without_long_remarks
 from sim.gui.screens.scene.stage import Block, Card, Journey, MapView, Spot, Stage, Stance
+from sim.gui.screens.scene.war.marks import UNIT
 from sim.gui.screens.watch.beats import BETWEEN_STATES, PICTURES
 from sim.orders.prices import open_crisis_index
 from sim.report.names import sentence_case
@@ -47,8 +52,8 @@ class Prompt(NamedTuple):
     question: Question
     pages: tuple[Page, ...]
     partners: frozenset[str]
-    fight: int = 0
-    """The serial of the crisis whose fight the player can command from here, or 0."""
+    plans: WarPlans | None = None
+    """What can be decided, if it is a turning point of a fight. Its partners are then the player's units."""
 
 
 def partner_of(question: Question, move: Move) -> str:
@@ -89,8 +94,26 @@ def prompt_of(game: Game, question: Question, palette: str, headlines: str = "")
     if question.kind == VOTE and sum(not tile.caption.whom for tile in pages[0].tiles) == 1:
         ask = translate("Do you bargain before the vote?" if partners - {question.seat} else "Only the vote is left")
         pages = (pages[0]._replace(ask=ask),)
-    fight = next((brief.crisis for brief in briefs if brief.front), 0)
-    return Prompt(question, pages, partners, fight)
+    return Prompt(question, pages, partners)
+
+
+def war_prompt(question: Question, plans: WarPlans, palette: str, report: str) -> Prompt:
+    """Return how a turning point is shown, with a `report` on the days before it."""
+    (brief,), fight = question.briefs, plans.fight
+    picture = in_climate(PICTURES.get(fight.theatre["kind"], "night"), fight.places["latitude"][0])
+    card = Card(picture, brief.kicker, brief.title, brief.text, report, "history")
+    stage = turning_point_stage(_chamber_of(plans.game, brief), plans, card, palette)
+    page = Page(stage, brief.ask, tiles_of(question, {**brief.captions}), "", previews_of(stage, plans, plans.plans))
+    return Prompt(question, (page,), frozenset(f"{UNIT}{plan.unit}" for plan in plans.unit_moves), plans)
+
+
+def offers_under(prompt: Prompt, partner: str) -> tuple[tuple[Tile, ...], Mapping[str, Stage]]:
+    """Return the tiles and previews of a member's bargains, or of a unit's moves. Do it outside a frame."""
+    question, plans = prompt.question, prompt.plans
+    if plans is None:
+        return tiles_of(question, bargain_captions(bargains_with(question, partner), question.language)), {}
+    moves = [plan for plan in plans.unit_moves if f"{UNIT}{plan.unit}" == partner]
+    return tiles_of(question, PlanWords(plans).captions(moves)), previews_of(prompt.pages[0].stage, plans, moves)
 
 
 def _page_of(game: Game, question: Question, brief: Brief, palette: str) -> Page:
@@ -186,8 +209,6 @@ def _setting(chamber: Chamber, game: Game, seat: str, brief: Brief, palette: str
         enemy = enemy if kind in BETWEEN_STATES else -1
         spots = chamber.spots_of(brief.crisis, target, enemy, kind)
         picture = in_climate(PICTURES.get(kind, "night"), spots[0].at[1])
-        if brief.front:
-            return picture, *chamber.front_of(brief.front, palette, target, enemy), target
         spots = tuple(spot for spot in spots if spot.tone != "second")  # the answers need the words more than neighbours do
         spots = (spots[0]._replace(detail=""), *spots[1:]) if brief.ways else spots
         return picture, spots, chamber.map_of([spots[0].at], palette, target, enemy), target
@@ -195,8 +216,6 @@ def _setting(chamber: Chamber, game: Game, seat: str, brief: Brief, palette: str
         state = game.names.state(brief.about)
         spot = Spot(chamber.capital_of(state), sentence_case(chamber.name_of(state)))
         picture = in_climate(brief.picture or "hall", spot.at[1])
-        if brief.front:
-            return picture, *chamber.front_of(brief.front, palette, state, -1), -1
         return picture, (spot,), chamber.map_of([spot.at], palette, state), -1
     if not brief.card:
         rival = next((game.names.state(way.flag) for way in brief.ways if way.tone == "danger" and way.flag), -1)

@@ -4,13 +4,13 @@ from typing import NamedTuple
 
 from sim.game.briefs.records import Brief
 from sim.game.core.position import next_month
-from sim.game.turns.questions import Question
+from sim.game.turns.questions import PLAN, Question
 from sim.game.turns.table import Table
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.screens.play.header import Header, header_of
 from sim.gui.screens.play.narration import Narration
-from sim.gui.screens.play.prompts import Prompt, prompt_of, stage_of
+from sim.gui.screens.play.prompts import Prompt, prompt_of, stage_of, war_prompt
 from sim.gui.screens.scene.stage import Stage
 from sim.gui.screens.watch.beats import Beat
 from sim.gui.screens.watch.timeline import Stop, stops_of
@@ -75,12 +75,15 @@ class Rounds:
         if (question := self._advance()) is not None:
             narration.note(question)
         report, prompt = narration.catch_up(question, answer, palette), None
-        if question is not None:
+        if question is not None and question.kind == PLAN:
+            plans = self.table.schedule.wars.plans(question.turn)
+            prompt = war_prompt(question, plans, palette, narration.fights.report(int(question.turn.subject)))
+        elif question is not None:
             has_result = any(block.heading for block in report.aside)
             prompt = prompt_of(game, question, palette, "" if has_result else narration.headlines(question.seat))
             first, *others = prompt.pages
             first = first._replace(stage=first.stage._replace(tally=(*first.stage.tally, *report.aside)))
-            prompt = prompt._replace(pages=(first, *others))
+            prompt = prompt._replace(pages=tuple(narration.with_lost_land(page) for page in (first, *others)))
         header = header_of(game, question.seat if question else seat, report.shifts)
         current = len(beats) + report.current if report.beats else 0
         pause = None

@@ -1,30 +1,30 @@
 """The player's screen: the council scene with a seat. It puts each question of a `Table`, and tells what follows."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Protocol
 
 from sim.game.session import Game
-from sim.game.turns.briefing import bargain_captions
-from sim.game.turns.questions import FIGHT, HAND, PASS, IllegalMove
+from sim.game.turns.questions import HAND, PASS, PLAN, IllegalMove
 from sim.gui.i18n import text_languages, translate
-from sim.gui.kit.boxes import Box, centred
+from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.scenes import NIGHT
 from sim.gui.kit.widgets import button
 from sim.gui.map.worker import Worker
 from sim.gui.place_names import translated
-from sim.gui.screens.battle.screen import PANEL as BATTLE
 from sim.gui.screens.hud.handover import handover
 from sim.gui.screens.play.answers import GAP, Tile, count_words, draw_tiles, tile_in_view, words_drawn
-from sim.gui.screens.play.header import Header, draw_player
+from sim.gui.screens.play.header import CORNER, TITLE, Header, draw_player
 from sim.gui.screens.play.narration import NEWS, answer_block
-from sim.gui.screens.play.prompts import Page, Prompt, bargains_with, tiles_of
+from sim.gui.screens.play.prompts import Page, Prompt, offers_under
 from sim.gui.screens.play.rounds import PausingTable, Round, Rounds
-from sim.gui.screens.scene.controls import Control, draw_corner, draw_row
-from sim.gui.screens.scene.drawing import EDGE, JOURNEY_SECONDS, CouncilScene, Moment, members_called
+from sim.gui.screens.scene.controls import Control, draw_corner, draw_row, width_of
+from sim.gui.screens.scene.drawing import EDGE, HEADER, CouncilScene, Moment, members_called, motion_seconds
 from sim.gui.screens.scene.panels import draw_block
 from sim.gui.screens.scene.stage import Block, Stage
+from sim.gui.screens.scene.war.marks import TOWN, UNIT
+from sim.gui.screens.scene.war.race import draw_race
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
 from sim.gui.screens.watch.timeline import TIMELINE, draw_timeline
 from sim.gui.view_state import View
@@ -62,6 +62,13 @@ def onward_box(ui: Ui) -> Box:
     return heading._replace(w=row.columns(MOST_TILES, GAP)[0].w, h=HEADING - 3.0)
 
 
+def passing_label(kind: str) -> str:
+    """Return what it is called to pass on a kind of question."""
+    if kind == PLAN:
+        return translate("Leave it to the General Staff")
+    return translate("Leave the rest to ministers" if kind == HAND else "Leave it to ministers")
+
+
 class PlayScreen:
     """Shows one game. A thread lets time pass and prepares each `Round`; no frame reads the game meanwhile.
 
@@ -70,7 +77,7 @@ class PlayScreen:
         beat: The index of the beat that is shown. After the last, the question is.
         page: The index of the question's matter, such as one of the month's cards.
         first: The index of the first answer that is shown.
-        selected: The member whose asks or bargains take the place of the answers, or "".
+        selected: The member whose asks or bargains take the place of the answers, the unit whose moves do, or "".
     """
 
     fills_window = True
@@ -83,15 +90,15 @@ class PlayScreen:
         self.beat = self.page = self.first = 0
         self.selected, self._since, self._is_busy = "", app.now, False
         self.rounds = Rounds(self.table, self.view)
-        self._bargains: dict[str, tuple[Tile, ...]] = {}
+        self._bargains: dict[str, tuple[tuple[Tile, ...], Mapping[str, Stage]]] = {}
         self._last: tuple[Stage, int] | None = None
         self._header = Header("", "", ())
         """The last stage with its day, and the last header, which stay while the next round is prepared."""
         self._words = 0
         """The words beside a question's answers. They are not counted during a preview, which must not change the answers."""
         self._has_map = False
-        self._answer = ""
-        """The title of the last answer."""
+        self._answer = self._order = ""
+        """The titles of the last answer, and of the last one in a fight."""
         self._prepared_for: object = None
         self._has_ended = False
         """Whether the ending has been shown for this round."""
@@ -147,15 +154,12 @@ class PlayScreen:
             self._bargains |= found
 
     def _bargains_with(self, prompt: Prompt, state: str) -> tuple[Tile, ...] | None:
-        """Return the bargains under a member, or None while the thread describes them."""
-        question = prompt.question
+        """Return the bargains under a member or the moves of a unit, or None while the thread describes them."""
         if state in prompt.partners and state not in self._bargains and not self._is_busy:
             self._is_busy = True
-            self._worker.want(
-                lambda: {state: tiles_of(question, bargain_captions(bargains_with(question, state), question.language))}
-            )
+            self._worker.want(lambda: {state: offers_under(prompt, state)})
             self._collect(self.app.waits_for_queries)
-        return self._bargains.get(state) if state in prompt.partners else ()
+        return self._bargains.get(state, (None,))[0] if state in prompt.partners else ()
 
     def answer(self, id: str) -> None:
         """Play a move of the open question. A refusal is shown, and changes nothing."""
@@ -165,9 +169,11 @@ class PlayScreen:
         except IllegalMove as error:
             self.view.tell(error.reason, "refusal")
         else:
-            pages = self.round.prompt.pages if self.round and self.round.prompt else ()
+            prompt = self.round.prompt if self.round else None
+            pages = prompt.pages if prompt else ()
             titles = (tile.caption.title for page in pages for tile in page.tiles if tile.id == id)
-            self.round, self._answer = None, next(titles, translate("Leave it to ministers") if id == PASS else "")
+            self.round, self._answer = None, next(titles, passing_label(prompt.question.kind) if prompt and id == PASS else "")
+            self._order = self._answer if prompt and prompt.plans else self._order
             self.app.ui.sounds.append("sealed")
 
     # -- a frame --
@@ -181,6 +187,9 @@ class PlayScreen:
             if self.round is not None and self._prepared_for is None:
                 self._prepared_for = self._position(ui)
                 ui.ignore_input(STARTLED if self.round.beats or self.round.prompt is None else UNREAD, FOOT)
+        beats = self.round.beats if self.round is not None and ui.theme.reduced_motion else ()
+        while self.beat < len(beats) and beats[self.beat].is_passing:
+            self._go_on()
         if (shown := self.round) is None:
             self._draw_waiting(ui)
         elif not self._is_busy and self.exits.show_fall(self.table.game):
@@ -190,6 +199,8 @@ class PlayScreen:
             return
         elif self.beat < len(shown.beats):
             self._draw_beat(ui, shown, shown.beats[self.beat])
+        elif shown.prompt is not None and shown.prompt.plans is not None:
+            self._draw_turning_point(ui, shown.prompt, shown.prompt.pages[0])
         elif shown.prompt is not None:
             self._draw_question(ui, shown.prompt, shown.prompt.pages[self.page])
         elif shown.pause is not None:
@@ -211,7 +222,11 @@ class PlayScreen:
         is_early = shown is not None and self.beat < shown.current  # the gauges would give away what is yet to be shown
         if shown is not None and is_early and self.table.game.scenario.calendar is not None:
             is_early = shown.beats[self.beat].name != NEWS and not stage.aftermath
-        draw_player(ui, self._header._replace(gauges=()) if is_early else self._header, day)
+        if stage.war is None:
+            draw_player(ui, self._header._replace(gauges=()) if is_early else self._header, day)
+        else:
+            draw_player(ui, self._header._replace(gauges=(), course=()), day)
+            draw_race(ui, stage.war, moment.progress, Box(TITLE, 0.0, ui.screen.w - TITLE - CORNER - EDGE, HEADER))
         if shown is not None:
             is_counting = bool(stage.call_order) and moment.called <= len(stage.call_order)
             open_map, key = partial(self._open_map, shown, is_counting), ui.keymap.key("minimap")
@@ -243,23 +258,27 @@ class PlayScreen:
         ui.layers.retain("play.waiting", ui.screen, None, partial(self._draw_last, ui))
         ui.middle_text(foot_of(ui)[1], translate("Time passes …"), 18, ui.colours.second)
 
-    def _draw_onward(self, ui: Ui, control: Control, box: Box | None = None) -> None:
-        box = box or onward_box(ui)
+    def _draw_onward(self, ui: Ui, control: Control) -> None:
+        box = onward_box(ui)
         if button(ui, f"play.{control.id}", box, control.label, control.icon, primary=True, default=True, size=18) or ui.take(
             control.key
         ):
             control.act()
 
     def _draw_beat(self, ui: Ui, shown: Round, beat: Beat) -> None:
+        if beat.stage.war is not None and (beat is not self._heard or not self._has_map) and self._since > 0.0:
+            self._since = self.app.now  # the days wait for their map
         speed = 1.0 if shown.prompt is None else HASTE  # the last vote decides the game
         stage, played = beat.stage, 1e9 if ui.theme.reduced_motion else speed * (self.app.now - self._since)
         if beat is not self._heard and beat.name in BEAT_SOUNDS:
             ui.sounds.append(BEAT_SOUNDS[beat.name])
         self._heard = beat
         steps = len(stage.call_order) + 1
-        moment = Moment(members_called(stage, played), min(1.0, played / JOURNEY_SECONDS))
-        day = round(beat.day + moment.progress * (beat.last_day - beat.day))
-        self._draw_stage(ui, stage, day, moment)
+        moment = Moment(members_called(stage, played), min(1.0, played / motion_seconds(stage)))
+        self._draw_stage(ui, stage, beat.day_at(moment.progress), moment)
+        if stage.war is not None:
+            self._draw_fighting(ui, moment, waits=not beat.is_passing)
+            return
         past = [stop for stop in shown.stops if stop.day <= (beat.opened or beat.day)]
         if past and beat.name != NEWS and not shown.header.course and not stage.aftermath:
             line = Box(EDGE, ui.screen.h - 12.0 - TIMELINE, ui.screen.w - 2 * EDGE, TIMELINE)
@@ -271,6 +290,18 @@ class PlayScreen:
             self._draw_onward(ui, Control("on", translate("Show all ballots"), "fast-forward", hurry, "space"))
         else:
             self._draw_onward(ui, Control("on", translate("Continue"), "arrow-right", self._go_on, "space"))
+
+    def _draw_fighting(self, ui: Ui, moment: Moment, waits: bool) -> None:
+        """Let the days of a fight pass. Only its end `waits` for the player."""
+        self._draw_aftermath(ui, (answer_block(self._order),) if self._order else ())
+        if moment.progress < 1.0:
+            self._draw_onward(
+                ui, Control("on", translate("Skip"), "fast-forward", partial(setattr, self, "_since", -1e9), "space")
+            )
+        elif waits:
+            self._draw_onward(ui, Control("on", translate("Continue"), "arrow-right", self._go_on, "space"))
+        else:
+            self._go_on()
 
     def _draw_aftermath(self, ui: Ui, blocks: Sequence[Block]) -> None:
         """Draw some blocks where the answers were."""
@@ -336,10 +367,7 @@ class PlayScreen:
             ui.middle_text(row, translate("Your staff is estimating the outcomes …"), 16, ui.colours.second)
         elif self.selected and not tiles:
             ui.middle_text(row, translate("You have no offer to make here now."), 16, ui.colours.second)
-        controls = self._side_controls(prompt, page, len(tiles))
-        if not tiles and not self.selected:  # as in a fight, whose orders need the battle map
-            self._draw_onward(ui, controls.pop(0), centred(row, 300.0, 44.0))
-        draw_row(ui, "play", heading, (), controls, is_quiet=True)
+        draw_row(ui, "play", heading, (), self._side_controls(prompt, page, len(tiles)), is_quiet=True)
         flag_of = {state: seat.flag for state, seat in seats.items()}
         if stage is page.stage or not self._words:
             labels = [*(f"{spot.label} {spot.detail}" for spot in stage.spots), *(journey.troops for journey in stage.journeys)]
@@ -348,6 +376,30 @@ class PlayScreen:
             ui, row, tiles[self.first : self.first + self._room], lambda state: flag_of.get(state, ""), self._words
         ):
             self.answer(id)
+
+    def _draw_turning_point(self, ui: Ui, prompt: Prompt, page: Page) -> None:
+        (heading, row), unit = foot_of(ui), int(self.selected.removeprefix(UNIT) or -1)
+        tiles = self._bargains_with(prompt, self.selected) if self.selected else page.tiles
+        previews = self._bargains[self.selected][1] if self.selected in self._bargains else page.previews
+        stage = previews.get(tile_in_view(ui) or (ui.hot or "").replace(TOWN, f"unit:{unit}:"), page.stage)
+        assert stage.war is not None
+        pressed = self._draw_stage(ui, stage._replace(war=stage.war._replace(selected=unit)), prompt.question.day.toordinal())
+        ask = translate("{unit}: where to?", unit=stage.war.units[unit]) if self.selected else page.ask
+        controls = self._side_controls(prompt, page, len(tiles or ()))
+        ui.text(heading.x, heading.y + 3.0, ask, 20, ui.colours.gold, "bold", most=heading.w - width_of(ui, *controls))
+        if tiles is None:
+            ui.middle_text(row, translate("Your staff is estimating the outcomes …"), 16, ui.colours.second)
+        id = draw_tiles(ui, row, (tiles or ())[self.first : self.first + self._room], str, None)
+        draw_row(ui, "play", heading, (), controls, is_quiet=True)
+        if pressed in prompt.partners:
+            self.selected, self.first = "" if pressed == self.selected else pressed, 0
+        elif pressed and self.selected and not prompt.question.move(id := pressed.replace(TOWN, f"unit:{unit}:")):
+            self.view.tell(translate("This unit cannot go there."), "refusal")
+        elif id:
+            self.answer(id)
+
+    def _next_unit(self, prompt: Prompt) -> None:
+        self.selected, self.first = min((one for one in prompt.partners if one > self.selected), default=min(prompt.partners)), 0
 
     @property
     def _room(self) -> int:
@@ -360,18 +412,16 @@ class PlayScreen:
             controls.append(
                 Control("more", translate("More answers"), "chevron-right", partial(setattr, self, "first", following), "right")
             )
+        if self.selected and prompt.plans is not None and len(prompt.partners) > 1:
+            controls.append(Control("unit", translate("Next unit"), "move", partial(self._next_unit, prompt), "u"))
         if self.selected:
             return [*controls, Control("back", translate("Back"), "arrow-left", self._escape, "backspace")]
         if len(prompt.pages) > 1:
             controls.append(Control("page", translate("Next card"), "skip-forward", partial(self._turn_page, prompt), "n"))
-        if prompt.fight:
-            label = translate("Give orders") if kind == FIGHT else translate("Take command")
-            open_battle = partial(self.exits.open_map, self.view, BATTLE, prompt.fight)
-            controls.append(Control("command", label, "swords", open_battle, "o"))
+        if prompt.plans is not None and prompt.partners:
+            controls.append(Control("unit", translate("Move a unit"), "move", partial(self._next_unit, prompt), "u"))
         if all(tile.id != PASS for tile in page.tiles):
-            label = translate(
-                "End the turn" if kind == FIGHT else "Leave the rest to ministers" if kind == HAND else "Leave it to ministers"
-            )
+            label = passing_label(kind)
             controls.append(Control("pass", label, "users", partial(self.answer, PASS), "0"))
         return controls
 

@@ -1,7 +1,7 @@
 """The map behind the table: a camera that keeps the crisis clear of heads and panels, its places, and moving contingents."""
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from itertools import chain, product
 
@@ -13,14 +13,15 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.painter import overlap
 from sim.gui.kit.scenes import NIGHT
-from sim.gui.kit.theme import Colour
+from sim.gui.kit.theme import Colour, Palette
 from sim.gui.kit.widgets import explain
 from sim.gui.map import arcs, render
 from sim.gui.map.camera import Camera
-from sim.gui.map.marker_layout import place_marker_labels, separate_markers
 from sim.gui.map.projections import EARTH, Projection, place_on
 from sim.gui.map.worker import Worker
 from sim.gui.screens.scene.stage import Journey, MapView, Spot, Stage
+from sim.gui.screens.scene.war.marks import WarMarks, projected
+from sim.gui.screens.scene.war.roads import Roads, land_at_stake, paint_ground
 
 FADE = 0.3
 """Seconds in which one map gives way to the next."""
@@ -42,18 +43,22 @@ def camera_for(ui: Ui, view: MapView, box: Box, free: Box) -> Camera:
     """Return the camera of a picture that fills `box` and has the view's subject within `free`."""
     points = np.array([place_on(view.kind, place) for place in view.subject])
     (left, low), (right, top) = points.min(axis=0), points.max(axis=0)
-    inner, s = free.inset(36.0, 26.0), ui.theme.scale
+    inner, s = free.inset(*view.margin), ui.theme.scale
     scale = min(inner.w / max(right - left, view.narrowest / EARTH), inner.h / max(top - low, 1e-9)) * s
     across, down = (s * (inner.centre[axis] - box.centre[axis]) / scale for axis in (0, 1))
     return Camera(float(left + right) / 2 - across, float(low + top) / 2 + down, float(scale), *ui.device(box).size)
 
 
-def render_view(view: MapView, camera: Camera, density: float) -> pygame.Surface:
+def render_view(view: MapView, camera: Camera, density: float) -> render.Picture:
     """Render a view's map. It takes tenths of a second."""
     scene = render.scene_of(view.kind, view.ground.regions)
-    surface = render.picture(scene, view.ground, camera, density, finest=2 if density < 1.25 else 1).surface
-    surface.fill(SHADE, special_flags=pygame.BLEND_RGB_MULT)
-    return surface
+    picture = render.picture(scene, view.ground, camera, density, finest=2 if density < 1.25 else 1)
+    picture.surface.fill(SHADE, special_flags=pygame.BLEND_RGB_MULT)
+    for geography, gained in view.occupied:
+        roads = Roads(geography, partial(projected, picture, view.kind, density), None, True)
+        if ground := paint_ground(roads, gained, land_at_stake(picture, roads, density), density, Palette.danger, True):
+            picture.surface.blit(*ground, special_flags=pygame.BLEND_PREMULTIPLIED)
+    return picture
 
 
 def _read_illustration(name: str) -> None:
@@ -71,7 +76,10 @@ class Backdrop:
 
     def __init__(self) -> None:
         self._worker = Worker("scene map")
-        self._pictures: dict[Wanted, pygame.Surface] = {}
+        self._pictures: dict[Wanted, render.Picture] = {}
+        self._war: tuple[object, WarMarks] | None = None
+        self.pressed = ""
+        """The id of the town or the unit that was pressed in the last frame, or ""."""
         self._shown: pygame.Surface | None = None
         self._before: pygame.Surface | None = None
         self._shown_at, self._loaded = 0.0, ""
@@ -100,22 +108,31 @@ class Backdrop:
             self._pictures |= self._worker.take() or {}
             self._worker.want(partial(_read_illustration, name))
 
-    def draw(self, ui: Ui, box: Box, free: Box, stage: Stage, coming: Sequence[Stage], progress: float, is_patient: bool) -> bool:
+    def draw(
+        self,
+        ui: Ui,
+        boxes_of: Callable[[Stage], tuple[Box, Box]],
+        stage: Stage,
+        coming: Sequence[Stage],
+        progress: float,
+        is_patient: bool,
+    ) -> bool:
         """Draw a stage's map, and return whether it was ready. Until then, the previous map stays, without marks.
 
         Args:
-            free: The part of `box` that nothing covers.
+            boxes_of: Returns the box of a stage's map, and the part of it that nothing covers.
             coming: The next stages.
             progress: How far the contingents have come, from 0 to 1.
             is_patient: Wait for the map, as a screenshot must.
         """
-        wanted = [(view, camera_for(ui, view, box, free)) for view in (one.map for one in (stage, *coming))]
+        wanted = [(one.map, camera_for(ui, one.map, *boxes_of(one))) for one in (stage, *coming)]
+        (box, free), self.pressed = boxes_of(stage), ""
         self._fetch(ui, wanted, is_patient)
         if coming and not is_patient:
             self._load_ahead(coming[0].card.picture)
         picture, area = self._pictures.get(wanted[0]), ui.device(box)
-        if picture is not None and picture is not self._shown:
-            self._before, self._shown, self._shown_at = self._shown, picture, ui.instant
+        if picture is not None and picture.surface is not self._shown:
+            self._before, self._shown, self._shown_at = self._shown, picture.surface, ui.instant
         share = 1.0 if ui.theme.reduced_motion or is_patient else (ui.instant - self._shown_at) / FADE
         below = self._before if share < 1.0 else self._shown
         if below is not None and below.get_size() == area.size:
@@ -127,8 +144,13 @@ class Backdrop:
         elif picture is not None:
             self._camera = wanted[0][1]
         is_ready = picture is not None and self._camera == wanted[0][1]
-        if is_ready:
-            with ui.clip(box):
+        with ui.clip(box):
+            if picture is not None and is_ready and (war := stage.war) is not None:
+                key, is_front = (picture.surface, war.geography), war.days[0].is_front
+                if self._war is None or self._war[0] != key:
+                    self._war = key, WarMarks(ui, war.geography, is_front, picture, stage.map.kind, box, free)
+                self.pressed = self._war[1].draw(ui, war, progress)
+            elif is_ready:
                 _draw_marks(ui, stage, partial(_on_screen, ui, box, wanted[0][1]), free, progress)
         return is_ready
 
@@ -148,11 +170,8 @@ def _draw_marks(ui: Ui, stage: Stage, on_screen: "partial[np.ndarray]", free: Bo
         _draw_way(ui, way, share, getattr(ui.colours, journey.tone))
     taken: list[Box] = []
     points = [on_screen(np.array([place_on(kind, spot.at)]))[0].tolist() for spot in stage.spots]
-    if len(points) > 1 and all(spot.icon for spot in stage.spots):
-        _draw_front(ui, stage.spots, points, free)
-    else:
-        for spot, (x, y) in zip(stage.spots, points, strict=True):
-            _draw_spot(ui, spot, x, y, free, taken)
+    for spot, (x, y) in zip(stage.spots, points, strict=True):
+        _draw_spot(ui, spot, x, y, free, taken)
     for index, (journey, way, share) in enumerate(zip(stage.journeys, ways, shares, strict=True)):
         if journey.troops:
             _draw_tag(ui, f"scene.journey.{index}", journey, way, share if journey.arrives else 0.5, free, taken)
@@ -180,20 +199,6 @@ def _draw_way(ui: Ui, way: np.ndarray, share: float, colour: Colour) -> None:
     x, y = way[0].tolist()
     ui.circle(x, y, 5.0, NIGHT)
     ui.circle(x, y, 3.6, c.text)
-
-
-def _draw_front(ui: Ui, spots: Sequence[Spot], points: Sequence[Sequence[float]], free: Box) -> None:
-    """Draw the places of a fight, moved apart where they would cover one another."""
-    marks = separate_markers([Box(x - 18.0, y - 18.0, 36.0, 36.0) for x, y in points], free)
-    labels = place_marker_labels(tuple(marks), tuple(_label_size(ui, spot) for spot in spots), free, ())
-    for mark, label in zip(marks, labels, strict=True):
-        nearest = Box(*mark.centre, 0.0, 0.0).within(label.box)
-        ui.lines([mark.centre, nearest.centre], ui.colours.text, 1.5)
-    for spot, mark, label in zip(spots, marks, labels, strict=True):
-        ui.circle(*mark.centre, 16.5, NIGHT)
-        ui.circle(*mark.centre, 14.5, getattr(ui.colours, spot.tone))
-        ui.icon(spot.icon, *mark.centre, 18, NIGHT, centre=True)
-        _draw_label(ui, spot, label.box)
 
 
 def _label_size(ui: Ui, spot: Spot) -> tuple[float, float]:

@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 
 from sim.compiler import call
-from sim.game.briefs.records import Stand
 from sim.game.briefs.wording import article_words, states_words
 from sim.game.core.snapshot import Snapshot
 from sim.gui.i18n import chosen
@@ -41,8 +40,6 @@ PLAYED = Look("played", "", (196, 160, 72))
 CRISIS_ICONS = {
     kinds.UNREST: "flame", kinds.TERROR: "bomb", kinds.TRAFFICKING: "package", kinds.DISASTER: "waves", kinds.PRESSURE: "zap",
 }  # fmt: skip
-FRONT_KM = 350.0
-"""The least width of the map of a fight's places."""
 NEIGHBOURS = 3
 """The states that are named on the map beside the parties."""
 UPRIGHT = 70.0
@@ -159,13 +156,6 @@ class Chamber:
             *(Spot(self.capital_of(state), sentence_case(self.name_of(state)), tone=tone) for state, tone in tones.items()),
         )
 
-    def front_of(
-        self, places: Iterable[tuple[str, Place, Stand]], palette: str, target: int, enemy: int
-    ) -> tuple[tuple[Spot, ...], MapView]:
-        """Return the places of a fight with how each stands, and a map that is close enough to tell them apart."""
-        spots = tuple(Spot(at, name, stand.icon, stand.tone, stand.label) for name, at, stand in places)
-        return spots, self.map_of([spot.at for spot in spots], palette, target, enemy)._replace(narrowest=FRONT_KM)
-
     def _marker_of(self, crisis: int, target: int) -> Place:
         countries, placed = self.snapshot.crisis_countries(self.setting), adapter.with_places(self.scenario)
         markers = adapter.crisis_markers(self.snapshot, self._territory, self.capitals, placed, countries)
@@ -182,8 +172,13 @@ class Chamber:
         at_war = (state for parties in open_wars(self.space.world).values() if parties & played for state in parties)
         return {*at_war, target if attacker in played else attacker} - played - {-1}
 
-    def map_of(self, subject: Iterable[Place], palette: str, target: int = -1, enemy: int = -1) -> MapView:
-        """Return the map around some places, in which `enemy` attacks `target`. Only members that are no enemies are blue."""
+    def map_of(
+        self, subject: Iterable[Place], palette: str, target: int = -1, enemy: int = -1, is_fight: bool = False
+    ) -> MapView:
+        """Return the map around some places, in which `enemy` attacks `target`. Only members that are no enemies are blue.
+
+        The map of a fight needs gold for its marks, so its target is blue even if a player governs it.
+        """
         looks, states, entry = membership(palette), self.names.states, self.scenario.map
         hostile = self._enemies(target, enemy)
         allied = frozenset(states[state] for state in self.attending if state not in hostile)
@@ -191,6 +186,7 @@ class Chamber:
         styles |= {states[target]: TARGET if target in self.members else OUTSIDER} if target >= 0 else {}
         styles |= {states[state]: ENEMY for state in hostile}
         styles |= {state: PLAYED for state, is_played in zip(states, self.space.world.states["played"], strict=True) if is_played}
+        styles |= {states[target]: looks["member"]} if is_fight and target not in hostile else {}
         ground = BaseLayer(
             *self._territory.in_run(self.snapshot), tuple(sorted(styles.items())), looks["neutral"], allied,
             regions=entry.regions, united=united_in(self.snapshot, self._territory.union),

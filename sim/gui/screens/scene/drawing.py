@@ -1,6 +1,7 @@
 """Draw a `Stage` between a header and the controls of whichever screen shows it."""
 
 from collections.abc import Sequence
+from functools import partial
 from typing import NamedTuple
 
 from sim.gui.i18n import translate
@@ -11,11 +12,14 @@ from sim.gui.screens.scene.backdrop import Backdrop
 from sim.gui.screens.scene.panels import draw_card, draw_tally
 from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.scene.table import BUST, CURVE, MOST_SEATS, Table
+from sim.gui.screens.scene.war.panels import draw_legend, draw_panels
 
 HEADER, EDGE, CARD, TALLY, SEATS = 56.0, 24.0, 372.0, 262.0, 142.0
 """The header's height, the margin, the widths of card and tally, and the height of the members' names, stances and reasons."""
 JOURNEY_SECONDS = 4.5
 """The time in which contingents cover their way."""
+WAR_CARD, DAY_SECONDS, WAR_SECONDS = 340.0, 1.0, 8.0
+"""The width of the card beside a fight, the time for one of its mornings, and the most for all of them."""
 BALLOT_SECONDS, MANY_BALLOTS_SECONDS = 0.85, 6.0
 """The time for each member in a roll call, and for all of them if they are grouped."""
 SUSPENSE_SECONDS = 2.0
@@ -30,7 +34,7 @@ class Moment(NamedTuple):
 
 
 class Drawn(NamedTuple):
-    """Whether the stage's map was ready, and the member that was pressed, if any."""
+    """Whether the stage's map was ready, and the member, town or unit that was pressed, if any."""
 
     is_ready: bool
     pressed: str
@@ -72,6 +76,29 @@ def draw_header(ui: Ui, title: str, subtitle: str, most: float, flag: str = "") 
     ui.text(EDGE + 46.0, 30.0, subtitle, 14, c.second, most=most)
 
 
+def motion_seconds(stage: Stage) -> float:
+    """Return the time in which a stage's contingents cover their way, or its days of fighting pass."""
+    return JOURNEY_SECONDS if stage.war is None else min(WAR_SECONDS, DAY_SECONDS * max(2, len(stage.war.days) - 1))
+
+
+def _panel_boxes(ui: Ui, foot: float, stage: Stage) -> tuple[Box, Box, Box]:
+    """Return the boxes of the table, the card and the tally. A fight has only the foot in the table's place."""
+    screen = ui.screen
+    table = Box(0, screen.h - foot - SEATS, screen.w, SEATS)
+    card = Box(EDGE, HEADER + 16.0, CARD, table.y - BUST + 18.0 - HEADER - 16.0)
+    if stage.war is not None:
+        table = Box(0, screen.h - foot - 8.0, screen.w, foot + 8.0)
+        card = card._replace(w=WAR_CARD, h=table.y - card.y - 70.0)
+    return table, card, card._replace(x=screen.w - EDGE - TALLY, w=TALLY)
+
+
+def _map_boxes(ui: Ui, foot: float, stage: Stage) -> tuple[Box, Box]:
+    table, card, tally = _panel_boxes(ui, foot, stage)
+    covered, overlap = (BUST - 8.0, CURVE + 4.0) if stage.war is None else (12.0, 0.0)
+    free = Box(card.right + 8.0, HEADER + 6.0, tally.x - card.right - 16.0, table.y - covered - HEADER)
+    return Box(0, HEADER, ui.screen.w, table.y + overlap - HEADER), free
+
+
 class CouncilScene:
     """The scene's drawing, with the pictures that it keeps from frame to frame."""
 
@@ -93,13 +120,18 @@ class CouncilScene:
             selected: The member to highlight while nobody is being called.
             coming: The next stages, whose maps are prepared meanwhile.
         """
-        screen = ui.screen
-        table = Box(0, screen.h - foot - SEATS, screen.w, SEATS)
-        card = Box(EDGE, HEADER + 16.0, CARD, table.y - BUST + 18.0 - HEADER - 16.0)
-        tally = card._replace(x=screen.w - EDGE - TALLY, w=TALLY)
-        free = Box(card.right + 8.0, HEADER + 6.0, tally.x - card.right - 16.0, table.y - BUST + 8.0 - HEADER)
-        behind = Box(0, HEADER, screen.w, table.y + CURVE + 4.0 - HEADER)
-        is_ready = self._backdrop.draw(ui, behind, free, stage, coming, moment.progress, self.is_patient)
+        table, card, tally = _panel_boxes(ui, foot, stage)
+        is_ready = self._backdrop.draw(ui, partial(_map_boxes, ui, foot), stage, coming, moment.progress, self.is_patient)
+        if (war := stage.war) is not None:
+            is_passing = moment.progress < 1.0 and len(war.days) > 1
+            ui.fill(table, ui.colours.bar)
+            draw_card(ui, stage.card_before if is_passing and stage.card_before else stage.card, card)
+            draw_legend(ui, () if is_passing else war.advances, EDGE, table.y - 6.0)
+            if stage.tally and not is_passing:
+                draw_tally(ui, stage.tally, (), tally)
+            else:
+                draw_panels(ui, war, moment.progress, tally)
+            return Drawn(is_ready, self._backdrop.pressed)
         hidden, is_counting = stage.call_order[moment.called :], bool(stage.call_order) and moment.called <= len(stage.call_order)
         speaker = stage.call_order[moment.called - 1] if is_counting and moment.called else ""
         if is_counting and moment.called > self._called:

@@ -11,7 +11,7 @@ from sim.gui.map.adapter import with_places
 from sim.gui.map.marker_data import Place
 from sim.gui.map.projections import degrees_apart
 from sim.gui.place_names import localised_name
-from sim.report.theatres import PlaceSeen, dated_place_names, place_names, seen_theatre
+from sim.report.theatres import PlaceSeen, TheatreView, dated_place_names, place_names, seen_theatre
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
@@ -32,6 +32,14 @@ class Site(NamedTuple):
     standing: str
 
 
+def named_theatre(scenario: Scenario, names: Names, world: World, slot: int) -> TheatreView:
+    """Return a theatre with the names that its places have today."""
+    state, day = names.states[world.theatre_sides["state"][slot, 0]], date.fromordinal(int(world.now["day"][0]))
+    return seen_theatre(
+        world, slot, names, dated_place_names(place_names(scenario, state), scenario.map, day), chosen["language"]
+    )
+
+
 def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site | None:
     """Return the site of the crisis with this serial, or None if it has no fight today."""
     slots, rows = np.flatnonzero(world.theatres["crisis"] == crisis), world.crises[world.crises["serial"] == crisis]
@@ -39,8 +47,7 @@ def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site
         return None
     day = date.fromordinal(int(world.now["day"][0]))
     state = names.states[int(rows["target"][0])]
-    called = dated_place_names(place_names(scenario, state), scenario.map, day)
-    places = seen_theatre(world, int(slots[0]), names, called, chosen["language"]).places
+    places = named_theatre(scenario, names, world, int(slots[0])).places
     if not places:
         return None
     if (named := _town_in_title(scenario, names, int(rows["event"][0]), state, day)) is not None:

@@ -7,6 +7,7 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.map.base_layer import BaseLayer
 from sim.gui.map.marker_data import Place
 from sim.gui.map.projections import Projection
+from sim.gui.screens.scene.war.records import Geography, War
 
 Tone = str
 """The name of a colour of `sim.gui.kit.theme.Palette`."""
@@ -89,7 +90,7 @@ class Journey(NamedTuple):
 
 
 class Spot(NamedTuple):
-    """A labelled place on the map. Only the crisis has an icon, or else each of the places that are fought over."""
+    """A labelled place on the map. Only the crisis has an icon."""
 
     at: Place
     label: str
@@ -106,6 +107,9 @@ class MapView(NamedTuple):
     subject: tuple[Place, ...]
     narrowest: float = 1500.0
     """The least kilometres across the part of the map that nothing covers."""
+    margin: tuple[float, float] = (36.0, 26.0)
+    occupied: tuple[tuple[Geography, tuple[float, ...]], ...] = ()
+    """The fronts that earlier wars have left, each with the share of its sectors that is lost."""
 
 
 class Stage(NamedTuple):
@@ -115,6 +119,7 @@ class Stage(NamedTuple):
         call_order: The states whose stances are shown one after another, before the `tally`. All others show at once.
         tally_before, card_before: What stands in the place of tally and card until then.
         aftermath: Where the beat leaves a player.
+        war: The fight that takes the place of the table. Its `card_before` stands while its days pass.
     """
 
     card: Card
@@ -127,6 +132,7 @@ class Stage(NamedTuple):
     tally_before: tuple[Block, ...] = ()
     card_before: Card | None = None
     aftermath: tuple[Block, ...] = ()
+    war: War | None = None
 
     def with_stances(self, stances: Mapping[str, tuple[Stance | None, str]]) -> "Stage":
         """Return the stage with these stances and reasons, by state."""

@@ -11,8 +11,10 @@ from sim.report.ruling_view import RulingView, decided
 from sim.report.rulings import leanings
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
+from sim.vocab.theatre import RUNNING
 
 BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, OUTCOME = "bridge", "appeal", "roll call", "deployment", "outcome"
+FIGHTING = "fighting"
 PICTURES = {
     kinds.AGGRESSION: "column", kinds.BORDER_CLASH: "border", kinds.UNREST: "square", kinds.INSURGENCY: "pass",
     kinds.TRAFFICKING: "border", kinds.DISASTER: "ward", kinds.PRESSURE: "pipes", kinds.COUP: "square",
@@ -36,6 +38,17 @@ class Beat(NamedTuple):
     opened: int = 0
     ahead: int | None = None
     crisis: int = 0
+
+    @property
+    def is_passing(self) -> bool:
+        """Whether it only shows days of a fight that goes on. It waits for nobody, and is left out under reduced motion."""
+        return self.stage.war is not None and not self.stage.tally and self.stage.war.days[-1].outcome == RUNNING
+
+    def day_at(self, progress: float) -> int:
+        """Return the date that is shown at a share of its time."""
+        if self.name == FIGHTING and self.stage.war is not None:
+            return min(self.last_day, self.stage.war.moment(progress)[0].day)
+        return round(self.day + progress * (self.last_day - self.day))
 
 
 def chamber_on(history: Story, day: int, council: int) -> Chamber:

@@ -1,4 +1,4 @@
-"""A crisis in four beats: the appeal, the roll call, the deployment and the outcome."""
+"""The beats of a crisis: the appeal, the roll call, the deployment, the fighting on its front, and the outcome."""
 
 from collections.abc import Iterator
 
@@ -6,12 +6,14 @@ from sim.gui.screens.watch.appeal import appeal_beat
 from sim.gui.screens.watch.beats import (
     APPEAL,
     DEPLOYMENT,
+    FIGHTING,
     OUTCOME,
     ROLL_CALL,
     Beat,
 )
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.deployment import deployment_beat
+from sim.gui.screens.watch.fighting import front_beat
 from sim.gui.screens.watch.outcome import outcome_beat
 from sim.gui.screens.watch.vote import roll_call_beat
 
@@ -21,11 +23,13 @@ class EpisodeBeats(CrisisScene):
 
     def __iter__(self) -> Iterator[Beat]:
         """Yield the beats that the crisis has."""
-        return filter(None, map(self.beat, (APPEAL, ROLL_CALL, DEPLOYMENT, OUTCOME)))
+        return filter(None, map(self.beat, (APPEAL, ROLL_CALL, DEPLOYMENT, FIGHTING, OUTCOME)))
 
     def beat(self, name: str) -> Beat | None:
-        """Return one of the four beats. There is no roll call without a vote on help, and no deployment without troops."""
+        """Return one of the beats. There is no roll call without a vote on help, and no deployment without troops."""
         if (name == ROLL_CALL and self.episode.answer == "no appeal") or (name == DEPLOYMENT and not self.episode.helpers):
             return None
+        if name == FIGHTING:
+            return front_beat(self)
         beat = {APPEAL: appeal_beat, ROLL_CALL: roll_call_beat, DEPLOYMENT: deployment_beat, OUTCOME: outcome_beat}[name](self)
         return beat and beat._replace(crisis=self.episode.serial)

@@ -13,6 +13,7 @@ from sim.gui.map.worker import Worker, raise_if_cancelled
 from sim.gui.screens.watch.beats import Beat
 from sim.gui.screens.watch.bridges import bridge_before, ending_of, opening_of
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
+from sim.gui.screens.watch.fighting import LostLand
 from sim.gui.screens.watch.timeline import Stop, stops_of
 from sim.vocab import kinds
 
@@ -27,7 +28,8 @@ def beats_of(history: History, act: int, palette: str) -> tuple[Beat, ...]:
         return opening_of(history, palette)
     bridge = bridge_before(history, act, palette)
     own = EpisodeBeats(history, history.episodes[act], palette) if act < len(history.episodes) else [ending_of(history, palette)]
-    return tuple(_looking_ahead([*filter(None, [bridge]), *own], history.next_appeal(act + 1)))
+    beats, lost = _looking_ahead([*filter(None, [bridge]), *own], history.next_appeal(act + 1)), LostLand()
+    return tuple(beat._replace(stage=lost.drawn_on(beat.stage, history, beat.day)) for beat in beats)
 
 
 def _looking_ahead(beats: list[Beat], horizon: int) -> Iterator[Beat]:

@@ -14,17 +14,18 @@ from sim.gui.screens.scene.controls import GAP, Control, draw_corner, draw_row, 
 from sim.gui.screens.scene.drawing import (
     EDGE,
     HEADER,
-    JOURNEY_SECONDS,
     SUSPENSE_SECONDS,
     CouncilScene,
     Moment,
     ballot_seconds,
     draw_header,
     members_called,
+    motion_seconds,
 )
 from sim.gui.screens.scene.stage import Block, Card, Stage
+from sim.gui.screens.scene.war.race import draw_race
 from sim.gui.screens.watch import results
-from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
+from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, FIGHTING, OUTCOME, ROLL_CALL, Beat
 from sim.gui.screens.watch.programme import OPENING, Act, Programme, Replay
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_beats, draw_timeline
 from sim.gui.screens.watch.vote import with_dropped_objections
@@ -67,7 +68,13 @@ def seconds_of(beat: Beat) -> float:
     texts = [card.kicker, card.title, card.text, card.note, *(line for _, line in card.lines)]
     texts += [text for block in stage.tally for text in (block.heading, block.result, block.detail)]
     reading = max(LEAST_SECONDS, WORD_SECONDS * len(" ".join(texts).split()))
-    return JOURNEY_SECONDS + 2.0 if beat.name == DEPLOYMENT else reading
+    return (
+        motion_seconds(stage) + LEAST_SECONDS
+        if beat.name == FIGHTING
+        else motion_seconds(stage) + 2.0
+        if beat.name == DEPLOYMENT
+        else reading
+    )
 
 
 class WatchScreen:
@@ -157,7 +164,7 @@ class WatchScreen:
         if ui.theme.reduced_motion or self.question:
             return Moment(len(beat.stage.call_order) + 1)
         called = members_called(beat.stage, self.played - ballot_seconds(beat.stage))
-        return Moment(called, min(1.0, self.played / JOURNEY_SECONDS))
+        return Moment(called, min(1.0, self.played / motion_seconds(beat.stage)))
 
     # -- what-ifs --
     def ask(self, question: str) -> None:
@@ -187,7 +194,7 @@ class WatchScreen:
             self.go_to(self.act, ROLL_CALL if replay.after is not None else OUTCOME)
             self.is_paused = False
 
-    def _stage(self, act: Act) -> Stage:
+    def _stage(self, act: Act, palette: str) -> Stage:
         """Return the present beat's stage, with the answer to a what-if or the word on how usual this history is."""
         beat = act.beats[self.beat]
         stage, card = beat.stage, beat.stage.card
@@ -198,7 +205,7 @@ class WatchScreen:
             card = Card(card.picture, translate("What if"), translate("How usual is this?"), text, tone="blue")
             return stage._replace(card=card, tally=tally, call_order=(), journeys=())
         if self.replay is not None and beat.name == OUTCOME:
-            return self._comparison(stage, self.replay[0], act.is_by_ballot)
+            return self._with_fronts(self._comparison(stage, self.replay[0], act.is_by_ballot), act, palette)
         if self.replay is not None and beat.name == ROLL_CALL and act.is_by_ballot:
             return with_dropped_objections(stage, self.replay[0].before, self.history.episodes[self.act], self.history.names)
         if self._offers_replay(act, beat):
@@ -221,6 +228,19 @@ class WatchScreen:
             note = translate("No refusal of troops in this history had a majority in favour. In a variant, the rule decides.")
         spots = tuple(spot._replace(detail="") for spot in stage.spots)  # the tally has the dead
         return stage._replace(card=card._replace(note=note), tally=tuple(tally), spots=spots)
+
+    def _with_fronts(self, comparison: Stage, act: Act, palette: str) -> Stage:
+        """Return a comparison on the map of the front, with the furthest advance under each rule, if both have a front."""
+        original = self.replay and self.programme.act(*self.replay[1:], palette)
+        fronts = [(beat.stage, war) for one in (original, act) if one for beat in one.beats if (war := beat.stage.war)]
+        if len(comparison.tally) < 2 or sum(bool(war.advances) for _, war in fronts) < 2:
+            return comparison
+        advances = tuple(
+            war.advances[0]._replace(tone=tone, label=f"{war.advances[0].label}: {block.heading.lower()}")
+            for (_, war), block, tone in zip(fronts, comparison.tally, ("gold", "text"), strict=True)
+        )
+        stage, war = fronts[1]
+        return comparison._replace(map=stage.map, war=war._replace(days=war.days[-1:], advances=advances))
 
     def _variant(self) -> str:
         """Return the scenario to which a replay points, if it changes no help and its history has no veto to outvote; else ""."""
@@ -256,7 +276,7 @@ class WatchScreen:
             self._seek(act)
             self._stops = self.programme.stops(self.history) or self._stops
             following = self.programme.act(self.history, min(self.last_act, self.act + 1), palette, is_urgent=False)
-            self._shown = act.beats[self.beat]._replace(stage=self._stage(act))
+            self._shown = act.beats[self.beat]._replace(stage=self._stage(act, palette))
             coming = [beat.stage for beat in (*act.beats[self.beat + 1 :], *(following.beats[:2] if following else ()))]
         else:
             coming = []
@@ -265,7 +285,7 @@ class WatchScreen:
             return
         moment = self._moment(ui, beat) if act is not None else Moment(len(beat.stage.call_order) + 1)
         drawn = self.scene.draw(ui, beat.stage, moment, FOOT, self.selected, coming)
-        self.selected = drawn.pressed or self.selected
+        self.selected = drawn.pressed if drawn.pressed and beat.stage.war is None else self.selected
         self._draw_header(ui, act, beat, moment)
         self._draw_foot(ui, act, beat, moment)
         if self.is_setting:
@@ -276,12 +296,12 @@ class WatchScreen:
     def _seek(self, act: Act) -> None:
         """Go to the `wanted` beat, or to the first after it that the act has."""
         if self.wanted:
-            order = (BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, OUTCOME)
+            order = (BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, FIGHTING, OUTCOME)
             later = (index for index, beat in enumerate(act.beats) if order.index(beat.name) >= order.index(self.wanted))
             self.beat, self.wanted = next(later, len(act.beats) - 1), ""
 
     def _draw_header(self, ui: Ui, act: Act | None, beat: Beat, moment: Moment) -> None:
-        day = round(beat.day + moment.progress * (beat.last_day - beat.day))
+        day = beat.day_at(moment.progress)
         beats = Box(ui.screen.w / 2 - 250.0, 0.0, 500.0, HEADER)
         is_changed = any(change.day <= day for change in self.history.changes)
         subtitle = translate("A simulated history, with your rule") if is_changed else translate("A simulated history")
@@ -290,7 +310,9 @@ class WatchScreen:
             title = sentence_case(format_delay(beat.ahead + day - beat.day, chosen["language"]))
             subtitle = translate("Looking ahead to {date}", date=format_day(day))
         draw_header(ui, title, subtitle, beats.x - EDGE - 50.0)
-        if act is not None and self.is_crisis and (name := draw_beats(ui, beats, [one.name for one in act.beats], beat.name)):
+        if beat.stage.war is not None:
+            draw_race(ui, beat.stage.war, moment.progress, beats._replace(w=ui.screen.w - beats.x - 200.0))
+        elif act is not None and self.is_crisis and (name := draw_beats(ui, beats, [one.name for one in act.beats], beat.name)):
             self.go_to(self.act, name)
         if ui.focus_shown and not self.question and ui.take("escape"):  # the arrows step through the history again
             ui.focus_shown = False
@@ -310,7 +332,9 @@ class WatchScreen:
 
     def _draw_foot(self, ui: Ui, act: Act | None, beat: Beat, moment: Moment) -> None:
         row = Box(EDGE, ui.screen.h - 14.0 - CONTROLS, ui.screen.w - 2 * EDGE, CONTROLS)
-        is_decided = beat.name in (DEPLOYMENT, OUTCOME) or (beat.name == ROLL_CALL and moment.called > len(beat.stage.call_order))
+        is_decided = beat.name in (DEPLOYMENT, FIGHTING, OUTCOME) or (
+            beat.name == ROLL_CALL and moment.called > len(beat.stage.call_order)
+        )
         line = row._replace(y=row.y - GAP - TIMELINE, h=TIMELINE)
         if self._stops:
             pressed = draw_timeline(ui, line, self._stops, self.act, is_decided and act is not None)

@@ -1,0 +1,173 @@
+"""A fight on one morning, as anybody could see it on the ground. It holds no plan of the enemy, and no recorded end."""
+
+from collections.abc import Iterator
+from typing import Literal, NamedTuple
+
+import numpy as np
+
+from sim.compiler import call
+from sim.theatre.axes import CONTACT_KM, TOWN_KM, entry_of, km_between
+from sim.theatre.consequences import final_status
+from sim.vocab import contingents, kinds
+from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
+from sim.world.crises.appeals import is_before_council
+from sim.world.layout import World
+from sim.world.military.arrivals import troops_there
+from sim.world.troops import side_helped
+
+Answer = Literal["unasked", "open", "refused", "granted"]
+SENDS, REFUSES = 1, 2
+"""The answers in the table of contingents."""
+
+
+class Force(NamedTuple):
+    """A formation that is in the theatre.
+
+    Attributes:
+        owner: The index of its state; -1 for an armed group, or for several allies together.
+        sector, along: The place on whose road it stands, and the share of that road that lies between it and the border.
+        goal, crossed: The place on another axis to which it is crossing, and the share of that way which it has covered.
+    """
+
+    row: int
+    side: int
+    owner: int
+    is_guest: bool
+    men: float
+    skill: float
+    sector: int
+    along: float
+    goal: int
+    crossed: float
+
+
+class Help(NamedTuple):
+    """What one state sends: its `troops`, of which some are `there`. `arrives` is `NEVER` until they have set out."""
+
+    state: int
+    answer: int
+    troops: float
+    there: float
+    arrives: int
+    complete: int
+    route: int
+    caveat: int
+
+
+class FightDay(NamedTuple):
+    """The state of a fight. `theatre`, `sides` and `places` are copies of its rows, and `answer` is the council's on troops."""
+
+    day: int
+    theatre: np.void
+    sides: np.ndarray
+    places: np.ndarray
+    forces: tuple[Force, ...]
+    help: tuple[Help, ...]
+    answer: Answer
+    landing: int
+    """The place at which help joins the holder, or -1 if there is no such place."""
+
+    @property
+    def is_front(self) -> bool:
+        """Whether it has a front line."""
+        return bool(self.theatre["is_front"])
+
+    @property
+    def outcome(self) -> int:
+        """How it has ended, or `RUNNING`."""
+        return int(self.theatre["outcome"])
+
+    @property
+    def dead(self) -> float:
+        """All its dead so far."""
+        return float(self.theatre["dead"] + self.theatre["civilians"])
+
+    @property
+    def towns(self) -> list[int]:
+        """The indices of its places."""
+        return np.flatnonzero(self.places["worth"] > 0.0).tolist()
+
+    @property
+    def lost(self) -> frozenset[int]:
+        """The places that the challenger holds."""
+        return frozenset(index for index in self.towns if self.places["status"][index] == words.LOST)
+
+    @property
+    def lands(self) -> int:
+        """The day on which the first troops arrive that are sent from abroad, or `NEVER`."""
+        return min((one.arrives for one in self.help if one.route != contingents.IN_COUNTRY and one.troops > 0.0), default=NEVER)
+
+    def km_to_town(self, index: int) -> float:
+        """Return how far the line in a sector is from the outskirts of its town. It is negative inside them."""
+        place = self.places[index]
+        return float((1.0 - place["gained"]) * (place["km"] + TOWN_KM) - TOWN_KM - CONTACT_KM)
+
+    def status_of(self, index: int) -> int:
+        """Return a place's own status. On a front, fighting on the road to a town leaves the town held."""
+        status = int(self.places["status"][index])
+        return words.HELD if self.is_front and status == words.CONTESTED and self.km_to_town(index) > 0.0 else status
+
+
+def read_fight(world: World, slot: int, serial: int) -> FightDay:
+    """Return the fight of a crisis from its row of the theatres. On the morning after its end, the places are as it left them."""
+    theatre, sides, places = (np.array(table[slot]) for table in (world.theatres, world.theatre_sides, world.theatre_places))
+    theatre["until"], theatre["ends"], sides["target"] = NEVER, words.RUNNING, sides["shown"]
+    forces = tuple(_forces(world, slot))
+    if theatre["outcome"] != words.RUNNING:
+        places["status"] = [call(final_status, world, slot, index) for index in range(words.PLACES)]
+        places["gained"] *= places["status"] != words.HELD
+        places["advance"], sides["shown"] = 0.0, -1
+        has_left = theatre["outcome"] in (words.HELD_OUT, words.SETTLED)
+        forces = tuple(one for one in forces if one.side != words.CHALLENGER or not has_left)
+    help = tuple(sorted(_help(world, slot, serial), key=lambda one: -one.troops))
+    landing = int(call(entry_of, world, slot, words.HOLDER))
+    return FightDay(int(world.now["day"][0]), theatre[()], sides, places, forces, help, _answer(world, serial), landing)
+
+
+def _forces(world: World, slot: int) -> Iterator[Force]:
+    today, is_front = world.now["day"][0], world.theatres["is_front"][slot]
+    for row, unit in enumerate(world.formations[slot]):
+        men, sector = float(unit["men"] * (1.0 - unit["en_route"])), int(unit["stood"])
+        if men >= 1.0 and (row < words.FIRST[2] or unit["arrives"] < today + unit["stationed"]):
+            along = 1.0 - float(unit["depth"] / (world.theatre_places["km"][slot, sector] + TOWN_KM)) if is_front else 1.0
+            goal = int(unit["place"]) if unit["marched"] > 0.0 else sector
+            crossed = float(unit["marched"] / max(1.0, call(km_between, world, slot, sector, goal))) if goal != sector else 0.0
+            side, owner, is_guest = int(unit["side"]), int(unit["owner"]), bool(unit["guest"])
+            yield Force(row, side, owner, is_guest, men, float(unit["skill"]), sector, along, goal, min(1.0, crossed))
+
+
+def _help(world: World, slot: int, serial: int) -> Iterator[Help]:
+    """Yield each state's answer to the helped side. Its own troops and its contingent count together."""
+    forces, yesterday = world.deployments, int(world.now["day"][0]) - 1
+    is_for = (forces["organisation"] >= 0) | (forces["side"] == call(side_helped, world.theatres[slot]))
+    is_sent = (forces["serial"] > 0) & (forces["crisis"] == serial) & is_for
+    for state in np.flatnonzero(world.contingents["answer"][is_sent].any(axis=0)).tolist():
+        if state in world.theatre_sides["state"][slot]:
+            continue
+        rows = [world.contingents[force, state] for force in np.flatnonzero(is_sent & (forces["stage"] <= kinds.IN_PLACE))]
+        rows = [row for row in rows if row["answer"] == SENDS]
+        moving = sorted((row for row in rows if row["route"] > 0 and row["troops"] >= 1.0), key=lambda row: row["arrives"])
+        if moving:
+            first, troops = moving[0], sum(float(row["troops"]) for row in moving)
+            there, last = sum(float(call(troops_there, row, yesterday)) for row in moving), max(row["complete"] for row in moving)
+            yield Help(state, SENDS, troops, there, int(first["arrives"]), int(last), int(first["route"]), int(first["caveat"]))
+        else:
+            is_waiting = any(row["arrives"] > yesterday or row["route"] == contingents.NO_ROUTE for row in rows)
+            has_sent = SENDS in world.contingents["answer"][is_sent, state]
+            yield Help(state, SENDS if has_sent else REFUSES, 0.0, 0.0, NEVER if is_waiting else 0, NEVER, 0, 0)
+
+
+def _answer(world: World, serial: int) -> Answer:
+    forces, crises = world.deployments, world.crises[world.crises["serial"] == serial]
+    if ((forces["serial"] > 0) & (forces["crisis"] == serial) & (forces["organisation"] >= 0)).any():
+        return "granted"
+    if np.isin(crises["granted"], kinds.TROOPS).any():
+        return "granted"
+    motions = world.proposals[(world.proposals["crisis"] == serial) & (world.proposals["stage"] == kinds.PROPOSAL_OPEN)]
+    has_asked = np.isin(crises["sought"], kinds.TROOPS).any()
+    if np.isin(motions["instrument"], kinds.TROOPS).any() or motions["claim"].any():
+        return "open"
+    if has_asked and (len(motions) or (crises["appeal"] == kinds.APPEAL_ANSWERED).any()):
+        return "refused"
+    return "open" if not len(motions) and call(is_before_council, world, serial) else "unasked"

@@ -1,0 +1,96 @@
+"""The moments of a fight at which its government is asked for a decision."""
+
+from typing import Any, Literal, NamedTuple
+
+from sim.game.battles.battle import pending_commands
+from sim.game.battles.fight_day import FightDay, read_fight
+from sim.game.session import Game
+from sim.orders.troop_orders import commands_of, side_of, theatre_of
+from sim.vocab import kinds
+from sim.vocab import theatre as words
+from sim.vocab.calendar import WEEK
+
+Kind = Literal["opening", "terms", "fell", "answer", "landed", "besieged", "retaken", "lapsed", "lull", "orders"]
+MOST, MOST_MINOR, PAUSE = 6, 4, 2
+"""The decisions in one fight, those after which only grave news asks again, and the least days between two."""
+
+
+class TurningPoint(NamedTuple):
+    """What has happened, and the index of the place that it concerns, or -1. `orders` is the player's own wish to be asked."""
+
+    kind: Kind
+    place: int = -1
+
+
+def is_offered_terms(game: Game, serial: int, side: int) -> bool:
+    """Return whether the enemy of a side offers to stop the fighting."""
+    world, slot = game.space.world, theatre_of(game.space, serial)
+    has_stood_down = side == words.HOLDER and world.theatres["has_ceasefire"][slot]
+    is_sent = world.theatre_sides["state"][slot, 1 - side] in pending_commands(game.space, serial, words.TALKS)["state"]
+    return bool(has_stood_down or is_sent or world.theatres["offer"][slot] >> 1 - side & 1)
+
+
+def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozenset[int], decided: int) -> TurningPoint | None:
+    """Return the gravest news of a fight that calls for a decision today, or None.
+
+    Args:
+        since: The day on which the seat's plan was last reviewed, or 0.
+        lost: The places that the challenger held then.
+        decided: The decisions that the seat has made in this fight.
+    """
+    slot, state = theatre_of(game.space, serial), game.names.state(seat)
+    fight, side = read_fight(game.space.world, slot, serial), side_of(game.space, slot, state)
+    own = [one.row for one in fight.forces if one.row in commands_of(game.space, slot, state) and one.owner == state]
+    if side >= 0 and is_offered_terms(game, serial, side) and _is_offer_new(game, seat, serial, since):
+        return TurningPoint("terms")
+    if side < 0 and not own:
+        return None
+    if since == 0:
+        return TurningPoint("landed" if side < 0 else "opening" if fight.theatre["turn"] <= 1 else "orders")
+    is_mustering = fight.answer == "granted" and not fight.help and game.day <= fight.theatre["answered"] + PAUSE
+    if decided >= MOST or game.day < since + PAUSE or is_mustering:
+        return None
+    if side < 0 and _has_lapsed(game, seat, serial, own):
+        return TurningPoint("lapsed")
+    news = _news(fight, since, lost, side >= 0)
+    is_grave = news is not None and (news.kind in ("answer", "landed", "fell") or news.place == fight.theatre["objective"] >= 0)
+    return news if is_grave or decided < MOST_MINOR else None
+
+
+def _commands(game: Game, serial: int) -> list[dict[str, Any]]:
+    return [entry for entry in game.past_orders if entry["kind"] == "command" and entry["subject"] == serial]
+
+
+def _is_offer_new(game: Game, seat: str, serial: int, since: int) -> bool:
+    """Return whether a player's offer follows the seat's last order, or a computer state's its last review."""
+    orders = [entry for entry in _commands(game, serial) if entry["state"] == seat or entry["option"] == "talks"]
+    rows = (row for row in game.branch.events[: game.seen_events] if row["day"] >= since)
+    has_stood_down = any((row["kind"], row["subject"]) == (kinds.E_CEASEFIRE_OFFERED, serial) for row in rows)
+    return has_stood_down or (bool(orders) and orders[-1]["state"] != seat)
+
+
+def _has_lapsed(game: Game, seat: str, serial: int, own: list[int]) -> bool:
+    """Return whether an order to stay in the rear has run out, so that the staff would now send the troops forward."""
+    last = [entry["option"] for entry in _commands(game, serial) if entry["state"] == seat][-1:]
+    units = game.space.world.formations[theatre_of(game.space, serial), own]
+    return last == ["rest"] and not units["ordered"].any() and bool((units["task"] == words.REST).any())
+
+
+def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> TurningPoint | None:
+    def most_valuable(places: frozenset[int]) -> int:
+        return max(places, key=lambda index: fight.places["worth"][index])
+
+    if fight.lost - lost:
+        return TurningPoint("fell", most_valuable(fight.lost - lost))
+    if is_party and fight.theatre["answered"] >= since:
+        return TurningPoint("answer")
+    if is_party and since <= fight.lands < fight.day:
+        return TurningPoint("landed")
+    for index in fight.towns if fight.is_front else ():
+        if index not in fight.lost and -fight.places["advance"][index] < fight.km_to_town(index) <= 0.0:
+            return TurningPoint("besieged", index)
+    if lost - fight.lost:
+        return TurningPoint("retaken", most_valuable(lost - fight.lost))
+    if fight.is_front:
+        return TurningPoint("lull") if since < fight.theatre["moved_on"] + WEEK <= fight.day else None
+    return TurningPoint("orders") if fight.day >= since + max(WEEK, since - int(fight.theatre["opened"])) else None

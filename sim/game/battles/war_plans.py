@@ -1,0 +1,203 @@
+"""The answers at a turning point of a fight. Each is a few ordinary commands, with their price and their forecast."""
+
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from typing import Literal, NamedTuple
+
+import numpy as np
+
+from sim.compiler import call
+from sim.game.battles.battle import battle_of
+from sim.game.battles.fight_day import read_fight
+from sim.game.battles.plan_outlook import PlanOutlook
+from sim.game.battles.turning_points import TurningPoint, is_offered_terms
+from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER, given
+from sim.game.session import Game
+from sim.orders.edits import Refusal
+from sim.orders.order import Order
+from sim.theatre.axes import entry_of, main_line
+from sim.theatre.commands import obey
+from sim.theatre.front.plans import choose_rally
+from sim.theatre.front.staff import direct_troops
+from sim.theatre.turn import days_of
+from sim.vocab import theatre as words
+
+Kind = Literal["hold", "fall_back", "attack", "guard", "carry_on", "reserves", "offer", "accept", "forward", "rear", "home"]
+MOST_PLANS, CALL_UP = 3, 0.5
+"""The answers to one question, and the reservists of one call-up as a share of the troops with which a side began."""
+
+
+class Plan(NamedTuple):
+    """An answer, the index of the place that it names or -1, and the row of the one `unit` that it moves or -1."""
+
+    kind: Kind
+    place: int
+    orders: tuple[Order, ...]
+    unit: int = -1
+
+    @property
+    def id(self) -> str:
+        """Its move id."""
+        return f"plan:{self.kind}" if self.unit < 0 else f"unit:{self.unit}:{self.place}"
+
+
+class Price(NamedTuple):
+    """What a plan costs at once, in points."""
+
+    office: float
+    influence: float
+    will: float
+    readiness: float
+
+
+class WarPlans:
+    """What one seat can decide in a fight today.
+
+    Attributes:
+        line: The place for which the main battle is fought.
+        own: The seat's own forces that take orders, largest first.
+    """
+
+    def __init__(self, game: Game, seat: str, serial: int, point: TurningPoint) -> None:
+        """Read the fight of a crisis. Raises ValueError if the seat has no part in it."""
+        self.game, self.point, self.battle = game, point, battle_of(game, serial, seat)
+        battle = self.battle
+        self.fight = read_fight(game.space.world, battle.slot, serial)
+        own = (one for one in self.fight.forces if one.row in battle.units and one.owner == battle.place)
+        self.own = sorted(own, key=lambda one: -one.men)
+        self.line = int(call(main_line, battle.space.world, battle.slot)) if battle.is_front else self._contested_place()
+        self._is_offered = battle.is_party and is_offered_terms(game, serial, battle.side)
+        self._outlooks: dict[Plan, PlanOutlook] = {}
+
+    @cached_property
+    def plans(self) -> tuple[Plan, ...]:
+        """The answers, of which no two are expected to end alike. A single one leaves nothing to decide."""
+        plans: list[Plan] = []
+        for plan in filter(self._is_legal, self._party_plans() if self.battle.is_party else self._ally_plans()):
+            differences = (self.outlook(plan).differs_from(self.outlook(other)) for other in plans)
+            if len(plans) < MOST_PLANS and (plan.kind == "accept" or all(differences)):
+                plans.append(plan)
+        return tuple(plans)
+
+    @cached_property
+    def unit_moves(self) -> tuple[Plan, ...]:
+        """Each order that sends one unit to a place: to attack if the enemy holds it, and otherwise to guard it."""
+        plans = []
+        for unit, place in ((one.row, place) for one in self.own for place in self.fight.towns):
+            is_attack = self._is_theirs(place) or (self.battle.is_front and self.battle.side == words.CHALLENGER)
+            order = self.battle.task("assault" if is_attack else "guard", unit, place)
+            plans.append(Plan("attack" if is_attack else "guard", place, (order,), unit))
+        return tuple(filter(self._is_legal, plans))
+
+    def adopt(self, plan: Plan) -> Refusal | None:
+        """Give a plan's orders."""
+        return next(filter(None, map(self.game.give, plan.orders)), None)
+
+    def outlook(self, plan: Plan) -> PlanOutlook:
+        """Return what to expect after a plan, if no later order is given. All plans share their random numbers."""
+        if plan not in self._outlooks:
+            battle, space = self.battle, self.battle.with_orders(plan.orders)
+            if self._is_offered and not self.fight.theatre["has_ceasefire"]:  # forecasts hide a player's other orders
+                space.world.theatres["offer"][battle.slot] |= 2 >> battle.side
+            seen = battle.fight._replace(space=space, offers=0, is_spare=True).rollouts()
+            lost = (
+                {}
+                if battle.is_party
+                else {one.row: battle.space.world.formations["lost"][battle.slot, one.row] for one in self.own}
+            )
+            self._outlooks[plan] = PlanOutlook(seen, self.fight, lost)
+        return self._outlooks[plan]
+
+    def price(self, plan: Plan) -> Price:
+        """Return what a plan costs, by obeying it in a copy of the world."""
+        battle, readings = self.battle, []
+        for orders in ((), plan.orders):
+            world = battle.with_orders(orders).world
+            call(obey, world, battle.setting)
+            state, will = world.states[battle.place], world.theatre_sides["will"][battle.slot, battle.side]
+            readings.append((world.outcomes["office"][battle.place], state["influence"], 100 * will, 100 * state["readiness"]))
+        return Price(*np.subtract(*readings).tolist())
+
+    def marches(self, plan: Plan) -> list[tuple[int, int, int]]:
+        """Return the row, goal and task of each of the seat's own forces under a plan."""
+        battle, world = self.battle, self.battle.with_orders(plan.orders).world
+        call(obey, world, battle.setting)
+        if battle.is_front:
+            call(direct_troops, world, battle.setting, battle.slot)
+        units, rows = world.formations[battle.slot], [plan.unit] if plan.unit >= 0 else [one.row for one in self.own]
+        return [(row, int(units["place"][row]), int(units["task"][row])) for row in rows if plan.kind != "home"]
+
+    @property
+    def order_days(self) -> int:
+        """For how many days an order to a unit stands."""
+        theatre, wait = self.fight.theatre, int(self.fight.theatre["next_turn"]) - self.fight.day
+        turns = words.ORDERS_STAND - (wait > 0) if self.fight.is_front else words.ORDERS_STAND + 1
+        return wait + sum(int(call(days_of, int(theatre["turn"]) + turn)) for turn in range(turns))
+
+    def _is_theirs(self, place: int) -> bool:
+        return bool(self.fight.places["status"][place] == (words.LOST if self.battle.side == words.HOLDER else words.HELD))
+
+    def _contested_place(self) -> int:
+        places, target = self.fight.places, self.battle.threatened
+        return max(self.fight.towns, key=lambda at: (at == target, places["status"][at] == words.CONTESTED, places["worth"][at]))
+
+    def _is_legal(self, plan: Plan) -> bool:
+        orders = plan.orders
+        return bool(orders) and not any(self.battle.refusal(order, orders[:index]) for index, order in enumerate(orders))
+
+    def _commands(self, *options: str) -> tuple[Order, ...]:
+        return tuple(map(self.battle.order, options))
+
+    def _tasks(self, task: str, place: int, first: Sequence[Order] = ()) -> tuple[Order, ...]:
+        """Return a task for as many of the largest units as take it without a price, after some `first` orders; or nothing."""
+        orders = (self.battle.task(task, one.row, place) for one in self.own)
+        tasks = [order for order in orders if not self.battle.refusal(order)][: words.FREE_COMMANDS]
+        return (*first, *tasks) if tasks else ()
+
+    def _party_plans(self) -> Iterator[Plan]:
+        battle, fight = self.battle, self.fight
+        first, *others = self._front_plans() if battle.is_front and battle.side == words.HOLDER else self._staff_plans()
+        side = fight.sides[battle.side]
+        call_up = battle.order("reinforce", float(int(min(side["reserve"], CALL_UP * side["start"]))))
+        has_called = "reinforce" in given(self.game, battle.serial, battle.state)
+        reserves = Plan("reserves", first.place, () if has_called else (*first.orders, call_up))
+        terms = Plan("accept" if self._is_offered else "offer", -1, self._commands(TAKEN_OVER, "talks"))
+        if self._is_offered:
+            yield from (first, terms, *others, reserves)
+        elif self.point.kind == "lull" or (fight.answer in ("refused", "unasked") and fight.lost and not fight.help):
+            yield from (first, *others[:1], terms, reserves, *others[1:])
+        else:
+            yield from (first, *others[:1], reserves, terms, *others[1:])
+
+    def _front_plans(self) -> Iterator[Plan]:
+        battle, fight, forward = self.battle, self.fight, self._commands("fight_forward")
+        yield Plan("hold", self.line, forward)
+        rally = int(fight.theatre["rally"])
+        if rally < 0 or rally in fight.lost:
+            rally = int(call(choose_rally, battle.space.world, battle.setting, battle.slot))
+        is_pressed = fight.sides["shown"][words.CHALLENGER] >= 0 or fight.theatre["turn"] == 0
+        if rally not in fight.lost and (is_pressed or fight.theatre["rally"] >= 0):
+            yield Plan("fall_back", rally, self._commands("fall_back"))
+        behind = int(fight.places["behind"][self.line])
+        goal = behind if behind in fight.lost and self.line not in fight.lost else self.line
+        yield Plan("attack", goal, self._tasks("assault", self.line, forward))
+
+    def _staff_plans(self) -> Iterator[Plan]:
+        yield Plan("carry_on", self.line, self._commands(HANDED_OVER, TAKEN_OVER))
+        if self.battle.is_front:
+            yield Plan("attack", self.line, self._tasks("assault", self.line))
+            return
+        by_worth = sorted(self.fight.towns, key=lambda place: -self.fight.places["worth"][place])
+        attacks = (Plan("attack", place, self._tasks("assault", place)) for place in by_worth)
+        yield from [plan for plan in attacks if plan.orders][:1]
+        yield Plan("guard", self.line, self._tasks("guard", self.line))
+
+    def _ally_plans(self) -> Iterator[Plan]:
+        battle, fight = self.battle, self.fight
+        rally = int(fight.theatre["rally"]) if battle.is_front and battle.side == words.HOLDER else -1
+        forward = self._tasks("guard", self.line) if rally >= 0 else self._commands(HANDED_OVER, TAKEN_OVER)
+        yield Plan("forward", self.line, forward)
+        rear = max(fight.towns, key=lambda at: (not self._is_theirs(at), at != self.line, fight.places["worth"][at]))
+        rear = int(call(entry_of, battle.space.world, battle.slot, battle.side)) if battle.is_front else rear
+        yield Plan("rear", rear, self._tasks("rest", rear))
+        yield Plan("home", -1, self._commands("withdraw"))

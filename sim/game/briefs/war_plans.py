@@ -1,0 +1,213 @@
+"""The brief of a turning point: what has happened, how the race stands, and what each answer costs and is expected to bring."""
+
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+
+from sim.game.battles.plan_outlook import PlanOutlook
+from sim.game.battles.war_plans import Plan, WarPlans
+from sim.game.briefs import wording
+from sim.game.briefs.records import Brief, Caption, Effect
+from sim.game.briefs.war_reports import rounded
+from sim.game.view.fights import Fights
+from sim.report.names import sentence_case
+from sim.theatre.turn import REFUSED_OFFER
+from sim.utils.messages import translatable
+from sim.utils.translation import translate, translate_message, translate_plural
+from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
+from sim.vocab.number_format import percent
+
+HEADLINES = translatable({
+    "terms": "They offer a ceasefire", "fell": "{place} has fallen", "granted": "The allies are coming",
+    "refused": "The council sends no troops", "landed": "The first allies have arrived", "besieged": "The battle for {place}",
+    "retaken": "{place} is retaken", "lapsed": "Your order has run out", "lull": "The front stands still",
+    "ally landed": "Your troops have arrived", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
+    "enemy landed": "Their allies have arrived", "enemy retaken": "You have lost {place}",
+})  # fmt: skip
+TITLES = translatable({
+    "hold": "Hold {place}", "fall_back": "Fall back on {place}", "attack": "Attack at {place}", "guard": "Guard {place}",
+    "carry_on": "Follow the staff's plan", "reserves": "Call up {n:,.0f} reservists", "offer": "Offer a ceasefire",
+    "accept": "Accept the ceasefire", "forward": "Go forward to {place}", "rear": "Guard the rear at {place}",
+    "home": "Bring them home",
+})  # fmt: skip
+MEANINGS = translatable({
+    "hold": "The army meets them on the line, and attacks when the odds allow.",
+    "fall_back": "A rearguard delays them, while the army and its allies fortify the town.",
+    "attack": "Your troops attack, whatever the odds.", "guard": "Your troops defend this place, and make no attack.",
+    "carry_on": "The staff guards what is threatened, and attacks when the odds allow.",
+    "reserves": "They join at once, and the fight goes on as under the first answer. You can call them up once.",
+    "offer": "Your troops make no attack until the talks are over. A refusal also encourages the enemy.",
+    "accept": "The fighting stops at the next talks.", "forward": "Your troops join the fight, as far as their mandate allows.",
+    "rear": "Your troops fight only if the enemy comes to them.", "home": "Your ally will remember that you left.",
+})  # fmt: skip
+ICONS = {
+    "hold": "shield", "fall_back": "undo-2", "attack": "swords", "guard": "shield", "carry_on": "clipboard-list",
+    "reserves": "users", "offer": "handshake", "accept": "handshake", "forward": "swords", "rear": "shield", "home": "home",
+}  # fmt: skip
+HOLDS = translatable((
+    "{place} almost surely falls", "{place} probably falls", "{place} may hold or fall", "{place} probably holds",
+    "{place} almost surely holds",
+))  # fmt: skip
+RETURNS = translatable((
+    "{place} almost surely stays occupied", "{place} probably stays occupied", "{place} may be freed",
+    "{place} is probably freed", "{place} is almost surely freed",
+))  # fmt: skip
+WHOLE = translatable((
+    "Land is almost surely lost for good", "Land is probably lost for good", "Land may be lost for good",
+    "In the end they probably leave", "In the end they almost surely leave",
+))  # fmt: skip
+GAINS = translatable((
+    "You almost surely gain land", "You probably gain land", "You may gain land", "You probably gain no land",
+    "You almost surely gain no land",
+))  # fmt: skip
+STANDS = translatable((
+    "The government almost surely falls", "The government probably falls", "The government may fall",
+    "The government probably survives", "The government almost surely survives",
+))  # fmt: skip
+STOPS = translatable((
+    "The fighting almost surely goes on", "The fighting probably goes on", "The fighting may stop",
+    "The fighting probably stops", "The fighting almost surely stops",
+))  # fmt: skip
+PRICES = translatable((
+    "Office \N{MINUS SIGN}{n:.0f}", "Influence \N{MINUS SIGN}{n:.0f}", "Will \N{MINUS SIGN}{n:.0f}",
+    "Readiness \N{MINUS SIGN}{n:.0f}",
+))  # fmt: skip
+"""The words for the fields of a `Price`."""
+
+
+class PlanWords:
+    """Words a seat's plans. All answers to one question speak of the same place and the same stake, so that they compare."""
+
+    def __init__(self, war: WarPlans) -> None:
+        """Word them in the game's language."""
+        self.war, self.fight, self.language = war, war.fight, war.game.names.language
+        self.field = Fights(war.game, war.battle.state).battlefield(war.battle.serial)
+
+    def brief(self) -> Brief:
+        """Return the question."""
+        war = self.war
+        kicker, text = translate("The General Staff", self.language), " ".join(self._race(war.outlook(war.plans[0])))
+        return Brief(kicker, self._headline(), text, self._ask(), self.captions(war.plans), crisis=war.battle.serial)
+
+    def title(self, plan: Plan) -> str:
+        """Return the title of an answer."""
+        template, is_lost = TITLES[plan.kind], plan.place in self.fight.lost
+        if plan.kind == "hold" and (is_lost or self.fight.sides["shown"][words.CHALLENGER] < 0 < self.fight.theatre["turn"]):
+            template = translatable("Fight on at {place}")
+        elif plan.kind == "hold" and any((one.kind, one.place) == ("fall_back", plan.place) for one in self.war.plans):
+            template = translatable("Meet them before {place}")
+        elif plan.kind == "fall_back" and plan.place == self.war.line:
+            template = translatable("Dig in at {place}")
+        elif plan.kind == "attack" and is_lost and not self.field.is_challenger:
+            template = translatable("Storm {place} now")
+        elif plan.kind == "offer" and self.fight.theatre["aim"] not in (words.LAND, words.CLASH):
+            template = translatable("Offer talks")
+        return self._fill(template, plan.place, n=plan.orders[-1].value)
+
+    def unit_name(self, row: int) -> str:
+        """Return the name of one of the seat's units."""
+        return translate_message(self.field.unit_name(row), self.language)
+
+    def captions(self, plans: Sequence[Plan]) -> dict[str, Caption]:
+        """Return the captions of some answers by move id."""
+        fight, outlooks = self.fight, [self.war.outlook(plan) for plan in plans]
+        spread = np.ptp([[self._keeps(one, place) for place in range(words.PLACES)] for one in outlooks], axis=0).round(1)
+        place = max(fight.towns, key=lambda place: (spread[place], place == self.war.line))
+        is_for_power = fight.theatre["aim"] in (words.POWER, words.PROTEST)
+        is_for_power |= np.ptp([one.ousted for one in outlooks]) > np.ptp([one.whole for one in outlooks])
+        captions = {}
+        for plan, outlook in zip(plans, outlooks, strict=True):
+            effects, note = tuple(self._effects(plan, outlook, place, bool(is_for_power))), self._meaning(plan)
+            captions[plan.id] = Caption(
+                self.title(plan), ICONS[plan.kind], effects, self._price(plan), figures=tuple(self._figures(outlook)), note=note
+            )
+        return captions
+
+    def _fill(self, template: str, place: int = -1, **values: object) -> str:
+        name = self.field.location_name(place) if place >= 0 else ""
+        return sentence_case(translate(template, self.language, place=name, **values))
+
+    def _headline(self) -> str:
+        war = self.war
+        kind = self.fight.answer if war.point.kind == "answer" else war.point.kind
+        role = "ally" if not war.battle.is_party else "enemy" if self.field.is_challenger else ""
+        template = HEADLINES.get(f"{role} {kind}") or HEADLINES.get(kind)
+        if template is None:
+            return wording.crisis_title(war.game.space, war.game.names, war.battle.serial)
+        return self._fill(template, war.point.place)
+
+    def _ask(self) -> str:
+        war, kinds = self.war, {plan.kind for plan in self.war.plans}
+        if "accept" in kinds:
+            return translate("Do you stop here?", self.language)
+        if not war.battle.is_party:
+            return translate("What do your troops do?", self.language)
+        if "fall_back" in kinds and self.fight.help and 0 < war.outlook(war.plans[0]).relieved_in < NEVER:
+            return self._fill(translatable("Can {place} hold until help comes?"), war.line)
+        return translate("Where do you make your stand?" if "fall_back" in kinds else "What are your orders?", self.language)
+
+    def _race(self, outlook: PlanOutlook) -> Iterator[str]:
+        """Yield what the staff expects under the first answer."""
+        fight, line, language = self.fight, self.war.line, self.language
+        attackers = sum(one.men for one in fight.forces if one.side == words.CHALLENGER)
+        counts = rounded(sum(one.men for one in fight.forces) - attackers), rounded(attackers)
+        own, enemy = counts[::-1] if self.field.is_challenger else counts
+        yield translate("Your side has {own:,.0f} against {enemy:,.0f}.", language, own=own, enemy=enemy)
+        if fight.is_front and line not in fight.lost and outlook.falls_in[line] < NEVER:
+            yield translate_plural(
+                "{place} can hold for about {n} day.", "{place} can hold for about {n} days.", outlook.falls_in[line] + 1,
+                language, place=sentence_case(self.field.location_name(line)),
+            )  # fmt: skip
+        if 0 < outlook.relieved_in < NEVER and fight.help:
+            yield translate_plural(
+                "The allies need {n} day to come in strength.", "The allies need {n} days to come in strength.",
+                outlook.relieved_in + 1, language,
+            )  # fmt: skip
+        objective = int(fight.theatre["objective"])
+        if fight.is_front and fight.places["kind"][objective] == words.CAPITAL and objective not in fight.lost:
+            if line in (objective, fight.places["behind"][objective]) and fight.sides["shown"][words.CHALLENGER] >= 0:
+                yield self._fill(translatable("If {place} falls, the war is over."), objective)
+
+    def _keeps(self, outlook: PlanOutlook, place: int) -> float:
+        """Return the chance that the holder never loses a place or, if it is lost, has it back at the end."""
+        return 1.0 - float((outlook.stays_lost if place in self.fight.lost else outlook.falls)[place])
+
+    def _odds(self, templates: Sequence[str], chance: float, place: int = -1) -> Effect:
+        band = int(np.searchsorted(wording.BANDS, chance, side="right"))
+        is_reversed = self.field.is_challenger and templates is not STOPS
+        return Effect(self._fill(templates[band], place), wording.TONES[-1 - band if is_reversed else band])
+
+    def _effects(self, plan: Plan, outlook: PlanOutlook, place: int, is_for_power: bool) -> Iterator[Effect]:
+        if plan.kind in ("offer", "accept"):
+            yield self._odds(STOPS, outlook.stops)
+        else:
+            yield self._odds(RETURNS if place in self.fight.lost else HOLDS, self._keeps(outlook, place), place)
+        if is_for_power:
+            yield self._odds(STANDS, 1.0 - outlook.ousted)
+        elif self.fight.theatre["aim"] != words.RAID:
+            yield self._odds(GAINS if self.field.is_challenger else WHOLE, outlook.whole)
+        if plan.kind == "home":
+            yield Effect(translate("Your ally will not forget it", self.language), "bad")
+        elif self.fight.theatre["aim"] in (words.RAID, words.PROTEST) and self.war.battle.is_party:
+            yield Effect(translate("About {n:,.0f} more people die", self.language, n=rounded(outlook.dead)))
+        else:
+            yield Effect(translate("About {n:,.0f} of your soldiers die", self.language, n=rounded(outlook.own_dead)))
+
+    def _price(self, plan: Plan) -> str:
+        points = zip(PRICES, self.war.price(plan), strict=True)
+        prices = [translate(template, self.language, n=n) for template, n in points if n >= 0.5]
+        if plan.kind == "offer":
+            prices.append(translate("If refused, will \N{MINUS SIGN}{n:.0f}", self.language, n=100 * REFUSED_OFFER))
+        return " · ".join(prices)
+
+    def _meaning(self, plan: Plan) -> str:
+        meaning, days = translate(MEANINGS[plan.kind], self.language), self.war.order_days
+        lasts = translate_plural("The order stands for {n} day.", "The order stands for {n} days.", days, self.language)
+        return f"{meaning} {lasts}" if plan.orders[-1].option in words.FORMATION_TASKS else meaning
+
+    def _figures(self, outlook: PlanOutlook) -> Iterator[tuple[str, str]]:
+        for place in self.fight.towns:
+            template = translatable("{place} is freed") if place in self.fight.lost else translatable("{place} holds")
+            yield self._fill(template, place), percent(round(self._keeps(outlook, place), 2))
+        yield translate("The government survives", self.language), percent(round(1.0 - outlook.ousted, 2))

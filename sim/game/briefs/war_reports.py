@@ -1,0 +1,96 @@
+"""One sentence on why some days of a fight went as they did, and one on why it ended. They suit any seat and a spectator."""
+
+from collections.abc import Mapping, Sequence
+from itertools import pairwise
+
+import numpy as np
+
+from sim.game.battles.fight_day import FightDay
+from sim.theatre.axes import TOWN_KM
+from sim.theatre.front.combat import BROKEN
+from sim.theatre.prospects import SPENT
+from sim.utils.translation import translate
+from sim.vocab import theatre as words
+from sim.vocab.calendar import WEEK
+
+CLEAR = 1.15
+"""The least ratio of numbers, will or skill that counts as a cause."""
+
+
+def rounded(men: float) -> float:
+    """Return a number of people to two significant digits."""
+    return float(f"{round(men):.2g}")
+
+
+def course_words(days: Sequence[FightDay], names: Mapping[int, str], language: str) -> str:
+    """Return what changed most between the first and the last of some mornings of a running fight, and why; "" for one."""
+    if len(days) < 2:
+        return ""
+    first, last = days[0], days[-1]
+    changes = np.array([_taken(after) - _taken(before) for before, after in pairwise(days)])
+    total = changes.sum(axis=0)
+    place = max(last.towns, key=lambda place: (place in first.lost ^ last.lost, abs(total[place])))
+    if abs(total[place]) < 1.0 and first.lost == last.lost:
+        return _standstill(last, language)
+    winner, name = words.CHALLENGER if total[place] > 0.0 else words.HOLDER, names[place]
+    cause = _cause(days[1 + int((changes[:, place] * np.sign(total[place])).argmax())], place, winner, language)
+    if place in last.lost - first.lost:
+        return translate("The attackers took {place}: {cause}.", language, place=name, cause=cause)
+    if place in first.lost - last.lost and last.is_front:
+        return translate("The defenders retook {place}: {cause}.", language, place=name, cause=cause)
+    if winner == words.CHALLENGER:
+        return translate("The attackers gained ground near {place}: {cause}.", language, place=name, cause=cause)
+    return translate("The defenders regained ground near {place}: {cause}.", language, place=name, cause=cause)
+
+
+def _taken(day: FightDay) -> np.ndarray:
+    """Return the km that the challenger holds in each sector of a front, or else the steps of each place's status."""
+    return (
+        day.places["gained"] * (day.places["km"] + TOWN_KM) if day.is_front else words.HELD - day.places["status"].astype(float)
+    )
+
+
+def _cause(day: FightDay, index: int, winner: int, language: str) -> str:
+    """Return the largest of the winner's advantages at a place in the last fighting before a morning."""
+    place, loser = day.places[index], 1 - winner
+    men, power = [place["men0"], place["men1"]], [place["guard0"] + place["strike0"], place["guard1"] + place["strike1"]]
+    if men[winner] < 1.0:  # the line has passed on since
+        return translate("they were the stronger there", language)
+    if men[loser] < 1.0:
+        return translate("hardly anybody stood in their way", language)
+    if winner == words.CHALLENGER and day.is_front and place["watch"] >= 0.5 * men[loser]:
+        return translate("only a rearguard stood in their way", language)
+    spirit = np.minimum(1.0, BROKEN + day.sides["will"]) if day.is_front else np.ones(2)
+    numbers, will = men[winner] / men[loser], spirit[winner] / spirit[loser]
+    skill = power[winner] / max(1.0, power[loser]) / numbers / will
+    if max(numbers, will, skill) < CLEAR:
+        return translate("they pressed on without better odds", language)
+    if numbers >= max(will, skill):
+        return translate("they had {n:,.0f} there against {m:,.0f}", language, n=rounded(men[winner]), m=rounded(men[loser]))
+    return translate("the other side's will was failing" if will >= skill else "they were better trained or rested", language)
+
+
+def _standstill(day: FightDay, language: str) -> str:
+    if day.theatre["standoff"] != words.RUNNING:
+        return translate("The attackers hold their gains, and wait to see what the allies do.", language)
+    if not day.is_front:
+        return translate("No place changed hands.", language)
+    if day.theatre["has_ceasefire"] or day.sides["will"][words.CHALLENGER] < SPENT:
+        return translate("The line hardly moved: the attackers have ended their offensive.", language)
+    if day.theatre["held_fire"]:
+        return translate("The line hardly moved while talks were tried.", language)
+    return translate("The line hardly moved: neither side has the odds to break through.", language)
+
+
+def end_words(last: FightDay, names: Mapping[int, str], language: str) -> str:
+    """Return why a fight has ended, or "" if its state does not tell."""
+    theatre, will = last.theatre, last.sides["will"]
+    if last.outcome in (words.HELD_OUT, words.SETTLED):
+        if last.is_front and last.day - theatre["regained_on"] <= WEEK:
+            return translate("The attackers were being driven back, and gave up what they still held.", language)
+        return translate("The attackers lost the will to go on.", language) if will[words.CHALLENGER] < SPENT else ""
+    if last.is_front and theatre["objective"] in last.lost:
+        return translate("The attackers hold their objective, {place}.", language, place=names[int(theatre["objective"])])
+    if last.is_front:
+        return translate("Nobody drove the attackers out, so they keep what they hold.", language)
+    return translate("The defenders lost the will to go on.", language) if will[words.HOLDER] < SPENT else ""

@@ -1,0 +1,111 @@
+"""When the window asks a player for the plan of a fight, and the moves that answer it."""
+
+from collections.abc import Iterable, Iterator
+from functools import partial
+
+from sim.game.battles.battle import days_of_commands, is_left, next_turn
+from sim.game.battles.fight_day import read_fight
+from sim.game.battles.turning_points import TurningPoint, turning_point
+from sim.game.battles.war_plans import Plan, WarPlans
+from sim.game.briefs.war_plans import PlanWords
+from sim.game.core.standing_orders import HANDED_OVER, own_commands
+from sim.game.session import Game
+from sim.game.storage.copies import copy_of
+from sim.game.turns.questions import FIGHT, Description, Move, Turn
+from sim.game.turns.wars import SERIOUS
+from sim.game.view.calendar import Calendar
+from sim.game.view.wars import Wars
+from sim.orders.order import Order
+from sim.orders.troop_orders import side_of, theatre_of
+from sim.scenario.models.bookmarks import ADDED_CRISIS
+
+
+class WarDecisions:
+    """The turning points of a game's fights. After a load, the record of orders stands in for its memory."""
+
+    def __init__(self, game: Game) -> None:
+        """Start with no fight reviewed."""
+        self.game = game
+        self.reviews: dict[tuple[int, int, Turn], frozenset[int]] = {}
+        """The places that the challenger held whenever a plan was decided or left no choice, by (branch, day, turn)."""
+        self.left: set[tuple[int, int, Turn]] = set()
+        """The fights that were left to the General Staff without any order, which would have released a recorded end."""
+        self.asks_every_turn = False
+        self._reviewed: dict[Turn, tuple[int, int, int]] = {}
+        """The position of each fight's last review. Only another player's offer asks again on the same day."""
+
+    def is_played(self, turn: Turn) -> bool:
+        """Return whether a fight asks its seat anything. A short start or a what-if asks only about its main war."""
+        game, serial = self.game, int(turn.subject)
+        if own_commands(game, serial, turn.seat):
+            return not is_left(game, serial, turn.seat)
+        if self._days_in(self.left, turn):
+            return False
+        slot = theatre_of(game.space, serial)
+        theatre, is_party = game.space.world.theatres[slot], side_of(game.space, slot, game.names.state(turn.seat)) >= 0
+        if self.asks_every_turn or Calendar(game, turn.seat).exists:
+            return self.asks_every_turn or Wars(game, turn.seat).is_announced(serial)
+        if game.setup.bookmark == ADDED_CRISIS and game.today <= game.scenario.bookmarks[ADDED_CRISIS].until:
+            return bool(theatre["opened"] == game.first_day)
+        return bool(theatre["level"] >= SERIOUS and (is_party or theatre["is_front"]))
+
+    def next_day(self, turn: Turn) -> int:
+        """Return the next morning on which a fight may have a turning point."""
+        game, serial = self.game, int(turn.subject)
+        return game.day if game.space.world.theatres["is_front"][theatre_of(game.space, serial)] else next_turn(game, serial)
+
+    def is_due(self, turn: Turn) -> bool:
+        """Return whether a fight is at a turning point today."""
+        is_reviewed = self._reviewed.get(turn) == (self.game.branch.number, self.game.day, self.game.revision)
+        return not is_reviewed and self.is_played(turn) and self.next_day(turn) <= self.game.day and bool(self._point(turn))
+
+    def plans(self, turn: Turn) -> WarPlans:
+        """Return what a seat can decide in a fight today, even between turning points."""
+        point = self._point(turn) or TurningPoint("orders")
+        return self.game.cached((WarPlans, turn, point), partial(WarPlans, self.game, turn.seat, int(turn.subject), point))
+
+    def note_review(self, turn: Turn) -> None:
+        """Note that today's news of a fight need no further answer."""
+        self.reviews[self.game.branch.number, self.game.day, turn] = self._lost(turn)
+        self._reviewed[turn] = self.game.branch.number, self.game.day, self.game.revision
+
+    def leave_to_staff(self, turn: Turn) -> None:
+        """Cancel a seat's orders in a fight, and ask no more about it."""
+        game, serial = self.game, int(turn.subject)
+        self.left.add((game.branch.number, game.day, turn))
+        if own_commands(game, serial, turn.seat):
+            game.give(Order(turn.seat, "command", HANDED_OVER, serial))
+
+    def _days_in(self, keys: Iterable[tuple[int, int, Turn]], turn: Turn) -> list[int]:
+        return [day for branch, day, one in keys if (branch, one) == (self.game.branch.number, turn) and day <= self.game.day]
+
+    def _lost(self, turn: Turn) -> frozenset[int]:
+        return read_fight(self.game.space.world, theatre_of(self.game.space, int(turn.subject)), int(turn.subject)).lost
+
+    def _point(self, turn: Turn) -> TurningPoint | None:
+        game, serial = self.game, int(turn.subject)
+        decided = days_of_commands(game, serial, turn.seat)
+        since = max((*decided, *self._days_in(self.reviews, turn)), default=0)
+        if (key := (game.branch.number, since, turn)) not in self.reviews:
+            self.reviews[key] = self._lost_on(turn, since)
+        point = turning_point(game, turn.seat, serial, since, self.reviews[key], len(decided))
+        is_wanted = self.asks_every_turn and since < game.day and next_turn(game, serial) <= game.day
+        return point or (TurningPoint("orders") if is_wanted else None)
+
+    def _lost_on(self, turn: Turn, day: int) -> frozenset[int]:
+        """Return the places that the challenger held on an earlier morning, or today if the fight cannot be found then."""
+        if day < self.game.first_day:
+            return self._lost(turn)
+        (earlier := copy_of(self.game)).rewind(day)
+        slot = theatre_of(earlier.space, int(turn.subject))
+        return read_fight(earlier.space.world, slot, int(turn.subject)).lost if slot >= 0 else self._lost(turn)
+
+
+def plan_moves(war: WarPlans, of_units: bool = False) -> Iterator[Move]:
+    """Yield the answers at a turning point, or else the orders to single units. Either ends the turn."""
+
+    def describe(plan: Plan) -> Description:
+        return Description(PlanWords(war).title(plan), {})
+
+    for plan in war.unit_moves if of_units else war.plans:
+        yield Move(plan.id, FIGHT, partial(war.adopt, plan), partial(describe, plan), ends_turn=True)

@@ -1,0 +1,60 @@
+"""The days of a player's fights, shown between the other beats of its game."""
+
+from collections.abc import Iterator, Sequence
+
+from sim.game.battles.fight_day import FightDay
+from sim.game.briefs.war_reports import course_words
+from sim.game.watch.story import Story
+from sim.gui.i18n import chosen
+from sim.gui.screens.watch.beats import DEPLOYMENT, OUTCOME, Beat
+from sim.gui.screens.watch.crisis_scene import CrisisScene
+from sim.gui.screens.watch.fighting import fighting_beat, mornings_of
+from sim.vocab.theatre import RUNNING
+
+
+class FightNews:
+    """Follows the fights in which a player has been asked for a plan.
+
+    Attributes:
+        seats: That player's seat, by the serial of the crisis.
+    """
+
+    def __init__(self) -> None:
+        self.seats: dict[int, str] = {}
+        self._days: dict[int, list[FightDay]] = {}
+        """The mornings that have been shown since each fight's last question."""
+        self._names: dict[int, dict[int, str]] = {}
+        self._reports: dict[int, str] = {}
+
+    def report(self, crisis: int) -> str:
+        """Return why a fight has gone as it did since the last report."""
+        if days := self._days.pop(crisis, None):
+            self._reports[crisis] = course_words(days, self._names[crisis], chosen["language"])
+        return self._reports.get(crisis, "")
+
+    def among(self, beats: Sequence[Beat], story: Story, since: int, asked: int, palette: str) -> list[Beat]:
+        """Return some beats with the fighting since a day before each beat of its crisis, and before a question about it.
+
+        Args:
+            asked: The serial of the crisis that today's question or closing account is about, or 0.
+        """
+        shown, result = dict.fromkeys(self.seats, since), []
+        for beat in (*beats, None):
+            crisis, day = (asked, story.last_day) if beat is None else (beat.crisis, beat.day + (beat.name == OUTCOME))
+            if crisis in shown and beat is not None and beat.name == DEPLOYMENT:
+                continue  # the fight shows who is coming
+            if crisis in shown:
+                result += self._fighting(story, crisis, shown[crisis], day, palette)
+                shown[crisis] = max(day, shown[crisis])
+            result += [beat] if beat is not None else []
+        return result
+
+    def _fighting(self, story: Story, crisis: int, first: int, last: int, palette: str) -> Iterator[Beat]:
+        for episode in (one for one in story.episodes if one.serial == crisis):
+            mornings = mornings_of(story, episode)
+            first, last = max(first, mornings.start), min(last, mornings.stop - 1)
+            beat = fighting_beat(CrisisScene(story, episode, palette), first, last, self.seats[crisis]) if first < last else None
+            if beat is not None and (war := beat.stage.war) is not None:
+                self._days.setdefault(crisis, []).extend(day for day in war.days if day.outcome == RUNNING)
+                self._names[crisis] = {town.index: town.name for town in war.geography.towns}
+                yield beat

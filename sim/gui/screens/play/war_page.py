@@ -1,0 +1,50 @@
+"""The stage of a turning point, and what each of its answers would draw on the map."""
+
+from collections.abc import Iterator, Sequence
+
+from sim.game.battles.plan_outlook import PlanOutlook
+from sim.game.battles.war_plans import Plan, WarPlans
+from sim.game.briefs.war_plans import PlanWords
+from sim.gui.i18n import translate
+from sim.gui.screens.scene.chamber import Chamber
+from sim.gui.screens.scene.stage import Card, Stage
+from sim.gui.screens.scene.war.building import war_stage
+from sim.gui.screens.scene.war.panels import tone_of
+from sim.gui.screens.scene.war.records import Advance, March, Milestone, War
+from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
+
+
+def turning_point_stage(chamber: Chamber, plans: WarPlans, card: Card, palette: str) -> Stage:
+    """Return today's fight, with the race as it is expected under the first answer."""
+    stage = war_stage(chamber, plans.battle.serial, card, palette, plans.battle.side)
+    assert stage.war is not None
+    units = {row: PlanWords(plans).unit_name(row) for row in sorted({plan.unit for plan in plans.unit_moves})}
+    return stage._replace(war=stage.war._replace(units=units, milestones=(*_expected(stage.war, plans.outlook(plans.plans[0])),)))
+
+
+def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[str, Stage]:
+    """Return the stage of each answer by its id: its marches, its race, and how far the attacker is expected to get."""
+    war, previews = stage.war, {}
+    assert war is not None
+    for plan in answers:
+        outlook, fight = plans.outlook(plan), plans.fight
+        marches = [March(one.row, -1, False) for one in plans.own if plan.kind == "home"]
+        for row, goal, task in plans.marches(plan) if plan.kind not in ("offer", "accept") else ():
+            marches.append(March(row, goal, fight.is_front and task != words.REST and fight.places["status"][goal] != words.HELD))
+        advance = Advance(outlook.deepest, "text", translate("How far the attack would get"))
+        shown = war._replace(marches=tuple(marches), advances=(advance,), milestones=(*_expected(war, outlook),))
+        previews[plan.id] = stage._replace(war=shown)
+    return previews
+
+
+def _expected(war: War, outlook: PlanOutlook) -> Iterator[Milestone]:
+    today = war.days[-1]
+    falling = [town for town in war.geography.towns if town.index not in today.lost and outlook.falls_in[town.index] < NEVER]
+    falling.sort(key=lambda town: outlook.falls_in[town.index])
+    for town in dict.fromkeys((*falling[:1], *falling[-1:])):
+        label = translate("{place} falls?", place=town.name)
+        yield Milestone(today.day + outlook.falls_in[town.index], label, "swords", tone_of(war, words.CHALLENGER), True)
+    if today.help and 0 < outlook.relieved_in < NEVER:
+        label = translate("{force} in strength", force=war.relief)
+        yield Milestone(today.day + outlook.relieved_in, label, "shield", tone_of(war, words.HOLDER), True)
