@@ -7,6 +7,7 @@ import numpy as np
 
 from sim.compiler import call
 from sim.theatre.axes import CONTACT_KM, TOWN_KM, entry_of, km_between
+from sim.theatre.battle import troops_by
 from sim.theatre.consequences import final_status
 from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
@@ -129,7 +130,8 @@ def _forces(world: World, slot: int) -> Iterator[Force]:
     today, is_front = world.now["day"][0], world.theatres["is_front"][slot]
     for row, unit in enumerate(world.formations[slot]):
         men, sector = float(unit["men"] * (1.0 - unit["en_route"])), int(unit["stood"])
-        if men >= 1.0 and (row < words.FIRST[2] or unit["arrives"] < today + unit["stationed"]):
+        men = float(call(troops_by, unit, int(today))) if unit["guest"] and unit["arrives"] == today else men
+        if men >= 1.0 and (row < words.FIRST[2] or unit["arrives"] <= today):
             along = 1.0 - float(unit["depth"] / (world.theatre_places["km"][slot, sector] + TOWN_KM)) if is_front else 1.0
             goal = int(unit["place"]) if unit["marched"] > 0.0 else sector
             crossed = float(unit["marched"] / max(1.0, call(km_between, world, slot, sector, goal))) if goal != sector else 0.0
@@ -139,7 +141,7 @@ def _forces(world: World, slot: int) -> Iterator[Force]:
 
 def _help(world: World, slot: int, serial: int) -> Iterator[Help]:
     """Yield each state's answer to the helped side. Its own troops and its contingent count together."""
-    forces, yesterday = world.deployments, int(world.now["day"][0]) - 1
+    forces, today = world.deployments, int(world.now["day"][0])
     is_for = (forces["organisation"] >= 0) | (forces["side"] == call(side_helped, world.theatres[slot]))
     is_sent = (forces["serial"] > 0) & (forces["crisis"] == serial) & is_for
     for state in np.flatnonzero(world.contingents["answer"][is_sent].any(axis=0)).tolist():
@@ -150,10 +152,10 @@ def _help(world: World, slot: int, serial: int) -> Iterator[Help]:
         moving = sorted((row for row in rows if row["route"] > 0 and row["troops"] >= 1.0), key=lambda row: row["arrives"])
         if moving:
             first, troops = moving[0], sum(float(row["troops"]) for row in moving)
-            there, last = sum(float(call(troops_there, row, yesterday)) for row in moving), max(row["complete"] for row in moving)
+            there, last = sum(float(call(troops_there, row, today)) for row in moving), max(row["complete"] for row in moving)
             yield Help(state, SENDS, troops, there, int(first["arrives"]), int(last), int(first["route"]), int(first["caveat"]))
         else:
-            is_waiting = any(row["arrives"] > yesterday or row["route"] == contingents.NO_ROUTE for row in rows)
+            is_waiting = any(row["arrives"] > today or row["route"] == contingents.NO_ROUTE for row in rows)
             has_sent = SENDS in world.contingents["answer"][is_sent, state]
             yield Help(state, SENDS if has_sent else REFUSES, 0.0, 0.0, NEVER if is_waiting else 0, NEVER, 0, 0)
 

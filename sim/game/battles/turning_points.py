@@ -2,6 +2,7 @@
 
 from typing import Any, Literal, NamedTuple
 
+from sim.compiler import call
 from sim.game.battles.battle import pending_commands
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.game.session import Game
@@ -9,9 +10,10 @@ from sim.orders.troop_orders import commands_of, side_of, theatre_of
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import WEEK
+from sim.world.crises.appeals import is_before_council
 
 Kind = Literal["opening", "terms", "fell", "answer", "landed", "besieged", "retaken", "lapsed", "lull", "orders"]
-MOST, MOST_MINOR, PAUSE = 6, 4, 2
+MOST, MOST_MINOR, PAUSE = 6, 4, 3
 """The decisions in one fight, those after which only grave news asks again, and the least days between two."""
 
 
@@ -47,13 +49,14 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
         return None
     if since == 0:
         return TurningPoint("landed" if side < 0 else "opening" if fight.theatre["turn"] <= 1 else "orders")
-    is_mustering = fight.answer == "granted" and not fight.help and game.day <= fight.theatre["answered"] + PAUSE
-    if decided >= MOST or game.day < since + PAUSE or is_mustering:
-        return None
     if side < 0 and _has_lapsed(game, seat, serial, own):
         return TurningPoint("lapsed")
+    is_mustering = fight.answer == "granted" and not fight.help and game.day <= fight.theatre["answered"] + PAUSE
+    is_awaited = is_mustering or (game.day < since + WEEK and call(is_before_council, game.space.world, serial))
+    if decided >= MOST or game.day < since + PAUSE or is_awaited:
+        return None
     news = _news(fight, since, lost, side >= 0)
-    is_grave = news is not None and (news.kind in ("answer", "landed", "fell") or news.place == fight.theatre["objective"] >= 0)
+    is_grave = news is not None and (news.kind in ("answer", "landed", "lull") or news.place == fight.theatre["objective"] >= 0)
     return news if is_grave or decided < MOST_MINOR else None
 
 
@@ -80,13 +83,16 @@ def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> 
     def most_valuable(places: frozenset[int]) -> int:
         return max(places, key=lambda index: fight.places["worth"][index])
 
-    if fight.lost - lost:
-        return TurningPoint("fell", most_valuable(fight.lost - lost))
+    axis = [int(fight.theatre["objective"])] if fight.is_front else fight.towns
+    while fight.is_front and (before := int(fight.places["behind"][axis[-1]])) not in (-1, *axis):
+        axis.append(before)
     if is_party and fight.theatre["answered"] >= since:
         return TurningPoint("answer")
-    if is_party and since <= fight.lands < fight.day:
+    if fallen := (fight.lost - lost) & {*axis}:
+        return TurningPoint("fell", most_valuable(fallen))
+    if is_party and since < fight.lands <= fight.day:
         return TurningPoint("landed")
-    for index in fight.towns if fight.is_front else ():
+    for index in axis if fight.is_front else ():
         if index not in fight.lost and -fight.places["advance"][index] < fight.km_to_town(index) <= 0.0:
             return TurningPoint("besieged", index)
     if lost - fight.lost:

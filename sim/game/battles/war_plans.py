@@ -158,7 +158,7 @@ class WarPlans:
         battle, fight = self.battle, self.fight
         first, *others = self._front_plans() if battle.is_front and battle.side == words.HOLDER else self._staff_plans()
         side = fight.sides[battle.side]
-        call_up = battle.order("reinforce", float(int(min(side["reserve"], CALL_UP * side["start"]))))
+        call_up = battle.order("reinforce", float(int(min(side["reserve"], float(f"{CALL_UP * side['start']:.2g}")))))
         has_called = "reinforce" in given(self.game, battle.serial, battle.state)
         reserves = Plan("reserves", first.place, () if has_called else (*first.orders, call_up))
         terms = Plan("accept" if self._is_offered else "offer", -1, self._commands(TAKEN_OVER, "talks"))

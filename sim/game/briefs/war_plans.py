@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 import numpy as np
 
-from sim.game.battles.plan_outlook import PlanOutlook
+from sim.game.battles.plan_outlook import NOTICED, PlanOutlook
 from sim.game.battles.war_plans import Plan, WarPlans
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Caption, Effect
@@ -23,6 +23,7 @@ HEADLINES = translatable({
     "refused": "The council sends no troops", "landed": "The first allies have arrived", "besieged": "The battle for {place}",
     "retaken": "{place} is retaken", "lapsed": "Your order has run out", "lull": "The front stands still",
     "ally landed": "Your troops have arrived", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
+    "alone": "Help comes without the council", "enemy alone": "Their allies are coming",
     "enemy landed": "Their allies have arrived", "enemy retaken": "You have lost {place}",
 })  # fmt: skip
 TITLES = translatable({
@@ -74,6 +75,8 @@ PRICES = translatable((
     "Readiness \N{MINUS SIGN}{n:.0f}",
 ))  # fmt: skip
 """The words for the fields of a `Price`."""
+NEARER = 0.25
+"""By how much more the answers must differ in another place's chances, for it to be named instead of the main battle's."""
 
 
 class PlanWords:
@@ -113,9 +116,11 @@ class PlanWords:
         """Return the captions of some answers by move id."""
         fight, outlooks = self.fight, [self.war.outlook(plan) for plan in plans]
         spread = np.ptp([[self._keeps(one, place) for place in range(words.PLACES)] for one in outlooks], axis=0).round(1)
-        place = max(fight.towns, key=lambda place: (spread[place], place == self.war.line))
         is_for_power = fight.theatre["aim"] in (words.POWER, words.PROTEST)
-        is_for_power |= np.ptp([one.ousted for one in outlooks]) > np.ptp([one.whole for one in outlooks])
+        is_for_power |= np.ptp([one.ousted for one in outlooks]) > max(NOTICED, np.ptp([one.whole for one in outlooks]))
+        spread[self.war.line] += NEARER
+        spread[fight.places["kind"] == words.CAPITAL] -= is_for_power and fight.is_front  # the next line has its fate
+        place = max(fight.towns, key=lambda place: spread[place])
         captions = {}
         for plan, outlook in zip(plans, outlooks, strict=True):
             effects, note = tuple(self._effects(plan, outlook, place, bool(is_for_power))), self._meaning(plan)
@@ -131,6 +136,7 @@ class PlanWords:
     def _headline(self) -> str:
         war = self.war
         kind = self.fight.answer if war.point.kind == "answer" else war.point.kind
+        kind = "alone" if kind == "refused" and self.fight.help else kind
         role = "ally" if not war.battle.is_party else "enemy" if self.field.is_challenger else ""
         template = HEADLINES.get(f"{role} {kind}") or HEADLINES.get(kind)
         if template is None:
@@ -153,7 +159,8 @@ class PlanWords:
         attackers = sum(one.men for one in fight.forces if one.side == words.CHALLENGER)
         counts = rounded(sum(one.men for one in fight.forces) - attackers), rounded(attackers)
         own, enemy = counts[::-1] if self.field.is_challenger else counts
-        yield translate("Your side has {own:,.0f} against {enemy:,.0f}.", language, own=own, enemy=enemy)
+        if self.war.point.kind != "answer":
+            yield translate("Your side has {own:,.0f} against {enemy:,.0f}.", language, own=own, enemy=enemy)
         if fight.is_front and line not in fight.lost and outlook.falls_in[line] < NEVER:
             yield translate_plural(
                 "{place} can hold for about {n} day.", "{place} can hold for about {n} days.", outlook.falls_in[line] + 1,
@@ -181,10 +188,21 @@ class PlanWords:
     def _effects(self, plan: Plan, outlook: PlanOutlook, place: int, is_for_power: bool) -> Iterator[Effect]:
         if plan.kind in ("offer", "accept"):
             yield self._odds(STOPS, outlook.stops)
+        elif self.fight.is_front and place not in self.fight.lost and (days := outlook.falls_in[place] + 1) < NEVER:
+            name, tone = sentence_case(self.field.location_name(place)), self._odds(HOLDS, self._keeps(outlook, place)).tone
+            text = translate_plural(
+                "{place} falls in about {n} day", "{place} falls in about {n} days", days, self.language, place=name
+            )
+            yield Effect(text, tone)
         else:
             yield self._odds(RETURNS if place in self.fight.lost else HOLDS, self._keeps(outlook, place), place)
         if is_for_power:
             yield self._odds(STANDS, 1.0 - outlook.ousted)
+        elif count := int((outlook.stays_lost[self.fight.towns] > 0.5).sum()):
+            text = translate_plural(
+                "{n} place probably stays occupied", "{n} places probably stay occupied", count, self.language
+            )
+            yield Effect(text, "good" if self.field.is_challenger else "bad")
         elif self.fight.theatre["aim"] != words.RAID:
             yield self._odds(GAINS if self.field.is_challenger else WHOLE, outlook.whole)
         if plan.kind == "home":
@@ -199,6 +217,8 @@ class PlanWords:
         prices = [translate(template, self.language, n=n) for template, n in points if n >= 0.5]
         if plan.kind == "offer":
             prices.append(translate("If refused, will \N{MINUS SIGN}{n:.0f}", self.language, n=100 * REFUSED_OFFER))
+        if plan.kind == "rear":
+            prices.append(translate_plural("For {n} day", "For {n} days", self.war.order_days, self.language))
         return " · ".join(prices)
 
     def _meaning(self, plan: Plan) -> str:

@@ -60,7 +60,7 @@ def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str],
         id, c = PREFIX + tile.id, ui.colours
         hit = ui.hit(id, box, text=tile.caption.title, group="play.answers")
         ui.box(box, mix_colours(c.panel, c.gold, 0.12) if hit.hovered else c.panel, 10, c.gold if hit.hovered else c.edge, 1.4)
-        _draw_caption(ui, captions[index], box.inset(MARGIN, 9.0), flag_of)
+        _draw_caption(ui, captions[index], box.inset(MARGIN, 9.0), flag_of, is_tight=used is None)
         ui.focus_ring(id, box, 10)
         explain(ui, id, box, partial(_tip_of, tile, index + 1))
         if hit.clicked or ui.take(str(index + 1)) or (tile.id == PASS and ui.take("0")):
@@ -90,8 +90,8 @@ def _tip_of(tile: Tile, key: int) -> Tip:
     return Tip(caption.title, str(key), rows=[TipRow(*row) for row in caption.figures], note=note.strip())
 
 
-def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], str]) -> None:
-    """Draw the title with the price beside or below it, and as many whole effects as fit."""
+def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], str], is_tight: bool) -> None:
+    """Draw the title with the price beside or below it, and as many whole effects as fit; `is_tight` sets them closer."""
     c, line = ui.colours, box._replace(x=box.x + INDENT, w=box.w - INDENT)
     size = size_within(ui, caption.title, line.w, 1, 21.0, "bold", least=17.0)
     size = size_within(ui, caption.title, line.w, 2, size, "bold")
@@ -103,7 +103,13 @@ def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], s
         ) if caption.price else None
     else:
         y += draw_text(ui, line._replace(y=y - 3.0, h=box.bottom - y + 3.0), caption.price, 15, c.gold, "bold")
-    for effect in caption.effects:
+    y -= 6.0 * (is_tight and y > box.y + 40.0)
+    step = min(22.0, (box.bottom + 5.0 - y) / MOST_EFFECTS)
+    for effect in caption.effects if is_tight else ():
+        size = ui.fitting(effect.text, 16.0 if step > 20.0 else 14.0, line.w + 8.0, least=14.0)
+        ui.text(line.x, y, effect.text, size, getattr(c, effect.tone), most=line.w + 8.0)
+        y += step
+    for effect in () if is_tight else caption.effects:
         size = size_within(ui, effect.text, line.w, 1, 16.0, least=15.0)
         if y + text_height(ui, effect.text, line.w, size) > box.bottom + 4.0:
             break

@@ -70,12 +70,20 @@ class WarMarks:
             for advance in war.advances if before is after else ():
                 self._draw_ground(ui, advance.gained, getattr(c, advance.tone), False)
             for town in (town for town in war.geography.towns if town.behind >= 0):
-                arcs.stroke(ui, np.array([towns[town.behind], towns[town.index]]), c.second, 2.0)
+                ui.lines([towns[town.behind].tolist(), towns[town.index].tolist()], c.second, 2.5)
         self._draw_thrusts(ui, war, after if after.outcome == words.RUNNING else before, gained)
         self._draw_marches(ui, war, stands, gained)
         relief = self._draw_relief_way(ui, war, before, towns)
-        pressed = [*self._draw_towns(ui, war, before, towns)]
-        pressed += [self._draw_force(ui, war, before, group, stands[group[0].row]) for group in _groups(before, stands)]
+        middle, sizes = (
+            np.mean([*towns.values()], axis=0),
+            [(ui.text_width(one.name, 17, "bold") + 10.0, 24.0) for one in war.geography.towns],
+        )
+        labels = [
+            self._place(at, size, RADIUS + 3.0, unit(at - middle) * (1.0, 0.0))
+            for at, size in zip(towns.values(), sizes, strict=True)
+        ]
+        tags = [(group, self._pin(ui, war, group, stands[group[0].row])) for group in _groups(before, stands)]
+        pressed = [*self._draw_towns(ui, war, before, labels), *(_draw_force(ui, war, *tag) for tag in tags)]
         if relief is not None:
             self._draw_relief(ui, war, before, relief)
         return max(pressed, default="")
@@ -99,20 +107,25 @@ class WarMarks:
             _draw_arrow(ui, tip, heading, 44.0 + 2.0 * min(15.0, abs(km)), wide, getattr(ui.colours, tone_of(war, side)))
 
     def _draw_marches(self, ui: Ui, war: War, stands: dict[int, np.ndarray], gained: np.ndarray) -> None:
-        owners = {one.row: one.owner for one in war.days[-1].forces}
+        forces, behind, gold = {one.row: one for one in war.days[-1].forces}, war.days[-1].places["behind"], ui.colours.gold
         for row, sector, is_to_line in war.marches:
-            start = stands[row]
+            start = stands[row] - self.corner
             if sector < 0:
-                end = start + 110.0 * unit(self.corner + self._project(war.capitals[owners[row]]) - start)
+                way = [start + 110.0 * unit(self._project(war.capitals[forces[row].owner]) - start)]
             else:
-                end = self.corner + self.roads.point(sector, gained[sector] if is_to_line else 1.0)
-            heading, length = unit(end - start), float(np.hypot(*(end - start))) - RADIUS
-            if length < 16.0:
-                ui.circle(*end.tolist(), RADIUS + 8.0, ui.colours.gold, 2.5)
+                passed = _towns_between(behind, forces[row].sector, sector) if war.days[-1].is_front else []
+                way = [
+                    *(self.roads.towns[town] for town in passed),
+                    self.roads.point(sector, gained[sector] if is_to_line else 1.0),
+                ]
+            points = self.corner + np.array([start, *way])
+            if (length := float(np.hypot(*np.diff(points, axis=0).T).sum())) < 2 * RADIUS:
+                ui.circle(*points[-1].tolist(), RADIUS + 8.0, gold, 2.5)
                 continue
-            for offset in np.arange(8.0, length - 20.0, 13.0):
-                arcs.stroke(ui, start + heading * np.array([[offset], [offset + 8.0]]), ui.colours.gold, 4.0)
-            _draw_arrow(ui, start + heading * length, heading, 16.0, 4.0, ui.colours.gold)
+            dots = np.array([arcs.point_along(points, offset / length) for offset in np.arange(length - RADIUS, 0.0, -10.0)])
+            for dot in dots[2:].tolist():
+                ui.circle(*dot, 3.4, gold)
+            _draw_arrow(ui, dots[0], unit(dots[0] - dots[1]), 17.0, 4.5, gold)
 
     def _place(self, at: np.ndarray, size: tuple[float, float], gap: float, toward: np.ndarray) -> Box:
         """Return and reserve a box beside a point: clear of the others, then off the roads, near, and `toward` a direction."""
@@ -121,55 +134,38 @@ class WarMarks:
         corners = at - half + ways * half + ways * (gaps / np.hypot(*ways.T) ** 2)[:, None]
         corners = np.clip(corners, free[:2], (free.right - size[0], free.bottom - size[1]))
         boxes = np.column_stack([corners - 2.0, np.tile(2 * half + 4.0, (len(gaps), 1))])[:, None]
-        cost = covering(boxes, np.array(self._taken)).sum(axis=1) + 0.03 * covering(boxes, self._ways).sum(axis=1)
+        cost = covering(boxes, np.array(self._taken)).sum(axis=1) + 30.0 * covering(boxes, self._ways).any(axis=1)
         cost += gaps + 6.0 * np.abs(ways[:, 1]) - 12.0 * ways @ toward
         self._taken.append(box := Box(*corners[cost.argmin()].tolist(), *size))
         return box
 
-    def _draw_towns(self, ui: Ui, war: War, day: FightDay, towns: dict[int, np.ndarray]) -> Iterator[str]:
-        c, middle = ui.colours, np.mean([*towns.values()], axis=0)
-        for town, mark in zip(war.geography.towns, self._taken[:], strict=True):
-            status, at, id = day.status_of(town.index), towns[town.index], f"{TOWN}{town.index}"
-            tone = getattr(c, (tone_of(war, words.CHALLENGER), "gold", tone_of(war, words.HOLDER))[status])
+    def _draw_towns(self, ui: Ui, war: War, day: FightDay, labels: Sequence[Box]) -> Iterator[str]:
+        c = ui.colours
+        for town, mark, label in zip(war.geography.towns, self._taken, labels, strict=False):
+            status, id = day.status_of(town.index), f"{TOWN}{town.index}"
+            tone = getattr(c, (tone_of(war, words.CHALLENGER), "bad", tone_of(war, words.HOLDER))[status])
             hit = ui.hit(id, mark.inset(-4.0), focusable=False, state=f"{town.name}: {translate(STATUSES[status])}")
             ui.circle(*mark.centre, RADIUS + 1.5, NIGHT)
             ui.circle(*mark.centre, RADIUS, tone, 0.0 if status == words.LOST else 2.2)
             icon = "swords" if status == words.CONTESTED else town.icon
             ui.icon(icon, *mark.centre, 16, NIGHT if status == words.LOST else tone, centre=True)
-            size = ui.text_width(town.name, 17, "bold") + 10.0, 24.0
-            label = self._place(at, size, RADIUS + 3.0, unit(at - middle) * (1.0, 0.0))
             ui.box(label, (*NIGHT, 150), 6)
             ui.middle_text(label, town.name, 17, c.text, "bold")
             explain(ui, id, mark, partial(_town_tip, town.name, day, town.index))
             yield id if hit.clicked else ""
 
-    def _draw_force(self, ui: Ui, war: War, day: FightDay, group: list[Force], at: np.ndarray) -> str:
-        """Draw the tag of some forces that stand together. Each press selects the next of them."""
-        c, first, count = ui.colours, group[0], format_number(rounded(sum(one.men for one in group)))
-        party = war.states[first.owner] if first.owner >= 0 else war.sides[first.side % 2]
-        party = party._replace(name=translate("Allies"), flag="") if first.is_guest and first.owner < 0 else party
-        rows = [one.row for one in group if one.row in war.units]
-        tone = c.gold if war.selected in rows else getattr(c, tone_of(war, first.side))
+    def _pin(self, ui: Ui, war: War, group: list[Force], at: np.ndarray) -> Box:
+        """Mark where some forces stand, and return the box of their tag."""
+        first, tone = group[0], getattr(ui.colours, tone_of(war, group[0].side))
         toward = self.roads.heading(first.sector) * (-1.0 if first.side == words.CHALLENGER else 1.0)
-        box, id = self._place(at, (ui.text_width(count, 16, "bold") + 46.0, TAG), RADIUS + 3.0, toward), f"{UNIT}{first.row}"
-        nearest = np.array(Box(*at.tolist(), 0.0, 0.0).within(box).centre)
-        town = self.corner + self.roads.towns[first.sector]
-        is_in_town = np.hypot(*(at - town)) < RADIUS
-        ui.lines([(town + RADIUS * unit(nearest - town) if is_in_town else at).tolist(), nearest.tolist()], tone, 1.5)
-        if not is_in_town:
-            ui.circle(*at.tolist(), 4.0, tone)
-        hit = ui.hit(id, box, focusable=False, state=f"{party.name}: {count}")
-        ui.box(box, c.pressed if rows and hit.hovered else c.panel, 6, tone, 1.6)
-        draw_banner(ui, party.flag, box.x + 7.0, box.centre[1], tone)
-        ui.text(box.right - 8.0, box.centre[1] - ui.line_height(16) / 2, count, 16, c.text, "bold", "right")
-        figures = [TipRow(translate("Worth of a soldier, against a regular"), percent(round(first.skill, 2)))]
-        note = translate("Press to move a unit.") if rows else ""
-        explain(ui, id, box, lambda: Tip(party.name, count, rows=figures, note=note))
-        return f"{UNIT}{next((row for row in rows if row > war.selected), rows[0])}" if rows and hit.clicked else ""
+        box = self._place(at, (ui.text_width(_count(group), 16, "bold") + 46.0, TAG), RADIUS + 3.0, toward)
+        ui.lines([at.tolist(), Box(*at.tolist(), 0.0, 0.0).within(box).centre], tone, 1.5)
+        ui.circle(*at.tolist(), 4.0, tone)
+        return box
 
     def _draw_relief_way(self, ui: Ui, war: War, day: FightDay, towns: dict[int, np.ndarray]) -> np.ndarray | None:
         """Draw the way of the first troops while they are not there, and return a point for its tag."""
-        if not day.day <= day.lands < NEVER or day.outcome != words.RUNNING or day.landing not in towns:
+        if not day.day < day.lands < NEVER or day.outcome != words.RUNNING or day.landing not in towns:
             return None
         first, end = next(one for one in day.help if one.arrives == day.lands), towns[day.landing]
         heading = unit(self.corner + self._project(war.capitals[first.state]) - end)
@@ -180,11 +176,41 @@ class WarMarks:
     def _draw_relief(self, ui: Ui, war: War, day: FightDay, at: np.ndarray) -> None:
         first, tone = next(one for one in day.help if one.arrives == day.lands), getattr(ui.colours, tone_of(war, words.HOLDER))
         text = translate_plural("{force}: in {n} day", "{force}: in {n} days", day.lands - day.day, force=war.relief)
-        text = translate("{force}: today", force=war.relief) if day.lands == day.day else text
         box = self._place(at, (ui.text_width(text, 16, "bold") + 46.0, TAG), 4.0, np.zeros(2))
         ui.box(box, ui.colours.panel, 6, tone, 1.4)
         ui.icon(ROUTE_ICONS[first.route], box.x + 18.0, box.centre[1], 17, tone, centre=True)
         ui.text(box.x + 35.0, box.centre[1] - ui.line_height(16) / 2, text, 16, ui.colours.text, "bold")
+
+
+def _count(group: list[Force]) -> str:
+    return format_number(rounded(sum(one.men for one in group)))
+
+
+def _draw_force(ui: Ui, war: War, group: list[Force], box: Box) -> str:
+    """Draw the tag of some forces that stand together. Each press returns the id of the next of them."""
+    c, first, count, id = ui.colours, group[0], _count(group), f"{UNIT}{group[0].row}"
+    party = war.states[first.owner] if first.owner >= 0 else war.sides[first.side % 2]
+    party = party._replace(name=translate("Allies"), flag="") if first.is_guest and first.owner < 0 else party
+    rows = [one.row for one in group if one.row in war.units]
+    tone = c.gold if war.selected in rows else getattr(c, tone_of(war, first.side))
+    hit = ui.hit(id, box, focusable=False, state=f"{party.name}: {count}")
+    ui.box(box, c.pressed if rows and hit.hovered else c.panel, 6, tone, 1.6)
+    draw_banner(ui, party.flag, box.x + 7.0, box.centre[1], tone)
+    ui.text(box.right - 8.0, box.centre[1] - ui.line_height(16) / 2, count, 16, c.text, "bold", "right")
+    figures = [TipRow(translate("Worth of a soldier, against a regular"), percent(round(first.skill, 2)))]
+    explain(ui, id, box, lambda: Tip(party.name, count, rows=figures, note=translate("Press to move a unit.") if rows else ""))
+    return f"{UNIT}{next((row for row in rows if row > war.selected), rows[0])}" if rows and hit.clicked else ""
+
+
+def _towns_between(behind: np.ndarray, first: int, last: int) -> list[int]:
+    """Return the towns on the road from one sector to another; none if they are on different axes."""
+    for inner, outer, step in ((first, last, 1), (last, first, -1)):
+        towns = [inner]
+        while towns[-1] not in (outer, -1) and len(towns) <= words.PLACES:
+            towns.append(int(behind[towns[-1]]))
+        if towns[-1] == outer:
+            return towns[1:][::step]
+    return []
 
 
 def _groups(day: FightDay, stands: dict[int, np.ndarray]) -> list[list[Force]]:

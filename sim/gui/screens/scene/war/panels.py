@@ -52,7 +52,7 @@ def help_words(help: Help, today: int) -> tuple[str, str]:
         return translate("Waits for transport"), "gold"
     if help.troops < 1.0:
         return translate("Has left the fight"), "second"
-    if help.arrives >= today:
+    if help.arrives > today:
         text = translate("From {day}", day=format_day(help.arrives, year=False))
     elif rounded(help.there) < rounded(help.troops):
         text = translate("{n:,.0f} are here", n=rounded(help.there))
@@ -95,11 +95,10 @@ def _draw_will(ui: Ui, war: War, day: FightDay, box: Box) -> None:
     note = translate("An army without will fights badly. Below the mark, it gives up its attack or breaks.")
     for line, side in enumerate((war.side, 1 - war.side)):
         record, tone, y = day.sides[side], getattr(c, tone_of(war, side)), box.y + 45.0 + 26.0 * line
-        level, value = Box(x + 36.0, y - 4.5, box.w - 2 * MARGIN - 66.0, 9.0), f"{100.0 * record['will']:.0f}"
+        level, value = Box(x + 36.0, y - 4.5, box.w - 2 * MARGIN - 36.0, 9.0), f"{100.0 * record['will']:.0f}"
         draw_banner(ui, war.sides[side].flag, x, y, tone)
         bar(ui, level, float(record["will"]), tone)
         ui.line(level.x + SPENT * level.w, y - 8.0, level.x + SPENT * level.w, y + 8.0, c.text)
-        ui.text(box.right - MARGIN, y - ui.line_height(15) / 2, value, 15, c.text, "bold", "right")
         rows = [TipRow(translate(label), f"{round(100.0 * record[field]):+d}") for field, label in CAUSES.items()]
         tip = Tip(war.sides[side].name, value, rows=rows, note=note)
         ui.hit(id := f"war.will.{side}", level.inset(-8.0), focusable=False, state=f"{tip.title}: {value}")

@@ -24,9 +24,9 @@ def milestones_of(war: War, day: FightDay) -> Iterator[Milestone]:
     yield Milestone(int(day.theatre["opened"]), translate("Invasion" if day.is_front else "Outbreak"), "swords", "second")
     if answered and day.answer in ("granted", "refused"):
         yield Milestone(answered, translate("Troops granted" if day.answer == "granted" else "No troops"), "vote", "second")
-    yield Milestone(day.day, translate("It is over" if is_over else "Today"), "flag" if is_over else "map-pin", "gold")
     if day.lands < (day.day if is_over else NEVER):
         yield Milestone(day.lands, translate("{force}: first troops", force=war.relief), "plane-landing", tone_of(war, 0))
+    yield Milestone(day.day, translate("It is over" if is_over else "Today"), "flag" if is_over else "map-pin", "gold")
     yield from (one for one in war.milestones if one.is_expected or one.day < day.day)
 
 
