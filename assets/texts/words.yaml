@@ -42,7 +42,7 @@ Stake: "How much an ally matters to a state: by their dependence, a common borde
 Guests: "Allied troops in your country. If you ask them to stay after a crisis, they join your next fight, but are unpopular at home."
 Place: "A town, pass or airport at stake in a fight. It is held, contested or lost."
 Front: "The line between an invader and the defenders. The stronger side moves it every day, and a town falls when the line has passed it. Allies land in the rear and march up. The defender can fight forward, or fall back and save its army."
-General Staff: "Commands your fights. It asks you only about reserves and terms, and in a short start about neither. If you take command, {free_orders} orders a turn cost no influence; a new brigade always does."
+General Staff: "Carries out your plan in a fight, and asks you at its turning points. An order to attack or guard moves up to {free_orders} units. You can also leave the whole fight to it."
 Cohesion: "How far the members of the alliance act together."
 Readiness: "The share of the forces that is fit to move at once."
 Credibility: "How far others believe that the alliance would act."

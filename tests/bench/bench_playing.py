@@ -43,8 +43,9 @@ def measure(world, seat, bookmark, rounds=1000):
             show(1)
         waits.append(time.perf_counter() - asked)
         while screen.beat < len(screen.round.beats):
-            show(20)
-            screen.beat += 1
+            beat = screen.beat
+            show(20 if screen.round.beats[beat].stage.war is None else 3 * FRAMES)
+            screen.beat = max(screen.beat, beat + 1)  # days of fighting may have passed by themselves
         show(5)
         if (prompt := screen.round.prompt) is not None:
             for tile in prompt.pages[0].tiles[:4]:

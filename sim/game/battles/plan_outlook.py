@@ -12,6 +12,7 @@ from sim.vocab.calendar import NEVER
 
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.05, 0.15, 10.0
 """The least differences that make a choice: in a chance or a share of the ground, and in deaths, as a share and as a number."""
+NEARLY_ALL = 0.75
 
 
 class PlanOutlook:
@@ -24,7 +25,7 @@ class PlanOutlook:
         deepest: For each sector, the median of the challenger's furthest advance.
         whole, ousted: The chances that the holder loses neither land nor power, and that its leader falls.
         stops: The chance that the fighting stops with the next turn, which holds the talks.
-        own_dead, dead: The mean deaths still to come: of the seat's soldiers, and of everybody.
+        dead: The mean deaths still to come: of the seat's soldiers or, where `counts_all_dead`, of everybody.
     """
 
     def __init__(self, seen: np.ndarray, fight: FightDay, guests_lost: Mapping[int, float]) -> None:
@@ -37,17 +38,22 @@ class PlanOutlook:
         self.falls = ((seen[:, FELL : FELL + words.PLACES] < NEVER) | is_left_lost).mean(axis=0)
         self.stays_lost = is_left_lost.mean(axis=0)
         self.whole = float(np.isin(columns["outcome"], (words.HELD_OUT, words.SETTLED)).mean())
-        self.ousted, self.kept, self.dead = (float(columns[name].mean()) for name in ("ousted", "kept", "dead"))
-        self.days = int(medians[SEEN.index("days")])
+        self.ousted, self.kept = float(columns["ousted"].mean()), float(columns["kept"].mean())
         is_soon = columns["days"] <= fight.theatre["next_turn"] - fight.day + 1
         is_soon = is_soon if fight.is_front else columns["turns"] <= fight.theatre["turn"] + 1
         self.stops = float((is_soon & (columns["outcome"] != words.RUNNING)).mean())
         lost = [np.maximum(0.0, seen[:, GUESTS_LOST + row - words.FIRST[2]] - so_far) for row, so_far in guests_lost.items()]
-        self.own_dead = KILLED * float(np.sum(lost or [columns["lost"]], axis=0).mean())
+        self.counts_all_dead = not lost and fight.theatre["aim"] in (words.RAID, words.PROTEST)
+        self.dead = float(
+            np.mean(columns["dead"] if self.counts_all_dead else KILLED * np.sum(lost or [columns["lost"]], axis=0))
+        )
+        if fight.day > fight.lands and sum(one.men for one in fight.forces if one.is_guest) > NEARLY_ALL * sum(
+            one.troops for one in fight.help
+        ):
+            self.relieved_in = 0  # they are only moving from one post to another
 
-    def differs_from(self, other: "PlanOutlook") -> bool:
-        """Return whether a government would notice the difference between two outlooks."""
-        chances = [np.array([*one.falls, *one.stays_lost, one.whole, one.ousted, one.kept]) for one in (self, other)]
-        tolls = (self.own_dead, other.own_dead), (self.dead, other.dead)
-        is_deadlier = any(max(both) - min(both) >= max(FEW_DEATHS, NOTICED_DEATHS * max(both)) for both in tolls)
-        return is_deadlier or bool(np.abs(chances[0] - chances[1]).max() >= NOTICED)
+    def gains_over(self, other: "PlanOutlook", side: int) -> bool:
+        """Return whether a side would notice that this outlook is better than another in ground, in office or in lives."""
+        mine, theirs = (np.array([*-one.falls, *-one.stays_lost, one.whole, -one.ousted, one.kept]) for one in (self, other))
+        gain = float((mine - theirs if side == words.HOLDER else theirs - mine).max())
+        return gain >= NOTICED or other.dead - self.dead >= max(FEW_DEATHS, NOTICED_DEATHS * other.dead)

@@ -74,8 +74,7 @@ class WarPlans:
         """The answers, of which no two are expected to end alike. A single one leaves nothing to decide."""
         plans: list[Plan] = []
         for plan in filter(self._is_legal, self._party_plans() if self.battle.is_party else self._ally_plans()):
-            differences = (self.outlook(plan).differs_from(self.outlook(other)) for other in plans)
-            if len(plans) < MOST_PLANS and (plan.kind == "accept" or all(differences)):
+            if len(plans) < MOST_PLANS and all(self._is_alternative(plan, other) for other in plans):
                 plans.append(plan)
         return tuple(plans)
 
@@ -133,6 +132,12 @@ class WarPlans:
         theatre, wait = self.fight.theatre, int(self.fight.theatre["next_turn"]) - self.fight.day
         turns = words.ORDERS_STAND - (wait > 0) if self.fight.is_front else words.ORDERS_STAND + 1
         return wait + sum(int(call(days_of, int(theatre["turn"]) + turn)) for turn in range(turns))
+
+    def _is_alternative(self, plan: Plan, other: Plan) -> bool:
+        """Return whether a plan gains something over another. A retreat need only differ, since it may be the standing order."""
+        mine, theirs, side = self.outlook(plan), self.outlook(other), self.battle.side
+        is_open = plan.kind == "fall_back" and theirs.gains_over(mine, side)
+        return plan.kind in ("accept", "home") or is_open or mine.gains_over(theirs, side)
 
     def _is_theirs(self, place: int) -> bool:
         return bool(self.fight.places["status"][place] == (words.LOST if self.battle.side == words.HOLDER else words.HELD))

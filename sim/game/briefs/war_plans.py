@@ -70,6 +70,9 @@ STOPS = translatable((
     "The fighting almost surely goes on", "The fighting probably goes on", "The fighting may stop",
     "The fighting probably stops", "The fighting almost surely stops",
 ))  # fmt: skip
+EDGES = translatable(
+    ("Worse chances at {place}", "Better chances at {place}", "A worse end is likelier", "A better end is likelier")
+)
 PRICES = translatable((
     "Office \N{MINUS SIGN}{n:.0f}", "Influence \N{MINUS SIGN}{n:.0f}", "Will \N{MINUS SIGN}{n:.0f}",
     "Readiness \N{MINUS SIGN}{n:.0f}",
@@ -121,9 +124,11 @@ class PlanWords:
         spread[self.war.line] += NEARER
         spread[fight.places["kind"] == words.CAPITAL] -= is_for_power and fight.is_front  # the next line has its fate
         place = max(fight.towns, key=lambda place: spread[place])
-        captions = {}
+        captions: dict[str, Caption] = {}
         for plan, outlook in zip(plans, outlooks, strict=True):
             effects, note = tuple(self._effects(plan, outlook, place, bool(is_for_power))), self._meaning(plan)
+            if captions and effects[:-1] == captions[plans[0].id].effects[:-1] and (edge := self._edge(outlook, outlooks[0])):
+                effects = (effects[0], edge, effects[-1])
             captions[plan.id] = Caption(
                 self.title(plan), ICONS[plan.kind], effects, self._price(plan), figures=tuple(self._figures(outlook)), note=note
             )
@@ -131,6 +136,7 @@ class PlanWords:
 
     def _fill(self, template: str, place: int = -1, **values: object) -> str:
         name = self.field.location_name(place) if place >= 0 else ""
+        name = f"t{name[1:]}" if name.startswith("The ") else name
         return sentence_case(translate(template, self.language, place=name, **values))
 
     def _headline(self) -> str:
@@ -207,10 +213,19 @@ class PlanWords:
             yield self._odds(GAINS if self.field.is_challenger else WHOLE, outlook.whole)
         if plan.kind == "home":
             yield Effect(translate("Your ally will not forget it", self.language), "bad")
-        elif self.fight.theatre["aim"] in (words.RAID, words.PROTEST) and self.war.battle.is_party:
+        elif outlook.counts_all_dead:
             yield Effect(translate("About {n:,.0f} more people die", self.language, n=rounded(outlook.dead)))
         else:
-            yield Effect(translate("About {n:,.0f} of your soldiers die", self.language, n=rounded(outlook.own_dead)))
+            yield Effect(translate("About {n:,.0f} of your soldiers die", self.language, n=rounded(outlook.dead)))
+
+    def _edge(self, outlook: PlanOutlook, first: PlanOutlook) -> Effect | None:
+        """Return the largest difference from the first answer, where the two would read alike; None if it is slight."""
+        gains = {place: self._keeps(outlook, place) - self._keeps(first, place) for place in self.fight.towns}
+        gains[-1] = max(outlook.whole - first.whole, outlook.kept - first.kept, first.ousted - outlook.ousted, key=abs)
+        place = max(gains, key=lambda place: abs(gains[place]))
+        is_better = (gains[place] > 0.0) != self.field.is_challenger
+        edge = Effect(self._fill(EDGES[2 * (place < 0) + is_better], place), "good" if is_better else "bad")
+        return edge if abs(gains[place]) >= NOTICED else None
 
     def _price(self, plan: Plan) -> str:
         points = zip(PRICES, self.war.price(plan), strict=True)

@@ -235,7 +235,11 @@ class Narration:
         is_current = is_current and beats[-1].name != FIGHTING
         if account and beats and beats[-1].name == FIGHTING:  # the account stands on the map of its fight
             fight, closing = beats.pop(), account[0].stage
-            account = [fight._replace(stage=fight.stage._replace(card=closing.card, tally=closing.tally))]
+            account = [
+                fight._replace(
+                    stage=fight.stage._replace(card=closing.card._replace(note_icon="heart-pulse"), tally=closing.tally)
+                )
+            ]
         shown = [
             beat._replace(stage=self._lost_land.drawn_on(beat.stage, self.story, beat.day))
             for beat in _in_sequence([*beats, *account], self._day, game.day)

@@ -55,9 +55,9 @@ def help_words(help: Help, today: int) -> tuple[str, str]:
     if help.arrives > today:
         text = translate("From {day}", day=format_day(help.arrives, year=False))
     elif rounded(help.there) < rounded(help.troops):
-        text = translate("{n:,.0f} are here", n=rounded(help.there))
+        text = translate("Arriving")
     else:
-        text = translate("All are here")
+        text = translate("Here")
     return (f"{text}, {translate(CAVEATS[help.caveat])}", "gold") if help.caveat else (text, "good")
 
 

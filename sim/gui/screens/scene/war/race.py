@@ -21,7 +21,12 @@ GAP = 14.0
 def milestones_of(war: War, day: FightDay) -> Iterator[Milestone]:
     """Yield what is known or expected of the race on a morning."""
     is_over, answered = day.outcome != words.RUNNING, int(day.theatre["answered"])
-    yield Milestone(int(day.theatre["opened"]), translate("Invasion" if day.is_front else "Outbreak"), "swords", "second")
+    yield Milestone(
+        int(day.theatre["opened"]),
+        translate("Invasion" if day.is_front and war.sides[1].flag else "Outbreak"),
+        "swords",
+        "second",
+    )
     if answered and day.answer in ("granted", "refused"):
         yield Milestone(answered, translate("Troops granted" if day.answer == "granted" else "No troops"), "vote", "second")
     if day.lands < (day.day if is_over else NEVER):

@@ -1,0 +1,143 @@
+"""A war is played and watched on its front, and what its screen says is true of the run."""
+
+import numpy as np
+import pytest
+from gui.scene import assert_readable, blank_maps, prompts, seated, skip_background_work, to_the_kind  # noqa: F401
+from gui.stage import Stage
+
+from sim.game.core.setup import Setup
+from sim.game.session import Game
+from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
+from sim.game.turns.table import Table
+from sim.game.watch.history import History
+from sim.gui.screens.flow.watching import WatchExits
+from sim.gui.screens.watch.beats import FIGHTING, OUTCOME
+from sim.gui.screens.watch.programme import beats_of
+from sim.gui.screens.watch.screen import WatchScreen
+from sim.scenario.models.bookmarks import ADDED_CRISIS
+from sim.vocab import kinds
+from sim.vocab import theatre as words
+
+pytestmark = pytest.mark.extended
+
+
+@pytest.fixture(scope="module")
+def invasion(tmp_path_factory):
+    file = tmp_path_factory.mktemp("war") / "invasion.yaml"
+    event = "{at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 20000}}"
+    file.write_text(f"format: 7\nextends: real-timeline\nstart: 2023-03-01\nevents:\n  invasion: {event}\n", "utf-8")
+    return str(file)
+
+
+@pytest.fixture
+def window(invasion, monkeypatch):
+    skip_background_work(monkeypatch)
+    stages = []
+
+    def open_window(seat="TJK", seed=1, **settings):
+        stage, screen = seated(Game.start(invasion, seed, {seat: "person"}, bookmark=ADDED_CRISIS), **settings)
+        stages.append(stage)
+        return stage, screen
+
+    yield open_window
+    for stage in stages:
+        stage.app.close()
+
+
+def to_plan(table):
+    while table.question is not None and table.question.kind != PLAN:
+        table.play(PASS)
+    return table.question
+
+
+@pytest.mark.parametrize(("seat", "seed", "language"), [("TJK", 1, "en"), ("TJK", 3, "ru"), ("RUS", 1, "en"), ("AFG", 1, "en")])
+def test_every_turning_point_shows_the_run_as_it_stands(window, seat, seed, language):
+    (stage, screen), asked = window(seat, seed, language=language), 0
+    for prompt in prompts(stage, screen):
+        page, game = prompt.pages[0], screen.game
+        if prompt.question.kind == PLAN:
+            assert_readable(stage)
+            today, units = page.stage.war.days[-1], game.space.world.formations[prompt.plans.battle.slot]
+            assert 2 <= len(page.tiles) <= 3 and {*page.previews} == {tile.id for tile in page.tiles}
+            assert {effect.text for tile in page.tiles for effect in tile.caption.effects} <= {*stage.ui.texts()}
+            assert all(units["arrives"][one.row] <= game.day and one.men <= units["men"][one.row] for one in today.forces)
+            rows = [row["kind"] for row in game.branch.events if row["subject"] == prompt.question.turn.subject]
+            assert len(today.lost) == rows.count(kinds.E_PLACE_FELL) - rows.count(kinds.E_PLACE_RETAKEN)
+            votes = [one for one in game.rulings if (one.event, one.instrument) == ("invasion", "collective_defence")]
+            assert (today.answer == "granted") == any(one.passed for one in votes)
+            assert page.stage.card.note or not asked
+            asked += 1
+        screen.answer(page.tiles[0].id)
+    assert 1 <= asked <= 7
+
+
+@pytest.mark.parametrize("by_keyboard", [False, True])
+def test_a_unit_is_sent_to_a_town(window, by_keyboard):
+    stage, screen = window()
+    to_the_kind(stage, screen, PLAN)
+    for key, widget in (("u", "war.unit.0"), ("2", "war.town.1")):
+        stage.key(key) if by_keyboard else stage.click(widget)
+    orders = [(one["option"], one["value"]) for one in screen.game.past_orders if one["kind"] == "command"]
+    assert orders == [("guard", 1.0)]
+
+
+def test_the_days_pass_by_themselves_between_two_questions(window):
+    stage, screen = window(reduced_motion=False)
+    to_the_kind(stage, screen, PLAN)
+    screen.answer("plan:hold")
+    stage.step()
+    assert screen.round.beats[0].is_passing and screen.beat == 0
+    stage.step(count=10, seconds=1.0)
+    assert screen.beat > 0
+
+
+def test_the_general_staff_fights_as_if_nobody_had_been_asked(invasion):
+    asked, plain = (Table.start(invasion, "TJK", ADDED_CRISIS, 2, ask) for ask in (WINDOW_KINDS, WINDOW_KINDS[:-1]))
+    assert to_plan(asked) is not None
+    asked.play(PASS)
+    assert to_plan(asked) is to_plan(plain) is None and asked.game.space.digest() == plain.game.space.digest()
+
+
+def test_a_loaded_war_asks_what_the_saved_one_does(invasion, tmp_path):
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 1, WINDOW_KINDS)
+    while (question := to_plan(table)) is not None:
+        again = Table.load(table.save(tmp_path / "war.article4"), WINDOW_KINDS).question
+        assert (again.day, again.briefs) == (question.day, question.briefs)
+        table.play("plan:hold")
+
+
+def test_a_price_is_what_the_next_morning_lacks():
+    table = Table.start("armenia-2021", "ARM", "one-brigade", 1, WINDOW_KINDS)
+    price, offices = to_plan(table).briefs[0].captions["plan:reserves"].price, []
+    for move in ("plan:hold", "plan:reserves"):
+        (other := table.clone()).play(move)
+        other.schedule.pass_time(other.game.day + 1)
+        offices.append(other.game.space.world.outcomes["office"][other.game.names.state("ARM")])
+    assert f"Office \N{MINUS SIGN}{offices[0] - offices[1]:.0f} " in price
+
+
+def lost_war(invasion):
+    for history in (History(Setup(invasion, seed)) for seed in range(1, 30)):
+        act, episode = next((act, one) for act, one in enumerate(history.episodes) if one.serial in history.added)
+        if episode.outcome == words.FROZEN_LINE and episode.is_minority_veto:
+            return history, act
+    raise AssertionError("no veto has cost land")
+
+
+def test_a_spectator_sees_the_front_move_the_land_stay_lost_and_both_fronts_of_a_replay(invasion):
+    history, act = lost_war(invasion)
+    *_, fighting, outcome = beats_of(history, act, "standard")
+    gained = np.array([day.places["gained"].sum() for day in fighting.stage.war.days])
+    assert fighting.name == FIGHTING and len({*gained}) > 3
+    for beat in (outcome, beats_of(history, len(history.episodes), "standard")[-1]):
+        assert [sum(shares) for _, shares in beat.stage.map.occupied] == [pytest.approx(gained[-1])]
+    stage = Stage(lambda app: WatchScreen(app, history, WatchExits(app)), (1280, 720), reduced_motion=True)
+    screen = stage.app.top
+    screen.go_to(act, FIGHTING)
+    stage.step()
+    assert_readable(stage)
+    stage.key("r")
+    screen.go_to(screen.act, OUTCOME)
+    stage.step()
+    assert stage.has("The furthest advance: under consensus") and stage.has("The furthest advance: under majority vote")
+    stage.app.close()
