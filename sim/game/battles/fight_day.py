@@ -130,7 +130,7 @@ def _forces(world: World, slot: int) -> Iterator[Force]:
     today, is_front = world.now["day"][0], world.theatres["is_front"][slot]
     for row, unit in enumerate(world.formations[slot]):
         men, sector = float(unit["men"] * (1.0 - unit["en_route"])), int(unit["stood"])
-        men = float(call(troops_by, unit, int(today))) if unit["guest"] and unit["arrives"] == today else men
+        men = min(men, float(call(troops_by, unit, int(today)))) if unit["guest"] else men
         if men >= 1.0 and (row < words.FIRST[2] or unit["arrives"] <= today):
             along = 1.0 - float(unit["depth"] / (world.theatre_places["km"][slot, sector] + TOWN_KM)) if is_front else 1.0
             goal = int(unit["place"]) if unit["marched"] > 0.0 else sector

@@ -8,7 +8,6 @@ from sim.game.battles.fight_day import FightDay
 from sim.theatre.losses import KILLED
 from sim.theatre.order_preview import DEEPEST, FELL, GUESTS_LOST, LEFT, REACHED, RELIEVED, SEEN
 from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
 
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.05, 0.15, 10.0
 """The least differences that make a choice: in a chance or a share of the ground, and in deaths, as a share and as a number."""
@@ -19,7 +18,7 @@ class PlanOutlook:
     """A summary of rollouts, from the holder's side. Days count from today and are medians, so `NEVER` means probably not.
 
     Attributes:
-        falls, stays_lost: For each place, the chance that the challenger holds it at some time, and at the end.
+        falls, stays_lost: For each place, the chance that the challenger holds it within `horizon` days, and at the end.
         reached_in, falls_in: For each place, the days until the challenger stands before it, and until it holds it.
         relieved_in: The days until half of the allied troops stand at their posts.
         deepest: For each sector, the median of the challenger's furthest advance.
@@ -28,14 +27,16 @@ class PlanOutlook:
         dead: The mean deaths still to come: of the seat's soldiers or, where `counts_all_dead`, of everybody.
     """
 
-    def __init__(self, seen: np.ndarray, fight: FightDay, guests_lost: Mapping[int, float]) -> None:
+    def __init__(self, seen: np.ndarray, fight: FightDay, guests_lost: Mapping[int, float], horizon: int) -> None:
         """Summarise the rows of `look_ahead`. An ally gives the losses so far of its formations by row; a party gives none."""
         columns = dict(zip(SEEN, seen.T, strict=True))
         medians = np.quantile(seen, 0.5, axis=0, method="higher")
         self.reached_in, self.falls_in = (medians[at : at + words.PLACES].astype(int).tolist() for at in (REACHED, FELL))
         self.relieved_in, self.deepest = int(medians[RELIEVED]), tuple(medians[DEEPEST : DEEPEST + words.PLACES].tolist())
         is_left_lost = seen[:, LEFT : LEFT + words.PLACES] == words.LOST
-        self.falls = ((seen[:, FELL : FELL + words.PLACES] < NEVER) | is_left_lost).mean(axis=0)
+        self.falls = (
+            (seen[:, FELL : FELL + words.PLACES] < horizon) | (is_left_lost & (columns["days"] <= horizon)[:, None])
+        ).mean(axis=0)
         self.stays_lost = is_left_lost.mean(axis=0)
         self.whole = float(np.isin(columns["outcome"], (words.HELD_OUT, words.SETTLED)).mean())
         self.ousted, self.kept = float(columns["ousted"].mean()), float(columns["kept"].mean())

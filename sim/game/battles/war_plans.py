@@ -21,6 +21,7 @@ from sim.theatre.front.plans import choose_rally
 from sim.theatre.front.staff import direct_troops
 from sim.theatre.turn import days_of
 from sim.vocab import theatre as words
+from sim.vocab.calendar import NEVER
 
 Kind = Literal["hold", "fall_back", "attack", "guard", "carry_on", "reserves", "offer", "accept", "forward", "rear", "home"]
 MOST_PLANS, CALL_UP = 3, 0.5
@@ -104,7 +105,8 @@ class WarPlans:
                 if battle.is_party
                 else {one.row: battle.space.world.formations["lost"][battle.slot, one.row] for one in self.own}
             )
-            self._outlooks[plan] = PlanOutlook(seen, self.fight, lost)
+            horizon = NEVER if battle.is_front else self.order_days  # without a line, every place changes hands at some time
+            self._outlooks[plan] = PlanOutlook(seen, self.fight, lost, horizon)
         return self._outlooks[plan]
 
     def price(self, plan: Plan) -> Price:

@@ -8,7 +8,7 @@ from sim.game.battles.plan_outlook import NOTICED, PlanOutlook
 from sim.game.battles.war_plans import Plan, WarPlans
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Caption, Effect
-from sim.game.briefs.war_reports import rounded
+from sim.game.briefs.war_reports import in_sentence, rounded
 from sim.game.view.fights import Fights
 from sim.report.names import sentence_case
 from sim.theatre.turn import REFUSED_OFFER
@@ -135,8 +135,7 @@ class PlanWords:
         return captions
 
     def _fill(self, template: str, place: int = -1, **values: object) -> str:
-        name = self.field.location_name(place) if place >= 0 else ""
-        name = f"t{name[1:]}" if name.startswith("The ") else name
+        name = in_sentence(self.field.location_name(place), self.language) if place >= 0 else ""
         return sentence_case(translate(template, self.language, place=name, **values))
 
     def _headline(self) -> str:
@@ -165,7 +164,7 @@ class PlanWords:
         attackers = sum(one.men for one in fight.forces if one.side == words.CHALLENGER)
         counts = rounded(sum(one.men for one in fight.forces) - attackers), rounded(attackers)
         own, enemy = counts[::-1] if self.field.is_challenger else counts
-        if self.war.point.kind != "answer":
+        if self.war.point.kind != "answer" or not fight.help:
             yield translate("Your side has {own:,.0f} against {enemy:,.0f}.", language, own=own, enemy=enemy)
         if fight.is_front and line not in fight.lost and outlook.falls_in[line] < NEVER:
             yield translate_plural(

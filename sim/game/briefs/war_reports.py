@@ -9,7 +9,7 @@ from sim.game.battles.fight_day import FightDay
 from sim.theatre.axes import TOWN_KM
 from sim.theatre.front.combat import BROKEN
 from sim.theatre.prospects import SPENT
-from sim.utils.translation import translate
+from sim.utils.translation import ENGLISH, translate
 from sim.vocab import theatre as words
 from sim.vocab.calendar import WEEK
 
@@ -22,6 +22,12 @@ def rounded(men: float) -> float:
     return float(f"{round(men):.2g}")
 
 
+def in_sentence(place: str, language: str) -> str:
+    """Return the name of a place for the middle of a sentence. In English, one such as "airport at Osh" needs its article."""
+    is_common = language == ENGLISH and (place[:1].islower() or place.startswith("The "))
+    return f"the {place.removeprefix('The ').removeprefix('the ')}" if is_common else place
+
+
 def course_words(days: Sequence[FightDay], names: Mapping[int, str], language: str) -> str:
     """Return what changed most between the first and the last of some mornings of a running fight, and why; "" for one."""
     if len(days) < 2:
@@ -32,8 +38,10 @@ def course_words(days: Sequence[FightDay], names: Mapping[int, str], language: s
     place = max(last.towns, key=lambda place: (place in first.lost ^ last.lost, abs(total[place])))
     if abs(total[place]) < 1.0 and first.lost == last.lost:
         return _standstill(last, language)
-    winner, name = words.CHALLENGER if total[place] > 0.0 else words.HOLDER, names[place]
+    winner, name = words.CHALLENGER if total[place] > 0.0 else words.HOLDER, in_sentence(names[place], language)
     cause = _cause(days[1 + int((changes[:, place] * np.sign(total[place])).argmax())], place, winner, language)
+    if winner == words.CHALLENGER and last.theatre["aim"] == words.PROTEST:
+        return translate("The protesters gained ground at {place}: {cause}.", language, place=name, cause=cause)
     if place in last.lost - first.lost:
         return translate("The attackers took {place}: {cause}.", language, place=name, cause=cause)
     if place in first.lost - last.lost and last.is_front:
@@ -88,7 +96,10 @@ def end_words(last: FightDay, names: Mapping[int, str], language: str) -> str:
     if last.outcome in (words.HELD_OUT, words.SETTLED):
         if last.is_front and last.day - theatre["regained_on"] <= WEEK:
             return translate("The attackers were being driven back, and gave up what they still held.", language)
-        return translate("The attackers lost the will to go on.", language) if will[words.CHALLENGER] < SPENT else ""
+        if theatre["standoff"] == last.outcome:
+            return translate("The attackers chose to withdraw once the allies had answered.", language)
+        is_spent = will[words.CHALLENGER] < SPENT and theatre["aim"] != words.PROTEST
+        return translate("The attackers lost the will to go on.", language) if is_spent else ""
     if last.is_front and theatre["objective"] in last.lost:
         return translate("The attackers hold their objective, {place}.", language, place=names[int(theatre["objective"])])
     if last.is_front:

@@ -9,6 +9,7 @@ from sim.gui.i18n import chosen
 from sim.gui.screens.watch.beats import DEPLOYMENT, OUTCOME, Beat
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.fighting import fighting_beat, mornings_of
+from sim.report.names import sentence_case
 from sim.vocab.theatre import RUNNING
 
 
@@ -29,7 +30,7 @@ class FightNews:
     def report(self, crisis: int) -> str:
         """Return why a fight has gone as it did since the last report."""
         if days := self._days.pop(crisis, None):
-            self._reports[crisis] = course_words(days, self._names[crisis], chosen["language"])
+            self._reports[crisis] = sentence_case(course_words(days, self._names[crisis], chosen["language"]))
         return self._reports.get(crisis, "")
 
     def among(self, beats: Sequence[Beat], story: Story, since: int, asked: int, palette: str) -> list[Beat]:
@@ -56,5 +57,5 @@ class FightNews:
             beat = fighting_beat(CrisisScene(story, episode, palette), first, last, self.seats[crisis]) if first < last else None
             if beat is not None and (war := beat.stage.war) is not None:
                 self._days.setdefault(crisis, []).extend(day for day in war.days if day.outcome == RUNNING)
-                self._names[crisis] = {town.index: town.name for town in war.geography.towns}
+                self._names[crisis] = {town.index: town.called for town in war.geography.towns}
                 yield beat

@@ -16,6 +16,7 @@ from sim.gui.screens.watch.beats import FIGHTING, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.outcome import outcome_title
 from sim.orders.troop_orders import side_seen_by, theatre_of
+from sim.report.names import sentence_case
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 
@@ -53,12 +54,12 @@ def fighting_beat(scene: CrisisScene, first: int, last: int, seat: str = "") -> 
     card = Card(scene.picture, translate("The fighting"), scene.title)
     stage = war_stage(chamber, episode.serial, card, scene.palette, side)
     assert stage.war is not None
-    war, names = stage.war._replace(days=days), {town.index: town.name for town in stage.war.geography.towns}
+    war, names = stage.war._replace(days=days), {town.index: town.called for town in stage.war.geography.towns}
     running, numbers = [one for one in days if one.outcome == words.RUNNING], days[0].places["number"].tolist()
     falls = {int(row["detail"]): int(row["day"]) for row in _captures(story, episode)[::-1] if row["kind"] == kinds.E_PLACE_FELL}
     labels = ((day, translate("{place} falls", place=names[numbers.index(number)])) for number, day in falls.items())
-    war = war._replace(milestones=tuple(Milestone(day, label, "flag", tone_of(war, 1)) for day, label in labels))
-    after = card._replace(text=course_words(running, names, language))
+    war = war._replace(milestones=tuple(Milestone(day, sentence_case(label), "flag", tone_of(war, 1)) for day, label in labels))
+    after = card._replace(text=sentence_case(course_words(running, names, language)))
     if days[-1].outcome != words.RUNNING:
         deepest = tuple(np.max([one.places["gained"] for one in days], axis=0).tolist())
         if first <= episode.day + 1:

@@ -41,7 +41,7 @@ def war_stage(chamber: Chamber, serial: int, card: Card, palette: str, side: int
         behind = int(fight.places["behind"][index]) if fight.is_front else -1
         start = road_start(chamber.scenario, ground, sides, road, index) if behind < 0 and _is_entered(fight, index) else None
         entry = None if start is None else (float(start[0]), float(start[1]))
-        towns.append(Town(index, sentence_case(place.name), PLACE_ICONS[place.kind], place.at, behind, entry))
+        towns.append(Town(index, place.name, PLACE_ICONS[place.kind], place.at, behind, entry))
     states = tuple(Party(sentence_case(chamber.name_of(state)), chamber.flag_of(state)) for state in range(len(names.states)))
     enemy = states[challenger] if challenger >= 0 else Party(sentence_case(translate_term(seen.sides[1].name)), "")
     war = War(

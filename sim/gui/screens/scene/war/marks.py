@@ -71,6 +71,8 @@ class WarMarks:
                 self._draw_ground(ui, advance.gained, getattr(c, advance.tone), False)
             for town in (town for town in war.geography.towns if town.behind >= 0):
                 ui.lines([towns[town.behind].tolist(), towns[town.index].tolist()], c.second, 2.5)
+        for town in () if before.is_front else war.geography.towns:  # its mark may have been moved aside
+            ui.lines([(self.corner + self._project(town.at)).tolist(), towns[town.index].tolist()], c.second, 1.0)
         self._draw_thrusts(ui, war, after if after.outcome == words.RUNNING else before, gained)
         self._draw_marches(ui, war, stands, gained)
         relief = self._draw_relief_way(ui, war, before, towns)

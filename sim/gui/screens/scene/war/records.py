@@ -5,17 +5,23 @@ from typing import NamedTuple
 
 from sim.game.battles.fight_day import FightDay
 from sim.gui.map.marker_data import Place
+from sim.report.names import sentence_case
 
 
 class Town(NamedTuple):
     """A place of a fight. Its road comes from the place `behind`, or else from `entry` on the border, if it has one."""
 
     index: int
-    name: str
+    called: str
     icon: str
     at: Place
     behind: int
     entry: Place | None
+
+    @property
+    def name(self) -> str:
+        """What it is `called`, as a label."""
+        return sentence_case(self.called)
 
 
 class Geography(NamedTuple):

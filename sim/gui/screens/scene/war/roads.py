@@ -35,7 +35,7 @@ class Roads:
         """Lay out the towns. Within `free`, those that would cover one another are moved apart."""
         self.geography, points = geography, [project(town.at) for town in geography.towns]
         if free is not None:
-            wide, high = (52.0, 52.0) if is_front else (190.0, 96.0)
+            wide, high = (52.0, 52.0) if is_front else (130.0, 76.0)
             boxes = separate_markers([Box(x - wide / 2, y - high / 2, wide, high) for x, y in np.array(points).tolist()], free)
             points = [np.array(box.centre) for box in boxes]
         self.towns = {town.index: point for town, point in zip(geography.towns, points, strict=True)}
