@@ -60,7 +60,7 @@ class FightDay(NamedTuple):
     """The state of a fight. `theatre`, `sides` and `places` are copies of its rows, and `answer` is the council's on troops."""
 
     day: int
-    theatre: np.void
+    theatre: np.ndarray
     sides: np.ndarray
     places: np.ndarray
     forces: tuple[Force, ...]
@@ -123,7 +123,7 @@ def read_fight(world: World, slot: int, serial: int) -> FightDay:
         forces = tuple(one for one in forces if one.side != words.CHALLENGER or not has_left)
     help = tuple(sorted(_help(world, slot, serial), key=lambda one: -one.troops))
     landing = int(call(entry_of, world, slot, words.HOLDER))
-    return FightDay(int(world.now["day"][0]), theatre[()], sides, places, forces, help, _answer(world, serial), landing)
+    return FightDay(int(world.now["day"][0]), theatre, sides, places, forces, help, _answer(world, serial), landing)
 
 
 def _forces(world: World, slot: int) -> Iterator[Force]:

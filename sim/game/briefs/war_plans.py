@@ -134,9 +134,9 @@ class PlanWords:
             )
         return captions
 
-    def _fill(self, template: str, place: int = -1, **values: object) -> str:
+    def _fill(self, template: str, place: int = -1, n: float = 0.0) -> str:
         name = in_sentence(self.field.location_name(place), self.language) if place >= 0 else ""
-        return sentence_case(translate(template, self.language, place=name, **values))
+        return sentence_case(translate(template, self.language, place=name, n=n))
 
     def _headline(self) -> str:
         war = self.war

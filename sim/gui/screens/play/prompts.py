@@ -100,7 +100,7 @@ def prompt_of(game: Game, question: Question, palette: str, headlines: str = "")
 def war_prompt(question: Question, plans: WarPlans, palette: str, report: str) -> Prompt:
     """Return how a turning point is shown, with a `report` on the days before it."""
     (brief,), fight = question.briefs, plans.fight
-    picture = in_climate(PICTURES.get(fight.theatre["kind"], "night"), fight.places["latitude"][0])
+    picture = in_climate(PICTURES.get(int(fight.theatre["kind"]), "night"), fight.places["latitude"][0])
     card = Card(picture, brief.kicker, brief.title, brief.text, report, "history")
     stage = turning_point_stage(_chamber_of(plans.game, brief), plans, card, palette)
     page = Page(stage, brief.ask, tiles_of(question, {**brief.captions}), "", previews_of(stage, plans, plans.plans))

@@ -8,9 +8,9 @@ from sim.game.briefs.war_plans import PlanWords
 from sim.gui.i18n import translate
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Card, Stage
-from sim.gui.screens.scene.war.building import war_stage
 from sim.gui.screens.scene.war.panels import tone_of
-from sim.gui.screens.scene.war.records import Advance, March, Milestone, War
+from sim.gui.screens.scene.war_records import Advance, March, Milestone, War
+from sim.gui.screens.scene.war_stage import war_stage
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 

@@ -7,7 +7,7 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.map.base_layer import BaseLayer
 from sim.gui.map.marker_data import Place
 from sim.gui.map.projections import Projection
-from sim.gui.screens.scene.war.records import Geography, War
+from sim.gui.screens.scene.war_records import Geography, War
 
 Tone = str
 """The name of a colour of `sim.gui.kit.theme.Palette`."""

@@ -8,9 +8,9 @@ from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Story
 from sim.gui.i18n import chosen, translate
 from sim.gui.screens.scene.stage import Card, Stage
-from sim.gui.screens.scene.war.building import war_stage
 from sim.gui.screens.scene.war.panels import tone_of
-from sim.gui.screens.scene.war.records import Advance, Geography, Milestone
+from sim.gui.screens.scene.war_records import Advance, Geography, Milestone
+from sim.gui.screens.scene.war_stage import war_stage
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import FIGHTING, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene

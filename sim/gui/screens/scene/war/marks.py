@@ -21,8 +21,8 @@ from sim.gui.map.projections import Projection, place_on
 from sim.gui.map.render import Picture
 from sim.gui.number_format import format_number
 from sim.gui.screens.scene.war.panels import ROUTE_ICONS, draw_banner, tone_of
-from sim.gui.screens.scene.war.records import Geography, War
 from sim.gui.screens.scene.war.roads import Roads, land_at_stake, paint_ground, unit
+from sim.gui.screens.scene.war_records import Geography, War
 from sim.utils.messages import translatable
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -64,7 +64,7 @@ class WarMarks:
         stands = {one.row: self.roads.position(one) for one in before.forces}
         stands = {row: self.corner + at + share * (later.get(row, at) - at) for row, at in stands.items()}
         towns = {index: self.corner + at for index, at in self.roads.towns.items()}
-        self._taken = [Box(*(at - RADIUS).tolist(), 2 * RADIUS, 2 * RADIUS) for at in towns.values()]
+        self._taken = [Box(*_xy(at - RADIUS), 2 * RADIUS, 2 * RADIUS) for at in towns.values()]
         if before.is_front:
             self._draw_ground(ui, gained, getattr(c, tone_of(war, words.CHALLENGER)), True)
             for advance in war.advances if before is after else ():
@@ -122,10 +122,10 @@ class WarMarks:
                 ]
             points = self.corner + np.array([start, *way])
             if (length := float(np.hypot(*np.diff(points, axis=0).T).sum())) < 2 * RADIUS:
-                ui.circle(*points[-1].tolist(), RADIUS + 8.0, gold, 2.5)
+                ui.circle(*_xy(points[-1]), RADIUS + 8.0, gold, 2.5)
                 continue
             dots = np.array([arcs.point_along(points, offset / length) for offset in np.arange(length - RADIUS, 0.0, -10.0)])
-            for dot in dots[2:].tolist():
+            for dot in map(_xy, dots[2:]):
                 ui.circle(*dot, 3.4, gold)
             _draw_arrow(ui, dots[0], unit(dots[0] - dots[1]), 17.0, 4.5, gold)
 
@@ -138,7 +138,7 @@ class WarMarks:
         boxes = np.column_stack([corners - 2.0, np.tile(2 * half + 4.0, (len(gaps), 1))])[:, None]
         cost = covering(boxes, np.array(self._taken)).sum(axis=1) + 30.0 * covering(boxes, self._ways).any(axis=1)
         cost += gaps + 6.0 * np.abs(ways[:, 1]) - 12.0 * ways @ toward
-        self._taken.append(box := Box(*corners[cost.argmin()].tolist(), *size))
+        self._taken.append(box := Box(*_xy(corners[cost.argmin()]), *size))
         return box
 
     def _draw_towns(self, ui: Ui, war: War, day: FightDay, labels: Sequence[Box]) -> Iterator[str]:
@@ -161,8 +161,8 @@ class WarMarks:
         first, tone = group[0], getattr(ui.colours, tone_of(war, group[0].side))
         toward = self.roads.heading(first.sector) * (-1.0 if first.side == words.CHALLENGER else 1.0)
         box = self._place(at, (ui.text_width(_count(group), 16, "bold") + 46.0, TAG), RADIUS + 3.0, toward)
-        ui.lines([at.tolist(), Box(*at.tolist(), 0.0, 0.0).within(box).centre], tone, 1.5)
-        ui.circle(*at.tolist(), 4.0, tone)
+        ui.lines([at.tolist(), Box(*_xy(at), 0.0, 0.0).within(box).centre], tone, 1.5)
+        ui.circle(*_xy(at), 4.0, tone)
         return box
 
     def _draw_relief_way(self, ui: Ui, war: War, day: FightDay, towns: dict[int, np.ndarray]) -> np.ndarray | None:
@@ -172,7 +172,7 @@ class WarMarks:
         first, end = next(one for one in day.help if one.arrives == day.lands), towns[day.landing]
         heading = unit(self.corner + self._project(war.capitals[first.state]) - end)
         for distance in range(24, 200, 11):
-            ui.circle(*(end + distance * heading).tolist(), 2.0, getattr(ui.colours, tone_of(war, words.HOLDER)))
+            ui.circle(*_xy(end + distance * heading), 2.0, getattr(ui.colours, tone_of(war, words.HOLDER)))
         return end + 60.0 * heading
 
     def _draw_relief(self, ui: Ui, war: War, day: FightDay, at: np.ndarray) -> None:
@@ -182,6 +182,10 @@ class WarMarks:
         ui.box(box, ui.colours.panel, 6, tone, 1.4)
         ui.icon(ROUTE_ICONS[first.route], box.x + 18.0, box.centre[1], 17, tone, centre=True)
         ui.text(box.x + 35.0, box.centre[1] - ui.line_height(16) / 2, text, 16, ui.colours.text, "bold")
+
+
+def _xy(point: np.ndarray) -> tuple[float, float]:
+    return float(point[0]), float(point[1])
 
 
 def _count(group: list[Force]) -> str:

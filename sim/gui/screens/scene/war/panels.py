@@ -13,7 +13,7 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import bar, explain
 from sim.gui.number_format import format_number
 from sim.gui.screens.scene.text import draw_text, text_height
-from sim.gui.screens.scene.war.records import Advance, War
+from sim.gui.screens.scene.war_records import Advance, War
 from sim.theatre.prospects import SPENT
 from sim.utils.messages import translatable
 from sim.vocab import theatre as words

@@ -11,7 +11,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
 from sim.gui.screens.scene.war.panels import tone_of
-from sim.gui.screens.scene.war.records import Milestone, War
+from sim.gui.screens.scene.war_records import Milestone, War
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 

@@ -12,7 +12,7 @@ from sim.gui.kit.theme import Colour
 from sim.gui.map.marker_data import Place
 from sim.gui.map.marker_layout import separate_markers
 from sim.gui.map.render import Picture
-from sim.gui.screens.scene.war.records import Geography
+from sim.gui.screens.scene.war_records import Geography
 
 SHORTEST_ROAD, CLEARANCE = 30.0, 17.0
 """The least length of a road from the border, and how far the line keeps from the centre of a town, in logical pixels."""
@@ -42,7 +42,7 @@ class Roads:
         self.starts, middle = {}, np.mean(points, axis=0)
         for town, at in zip(geography.towns, points, strict=True):
             outward = project(town.entry) - project(town.at) if town.entry else np.zeros(2)
-            length = max(SHORTEST_ROAD * (free is not None), float(np.hypot(*outward)))
+            length = max(SHORTEST_ROAD * (free is not None), float(np.linalg.norm(outward)))
             self.starts[town.index] = self.towns.get(town.behind, at + length * unit(outward + 8.0 * unit(at - middle)))
         self.is_close = free is not None
 

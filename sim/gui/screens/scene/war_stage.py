@@ -12,7 +12,7 @@ from sim.gui.screens.common.battle_text import PLACE_ICONS
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.sites import named_theatre
 from sim.gui.screens.scene.stage import Card, Stage
-from sim.gui.screens.scene.war.records import Geography, Party, Town, War
+from sim.gui.screens.scene.war_records import Geography, Party, Town, War
 from sim.orders.prices import open_crisis_index
 from sim.orders.troop_orders import theatre_of
 from sim.report.names import sentence_case
