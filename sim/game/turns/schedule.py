@@ -93,8 +93,9 @@ class Schedule:
             return
         seats = self.seats
         early, plans = self.early, self._plans(seats)
-        if early is not None and (early.kind == CARD or early in plans or self.decision_of(early) is not None):
+        if early is not None and (early.kind == CARD or self.decision_of(early) is not None):
             yield early
+        yield from (turn for turn in plans if turn == early and self.wars.takes_orders(turn))
         yield from self._cards(seats)
         due = [one for seat in seats for one in game.waiting(seat) if one.deadline.toordinal() <= game.day]
         yield from self._decisions(sorted(due, key=lambda one: one.kind == VOTE))

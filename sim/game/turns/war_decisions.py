@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from functools import partial
 
-from sim.game.battles.battle import days_of_commands, is_left, next_turn
+from sim.game.battles.battle import days_of_commands, fights_of, is_left, next_turn
 from sim.game.battles.fight_day import read_fight
 from sim.game.battles.turning_points import TurningPoint, turning_point
 from sim.game.battles.war_plans import Plan, WarPlans
@@ -16,7 +16,7 @@ from sim.game.turns.wars import SERIOUS
 from sim.game.view.calendar import Calendar
 from sim.game.view.wars import Wars
 from sim.orders.order import Order
-from sim.orders.troop_orders import side_of, theatre_of
+from sim.orders.troop_orders import commands_of, side_of, theatre_of
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 
 
@@ -48,6 +48,15 @@ class WarDecisions:
         if game.setup.bookmark == ADDED_CRISIS and game.today <= game.scenario.bookmarks[ADDED_CRISIS].until:
             return bool(theatre["opened"] == game.first_day)
         return bool(theatre["level"] >= SERIOUS and (is_party or theatre["is_front"]))
+
+    def takes_orders(self, turn: Turn) -> bool:
+        """Return whether a seat can be asked today: it leads a side of the fight, or troops of its own have arrived."""
+        game, serial, state = self.game, int(turn.subject), self.game.names.state(turn.seat)
+        if game.is_past or game.is_over or serial not in fights_of(game.space, state):
+            return False
+        slot = theatre_of(game.space, serial)
+        present = {one.row for one in read_fight(game.space.world, slot, serial).forces if one.owner == state}
+        return side_of(game.space, slot, state) >= 0 or not present.isdisjoint(commands_of(game.space, slot, state))
 
     def next_day(self, turn: Turn) -> int:
         """Return the next morning on which a fight may have a turning point."""
