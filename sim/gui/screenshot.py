@@ -4,13 +4,14 @@ from collections.abc import Callable
 from datetime import date
 from pathlib import Path
 
-from sim.game.battles.battle import led_by
+from sim.game.battles.battle import fights_of
 from sim.game.battles.battle_summary import aftermath, ended_fights
 from sim.game.cards.generic_cards import generic_cards
 from sim.game.core.setup import Setup, start_of
 from sim.game.session import Game
-from sim.game.turns.questions import CARD, PASS, Turn
+from sim.game.turns.questions import CARD, PASS, PLAN, WINDOW_KINDS, Turn
 from sim.game.turns.schedule import Schedule
+from sim.game.turns.war_decisions import WarDecisions
 from sim.game.view.calendar import Calendar
 from sim.game.watch.played import PlayedStory
 from sim.gui.app import App
@@ -161,31 +162,15 @@ def show_downfall(app: App, wanted: ScreenshotRequest, about: str) -> None:
 
 
 def show_battle(app: App, wanted: ScreenshotRequest, about: str) -> None:
-    """Show the first battle that the state leads, with the most promising order drafted."""
-    app.settings.nightly_orders = True
+    """Show the question about the state's plan in the first fight that it leads. Raises ValueError if there is none."""
     game = card_game(wanted, about)[0] if about else game_of(wanted)
-    app.push(screen := GameScreen(app, game))
-    if screen.view.seat is None:
+    if not game.seats.people:
         raise ValueError("this panel shows a player's battle, but no state is played: name one with --as")
-    mine = led_by(game, screen.view.seat)
-    if not mine:
-        raise ValueError(f"{screen.view.seat} leads no fight on {game.today}")
-    if game.cabinet is not None and game.cabinet.is_open:
-        game.cabinet.deal()
-        game.cabinet.close()
-    screen.view.open("operations", mine[0])
-    app.settle(2)
-    if (front := screen.operations.front) is not None:
-        front.weighing.wait()
-        best = front.weighing.best
-        order = front.battle.answer_to(front.target) or (best[0] if best is not None else None)
-        if order is not None:
-            front.draw_up(order)
-            front.unit = int(order.value) // 10 if front.place >= 0 else front.unit
-        for _ in range(3):
-            app.settle(2)
-            front.weighing.wait()
-    screen.ground.wait()
+    wars, seats = WarDecisions(game), sorted(game.seats.people, key=lambda seat: seat != game.notes.get("seat"))
+    turns = (Turn(seat, PLAN, serial) for seat in seats for serial in fights_of(game.space, game.names.state(seat)))
+    if (turn := next(filter(wars.takes_orders, turns), None)) is None:
+        raise ValueError(f"{seats[0]} leads no fight on {game.today}")
+    with_question(app, game, turn)
 
 
 def show_aftermath(app: App, wanted: ScreenshotRequest, about: str) -> None:
@@ -214,7 +199,7 @@ def show_game(app: App, wanted: ScreenshotRequest, about: str) -> None:
         if app.top is not None:
             return
     game = game_of(wanted)
-    if not wanted.name and Schedule(game).next() is not None:
+    if not wanted.name and Schedule(game, WINDOW_KINDS).next() is not None:
         with_question(app, game)
         return
     screen = GameScreen(app, game)

@@ -68,7 +68,7 @@ class Settings(BaseModel):
     snoozed: list[str] = Field(default_factory=list)
     """Like `policies`, it is only kept for releases up to 0.3.0, which may share the file."""
     nightly_orders: bool = False
-    """Whether the player commands every fight turn by turn, instead of being asked about reserves and terms."""
+    """Whether the player is asked at every turn of a fight, not only at its turning points."""
     tutorial_done: bool = False
     rivals: str = ""
     """The last selected AI difficulty (`sim.game.core.players.DIFFICULTIES`); empty for the default."""

@@ -25,7 +25,7 @@ MOST_FRAMES = 500
 
 
 class Stage:
-    """An app whose frames are drawn by hand. Its player commands every fight, unless `nightly_orders` is False."""
+    """An app whose frames are drawn by hand. Its player is asked at every turn of a fight, unless `nightly_orders` is False."""
 
     def __init__(self, screen=None, size=(1600, 900), **settings):
         self.app = App(size, headless=True, settings=Settings(**{"nightly_orders": True, **settings}))

@@ -9,10 +9,10 @@ from gui.scene import seated
 from gui.stage import Stage, presses
 
 from sim.cli import main
-from sim.game.battles.battle import Battle
+from sim.game.battles.war_plans import WarPlans
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.game.turns.questions import FIGHT, Turn
+from sim.game.turns.questions import PLAN, Turn
 from sim.game.turns.table import Table
 from sim.gui import recovery
 from sim.gui.background import start_background_thread
@@ -22,6 +22,7 @@ from sim.gui.screens.flow import game_screen, routes
 from sim.gui.screens.flow.error_screens import ErrorScreen, FailureScreen
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
+from sim.gui.screens.flow.playing import play_screen
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen
 
@@ -127,26 +128,26 @@ def test_an_error_in_a_thread_is_reported_instead_of_being_waited_for(monkeypatc
 
 
 def test_an_error_in_the_evaluation_of_a_fight_is_not_waited_for(monkeypatch):
-    stage = stage_with(saves.load(WITHDRAWAL))
-    screen = stage.app.top
-    monkeypatch.setattr(Battle, "outlook", fail)
-    screen.operations.close()
-    screen.operations.face(22, "NIC")
-    screen.operations.front.weighing.first.exception()
+    stage = Stage(size=SIZE)
+    stage.app.waits_for_queries = False
+    stage.app.push(screen := play_screen(stage.app, saves.load(WITHDRAWAL)))
+    monkeypatch.setattr(WarPlans, "outlook", fail)
+    screen.view.present(Turn("NIC", PLAN, 22))
     with pytest.raises(KeyError, match="seeded bug"):
-        screen.operations.tend()
+        stage.until(lambda: screen.is_at_rest, 60)
     stage.app.close()
 
 
 def test_an_ally_that_has_withdrawn_is_not_shown_the_fight():
-    stage = stage_with(saves.load(WITHDRAWAL))
+    stage = stage_with(saves.load(WITHDRAWAL), (1000, 2000))
     view = stage.app.top.view
-    for seat in ("NIC", "SIB"):
-        view.schedule.close(Turn(seat, FIGHT, 22))
-    view.take_seat("CUB")
-    view.open("operations", 22)
-    stage.step(count=2)
-    assert (view.panel, view.asked) == ("", None)
+    for seat, is_asked in (("NIC", True), ("CUB", False)):
+        view.take_seat(seat)
+        view.open("crisis", 22)
+        stage.step(count=2)
+        assert (stage.ui.place_of("crisis.fight") is not None) == is_asked
+        view.present(turn := Turn(seat, PLAN, 22))
+        assert (turn in view.schedule.waiting()) == is_asked
     stage.app.close()
 
 

@@ -36,8 +36,6 @@ INFLUENCE = 3.0 / POINT
 """The opportunity cost of the influence that an extra order takes, if a whole card point is worth 3 points (a judgement)."""
 TASKS = ("guard", "assault", "evacuate")
 """The tasks that `Battle.choices` tries at each location."""
-HELPS = 0.03
-"""The minimum gain in a location's probability that justifies an order for it."""
 RESERVES = 0.25
 """The fraction of the reserves called up by one order."""
 
@@ -237,16 +235,6 @@ class Battle:
     def threatened(self) -> int:
         """The location that the enemy is reported to target, or -1."""
         return int(self.space.world.theatre_sides["shown"][self.slot, 1 - self.side])
-
-    def answer_to(self, place: int) -> Order | None:
-        """Return the task that most helps a threatened location, or None if none helps."""
-        if place not in self.places:
-            return None
-        row, status = self.places.index(place), words.HELD if self.side == words.HOLDER else words.LOST
-        tried = [self.task(task, unit, place) for unit in self.units for task in ("guard", "assault")]
-        odds = {order: self.outlook((order,)).places[row][status] for order in tried if not self.refusal(order)}
-        best = max(odds, key=lambda order: odds[order], default=None)
-        return best if best is not None and odds[best] > self.outlook().places[row][status] + HELPS else None
 
     def surest(self, orders: list[Order], before: tuple[Order, ...]) -> tuple[Order | None, float]:
         """Evaluate orders again with new seeds, and return the best with its gain, or (None, 0) if none gains."""

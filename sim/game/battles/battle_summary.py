@@ -161,17 +161,3 @@ def closed_row(space: StateBuffer, event: np.record) -> int:
     same &= (sides[:, words.HOLDER] == event["who"]) & (sides[:, words.CHALLENGER] == event["whom"]) & (rows["opened"] > 0)
     found = np.flatnonzero(same)
     return int(found[np.argmax(rows["opened"][found])]) if len(found) else -1
-
-
-def on_the_way(game: Game, crisis: int) -> dict[str, tuple[float, int]]:
-    """Return (troops, arrival day) by sender for a crisis's contingents that are still in transit."""
-    world = game.space.world
-    found: dict[str, tuple[float, int]] = {}
-    for force in np.flatnonzero(
-        (world.deployments["crisis"] == crisis) & (world.deployments["serial"] > 0) & (world.deployments["side"] == 0)
-    ):
-        for place in np.flatnonzero((world.contingents["answer"][force] == 1) & (world.contingents["troops"][force] > 0.0)):
-            lands = int(world.contingents["arrives"][force, place])
-            if lands >= game.day:
-                found[game.names.states[place]] = float(world.contingents["troops"][force, place]), lands % NEVER
-    return found

@@ -61,17 +61,6 @@ class Outlook:
         statuses = (self._rollouts[:, PLACE + place] for place in self._places)
         return tuple(tuple(float(np.mean(after == status)) for status in range(3)) for after in statuses)
 
-    @cached_property
-    def targets(self) -> dict[int, float]:
-        """The probability of each enemy target this turn; -1 means none."""
-        shares = np.bincount(self._columns["target"].astype(int) + 1) / len(self.ended)
-        return {place - 1: float(share) for place, share in enumerate(shares) if share > 0.0}
-
-    @property
-    def unsure(self) -> float:
-        """The standard error of `dead`."""
-        return float(self._columns["dead"].std()) / len(self.ended) ** 0.5
-
     def fates_under(self, end: str) -> tuple[str, ...]:
         """Return each location's most frequent final status under an outcome, or () if no rollout ends that way."""
         final = self._rollouts[self.ended == words.OUTCOMES.index(end), LEFT:].astype(int)

@@ -1,4 +1,4 @@
-"""The one forecast of how a fight ends. The battle map, the council, cards and dialogs all read it from here.
+"""The one forecast of how a fight ends. The war screen, the council, cards and dialogs all read it from here.
 
 A forecast rolls the theatre out with seeds that depend only on the game, the day and the crisis. Forecasts of one day therefore
 differ only by what they assume, and can be compared rollout by rollout. None knows a recorded end or the enemy's true plan.

@@ -1,6 +1,5 @@
 """One fight as a seat with a part in it knows it: locations, own and allied units, and the enemy as last seen."""
 
-from collections.abc import Sequence
 from functools import cached_property
 from typing import NamedTuple
 
@@ -13,10 +12,9 @@ from sim.game.forecasting.hidden_information import troops_before_turn
 from sim.game.session import Game
 from sim.game.view.stakes import TITLES
 from sim.orders.order import Order
-from sim.orders.troop_orders import BY_MANDATE, free_orders, instrument_of, is_bound
+from sim.orders.troop_orders import free_orders
 from sim.report.names import sentence_case
 from sim.report.theatres import TheatreView, seen_theatre
-from sim.theatre.allied_forces import tolerated_losses
 from sim.theatre.prospects import SPENT
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
@@ -63,7 +61,6 @@ class Location(NamedTuple):
     status: int
     worth: float
     enemies: float
-    is_supply_route: bool
 
 
 class Unit(NamedTuple):
@@ -71,27 +68,13 @@ class Unit(NamedTuple):
 
     row: int
     state: str | None
-    obeys: bool
-    is_guest: bool
     men: float
     ready: float
-    lost: float
-    """The share of its troops that it has lost."""
     stood: int
     place: int
     task: str
     arrives: int
     """Days until it is there."""
-
-
-class Mandate(NamedTuple):
-    """The terms of an allied unit. `loss_limit` is the loss at which it leaves, or None if several governments share it."""
-
-    until: int
-    is_peacekeeping: bool
-    loss_limit: int | None
-    senders: tuple[str, ...]
-    """All states that have sent troops to its force."""
 
 
 class Battlefield:
@@ -119,17 +102,10 @@ class Battlefield:
         """The locations by index."""
         rows, enemy = self._world.theatre_places[self.battle.slot], self._troops[self._troops["side"] == 1 - self.battle.side]
         statuses = words.HELD - rows["status"] if self.is_challenger else rows["status"]
-        enemies, worths, uses = np.bincount(enemy["stood"], enemy["men"], words.PLACES), rows["worth"], rows["use"]
+        enemies, worths = np.bincount(enemy["stood"], enemy["men"], words.PLACES), rows["worth"]
         return {
-            place: Location(int(statuses[place]), float(worths[place]), float(enemies[place]), int(uses[place]) == words.GATE)
-            for place in self.battle.places
+            place: Location(int(statuses[place]), float(worths[place]), float(enemies[place])) for place in self.battle.places
         }
-
-    @property
-    def links(self) -> list[tuple[float, int, int]]:
-        """The roads of a front, each as its km and the locations at its ends. Other fights have none."""
-        rows, places = self._world.theatre_places[self.battle.slot], self.battle.places if self.battle.is_front else []
-        return [(float(rows["km"][to]), int(rows["behind"][to]), to) for to in places if rows["behind"][to] in places]
 
     @cached_property
     def units(self) -> tuple[Unit, ...]:
@@ -137,11 +113,11 @@ class Battlefield:
         battle, today, units = self.battle, int(self._world.now["day"][0]), []
         for row in np.flatnonzero((self._troops["men"] > 0.0) & (self._troops["side"] != 1 - battle.side)).tolist():
             unit = self._troops[row]
-            plan, men, lost = self._plans[row] if self._plans["men"][row] > 0.0 else unit, float(unit["men"]), float(unit["lost"])
+            plan, men = self._plans[row] if self._plans["men"][row] > 0.0 else unit, float(unit["men"])
             units.append(
                 Unit(
-                    row, (*battle.names.states, None)[unit["owner"]], row in battle.units, bool(unit["guest"]), men,
-                    float(unit["ready"]), lost / max(1.0, lost + men), int(unit["stood"]), int(plan["place"]),
+                    row, (*battle.names.states, None)[unit["owner"]], men,
+                    float(unit["ready"]), int(unit["stood"]), int(plan["place"]),
                     words.FORMATION_TASKS[plan["task"]], max(0, int(unit["arrives"]) - today),
                 )
             )  # fmt: skip
@@ -169,12 +145,6 @@ class Battlefield:
     def strengths(self) -> tuple[float, float]:
         """The troops that are present on the seat's side and on the enemy's."""
         return sum(unit.men for unit in self.units if not unit.arrives), sum(one.enemies for one in self.locations.values())
-
-    @property
-    def is_arriving(self) -> bool:
-        """Whether `strengths` counts an allied contingent of which only the first troops are there."""
-        troops, today = self._troops[[unit.row for unit in self.units if not unit.arrives]], self._world.now["day"][0]
-        return bool(((troops["guest"] == 1) & (today < troops["complete"]) & (troops["complete"] < NEVER)).any())
 
     @property
     def is_help_coming(self) -> bool:
@@ -211,12 +181,6 @@ class Battlefield:
         """Whether the seat's enemy is a crowd, whose people are no troops."""
         return bool(self._theatre["aim"] == words.PROTEST) and not self.is_challenger
 
-    @property
-    def enemy_state(self) -> str:
-        """The state whose army the seat faces, or "" for a crowd or an armed band."""
-        state = int(self._world.theatre_sides["state"][self.battle.slot, 1 - self.battle.side])
-        return self.battle.names.states[state] if state >= 0 and self._theatre["aim"] in (words.LAND, words.CLASH) else ""
-
     def location_name(self, place: int) -> str:
         """Return the name of the location with this index."""
         return self.theatre.places[self.battle.places.index(place)].name
@@ -242,37 +206,6 @@ class Battlefield:
         if owner < 0 or rank >= len(largest):
             return Message("Contingent") if force else Message("Army brigade")
         return sentence_case(self.battle.names.text("units", int(largest[rank])).partition(",")[0])
-
-    def is_bound(self, unit: Unit) -> bool:
-        """Return whether a unit is a garrison that may not leave its location."""
-        return is_bound(self.battle.space, self.battle.slot, unit.row)
-
-    def allows(self, unit: Unit, task: str) -> bool:
-        """Return whether a task can ever apply to a unit, as a combatant or under its mandate."""
-        if not unit.is_guest:
-            return task not in ("separate", "train")
-        instrument = instrument_of(self.battle.space, int(self._troops["deployment"][unit.row]))
-        return words.FORMATION_TASKS.index(task) in BY_MANDATE.get(instrument, ())
-
-    def mandate(self, unit: Unit) -> Mandate | None:
-        """Return the terms of an allied unit, or None if its force has been dissolved."""
-        world, troops = self._world, self._troops[unit.row]
-        forces = np.flatnonzero((world.deployments["serial"] == troops["deployment"]) & (world.deployments["serial"] > 0))
-        if not len(forces):
-            return None
-        force, contingents, owner, limit = world.deployments[forces[0]], world.contingents[forces[0]], troops["owner"], None
-        if owner >= 0:
-            share = call(tolerated_losses, world, self.battle.setting, self.battle.slot, int(forces[0]), int(owner))
-            limit = max(1, round(share * (troops["men"] + troops["lost"])))
-        sent = np.flatnonzero((contingents["answer"] == 1) & (contingents["troops"] > 0.0))
-        senders = tuple(self.battle.names.states[state] for state in sent)
-        return Mandate(int(force["mandate_until"]), int(force["instrument"]) == kinds.PEACEKEEPERS, limit, senders)
-
-    @property
-    def has_force(self) -> bool:
-        """Whether a council has voted a force for this crisis."""
-        forces = self._world.deployments
-        return bool(((forces["crisis"] == self.battle.serial) & (forces["serial"] > 0) & (forces["organisation"] >= 0)).any())
 
     @property
     def is_ruled_out(self) -> bool:
@@ -314,10 +247,6 @@ class Battlefield:
     def end_title(self, outlook: Outlook, end: str) -> str:
         """Return the title of an outcome as an outlook expects it to come about."""
         return end_title(self.theatre, end, self.is_challenger, outlook.fates_under(end), self.battle.names.language)
-
-    def chances_at(self, outlook: Outlook, place: int) -> Sequence[float]:
-        """Return the chances that a location is lost, contested and held for the seat after this turn."""
-        return outlook.places[self.battle.places.index(place)][:: -1 if self.is_challenger else 1]
 
 
 def end_title(theatre: TheatreView, end: str, is_challenger: bool, fates: tuple[str, ...], language: str) -> str:

@@ -41,21 +41,6 @@ TITLES = {
     "attacker presses on": Message("The attacker presses on"),
 }
 """The title of each `Consequence`. That of a fight's end may depend on the challenger's aim (`sim.vocab.theatre.AIMS`)."""
-MEANINGS = {
-    "held": Message("The attack fails; nothing is lost."),
-    "settled": Message("Talks end it, and both give way."),
-    "frozen_line": Message("The fighting stops without a deal."),
-    "territory_lost": Message("Territory is ceded to end it."),
-    "government_fallen": Message("A new government takes power."),
-    "running": Message("It is still going on in ten years."),
-    "protest held": Message("The streets empty. Nothing changes."),
-    "protest settled": Message("The government gives way, and stays."),
-    "power held": Message("The bid for power fails."),
-    "pogrom held": Message("The mobs go home."),
-    "clash held": Message("The other side gives way."),
-    "clash settled": Message("Calm returns; the border stays disputed."),
-}
-"""What each end of a fight means."""
 LIVES, PART = 5.0, 0.05
 """The least difference in deaths between the two forecasts that is reported, as a count and as a fraction."""
 TROOPS = tuple(kinds.INSTRUMENTS[one] for one in kinds.TROOPS)

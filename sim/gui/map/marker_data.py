@@ -3,8 +3,6 @@
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from sim.gui.kit.boxes import Box
-
 Place = tuple[float, float]
 """Longitude and latitude, degrees."""
 
@@ -114,16 +112,6 @@ class CrisisMarker(NamedTuple):
     intensity: float
     """0 to 1."""
     icon: str = ""
-
-
-class CoveredArea(NamedTuple):
-    """An area that another part of the screen draws over the map. Map labels avoid it and do not repeat its name."""
-
-    name: str
-    """The name of the location labelled there; empty for a panel."""
-    at: Place
-    area: Box
-    """The covered area, in logical pixels relative to the location."""
 
 
 @dataclass(frozen=True)

@@ -64,16 +64,8 @@ class Overlay:
             return ""
         self._outline(ui, box, marks.chosen)
         self.named = {}
-        for one in self.view.written:
-            x, y = self.view.screen_of(ui, box, one.at)
-            area = one.area._replace(x=x + one.area.x, y=y + one.area.y)
-            self.take(area)
-            if one.name:
-                self.named[one.name] = area
-        above = self.taken[:]
         self._labels(ui, box, marks)
-        self.taken = [*self.taken[len(above) :], *above]  # markers avoid external labels as they avoid each other
-        self.words = len(self.taken) - len(above)
+        self.words = len(self.taken)
         lane_drawing.draw(ui, self, box, marks)
         for deployment in marks.deployments:
             arcs.draw(ui, self, box, deployment)
@@ -143,8 +135,6 @@ class Overlay:
             left, top = box.x + x / s - label.wide / 2, box.y + y / s - label.high / 2
             area = Box(left, top, label.wide, label.high)
             if not pygame.FRect(box).contains(area):
-                continue
-            if self.view.written and not self.free(area):
                 continue
             x, y = (area.x + area.w / 2) * s - image.get_width() / 2, (area.y + area.h / 2) * s - image.get_height() / 2
             half = label.size / 2

@@ -8,7 +8,6 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.map.camera import Camera
 from sim.gui.map.labels import Label
-from sim.gui.map.marker_data import CoveredArea
 from sim.gui.map.projections import Projection
 from sim.gui.map.render import Picture, Scene
 
@@ -33,8 +32,6 @@ class Viewport(Protocol):
     def drawn(self) -> DrawnMap | None: ...
     @property
     def steered(self) -> Camera: ...
-    @property
-    def written(self) -> tuple[CoveredArea, ...]: ...
     def screen_of(self, ui: Ui, box: Box, place: tuple[float, float]) -> tuple[float, float]: ...
 
 

@@ -23,7 +23,7 @@ from sim.gui.map.camera_control import ID, Steering
 from sim.gui.map.image_scaling import stretch
 from sim.gui.map.labels import Label, ReservedArea, place_labels
 from sim.gui.map.lettering import lettered
-from sim.gui.map.marker_data import CoveredArea, Marks
+from sim.gui.map.marker_data import Marks
 from sim.gui.map.marker_drawing import BESIDE
 from sim.gui.map.projections import Projection, place_on
 from sim.gui.map.render import NOWHERE, Picture, Scene
@@ -41,7 +41,7 @@ GRAIN, MOVING_GRAIN = 1.25, 4.0
 BACKDROP = 1500
 """Pixels across the coarse picture of everything."""
 COLOURINGS = 2
-"""Number of colour schemes whose last image is cached: the normal one and the battle one."""
+"""Number of colour schemes whose last image is cached."""
 
 
 class PointerTarget(NamedTuple):
@@ -90,13 +90,11 @@ class MapView(Steering):
         self.drawn: RenderResult | None = None
         self.asked: tuple[Camera, RenderSettings] | None = None
         self.last: dict[Hashable, RenderResult] = {}
-        """The last image for each recent colour scheme, so that the map reappears at once after a battle."""
+        """The last image for each recent colour scheme, so that the previous map mode reappears at once."""
         self.backdrops: list[Picture] = []
         """Recent coarse images of the whole map, one per base layer. Used by the worker thread."""
         self.layer = overlay.Overlay(self)
         self.shown_marks = Marks()
-        self.written: tuple[CoveredArea, ...] = ()
-        """Areas that other parts of the screen draw over the map."""
         self.invented: frozenset[str] = frozenset()
         """The countries that the scenario makes up without simulating them."""
 
@@ -132,7 +130,7 @@ class MapView(Steering):
             self.shown_marks = marks
         is_moving = self.flight is not None or ui.instant - self.moved_at < REST
         self.layer.find_covered(ui)
-        key = (self.camera, id(self.drawn), id(self.shown_marks), self.written, self.layer.covered, is_moving)
+        key = (self.camera, id(self.drawn), id(self.shown_marks), self.layer.covered, is_moving)
         self.layer.clicked = False
         ui.layers.retain(ID, box, key, lambda: self._draw_all(ui, box, marks, MOVING_GRAIN if is_moving else GRAIN))
         self.layer.pulses(ui, box, marks)
@@ -199,7 +197,6 @@ class MapView(Steering):
         signs += [(one.at, (-16, -16, 16, 14)) for one in marks.crises]
         across, down = BESIDE[0]
         signs += [(one.at, (across - 12, down - 11, across + 150, down + 11)) for one in marks.missions]
-        signs += [(one.at, (one.area.x, one.area.y, one.area.right, one.area.bottom)) for one in self.written]
         return tuple(ReservedArea(*place_on(self.kind, at), *sides) for at, sides in signs)
 
     def _make(

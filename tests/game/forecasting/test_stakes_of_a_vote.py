@@ -6,8 +6,7 @@ from gui.games import game_on, under_consensus
 from sim.game.diplomacy.motion_commitments import task_of
 from sim.game.forecasting.vote_stakes import EVENTS, REACTIONS, WORTH
 from sim.game.view.seat import SeatView
-from sim.game.view.stakes import MEANINGS, TITLES
-from sim.gui.vote_stakes import LOOKS
+from sim.game.view.stakes import TITLES
 from sim.vocab import theatre as words
 
 
@@ -29,9 +28,8 @@ def test_help_that_comes_makes_it_likelier_that_the_government_holds_and_fewer_d
     assert stakes.deaths[0] < stakes.deaths[1]
 
 
-def test_every_consequence_has_a_title_and_every_end_a_description_and_an_icon():
-    assert {*words.OUTCOMES} == LOOKS.keys() <= MEANINGS.keys()
-    assert TITLES.keys() == {*EVENTS, *REACTIONS, *MEANINGS}
+def test_every_consequence_and_every_end_has_a_title():
+    assert TITLES.keys() >= {*EVENTS, *REACTIONS, *words.OUTCOMES}
 
 
 def test_every_future_has_one_end(game, motion):

@@ -29,7 +29,7 @@ def read_fights(game: Game, seat: str) -> list[object]:
     for crisis in fights_of(game.space, game.names.state(seat)):
         field = fights.battlefield(crisis)
         records += [field.locations, field.units, field.theatre, field.target, field.assumption, fights.legal_orders(crisis)]
-        records += [(field.unit_name(unit.row), field.mandate(unit)) for unit in field.units]
+        records += [field.unit_name(unit.row) for unit in field.units]
         records += [field.battle.outlook(lives=40), fights.relief(crisis)]
     for request in (one for one in game.waiting(seat) if one.kind == "contribute"):
         records += [read(request.subject) for read in (fights.contingents, fights.contingent_actions, fights.arrangements)]

@@ -167,16 +167,6 @@ def pixels(stage):
     return pygame.surfarray.array3d(stage.app.surface).astype(np.int16)
 
 
-def settle_fight(stage):
-    """Wait until all is known that the screen asks about a fight: an answer between two pictures would make them differ."""
-    known = None
-    while (front := stage.app.top.operations.front) is not None and known != (front, front.weighing.known):
-        known = (front, front.weighing.known)
-        front.weighing.wait()
-        stage.step(count=3)
-        front.weighing.wait()
-
-
 @pytest.mark.extended
 def test_the_game_put_together_is_as_the_game_drawn_anew(tmp_path, monkeypatch):
     from gui.games import stage_on
@@ -208,8 +198,6 @@ def test_the_game_put_together_is_as_the_game_drawn_anew(tmp_path, monkeypatch):
     for number, step in enumerate(steps):
         step()
         stage.step(count=2)
-        screenshot.settle_forecasts(stage.app, screen.view)
-        settle_fight(stage)
         screenshot.settle_forecasts(stage.app, screen.view)
         stage.step(count=3)
         words, picture = ui.dump(), pixels(stage)

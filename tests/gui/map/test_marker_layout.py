@@ -1,9 +1,7 @@
-"""Signs stay where their places lie, and their words stand beside them, none on another."""
-
-from itertools import combinations
+"""Signs stay where their places lie, none on another."""
 
 from sim.gui.kit.boxes import Box
-from sim.gui.map.marker_layout import clear_of, place_marker_labels, separate_markers, shared
+from sim.gui.map.marker_layout import separate_markers
 
 FREE = Box(0, 0, 1200, 800)
 
@@ -27,28 +25,4 @@ def test_what_is_south_of_a_town_stays_south_of_it():
 
 def test_two_places_at_one_spot_are_both_seen():
     one, other = separate_markers([around(600, 400), around(600, 400)], FREE)
-    assert shared(one, other) < 1.0
-
-
-def test_words_cover_neither_signs_nor_one_another():
-    """Five places close together, each with troops: as around Stepanakert."""
-    signs = (around(560, 110), around(620, 390), around(610, 432), around(700, 600), around(690, 645))
-    sizes = ((80.0, 37.0), (182.0, 122.0), (182.0, 81.0), (182.0, 81.0), (182.0, 163.0))
-    words = place_marker_labels(signs, sizes, FREE)
-    boxes = [*signs, *(one.box for one in words)]
-    assert all(shared(one, other) == 0.0 for one, other in combinations(boxes, 2))
-    assert all(shared(one.box, FREE) == one.box.w * one.box.h for one in words)
-    again = place_marker_labels(signs, ((80.0, 78.0), *sizes[1:]), FREE, tuple(one.way for one in words))
-    assert [one.way for one in again] == [one.way for one in words], "troops that come do not turn the map over"
-    assert all(shared(clear_of(tuple(boxes), (214.0, 138.0), (690, 645), FREE), box) == 0.0 for box in boxes)
-
-
-def test_an_army_stands_on_the_side_on_which_its_country_lies():
-    taken = [around(600, 400), Box(630, 380, 200, 120)]
-    for way in ((1.0, 0.0), (-1.0, 0.0), (0.0, 1.0), (0.0, -1.0), (0.6, 0.8)):
-        x, y = clear_of(tuple(taken), (214.0, 138.0), (600, 400), FREE, way).centre
-        assert (x - 600) * way[0] + (y - 400) * way[1] > 100.0, way
-
-
-def test_no_places_have_no_words():
-    assert place_marker_labels((), (), FREE) == ()
+    assert one.common(other).w * one.common(other).h < 1.0

@@ -7,7 +7,7 @@ from gui.stage import presses
 
 from sim.game.session import Game
 from sim.game.storage.saves import load, save
-from sim.game.turns.questions import FIGHT, PASS, WAR_KINDS
+from sim.game.turns.questions import PASS, PLAN, WAR_KINDS
 from sim.game.turns.table import Table
 from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.tutorial import begin
@@ -108,26 +108,15 @@ def test_what_a_player_opens_over_a_new_question_takes_clicks_at_once(key):
 
 def test_programs_and_earlier_saves_are_still_asked_about_their_war(tmp_path, monkeypatch):
     monkeypatch.setattr("sim.game.turns.schedule.has_choice", lambda *_: True)
-    save(game := begin(), earlier := tmp_path / "earlier.article4")
-    seated(game)[0].app.close()
-    save(game, new := tmp_path / "new.article4")
-    for file, is_asked in ((earlier, True), (new, False)):
-        stage, screen = seated(load(file), is_loaded=True)
-        assert any(prompt.question.kind in WAR_KINDS for prompt in prompts(stage, screen)) == is_asked
-        stage.app.close()
+    (game := begin()).notes["delegates_wars"] = True  # as 0.5.0 saved a short start
+    save(game, file := tmp_path / "earlier.article4")
+    stage, screen = seated(load(file), is_loaded=True)
+    assert PLAN in (prompt.question.kind for prompt in prompts(stage, screen))
+    save(screen.game, new := tmp_path / "new.article4")
+    stage.app.close()
     kinds = []
     Table.load(new).play_out(lambda table: kinds.append(table.question.kind) or PASS)
     assert {*WAR_KINDS} <= {*kinds}
-
-
-def test_a_player_takes_command_at_its_appeal():
-    stage, screen = seated(begin())
-    next(prompt for prompt in prompts(stage, screen) if prompt.fight)
-    stage.key("o")
-    stage.key("space")
-    assert screen.round.prompt.pages[0].tiles[0].id.startswith("appeal:")
-    assert FIGHT in (prompt.question.kind for prompt in prompts(stage, screen))
-    stage.app.close()
 
 
 @pytest.mark.parametrize(("next_day", "arrives"), [(105, 2.0), (120, 0.5), (150, 0.5)])

@@ -13,10 +13,9 @@ from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_kind,
 from sim.game.briefs.chapters import help_reading
 from sim.game.session import Game
 from sim.game.storage.copies import restarted
-from sim.game.turns.questions import DECISION, FIGHT, HAND, PASS, RESERVES, VOTE
+from sim.game.turns.questions import DECISION, HAND, PASS, PLAN, VOTE
 from sim.game.turns.table import Table
 from sim.game.view.appeals import Appeals
-from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.featured_starts import featured_starts, tutorial_start
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.tutorial import begin
@@ -25,7 +24,6 @@ from sim.gui.screens.scene.chamber import ENEMY
 from sim.orders.order import Order
 from sim.orders.prices import open_crisis_index
 from sim.scenario.load import load
-from sim.vocab.calendar import NEVER
 
 pytestmark = pytest.mark.extended
 
@@ -190,10 +188,10 @@ def test_results_goals_and_changes_of_the_meters_are_told_once_and_in_order():
 
 def test_the_end_of_a_commanded_fight_is_told_before_the_next_question():
     stage, screen = seated(start("real-timeline", "KAZ", "bloody-january"), nightly_orders=True)
-    question, told = to_the_kind(stage, screen, FIGHT).question, []
-    assert screen.game.give(Order("KAZ", "command", "lead", question.turn.subject)) is None
+    question, told = to_the_kind(stage, screen, PLAN).question, []
     while open_crisis_index(screen.game.space, question.turn.subject) >= 0:
-        screen.answer(PASS)
+        prompt = screen.round.prompt
+        screen.answer(prompt.pages[0].tiles[0].id if prompt.plans else PASS)
         told += [beat.name for beat in to_the_question(stage, screen)]
     assert told.count("outcome") == 1 and "roll call" not in told[told.index("outcome") :]
     stage.app.close()
@@ -256,23 +254,6 @@ def test_a_spectator_sees_a_pending_motion_in_the_scene():
     stage.app.close()
 
 
-def test_a_player_takes_command_from_a_question_of_its_war():
-    stage, screen = seated(start("armenia-2020", "ARM", "ceasefire"))
-    screen.view.schedule.routine_until = NEVER  # so that it is asked, whatever an answer would gain
-    crisis = to_the_kind(stage, screen, RESERVES).question.turn.subject
-    stage.key("o")
-    assert isinstance(stage.app.top, GameScreen) and (stage.app.top.view.panel, stage.app.top.view.shown) == (
-        "operations",
-        crisis,
-    )
-    stage.click("operations.leave")
-    assert next(prompts(stage, screen)).question.kind == RESERVES
-    stage.key("o")
-    stage.key("space")
-    assert {prompt.question.kind for prompt in prompts(stage, screen)} == {FIGHT} and isinstance(stage.app.top, Ending)
-    stage.app.close()
-
-
 def test_in_the_past_nothing_happens_until_the_player_chooses():
     stage, screen = seated(start(THREE_CARDS, "VAL", "spring"))
     game, first = screen.game, screen.game.day
@@ -311,18 +292,15 @@ def test_every_answer_of_a_short_start_shows_what_it_is_for(featured):
     stage.app.close()
 
 
-def test_a_force_is_shown_before_any_question_that_finds_it_on_its_way(monkeypatch):
-    monkeypatch.setattr("sim.game.turns.schedule.has_choice", lambda *_: True)
-    stage, screen = seated(begin(), is_loaded=True)  # a new game would leave terms to ministers
-    told, found = [], 0
-    while stage.app.top is screen:
-        question = screen.round.prompt.question
-        if question.kind == "terms":
-            assert told.count("deployment") == 1 and question.briefs[0].stands["KAZ"].label in ("On its way", "Arriving", "Came")
+def test_a_question_of_war_shows_a_force_that_is_on_its_way():
+    stage, screen = seated(begin(), nightly_orders=True)
+    found = 0
+    for prompt in prompts(stage, screen):
+        if prompt.plans is not None and prompt.plans.fight.answer == "granted":
+            assert stage.has("Kazakhstan")
             found += 1
-        screen.answer(screen.round.prompt.pages[0].tiles[0].id)
-        told += [beat.name for beat in to_the_question(stage, screen)]
-    assert found and told.count("deployment") == 1
+        screen.answer(prompt.pages[0].tiles[0].id)
+    assert found
     stage.app.close()
 
 

@@ -8,13 +8,14 @@ import pytest
 from game.forecasting.test_fight_forecast import after_the_vote, before_the_vote
 from gui.stage import Stage
 
+from sim.game.briefs.war_reports import rounded
 from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.storage.copies import copy_of
-from sim.game.turns.questions import DECISION, FIGHT
+from sim.game.turns.questions import DECISION, FIGHT, PLAN
 from sim.game.turns.table import Table
 from sim.gui.date_format import short_day
-from sim.gui.screens.common.battle_text import format_troops
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.flow.playing import play_screen
 
 
 @pytest.fixture
@@ -26,11 +27,11 @@ def open_window(monkeypatch):
         assert threading.current_thread() is not threading.main_thread()
         return simulate(*arguments, **keywords)
 
-    def open_game(game, ask):
+    def open_game(game, ask, screen=GameScreen):
         monkeypatch.setattr(Fight, "simulate", simulate_in_background)
         stages.append(stage := Stage(size=(1920, 1080)))
         stage.app.waits_for_queries = False
-        stage.app.push(GameScreen(stage.app, game))
+        stage.app.push(screen(stage.app, game))
         stage.app.top.view.schedule.ask = frozenset(ask)
         stage.step()
         return stage
@@ -40,29 +41,18 @@ def open_window(monkeypatch):
         stage.app.close()
 
 
-def test_both_show_the_same_strengths_and_outlook(open_window):
+def test_both_show_the_same_strengths(open_window):
     game, _, _ = before_the_vote(("KAZ",))
     matter = Table(copy_of(game), ask=(FIGHT,)).question.matter
-    stage, fight = open_window(game, (FIGHT,)), matter.facts["fight"]
-    stage.app.top.view.open("operations", stage.app.top.view.schedule.next().subject)
-    stage.until(lambda: stage.has("Further deaths expected") and stage.has("men ·"), 60)
-    texts, front = stage.ui.texts(), stage.app.top.operations.front
-    ends = {note.id.rpartition(".")[2]: note.text for note in stage.ui.notes if note.id.startswith("operations.end.")}
-    assert {end: int(re.search(r": (\d+) %", text)[1]) / 100 for end, text in ends.items()} == fight["ends"]
-    assert all(re.sub(r": (\d+) %.*", r" (\1%)", text) in matter.text for text in ends.values())
-    deaths = int(re.search(r"Further deaths expected: (\d+)", matter.text)[1])
-    assert texts[texts.index("Further deaths expected") - 1] == format_troops(deaths)
-    enemies = [f"about {format_troops(place['enemy'])} enemy" for place in fight["places"] if place["enemy"]]
-    assert enemies and [text for text in texts if text.endswith(" enemy")] == enemies
-    assert stage.has(front.assumption) and front.assumption and front.assumption in matter.text
-    for unit in fight["units"]:
-        stage.click(f"operations.unit.{unit['unit']}")
-        assert stage.has(f"{format_troops(unit['men'])} men ·")
-    stage.key("6")
-    draft = stage.app.top.operations.front.orders
-    assert draft and game.give(game.actions("KAZ")[0].order) is None
-    stage.step(count=2)
-    assert stage.app.top.operations.front is not front and stage.app.top.operations.front.orders == draft
+    stage, fight = open_window(game, (PLAN,), play_screen), matter.facts["fight"]
+    screen = stage.app.top
+    stage.until(lambda: screen.is_at_rest, 60)
+    screen.beat = len(screen.round.beats)
+    stage.until(lambda: stage.ui.place_of("play.unit") is not None, 60)
+    own, enemy = sum(unit["men"] for unit in fight["units"]), sum(place["enemy"] for place in fight["places"])
+    assert f"Your side has {rounded(own):,.0f} against {rounded(enemy):,.0f}." in " ".join(stage.ui.texts())
+    stage.key("u")
+    stage.until(lambda: any(target.id.startswith("play.answer.unit:") for target in stage.ui.seen), 60)
 
 
 def test_both_show_the_same_contingents(open_window):

@@ -1,30 +1,27 @@
 """What a player reads on the map: each place where it lies, with one name, and no name on another."""
 
-import math
 from itertools import pairwise
 
 import pytest
 from gui.screens.test_operations import leading
 
 from sim.engine.compiling import ABOUT_SECONDS
+from sim.game.session import Game
 from sim.gui.screens.flow.loading import compile_progress
+from sim.gui.screens.play.screen import FOOT
+from sim.gui.screens.scene.drawing import HEADER
+from sim.gui.screens.scene.war.marks import TOWN
 
 
 @pytest.mark.parametrize("size", [(1280, 800), (1920, 1080)])
 def test_the_places_of_a_fight_stand_where_they_lie(size):
-    stage, _ = leading("forty-four-days", "ARM", size, reduced_motion=True)
-    stage.step(count=4)
-    screen = stage.app.top
-    front, area = screen.operations.front, screen.layout(stage.ui)["map"]
-    centres = {}
-    for place, seen in zip(front.battle.places, front.theatre.places, strict=True):
-        box = stage.ui.place_of(f"operations.map.{place}")
-        centres[seen.name] = box.centre
-        assert math.dist(box.centre, screen.ground.map.screen_of(stage.ui, area, seen.at)) < 10.0, seen.name
+    stage, screen, _ = leading(Game.start("real-timeline", 1, {"ARM": "person"}, bookmark="forty-four-days"), size)
+    stage.key("u")
+    towns = screen.round.prompt.pages[0].stage.war.geography.towns
+    centres = {town.name: stage.ui.place_of(f"{TOWN}{town.index}").centre for town in towns}
     south = ["Stepanakert", "Shusha", "Lachin road", "Hadrut", "Jabrayil"]
     assert sorted(centres, key=lambda name: centres[name][1]) == south
-    news = stage.ui.place_of("operations.header")
-    assert news is not None and all(not news.contains(centre) for centre in centres.values()), "the headline covers no place"
+    assert all(HEADER < y < stage.ui.screen.h - FOOT for _, y in centres.values()), "no bar covers a place"
     stage.app.close()
 
 

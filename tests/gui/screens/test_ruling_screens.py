@@ -32,14 +32,12 @@ def test_the_council_shows_a_ruling_and_its_count():
     stage.app.close()
 
 
-def test_the_crisis_and_the_battle_show_a_standoff():
+def test_the_crisis_shows_a_standoff():
     table = play_to(table_of("DUN", UNWILLING), is_standoff)
     (stage, view), crisis = stage_of(table), table.question.turn.subject
-    view.open("operations", crisis)
+    view.open("crisis", crisis)
     stage.until(lambda: stage.has("Standoff: the allies are deciding"))
     play_to(table, lambda game, question: question.kind == "vote" and game.motion(question.turn.subject).organisation == "LEAGUE")
-    view.leave()
-    view.open("crisis", crisis)
     stage.until(lambda: stage.has("Claim rejected"))
     assert stage.has("Pact was asked earlier") and stage.has("Standoff: both sides wait")
 

@@ -5,6 +5,7 @@ from datetime import date
 from pathlib import Path
 
 import pytest
+from gui.screens.test_operations import leading
 from gui.stage import Stage
 
 from sim.game.session import Game
@@ -58,16 +59,14 @@ def test_the_map_of_a_war_in_an_occupied_country(show: Show) -> None:
     assert stage.has("EGYPT")
 
 
-def test_a_long_title_of_a_fight_is_shown_whole(show: Show) -> None:
+def test_a_long_title_of_a_fight_is_shown_whole() -> None:
     game = kazakhstan()
     game.pass_time(date(1995, 10, 18), answers=False)
-    stage = show(game)
-    view = stage.app.top.view
-    view.open("operations", view.seen.calendar.crisis())
-    stage.step(count=5)
-    panel = stage.ui.place_of("operations.places")
-    notes = [note for note in stage.ui.notes if panel.contains(note.box.centre)]
-    assert any(note.text.endswith("Kazakhstan") for note in notes) and all(note.state != CUT for note in notes)
+    stage, screen, _ = leading(game)
+    title = screen.round.prompt.pages[0].stage.card.title
+    assert title.endswith("Kazakhstan") and title in " ".join(stage.ui.texts())
+    assert [note.text for note in stage.ui.notes if note.state == CUT] == []
+    stage.app.close()
 
 
 def test_one_army_leaves_only_the_kremlin_a_veto_on_troops() -> None:

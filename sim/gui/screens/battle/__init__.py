@@ -1,1 +1,1 @@
-"""The battle screen, with its map, orders and side panels."""
+"""The released names of the former battle screen. `sim.gui.screens.scene.war` draws a fight."""

@@ -11,8 +11,6 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.widgets import button, tips_of
 from sim.gui.place_names import translated
-from sim.gui.screens.battle.screen import PANEL as BATTLE
-from sim.gui.screens.battle.screen import Operations
 from sim.gui.screens.flow.dialogs import draw_dialogs
 from sim.gui.screens.flow.ending import ending_of
 from sim.gui.screens.flow.game_layout import GAP, lay_out
@@ -50,19 +48,12 @@ class GameScreen:
         self.game = None if is_over_scene else game
         """The game to save on leaving. A player's scene saves its own, and a watched history needs no save."""
         self.log, self.timeline, self.ground = Log(), Timeline(self.view), MapLayer(self.view)
-        self.operations = Operations(self.view, self.ground)
         self.view.follow_settings()
         self._was_over = game.is_over and game.failure is None  # a saved failure is shown again
         self._opened: object = None
 
-    @property
-    def fills_window(self) -> bool:
-        """Whether it shows the battle map for the council scene, whose scale that has."""
-        return self.is_over_scene and self.view.panel == BATTLE
-
     def close(self) -> None:
         """Stop the threads."""
-        self.operations.close()
         self.timeline.close()
         self.ground.close()
         if self._owns_view:
@@ -77,7 +68,6 @@ class GameScreen:
         self.view.game.speak(translated(self.view.game.beginning.names))
         self.ground.close()
         self.ground = MapLayer(self.view)
-        self.operations.look_on(self.ground)
         self.view.version += 1
 
     def draw(self, ui: Ui) -> None:
@@ -92,22 +82,16 @@ class GameScreen:
             return
         if ui.action("hide"):
             view.hidden = not view.hidden
-        self.operations.tend()
-        self.operations.keys(ui)
         if self._opened != (opened := (view.panel, view.dialog is None)):
             self._opened = opened
             tips_of(ui).hush(ui)
-        places = self.layout(ui)
+        places = lay_out(ui.screen)
         self.ground.draw(ui, places | {"map": ui.screen} if view.hidden else places)
         if not view.hidden:
-            (self.operations.draw if "operations" in places else self._draw_parts)(ui, places)
+            self._draw_parts(ui, places)
         draw_dialogs(ui, view)
         if view.dialog is None and self.app.top is self:
             self._follow_exits(ui)
-
-    def layout(self, ui: Ui) -> dict[str, Box]:
-        """Return the boxes of the screen's parts by name."""
-        return self.operations.room(ui.screen) if self.operations.is_open else lay_out(ui.screen)
 
     def _draw_parts(self, ui: Ui, places: dict[str, Box]) -> None:
         view, side = self.view, places["panel"]

@@ -14,16 +14,11 @@ def draw_messages(ui: Ui, view: View) -> None:
     """Draw the notifications below the header, and beside a panel where there is room."""
     view.messages = [message for message in view.messages if view.app.now - message.since < NOTE_SECONDS]
     c, y, panel = ui.colours, HEADER + 14.0, ui.place_of("panel")
-    coming, orders = ui.place_of("operations.coming"), ui.place_of("operations.orders")
-    beside = coming if coming is not None and orders is not None and orders.y - coming.bottom > 90 else None
     for message in view.messages:
-        most = beside.w if beside is not None else min(620.0, ui.screen.w * 0.6)
-        wide = min(most, ui.text_width(message.text, 14, "medium") + 52)
+        wide = min(620.0, ui.screen.w * 0.6, ui.text_width(message.text, 14, "medium") + 52)
         high = ui.paragraph_height(wide - 46, message.text, 14, "medium")
         box = Box((ui.screen.w - wide) / 2, y, wide, high + 14)
-        if beside is not None:  # keep the battle map clear
-            box = box._replace(x=beside.right - wide, y=max(y, beside.bottom + 8))
-        elif panel is not None and overlap(box, panel):
+        if panel is not None and overlap(box, panel):
             box = box._replace(x=max(8.0, panel.x - wide - 14))
         colour = c.danger if message.kind == "refusal" else c.gold
         ui.panel(box, 6, 255, colour)

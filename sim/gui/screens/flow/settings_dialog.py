@@ -139,7 +139,7 @@ def play(ui: Ui, app: "App", area: Box) -> None:
     if abs(delay - s.tooltip_delay) > 1e-9:
         s.tooltip_delay = delay
         app.apply()
-    box, label = row(ui, area, 2, translate("Fights")), translate("Give the orders of each turn myself")
+    box, label = row(ui, area, 2, translate("Fights")), translate("Ask at every turn, not only at turning points")
     switched(app, "nightly_orders", toggle(ui, "settings.nightly", box, label, s.nightly_orders))
 
 

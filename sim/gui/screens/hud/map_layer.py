@@ -1,6 +1,5 @@
 """The layer below the panels: the map with its legend and mode bar."""
 
-from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial
 
@@ -16,11 +15,10 @@ from sim.gui.map.base_layer import BaseLayer as Land
 from sim.gui.map.blocs import united_in, with_background, with_union, with_wastelands
 from sim.gui.map.framing import framing_of
 from sim.gui.map.garrison_markers import garrison_markers
-from sim.gui.map.marker_data import CoveredArea, Marks, Place
+from sim.gui.map.marker_data import Marks, Place
 from sim.gui.map.modes import MODES, ModeResult
 from sim.gui.map.sea_lanes import with_sea_lanes
 from sim.gui.map.territory import Territory
-from sim.gui.map.territory_styles import membership
 from sim.gui.map.view import MapView, PointerTarget
 from sim.gui.place_names import capitals_on, localised_name, translate_place
 from sim.gui.screens.common.legend import legend, mode_bar
@@ -32,7 +30,6 @@ from sim.vocab import kinds
 from sim.vocab.number_format import percent
 
 LEGEND = (290.0, 156.0)
-NO_MARKS = Marks()
 NAMELESS = {"RUS": "Russia"}
 """Countries that have no piece of their own name in the atlas, only regions."""
 WIDE = ("ledger", "charts")
@@ -62,8 +59,6 @@ class MapLayer:
         self.there: tuple[frozenset[str], dict[str, str]] = (frozenset(), self.names)
         """The states that do not exist yet, and the map names without them."""
         self.waiting = False
-        self.written: list[CoveredArea] = []
-        """Areas that other parts have drawn over the map since its last frame."""
         self.rests: tuple[str, tuple[float, float], float] | None = None
         """The hovered country, the pointer position, and when the pointer stopped there."""
 
@@ -81,43 +76,17 @@ class MapLayer:
         """Make later frames wait for the full-quality map image."""
         self.waiting = True
 
-    def write(self, written: Iterable[CoveredArea]) -> None:
-        """Register areas drawn over the map, so that its labels avoid them. Call this every frame."""
-        self.written.extend(written)
-
     # -- a frame ------------------------------------------------------------------------------------------------------
     def draw(self, ui: Ui, places: dict[str, Box]) -> None:
         """Draw the map and handle pointer input on it."""
         view, box = self.view, places["map"]
         reading, land, marks = self.seen(ui)
         self.wished(ui)
-        is_fight = "operations" in places  # a battle has its own markers and handles its own clicks
-        if is_fight:
-            land, marks = self.of_fight(ui, land), NO_MARKS
-        self.map.written, self.written = tuple(self.written), []
         pointed = self.map.draw(ui, box, land, self.there[1], self.main, marks, patient=self.waiting)
-        if is_fight:
-            return
         if view.dialog is None:
             self.act(ui, pointed)
         if not view.hidden:
             self.panels(ui, places, reading)
-
-    def of_fight(self, ui: Ui, land: Land) -> Land:
-        """Return a base layer that colours only the two sides of the displayed battle, the player's as a member."""
-        view, palette = self.view, ui.theme.palette_name
-
-        def make() -> Land:
-            known, rows = membership(palette), view.snapshot.world.crises
-            looks = {name: known[name]._replace(pattern="") for name in ("member", "rival")}
-            row = rows[view.crisis_place(int(view.shown))]
-            target, aggressor = view.code(int(row["target"])), view.code(int(row["aggressor"]))
-            own, other = (aggressor, target) if aggressor and aggressor == view.seat else (target, aggressor)
-            sides = {own: looks["member"], other: looks["rival"]}
-            return replace(land, looks=tuple(sorted((state, look) for state, look in sides.items() if state)), allied=frozenset())
-
-        found: Land = view.read(("land of a fight", view.shown, view.seat, palette, id(land)), make)
-        return found
 
     def seen(self, ui: Ui) -> tuple[ModeResult, Land, Marks]:
         """Return today's mode result, base layer and markers."""

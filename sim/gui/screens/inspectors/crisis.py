@@ -1,7 +1,6 @@
 """The crisis panel: the parties, the intensity, the legal grounds for an appeal, and what was requested and granted."""
 
-from sim.game.battles.battle import fights_of, is_left
-from sim.game.core.standing_orders import TAKEN_OVER
+from sim.game.turns.questions import PLAN, Turn
 from sim.game.turns.schedule import turn_of
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
@@ -13,7 +12,6 @@ from sim.gui.screens.common.panel import Flow, body, empty_panel, head, headline
 from sim.gui.screens.inspectors.actions import action_rows
 from sim.gui.screens.voting.vote_count import verdict_title
 from sim.gui.view_state import View
-from sim.orders.order import Order
 from sim.report.names import sentence_case
 from sim.vocab import kinds
 
@@ -158,15 +156,13 @@ def forces(ui: Ui, view: View, serial: int, flow: Flow) -> None:
 
 
 def lead(ui: Ui, view: View, serial: int, flow: Flow) -> None:
-    """If the player's troops are involved, draw a button to take command and open the battle map."""
-    seat = str(view.seat)
-    if serial not in fights_of(view.game.space, view.game.names.state(seat)):
+    """If the player can give orders in the crisis's fight, draw the button that leads to it."""
+    turn, wars = Turn(str(view.seat), PLAN, serial), view.schedule.wars
+    if not wars.takes_orders(turn):
         return
-    is_delegated = view.schedule.is_with_staff(seat, serial) or is_left(view.game, serial, seat)
-    label = translate("Take command") if is_delegated else translate("Give orders")
-    is_pressed = button(ui, "crisis.fight", flow.take(38, 6), label, "swords", primary=True, size=15)
-    if is_pressed and (not is_delegated or view.give(Order(seat, "command", TAKEN_OVER, serial))):
-        view.open("operations", serial)
+    label = translate("Give orders") if wars.is_played(turn) else translate("Take command")
+    if button(ui, "crisis.fight", flow.take(38, 6), label, "swords", primary=True, size=15):
+        view.present(turn)
 
 
 def draw_crisis_actions(ui: Ui, view: View, row, serial: int, flow: Flow) -> None:
