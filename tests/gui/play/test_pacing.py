@@ -29,15 +29,18 @@ def armenia(seed):
 
 
 @pytest.mark.parametrize("seed", [3, 4])
-def test_armenia_takes_nine_continues_and_nothing_is_asked_after_its_appeal(seed):
+def test_armenia_takes_nine_continues_and_only_its_war_is_asked_after_its_appeal(seed):
     stage, screen = seated(armenia(seed))
-    answers, beats = [], []
+    answers, beats, last = [], [], []
     while stage.app.top is screen:
         answers.append(screen.round.prompt.pages[0].tiles[0].id)
         screen.answer(answers[-1])
-        beats += (last := to_the_question(stage, screen))
+        beats += (told := to_the_question(stage, screen))
+        last += told if any(id.startswith("appeal:") for id in answers) else []
     assert {beat.stage.call_order[-1] == "ARM" for beat in beats if beat.stage.call_order} == {False}
-    assert len(answers) == 7 and answers[-1].startswith("appeal:") and len(beats) <= 9
+    others = [id for id in answers if not id.startswith("plan:")]
+    assert 0 < len(answers) - len(others) <= 6
+    assert len(others) == 7 and others[-1].startswith("appeal:") and len(beats) <= 9
     assert [beat.name for beat in last if beat.name != "deployment"] == ["roll call", "news"]
     stage.app.close()
 

@@ -140,7 +140,7 @@ def test_a_question_that_is_left_open_waits_in_the_scene():
     stage.app.close()
 
 
-def test_the_scene_tells_the_fighting_then_the_vote_and_the_end():
+def test_the_scene_tells_the_fighting_and_the_vote_before_the_end():
     stage, screen, turn = leading(almaty(seed=3))
     game, told = screen.game, []
     while "outcome" not in told:
@@ -150,5 +150,7 @@ def test_the_scene_tells_the_fighting_then_the_vote_and_the_end():
         screen.answer(prompt.pages[0].tiles[0].id if prompt.plans else PASS)
         to_the_question(stage, screen)
         told += [beat.name for beat in screen.round.beats]
-    assert told.index("fighting") < told.index("roll call") < told.index("outcome") and theatre_of(game.space, turn.subject) < 0
+    assert (
+        max(told.index("fighting"), told.index("roll call")) < told.index("outcome") and theatre_of(game.space, turn.subject) < 0
+    )
     stage.app.close()

@@ -36,7 +36,8 @@ def test_the_crisis_shows_a_standoff():
     table = play_to(table_of("DUN", UNWILLING), is_standoff)
     (stage, view), crisis = stage_of(table), table.question.turn.subject
     view.open("crisis", crisis)
-    stage.until(lambda: stage.has("Standoff: the allies are deciding"))
+    stage.step(count=2)
+    assert stage.has("Standoff: both sides wait")
     play_to(table, lambda game, question: question.kind == "vote" and game.motion(question.turn.subject).organisation == "LEAGUE")
     stage.until(lambda: stage.has("Claim rejected"))
     assert stage.has("Pact was asked earlier") and stage.has("Standoff: both sides wait")
