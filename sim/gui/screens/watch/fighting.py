@@ -74,7 +74,8 @@ def front_beat(scene: CrisisScene) -> Beat | None:
     slot, mornings = theatre_of(scene.chamber.space, scene.episode.serial), mornings_of(scene.history, scene.episode)
     if slot < 0 or not scene.chamber.space.world.theatres["is_front"][slot] or len(mornings) < 2:
         return None
-    return fighting_beat(scene, mornings[0], mornings[-1])
+    beat = fighting_beat(scene, mornings[0], mornings[-1])
+    return beat and beat._replace(last_day=mornings[-2])  # the last morning shows what the day before has left
 
 
 class LostLand:
