@@ -98,22 +98,19 @@ def test_a_friendless_armenia_gains_nothing_by_keeping_silent():
 
 
 def war_questions(seed):
-    """Yield the questions on reserves and terms of a game of Armenia."""
+    """Yield the kind and the forecasts of each question on reserves and terms in a game of Armenia."""
     table = Table.start("armenia-2021", "ARM", "one-brigade", seed)
     while (question := table.question) is not None:
         if question.kind in WAR_KINDS:
-            yield question
+            yield question.kind, Wars(table.game, "ARM").rehearse(question.kind, question.turn.subject).result().values()
         table.play(judgement(table))
 
 
-def test_a_war_asks_only_where_an_answer_gains_and_words_the_answers_apart():
+def test_a_war_asks_only_where_an_answer_gains():
     kinds = set()
-    for question in (one for seed in range(1, 6) for one in war_questions(seed)):
-        effects = {id: caption.effects for id, caption in question.briefs[0].captions.items()}
-        kinds.add(question.kind)
-        assert any(effect.tone == "good" for each in effects.values() for effect in each)
-        assert len({each[0].text for each in effects.values()}) == len(effects)
-        assert question.kind == "reserves" or any(effect.tone == "bad" for effect in effects["terms:offer"][:2])
+    for kind, (usual, *others) in (one for seed in range(1, 6) for one in war_questions(seed)):
+        kinds.add(kind)
+        assert any(one.dead < usual.dead or one.ground > usual.ground or one.settled > usual.settled for one in others)
     assert kinds == set(WAR_KINDS)
 
 

@@ -41,7 +41,7 @@ def test_armenia_takes_nine_continues_and_only_its_war_is_asked_after_its_appeal
     others = [id for id in answers if not id.startswith("plan:")]
     assert 0 < len(answers) - len(others) <= 6
     assert len(others) == 7 and others[-1].startswith("appeal:") and len(beats) <= 9
-    assert [beat.name for beat in last if beat.name != "deployment"] == ["roll call", "news"]
+    assert [beat.name for beat in last] == ["roll call", "fighting"]
     stage.app.close()
 
 

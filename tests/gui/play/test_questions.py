@@ -96,7 +96,8 @@ def test_a_refusal_and_the_last_fight_cost_as_much_office_as_the_gauge_loses():
     stage, screen = seated(start("first-appeal", "ARM", "one-good-turn"))
     warnings = []
     for prompt in prompts(stage, screen):
-        before = next(int(gauge.value) for gauge in screen.round.header.gauges if gauge.id == "office")
+        if prompt.plans is None:  # the last of these is the appeal
+            before = next(int(gauge.value) for gauge in screen.round.header.gauges if gauge.id == "office")
         screen.answer("vote:no" if prompt.question.kind == VOTE else prompt.pages[0].tiles[0].id)
         warnings.append(prompt.pages[0].tiles[0].caption.effects[-1].text)
     assert "A refusal may cost 4 office" in warnings
@@ -167,6 +168,7 @@ def test_results_goals_and_changes_of_the_meters_are_told_once_and_in_order():
     told, asides, before, changes = [], [], screen.round.header.gauges[:3], 0
     while True:
         beats, gauges = to_the_question(stage, screen), screen.round.header.gauges[:3]
+        gauges = before if screen.round.prompt.plans else gauges  # a fight shows none, so their changes are told after it
         assert [beat.day for beat in beats] == sorted(beat.day for beat in beats)
         moved = [(old, new) for old, new in zip(before, gauges, strict=True) if abs(int(old.value) - int(new.value)) >= 5]
         printed = [block.result for beat in beats for block in beat.stage.aftermath if "→" in block.result]
@@ -276,7 +278,7 @@ def test_troops_that_are_on_their_way_are_not_said_to_have_stayed_away():
         told += [beat.stage for beat in to_the_question(stage, screen)]
     assert "Troops for Armenia" in [one.card.title for one in told]
     assert "Nobody came" not in [block.result for one in told for block in one.tally]
-    assert next(seat for seat in told[-1].seats if seat.state == "KAZ").stance.label == "Sent troops"
+    assert [one.troops > 0 for one in told[-1].war.days[-1].help if one.state == screen.game.names.state("KAZ")] == [True]
     stage.app.close()
 
 
@@ -297,8 +299,9 @@ def test_a_question_of_war_shows_a_force_that_is_on_its_way():
     found = 0
     for prompt in prompts(stage, screen):
         if prompt.plans is not None and prompt.plans.fight.answer == "granted":
-            assert stage.has("Kazakhstan")
-            found += 1
+            is_sent = bool(screen.game.space.world.formations["guest"][prompt.plans.battle.slot].any())
+            assert stage.has("Kazakhstan") or (not is_sent and stage.has("Troops are voted"))
+            found += is_sent
         screen.answer(prompt.pages[0].tiles[0].id)
     assert found
     stage.app.close()

@@ -17,7 +17,7 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.watching import WatchExits, load_history
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.scene import backdrop
-from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
+from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, FIGHTING, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.programme import OPENING
 from sim.gui.screens.watch.screen import WatchScreen
@@ -198,12 +198,12 @@ def test_after_a_minoritys_veto_enter_replays_it_once_and_compares_the_dead(worl
     stage, screen = watch(world, language=language)
     first, texts = screen.history, []
     screen.go_to(act := [one.is_minority_veto for one in first.episodes].index(True), OUTCOME)
-    for key in ("return", "return", "return", "r", "return"):
+    for key in ("return", "return", "return", "return", "r", "return"):
         stage.step(count=2)
         assert_readable(stage)
         texts.append(" ".join(stage.ui.texts()))
         stage.key(key)
-    assert language == "ru" or (verdict in texts[1] and len(re.findall(r"About [\d,]+ dead", texts[3])) == 2)
+    assert language == "ru" or (verdict in texts[1] and len(re.findall(r"About [\d,]+ dead", texts[4])) == 2)
     assert (screen.history, screen.act) == (first, act + 1)
     stage.app.close()
 
@@ -228,7 +228,7 @@ def test_a_users_own_alliance_of_any_size_can_be_watched(tmp_path, members):
     for beat in each_beat(stage, screen):
         beats.append(beat)
         assert_readable(stage)
-        assert sum(note.id.startswith("scene.seat.") for note in stage.ui.notes) == members
+        assert sum(note.id.startswith("scene.seat.") for note in stage.ui.notes) == (0 if beat == FIGHTING else members)
     assert ROLL_CALL in beats
     stage.app.close()
 
