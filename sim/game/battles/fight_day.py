@@ -112,7 +112,7 @@ class FightDay(NamedTuple):
 
 def read_fight(world: World, slot: int, serial: int) -> FightDay:
     """Return the fight of a crisis from its row of the theatres. On the morning after its end, the places are as it left them."""
-    theatre, sides, places = (np.array(table[slot]) for table in (world.theatres, world.theatre_sides, world.theatre_places))
+    theatre, sides, places = (table[slot].copy() for table in (world.theatres, world.theatre_sides, world.theatre_places))
     theatre["until"], theatre["ends"], sides["target"] = NEVER, words.RUNNING, sides["shown"]
     forces = tuple(_forces(world, slot))
     if theatre["outcome"] != words.RUNNING:

@@ -7,6 +7,7 @@ import pytest
 from game.forecasting.test_fight_forecast import after_the_vote, before_the_vote, request_of
 
 from sim.game.battles.battle import TASKS, Battle, fights_of, led_by
+from sim.game.battles.fight_day import read_fight
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
@@ -55,6 +56,14 @@ def test_a_fight_looks_the_same_in_a_blind_copy(world, seat, bookmark, turns):
             has_recorded_end |= bool((theatres["until"][theatres["crisis"] > 0] < NEVER).any())
         table.play("vote:yes" if question.kind == "vote" else "pass")
     assert not turns and (has_recorded_end or world == "siberia")
+
+
+def test_reading_a_day_of_a_fight_hides_its_recorded_end_and_leaves_it_in_the_game():
+    game = Game.start("real-timeline", 1, {"KAZ": "person"}, bookmark="bloody-january")
+    (crisis,), world, before = led_by(game, "KAZ"), game.space.world, game.space.buffer.copy()
+    slot = Battle(game, crisis, "KAZ").slot
+    assert read_fight(world, slot, crisis).theatre["until"] == NEVER > world.theatres["until"][slot]
+    assert np.array_equal(game.space.buffer, before)
 
 
 def test_a_request_for_troops_looks_the_same_in_a_blind_copy():
