@@ -198,12 +198,13 @@ def test_after_a_minoritys_veto_enter_replays_it_once_and_compares_the_dead(worl
     stage, screen = watch(world, language=language)
     first, texts = screen.history, []
     screen.go_to(act := [one.is_minority_veto for one in first.episodes].index(True), OUTCOME)
-    for key in ("return", "return", "return", "return", "r", "return"):
+    fighting = ("return",) if world == "siberia" else ()  # only that war has a front
+    for key in ("return", "return", "return", *fighting, "r", "return"):
         stage.step(count=2)
         assert_readable(stage)
         texts.append(" ".join(stage.ui.texts()))
         stage.key(key)
-    assert language == "ru" or (verdict in texts[1] and len(re.findall(r"About [\d,]+ dead", texts[4])) == 2)
+    assert language == "ru" or (verdict in texts[1] and len(re.findall(r"About [\d,]+ dead", texts[-2])) == 2)
     assert (screen.history, screen.act) == (first, act + 1)
     stage.app.close()
 
