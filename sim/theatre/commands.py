@@ -77,6 +77,8 @@ def recall(world, theatre, formation):
     """Withdraw a formation. Its troops return to the reserves and can be called up again."""
     record = world.formations[theatre, formation]
     world.theatre_sides[theatre, record.side].reserve += record.men
+    if record.side == words.HOLDER and world.theatres[theatre].crisis == world.main_fight[0].crisis:
+        world.main_fight[0].recalled += record.men
     record.men = 0.0
     if formation >= words.FIRST[2]:
         clear_formation(record)

@@ -8,11 +8,12 @@ from sim.theatre.consequences import apply_theatre_consequences
 from sim.theatre.entry_points import hold_back
 from sim.theatre.front.chronicle import log_advance, log_capture
 from sim.theatre.front.peace import imposed_end
+from sim.theatre.main_fight import count_main_fight, note_main_fight
 from sim.theatre.outcome import count_places
 from sim.theatre.positional_war import note_fallen_places
 from sim.theatre.recorded_end import review_recorded_end
 from sim.theatre.second_front import break_off_other_wars
-from sim.theatre.setbacks import lose_security, record_setbacks
+from sim.theatre.setbacks import lose_security, record_setbacks, share_lost
 from sim.theatre.setup import has_places, open_theatre
 from sim.theatre.step import simulate_step
 from sim.theatre.turn import days_ahead, next_fighting
@@ -44,6 +45,8 @@ def close_theatre(world, setting, theatre, outcome):
     if contest.is_front == 1:
         log_advance(world, theatre)
     record_setbacks(world, theatre)
+    if contest.crisis == world.main_fight[0].crisis:
+        count_main_fight(world, theatre, share_lost(world, theatre))
     lose_security(world, setting, theatre)
     target, other = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
     crisis = crisis_slot(world, contest.crisis)
@@ -94,6 +97,8 @@ def take_turn(world, setting, theatre, crisis):
         attacker = world.theatre_sides[theatre, words.CHALLENGER].state  # -1 for rebels, whoever is behind them
         log_event(world, kinds.E_STANDOFF, who=attacker, whom=record.target, subject=record.serial)
     report_losses(world, theatre)
+    if contest.crisis == world.main_fight[0].crisis:
+        count_main_fight(world, theatre, ratio(contest.taken, contest.wanted))
     lose_patience(world, setting, theatre)
     is_opening = contest.is_front == 1 and contest.turn < words.DAILY  # others first judge an invasion by its size
     record.intensity = contest.level if is_opening else read_intensity(setting, contest)
@@ -112,6 +117,8 @@ def open_theatres(world, setting):
         if record.stage == kinds.CRISIS_OPEN and record.theatre < 0 and record.opened == world.now[0].day:
             if has_places(record.kind):
                 record.theatre = open_theatre(world, setting, record)
+                if record.theatre >= 0 and world.main_fight[0].number != 0:
+                    note_main_fight(world, setting, record.theatre)
                 break_off_other_wars(world, setting, record)
                 for force in range(world.now[0].deployments_used):
                     deployment = world.deployments[force]

@@ -107,6 +107,14 @@ def lethality(world: WorldRows, setting: SettingRows, theatre: int) -> float:
 
 
 @rule
+def count_soldiers_lost(world: WorldRows, theatre: int, state: int, dead: float) -> None:
+    """Add the soldiers killed in a theatre to their state's setbacks."""
+    world.setbacks[state].soldiers_lost += dead
+    if world.theatres[theatre].crisis == world.main_fight[0].crisis:
+        world.setbacks[state].fight_soldiers_lost += dead
+
+
+@rule
 def record_losses(world: WorldRows, setting: SettingRows, theatre: int, formation: FormationRow, lost: float) -> None:
     """Count the dead among a formation's losses, and the civilians who die with them."""
     contest, place = world.theatres[theatre], world.theatre_places[theatre, formation.stood]
@@ -121,7 +129,7 @@ def record_losses(world: WorldRows, setting: SettingRows, theatre: int, formatio
     if formation.guest == 1 and formation.stationed == 0:
         contest.own_dead += dead if formation.opposes == 0 else 0.0
     elif formation.owner >= 0:  # a force's dead are shared among its contingents (`report_losses`)
-        world.setbacks[formation.owner].soldiers_lost += dead
+        count_soldiers_lost(world, theatre, formation.owner, dead)
 
 
 @rule

@@ -81,6 +81,7 @@ class World(Tables):
     goals: np.ndarray
     goal_clock: np.ndarray
     setbacks: np.ndarray
+    main_fight: np.ndarray
     places: np.ndarray
     resources: np.ndarray
     routes: np.ndarray

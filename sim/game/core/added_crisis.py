@@ -23,24 +23,47 @@ from sim.vocab import kinds
 
 DAYS = 120
 """How long its shortest game lasts. Most fights are over by then."""
-DEFEAT = 'outcome({event}) == "territory_lost" or outcome({event}) == "government_fallen"'
-CONDITIONS = {
-    "hold": f"not ({DEFEAT})", "prevail": DEFEAT,
-    "troops": 'granted({event}) >= "peacekeepers"', "isolate": 'granted({event}) < "peacekeepers"',
-    "aid": 'granted({event}) >= "material_aid"', "spare": "soldiers_lost({state}) < 100", "office": "not overthrown({state})",
+GROUND = "(fight_ground_lost + fight_ground_taken) / 2"
+SCORES = {
+    "hold": f"1 - {GROUND}", "prevail": GROUND, "seize": "fight_ground_taken", "army": "1 - fight_army_lost",
+    "lives": "1 - fight_deaths / (fight_deaths + fight_size / 10)",
+    "spare": "1 - fight_soldiers_lost({state}) / (fight_soldiers_lost({state}) + fight_size / 10)",
 }  # fmt: skip
+"""The graded goals of a fight. Deaths halve a score when they reach a tenth of both sides' fighters (a judgement).
+
+Without `army`, a defender would earn points for lives by sending its soldiers home and leaving the war to its allies.
+"""
+GROUND_WEIGHT = 2.0
+"""The weight of the ground, relative to all other goals of a fight together (a judgement)."""
+CONDITIONS = {
+    "isolate": 'granted({event}) < "peacekeepers"', "aid": 'granted({event}) >= "material_aid"',
+    "office": "not overthrown({state})",
+}  # fmt: skip
+"""The goals of a crisis without a fight."""
 TEXTS = {
     "hold": translatable((
-        "No defeat for {target}", "The crisis does not end in a loss of land or the government's fall.",
-        "No land was ceded in this crisis, and the government stands.", "The crisis has ended in defeat.",
+        "Hold the ground", "Your main goal. Ground that is lost and won back counts half.",
+        "Most of the ground at stake was held or won back.", "Most of the ground at stake fell, and not all was won back.",
     )),
     "prevail": translatable((
-        "Win the fight", "The crisis ends in a gain of land or the other government's fall.",
-        "Your side has won.", "Your side has not won.",
+        "Take ground and keep it", "Your main goal. Ground that is taken and lost again counts half.",
+        "Your side took most of the ground at stake.", "Your side holds less than half of the ground at stake.",
     )),
-    "troops": translatable((
-        "Win the council's vote for troops", "A council votes troops for this crisis.",
-        "Troops were voted.", "No council voted troops.",
+    "seize": translatable((
+        "Take ground", "Your main goal. Your side's furthest advance counts.",
+        "Your side took most of the ground at stake.", "Your side holds less than half of the ground at stake.",
+    )),
+    "army": translatable((
+        "Keep your army in the field", "Soldiers who are killed, wounded or sent home cost points.",
+        "Most of your army stayed in the field.", "Most of your army was killed, wounded or sent home.",
+    )),
+    "lives": translatable((
+        "Save your people", "Your soldiers and civilians who die in this fight cost points.",
+        "Your losses were limited for a fight of this size.", "Your losses were heavy for a fight of this size.",
+    )),
+    "spare": translatable((
+        "Spare your soldiers", "Your soldiers who die in this fight cost points.",
+        "Your losses were limited for a fight of this size.", "Your losses were heavy for a fight of this size.",
     )),
     "isolate": translatable((
         "Keep the alliances out", "No council votes troops for this crisis.", "No council voted troops.", "Troops were voted.",
@@ -49,16 +72,12 @@ TEXTS = {
         "More than words for {target}", "A council votes supplies or troops for this crisis.",
         "Help was voted.", "No council voted supplies or troops.",
     )),
-    "spare": translatable((
-        "Spare your soldiers", "Fewer than 100 of your soldiers are killed.",
-        "Fewer than 100 of your soldiers were killed.", "At least 100 of your soldiers were killed.",
-    )),
     "office": translatable((
         "Stay in power", "Your government is not overthrown.", "Your government still stands.", "Your government was overthrown.",
     )),
 }  # fmt: skip
 """Each goal's title, its condition in words, and its closing texts if it is won and lost."""
-MISSED = translatable("A defeat for {target}")
+HEADLINES = translatable({"headline": "The defence holds", "missed": "A defeat for {target}"})
 ROLES = translatable({
     "target": "It is your crisis. Will your allies come?", "attacker": "It is your doing. Will their allies come?",
     "other": "It is not your crisis. Will you help?",
@@ -109,7 +128,7 @@ class _Writer:
             "day": self.day.isoformat(), "until": self.until, "title": self._text(translatable("What if")),
             "summary": self._each(self._title, LINE_LETTERS), "briefing": self._each(self._story, STORY_LETTERS),
             "picture": "column" if self.crisis.kind == kinds.AGGRESSION else "night",
-            "seats": {state: self._seat(state) for state in states},
+            "seats": {state: self._seat(state) for state in states}, "fight": self.crisis.event,
         }  # fmt: skip
 
     def _each(self, write: Callable[[Names], str], letters: int) -> dict[str, str]:
@@ -138,17 +157,27 @@ class _Writer:
     def _seat(self, state: str) -> dict[str, Any]:
         crisis = self.crisis
         role = "target" if state == crisis.target else "attacker" if state in crisis.attackers else "other"
-        if crisis.kind in (*WITHOUT_FIGHT, kinds.PRESSURE):
-            goals = ("isolate" if role == "attacker" else "aid", "office")
-        else:
-            goals = {"target": ("hold", "troops"), "attacker": ("prevail", "isolate"), "other": ("hold", "spare")}[role]
-        return {"summary": self._text(ROLES[role]), "goals": {name: self._goal(name, state) for name in (*goals, "office")}}
+        goals = {name: self._goal(name, state, weight) for name, weight in self._weights(role).items()}
+        return {"summary": self._text(ROLES[role]), "goals": goals}
 
-    def _goal(self, name: str, state: str) -> dict[str, Any]:
+    def _weights(self, role: str) -> dict[str, float]:
+        """Return the goals of a role with their weights."""
+        kind = self.crisis.kind
+        if kind in (*WITHOUT_FIGHT, kinds.PRESSURE):
+            return {"isolate" if role == "attacker" else "aid": 1.0, "office": 1.0}
+        if role == "target":
+            others = ("lives", "army") if kind in (kinds.AGGRESSION, kinds.BORDER_CLASH) else ("lives",)
+            return {"hold": GROUND_WEIGHT, **dict.fromkeys(others, 1.0 / len(others))}
+        if role == "attacker":  # raiders and border patrols go home in the end
+            return {"prevail" if kind == kinds.AGGRESSION else "seize": GROUND_WEIGHT, "spare": 1.0}
+        return {"prevail" if self.crisis.is_against_government else "hold": GROUND_WEIGHT, "spare": 1.0}
+
+    def _goal(self, name: str, state: str, weight: float) -> dict[str, Any]:
         title, text, won, lost = TEXTS[name]
+        key, expression = ("score", SCORES[name]) if name in SCORES else ("condition", CONDITIONS[name])
         return {
             "title": self._text(title), "text": self._text(text, STORY_LETTERS),
             "won": self._text(won, SAID_LETTERS), "lost": self._text(lost, SAID_LETTERS),
-            "condition": CONDITIONS[name].format(event=self.crisis.event, state=state), "at": self.until,
-            **({"headline": self._text(title), "missed": self._text(MISSED)} if name == "hold" else {}),
+            key: expression.format(event=self.crisis.event, state=state), "at": self.until, "weight": weight,
+            **{key: self._text(line) for key, line in HEADLINES.items() if name == "hold"},
         }  # fmt: skip

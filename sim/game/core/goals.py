@@ -126,6 +126,9 @@ class GoalBook:
         world.goal_clock[0] = (today, last if last - hour < SHORTEST_ROUND else hour, evening, 0, 0)
         world.setbacks[...] = 0
         world.goals[...] = 0
+        world.main_fight[...] = 0
+        if mark.fight is not None:
+            world.main_fight["number"] = self.setting.script["number"][self.names.event(mark.fight)]
         is_first = today == int(world.now["first_day"][0])
         for source in self.sources:
             due = source.entry.deadline.toordinal() if source.entry.deadline else last

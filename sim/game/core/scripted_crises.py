@@ -5,7 +5,7 @@ from datetime import date
 from typing import NamedTuple
 
 from sim.report.names import sentence_case, state_in_sentence
-from sim.scenario.models.battlefields import attacker_of
+from sim.scenario.models.battlefields import attacker_of, is_against_government
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.crises import War
@@ -24,6 +24,8 @@ class ScriptedCrisis(NamedTuple):
     kind: int
     target: str
     attackers: tuple[str, ...]
+    is_against_government: bool = False
+    """Whether an alliance would help the government's opponents."""
 
 
 def scripted_crises(scenario: Scenario) -> Iterator[ScriptedCrisis]:
@@ -34,7 +36,8 @@ def scripted_crises(scenario: Scenario) -> Iterator[ScriptedCrisis]:
                 yield ScriptedCrisis(name, event.at, kinds.AGGRESSION, body.on, (*listed(body.sender),))
             elif isinstance(body, CrisisEffect):
                 attackers = (*filter(None, [attacker_of(scenario, body)]),)
-                yield ScriptedCrisis(name, event.at, kinds.CRISIS_KINDS.index(body.kind), body.target, attackers)
+                kind = kinds.CRISIS_KINDS.index(body.kind)
+                yield ScriptedCrisis(name, event.at, kind, body.target, attackers, is_against_government(body))
 
 
 def wars_begun_by(scenario: Scenario, state: str, first: date, last: date) -> list[ScriptedCrisis]:

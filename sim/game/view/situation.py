@@ -170,6 +170,9 @@ def describe_condition(names: Names, goal: Goal) -> str:
 
 def describe_deadline(names: Names, goal: Goal, day: str) -> str:
     """Say when a goal's condition must be true and, if it is open, whether it is today. `day` is its deadline, formatted."""
+    if goal.entry.score is not None:
+        today = translate("Today it stands at {n} of 100.", names.language, n=round(100 * goal.value)) if goal.is_open else ""
+        return f"{translate('It is scored on {day}.', names.language, day=day)} {today}".strip()
     if goal.entry.always:
         when = translate("It must stay true until {day}.", names.language, day=day)
     elif goal.entry.by is not None:

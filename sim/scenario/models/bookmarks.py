@@ -113,6 +113,9 @@ class BookmarkEntry(Strict):
         alias="generic_share",
         description="the largest share of generic cards among a seat's cards; urgent ones, as in a war, may exceed it",
     )
+    fight: Identifier | None = Field(
+        None, description="the event that opens the game's main fight, whose cost goals can read (`fight_ground_lost` and others)"
+    )
     seats: Annotated[dict[Identifier, SeatStart], Field(min_length=1)]
 
     @model_validator(mode="after")

@@ -75,6 +75,7 @@ REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
     (("actors", ANY, "sponsor"), STATES),
     (("actors", ANY, "base"), STATES),
     (("bookmarks", ANY, "seats", KEY), STATES),
+    (("bookmarks", ANY, "fight"), ("events",)),
     (("cards", ANY, "bookmark"), ("bookmarks",)),
     (("cards", ANY, "also", ANY), ("bookmarks",)),
     (("cards", ANY, "seats", ANY), STATES),

@@ -40,6 +40,24 @@ SETBACKS = Table(
         flag("lost_land", "whether a war ended with the attacker holding more of its land than before"),
         real("soldiers_lost", "persons", "0..", "its soldiers killed, at home and abroad"),
         real("ground_lost", "share", "0..1", "the share of the contested ground that its latest fight has cost it"),
+        real("fight_soldiers_lost", "persons", "0..", "the state's soldiers killed in the game's main fight"),
+    ),
+)
+
+MAIN_FIGHT = Table(
+    "main_fight",
+    ("1",),
+    "What the fight that a game's bookmark names has cost its holder. Empty in any other game, and in a batch.",
+    (
+        identity("number", "stable hash of the id of its event"),
+        integer("crisis", "0..", "serial of its crisis; 0 until it begins"),
+        real("size", "persons", "0..", "the fighters of both sides on the first day of the game's main fight"),
+        real("army", "persons", "0..", "the holder's troops on that day, with those still to be brought up"),
+        real("recalled", "persons", "0..", "the holder's troops that were sent home"),
+        real("army_lost", "share", "0..1", "the share of the defender's army killed, wounded or sent home in the main fight"),
+        real("ground_lost", "share", "0..1", "the attacker's share of the ground at stake in the main fight, now or at its end"),
+        real("ground_taken", "share", "0..1", "the largest share of that ground that the attacker has held on any day"),
+        real("deaths", "persons", "0..", "the defender's soldiers and the civilians killed in the main fight"),
     ),
 )
 
@@ -85,5 +103,5 @@ GOAL_WANTS = Table(
     ),
 )
 
-WORLD_TABLES = (GOALS, GOAL_CLOCK, SETBACKS, PLACES)
+WORLD_TABLES = (GOALS, GOAL_CLOCK, SETBACKS, MAIN_FIGHT, PLACES)
 SETTING_TABLES = (GOAL_DEFINITIONS, GOAL_WANTS)

@@ -15,6 +15,7 @@ from sim.vocab import kinds
 from sim.vocab.history import REGIMES
 from sim.world.fields import Field, Table
 from sim.world.tables.calendars import OUTCOMES
+from sim.world.tables.goals import MAIN_FIGHT, SETBACKS
 from sim.world.tables.history import GOVERNMENTS
 from sim.world.tables.polity import NOW, ORGANISATIONS, PAIRS, PIECES, SEATS, STATES
 from sim.world.tables.resources import BUDGET_SHARES, BUDGETS, GARRISONS, RESOURCES, ROUTES, STOCKS, SUPPLIES
@@ -258,6 +259,11 @@ REGISTER = (
         asked="whether the garrison stands in the state",
     ),
     *OF_GOVERNMENTS,
+    *(
+        Quantity(f"fight_{field}", MAIN_FIGHT, (), field=field)
+        for field in ("size", "ground_lost", "ground_taken", "army_lost", "deaths")
+    ),
+    Quantity("fight_soldiers_lost", SETBACKS, (STATE,)),
 )  # fmt: skip
 """All stored quantities."""
 
