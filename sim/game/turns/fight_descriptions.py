@@ -2,12 +2,14 @@
 
 from datetime import date
 
+from sim.game.core.command_prices import price_of_commands
 from sim.game.turns.questions import Description, Facts
 from sim.game.view.battlefield import Battlefield, advised_order, likely_ends
 from sim.game.view.fights import CAVEAT_TITLES, Fights
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
 from sim.report.standoffs import REACTION_MEANINGS, REACTIONS
+from sim.theatre.turn import REFUSED_OFFER
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import format_number, translate, translate_message
 from sim.vocab import theatre as words
@@ -24,6 +26,10 @@ COMMANDS = {
     "assault": Message("unit {unit} attacks {place}"),
     "evacuate": Message("unit {unit} evacuates people from {place}"),
 }
+COSTS = {
+    "influence": Message("{:g} influence"), "office": Message("{:g} office"), "morale": Message("{:g} morale"),
+    "readiness": Message("{:g} readiness at home"), "reputation": Message("{:g} reputation"),
+}  # fmt: skip
 STATUSES = (Message("the enemy's"), Message("contested", context="location"), Message("yours", context="location"))
 """Who controls a location, by its status for the seat. The English texts are also values of the data."""
 ARRANGEMENTS = {
@@ -99,11 +105,22 @@ def command_facts(order: Order, price: int) -> Facts:
 
 
 def describe_command(field: Battlefield, order: Order, price: int) -> Description:
-    """Describe a military command."""
-    facts, language = command_facts(order, price), field.battle.names.language
+    """Describe a military command with its whole price, of which `price` is the influence."""
+    battle, facts, language = field.battle, {**command_facts(order, price)}, field.battle.names.language
     place, men = field.location_name(facts["place"]) if "place" in facts else "", format_number(order.value, language)
     text = translate(COMMANDS[order.option], language, unit=facts.get("unit"), place=place, men=men)
-    return Description(translate("{order} (costs {n} influence)", language, order=text, n=price) if price else text, facts)
+    if order.option not in words.FORMATION_TASKS:  # these are many, and cost only influence
+        points = price_of_commands(battle.space, battle.setting, battle.names, (order,), battle.side)._asdict()
+        facts |= {name: round(cost, 1) for name, cost in points.items() if round(cost, 1) > 0.0}
+    costs = [label.fill(float(facts[name])) for name, label in COSTS.items() if facts.get(name)]
+    notes = [Message("costs {}", join_messages(", ", costs))] if costs else []
+    if order.option == "talks":
+        notes.append(Message("a refusal moves {:.0f} morale from you to the enemy", 100 * REFUSED_OFFER))
+    elif order.option == "withdraw":
+        notes.append(Message("your host no longer owes you for these troops"))
+    elif order.option == "recall" and battle.side == words.HOLDER and battle.serial in battle.space.world.main_fight["crisis"]:
+        notes.append(Message("its troops count as lost to your army"))
+    return Description(f"{text} ({translate_message(join_messages('; ', notes), language)})" if notes else text, facts)
 
 
 def describe_request(fights: Fights, request: OpenDecision) -> Description:

@@ -8,6 +8,7 @@ import numpy as np
 from sim.compiler import call
 from sim.engine.council_days import FREE, GRANTED, REFUSED
 from sim.game.battles.battle import RESERVES, suing_enemy
+from sim.game.core.command_prices import price_of_commands
 from sim.game.core.forks import fork_with_orders
 from sim.game.core.standing_orders import HANDED_OVER, is_suing
 from sim.game.diplomacy.available_orders import answer_order
@@ -22,7 +23,6 @@ from sim.orders.prices import open_crisis_index
 from sim.orders.troop_orders import side_of, theatre_of
 from sim.report.law import RuleInForce, rule_in_force
 from sim.report.ruling_view import RulingView
-from sim.theatre.commands import obey
 from sim.theatre.order_preview import SEEN
 from sim.utils.messages import Message, join_messages
 from sim.vocab import kinds
@@ -227,18 +227,12 @@ class Wars(Subject):
         for id, title, share in (("some", Message("Call up a quarter"), RESERVES), ("all", Message("Call up everybody"), 1.0)):
             order = self._command("reinforce", crisis, float(int(share * reserve)))
             if self.game.try_order(order) is None:
-                answers.append(WarAnswer(f"reserves:{id}", order, title, *self._describe_call_up(order, slot, side)))
+                answers.append(WarAnswer(f"reserves:{id}", order, title, *self._describe_call_up(order, side)))
         return answers
 
-    def _describe_call_up(self, order: Order, slot: int, side: int) -> tuple[Message, float]:
-        """Say what a call-up costs, by obeying it in a copy of the world. Also return its cost in office."""
-        game, state, readings = self.game, self.game.names.state(self.seat), []
-        for orders in ((), (order,)):
-            world = fork_with_orders(game.space, game.setting, game.names, orders).world
-            call(obey, world, game.setting)
-            will, readiness = world.theatre_sides["will"].item(slot, side), world.states["readiness"].item(state)
-            readings.append(np.array((100 * will, 100 * readiness, world.outcomes["office"].item(state))))
-        will, readiness, office = (readings[0] - readings[1]).tolist()
+    def _describe_call_up(self, order: Order, side: int) -> tuple[Message, float]:
+        """Say what a call-up costs. Also return its cost in office."""
+        office, will, readiness, _ = price_of_commands(self.game.space, self.game.setting, self.game.names, (order,), side)
         sentences = [
             Message("{:,.0f} reservists join at once, half of them unfit to attack.", order.value),
             Message("Morale falls by {:.0f} points, and readiness at home by {:.0f}.", will, readiness),

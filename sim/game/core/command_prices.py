@@ -1,0 +1,35 @@
+"""What military commands cost at once. They are obeyed in a copy of the world, so a stated price cannot differ from the rules."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.compiler import call
+from sim.game.core.forks import fork_with_orders
+from sim.orders.order import Order
+from sim.orders.troop_orders import theatre_of
+from sim.scenario.models.name_index import Names
+from sim.theatre.commands import obey
+from sim.world.buffer import StateBuffer
+from sim.world.layout import Setting
+
+
+class CommandPrice(NamedTuple):
+    """The points, out of 100, that a state or its side loses."""
+
+    office: float
+    morale: float
+    readiness: float
+    reputation: float
+
+
+def price_of_commands(space: StateBuffer, setting: Setting, names: Names, orders: Sequence[Order], side: int) -> CommandPrice:
+    """Return the price of one state's commands in one fight, beside influence. Raises ValueError if one is refused."""
+    state, slot, readings = names.state(orders[0].state), theatre_of(space, orders[0].subject), []
+    for given in ((), orders):
+        world = fork_with_orders(space, setting, names, given).world
+        call(obey, world, setting)
+        shares = world.theatre_sides["will"][slot, side], world.states["readiness"][state], world.states["reputation"][state]
+        readings.append((world.outcomes["office"][state], *(100.0 * share for share in shares)))
+    return CommandPrice(*np.subtract(*readings).tolist())
