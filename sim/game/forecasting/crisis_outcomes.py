@@ -28,7 +28,7 @@ from sim.world.buffer import StateBuffer
 from sim.world.calendars import is_announced
 from sim.world.crises.appeals import is_before_council
 from sim.world.crises.patrons import patron_to_ask
-from sim.world.layout import Setting
+from sim.world.layout import Setting, World
 
 LIVES = 300
 """Rollouts per forecast."""
@@ -146,7 +146,10 @@ class Fight(NamedTuple):
         """Return the `Rollouts.seen` of `simulate`."""
         return self.simulate(lives, fresh).seen
 
-    def simulate(self, lives: int = LIVES, fresh: int = 0, votes: Votes | None = None, verdict: int = FREE) -> Rollouts:
+    def simulate(
+        self, lives: int = LIVES, fresh: int = 0, votes: Votes | None = None, verdict: int = FREE,
+        observe: Callable[[World, np.ndarray], None] | None = None,
+    ) -> Rollouts:  # fmt: skip
         """Let the council answer and the fight run, without changing the world.
 
         Args:
@@ -154,6 +157,7 @@ class Fight(NamedTuple):
             fresh: Selects an independent set of seeds.
             votes: Casts the votes on an open motion. The members' own judgement casts all others.
             verdict: How the council is made to vote on troops (`sim.engine.council_days`).
+            observe: Is given the world after each draw of the council's answer, and that draw's rows of `Rollouts.seen`.
         """
         slot, crisis = theatre_of(self.space, self.serial), open_crisis_index(self.space, self.serial)
         known, first = self.space.world, self.first + fresh * SEEDS_APART
@@ -188,6 +192,8 @@ class Fight(NamedTuple):
                 world, self.setting, slot, self.side, first + rows.start, longest, STILL_HIDDEN, self.offers, joining,
                 found.seen[rows],
             )  # fmt: skip
+            if observe is not None:
+                observe(world, found.seen[rows])
         return found
 
     def forecast(self, votes: Votes | None = None) -> FightForecast:

@@ -1,0 +1,73 @@
+"""The question to an ally on what it sends to the game's main war."""
+
+from collections.abc import Iterable
+
+from sim.game.article.words import long_date
+from sim.game.briefs import wording
+from sim.game.briefs.decisions import decision_brief
+from sim.game.briefs.goals import with_goals
+from sim.game.briefs.records import Brief, Caption, Effect
+from sim.game.diplomacy.contingents import Contingent
+from sim.game.view.goal_effects import GoalEffects
+from sim.game.view.relief import Offer, Relief
+from sim.game.view.situation import format_money
+from sim.utils.messages import translatable
+from sim.utils.translation import translate, translate_message
+
+TITLES = translatable({
+    "send:all": "Send all to fight", "send:guard_only": "Send all, only to defend", "send:part": "Send a quarter",
+    "send:no_combat": "Send all, but not to fight", "contribute:no": "Send no troops",
+})  # fmt: skip
+ICONS = {"send:guard_only": "shield", "send:no_combat": "shield", "send:part": "users"}
+SUCCESS = translatable((
+    "Victory is very unlikely", "Victory is unlikely", "Victory is a toss-up", "Victory is likely", "Victory is almost certain",
+))  # fmt: skip
+NOTES = translatable({
+    "send:all": "Your host will owe you a full favour.", "send:part": "Your host will owe you less.",
+    "send:guard_only": "They hold the line, but never attack. Your host will owe you less.",
+    "send:no_combat": "They only help civilians. Your host will owe you less.",
+})  # fmt: skip
+
+
+def offer_title(relief: Relief, offer: Offer) -> str:
+    """Return what an offer is called."""
+    if offer.id == "send:all" and not relief.may_attack:
+        return translate("Send all to keep order", relief.game.names.language)
+    return translate(TITLES[offer.id], relief.game.names.language)
+
+
+def relief_brief(relief: Relief, offers: Iterable[Offer]) -> Brief:
+    """Return the brief of a request, with some offers as its answers."""
+    game, goals = relief.game, GoalEffects(relief.game, str(relief.request.state))
+    brief = decision_brief(game, relief.request)
+    captions = {
+        offer.id: with_goals(_caption(relief, offer, brief), goals.of_order(offer.orders[-1]), game.names, after=3)
+        for offer in offers
+    }
+    return brief._replace(ask=translate("What do you send?", game.names.language), captions=captions)
+
+
+def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
+    language, prospect, sent = relief.game.names.language, relief.prospect(offer), offer.contingent
+    odds = wording.odds_words(SUCCESS, prospect.success, language)
+    chance = translate("Chance of victory", language), f"{prospect.success:.0%}"
+    if sent is None:
+        refusal = request.captions[offer.id]
+        return refusal._replace(effects=(*refusal.effects, odds), figures=(chance,))
+    cost, upkeep = (format_money(one, 1.0, language) for one in (prospect.cost, relief.weekly_upkeep(sent.troops)))
+    price = translate("Costs {money} and about {n:,.0f} dead", language, money=cost, n=float(f"{prospect.dead:.2g}"))
+    journey = relief.fights.describe_journey(sent, lambda day: long_date(language, day.toordinal(), False))
+    notes = [translate_message(journey, language), translate("Your army is less ready while they are away.", language)]
+    if not relief.game.space.world.theatres["against"][relief.slot]:
+        notes.append(translate(NOTES[offer.id], language))
+    return Caption(
+        offer_title(relief, offer), ICONS.get(offer.id, "send"), (_arrival(sent, language), Effect(price, "bad"), odds),
+        figures=(chance, (translate("Upkeep a week", language), upkeep)), note=" ".join(notes),
+    )  # fmt: skip
+
+
+def _arrival(sent: Contingent, language: str) -> Effect:
+    if sent.carried is not None and sent.carried <= 0.0:
+        return Effect(translate("No transport is free for them", language), "danger")
+    troops, day = min(sent.troops, sent.carried or sent.troops), long_date(language, sent.complete.toordinal(), False)
+    return Effect(translate("{n:,.0f} troops, all there by {day}", language, n=troops, day=day), "gold")

@@ -1,0 +1,120 @@
+"""What an ally can send to the game's main war, with the price and the prospects of each contingent."""
+
+from typing import NamedTuple, cast
+
+import numpy as np
+
+from sim.game.core.forks import fork_with_orders
+from sim.game.diplomacy.available_orders import answer_order
+from sim.game.diplomacy.contingents import Contingent
+from sim.game.forecasting.crisis_outcomes import Fight
+from sim.game.session import Game
+from sim.game.view.fights import Fights
+from sim.orders.contingent_orders import force_being_raised
+from sim.orders.dispatch import OpenDecision
+from sim.orders.order import Order
+from sim.orders.troop_orders import theatre_of
+from sim.theatre.allied_forces import OF_SEVERAL
+from sim.theatre.losses import KILLED
+from sim.theatre.order_preview import GUESTS_LOST, SEEN
+from sim.vocab import kinds
+from sim.vocab import theatre as words
+from sim.vocab.calendar import WEEK
+from sim.world.layout import World
+
+PART = 0.25
+"""The share of the request that a small contingent has, as on the card `asked-contribute`."""
+GUESTS = slice(words.FIRST[2], words.FIRST[3])
+
+
+class Offer(NamedTuple):
+    """An answer to a request for troops: its move id, its orders, and its contingent unless it refuses."""
+
+    id: str
+    orders: tuple[Order, ...]
+    contingent: Contingent | None
+
+
+class Prospect(NamedTuple):
+    """What to expect after an offer, if the commanders do the rest.
+
+    Attributes:
+        success: The chance that the side which is helped loses neither land nor power, or overthrows a usurper.
+        dead: The seat's soldiers who are yet to die, with those of its bases there.
+        cost: What the seat pays when the force sets out, in million USD.
+    """
+
+    success: float
+    dead: float
+    cost: float
+
+
+def is_for_main_war(game: Game, decision: OpenDecision) -> bool:
+    """Return whether a decision asks for troops for the bookmark's fight or, in a campaign, for any war on a front."""
+    if decision.kind != "contribute" or game.scenario.calendar is not None:
+        return False
+    world, force = game.space.world, force_being_raised(game.space, decision.subject)
+    if force < 0 or (slot := theatre_of(game.space, crisis := world.deployments["crisis"].item(force))) < 0:
+        return False
+    if crisis in world.main_fight["crisis"]:
+        return True
+    is_aside = world.main_fight["crisis"].any() and game.today <= game.scenario.bookmarks[game.setup.bookmark].until
+    return bool(world.theatres["is_front"][slot] and not is_aside)
+
+
+class Relief:
+    """A request for which `is_for_main_war` holds."""
+
+    def __init__(self, game: Game, request: OpenDecision) -> None:
+        """Read the force that is being raised, and its fight."""
+        self.game, self.request, self.fights = game, request, Fights(game, str(request.state))
+        self.state, self.force = game.names.state(str(request.state)), force_being_raised(game.space, request.subject)
+        self.crisis = self.fights.crisis_of(request.subject)
+        self.slot = theatre_of(game.space, self.crisis)
+
+    @property
+    def may_attack(self) -> bool:
+        """Whether the mandate lets troops without a caveat attack (`allied_forces.take_task`)."""
+        world = self.game.space.world
+        measure, kind = world.deployments["instrument"][self.force], world.theatres["kind"][self.slot]
+        return bool(measure == kinds.COLLECTIVE_DEFENCE or (measure != kinds.PEACEKEEPERS and kind != kinds.UNREST))
+
+    def offers(self, may_refuse: bool) -> list[Offer]:
+        """Return the whole contingent, the same under a caveat that restricts it, a part of it, and possibly none."""
+        request, offers = self.request, []
+        whole, restricted = self.fights.own_contingent(request.subject).troops, "guard_only" if self.may_attack else "no_combat"
+        for name, part, caveat in (("all", 1.0, "no_caveat"), (restricted, 1.0, restricted), ("part", PART, "no_caveat")):
+            sent = self.fights.own_contingent(request.subject, part * whole)._replace(caveat=caveat)
+            yes = answer_order(request, "yes")._replace(value=sent.troops)
+            offers.append(Offer(f"send:{name}", (Order(yes.state, "contribute", caveat, request.subject), yes), sent))
+        if may_refuse and "no" in request.options:
+            offers.append(Offer("contribute:no", (answer_order(request, "no"),), None))
+        return offers
+
+    def weekly_upkeep(self, troops: float) -> float:
+        """Return what some troops cost the seat once they are there, in million USD. The leading power pays a part."""
+        world = self.game.space.world
+        alliance = world.deployments["organisation"][self.force]
+        borne = 0.0 if world.organisations["leading"][alliance] in (-1, self.state) else world.charters["leader_pays"][alliance]
+        return float((1.0 - borne) * WEEK * troops * self.game.setting.parameters["upkeep_cost"][0] / 1e6)
+
+    def prospect(self, offer: Offer) -> Prospect:
+        """Forecast an offer. All offers share their random numbers."""
+        game, draws = self.game, []
+        fight = cast(Fight, Fight.of(game, self.crisis, str(self.request.state)))
+        fight = fight._replace(space=fork_with_orders(fight.space, fight.setting, game.names, offer.orders))
+        seen = fight.simulate(observe=lambda world, rows: draws.append(self._price_in(world, rows))).seen
+        is_against = game.space.world.theatres["against"][self.slot]
+        wins = (words.GOVERNMENT_FALLEN,) if is_against else (words.HELD_OUT, words.SETTLED)
+        return Prospect(float(np.isin(seen[:, SEEN.index("outcome")], wins).mean()), *np.mean(draws, axis=0).tolist())
+
+    def _price_in(self, world: World, seen: np.ndarray) -> tuple[float, float]:
+        """Return the seat's dead in some rollouts, and what it has paid in the world from which they began."""
+        guests = world.formations[self.slot, GUESTS]
+        is_sent, shares = guests["deployment"] == self.request.subject, 1.0 * (guests["owner"] == self.state)
+        if not shares[is_sent].any():  # small contingents share a formation
+            pooled = is_sent & (guests["owner"] == OF_SEVERAL)
+            shares[pooled] = world.contingents["troops"][self.force, self.state] / guests["men"][pooled]
+        lost = np.maximum(0.0, seen[:, GUESTS_LOST : GUESTS_LOST + len(guests)].mean(axis=0) - guests["lost"])
+        paid = self.game.space.world.states["treasury"][self.state] - world.states["treasury"][self.state]
+        return KILLED * float(lost @ shares), max(0.0, float(paid))
