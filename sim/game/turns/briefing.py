@@ -14,6 +14,7 @@ from sim.game.briefs.war_plans import PlanWords
 from sim.game.briefs.wars import announced_appeal_brief
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.turns.questions import HAND, PLAN, VOTE, Move, Turn
+from sim.game.turns.relief import request_brief
 from sim.game.turns.schedule import Schedule
 from sim.game.view.appeals import Appeals
 from sim.game.view.calendar import DECISIONS
@@ -57,6 +58,8 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
         return (appeal_brief(calendar, seen.council, decision.subject) if turn.kind == VOTE else visit_brief(calendar),)
     if turn.kind == VOTE:
         return (vote_brief(seen.council, decision.subject),)
+    if schedule.asks_relief(decision):
+        return (request_brief(schedule.game, decision),)
     if decision.kind in DECISIONS:
         return (calendar_brief(seen.calendar),)
     brief, goals = decision_brief(schedule.game, decision), GoalEffects(schedule.game, turn.seat)

@@ -12,6 +12,7 @@ from sim.game.session import AN_ANSWER, AT_THE_DAY, Game
 from sim.game.turns.fights import Fights
 from sim.game.turns.positions import answer_by_position
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, PLAN, TERMS, VOTE, WAR_KINDS, Turn
+from sim.game.turns.relief import has_relief_to_choose
 from sim.game.turns.votes import is_grave, is_worth_asking
 from sim.game.turns.war_decisions import WarDecisions
 from sim.game.turns.wars import awaits_contingents, awaits_vote, due_question, renew_offer
@@ -121,6 +122,9 @@ class Schedule:
             turn, cabinet = turn_of(decision), self.game.cabinets.get(str(decision.state))
             if turn.kind not in self.ask or self.is_closed(turn):
                 continue
+            if self.asks_relief(decision):
+                yield turn
+                continue
             if is_position(self.game, decision):
                 yield turn
             if self._is_beside_calendar(decision):
@@ -132,6 +136,11 @@ class Schedule:
                     yield turn
             elif cabinet is None or (self._is_put(turn) if turn.kind == VOTE else decision.kind not in cabinet.asked_on_cards()):
                 yield turn
+
+    def asks_relief(self, decision: OpenDecision) -> bool:
+        """Return whether a decision is put as the window's question on what to send to the main war."""
+        is_open = {PLAN, DECISION} <= self.ask and not self.is_closed(turn_of(decision))
+        return is_open and has_relief_to_choose(self.game, decision)
 
     def _is_grave(self, decision: OpenDecision) -> bool:
         """Return whether a vote, or an offer, is more than routine. An offer is if the vote that it would buy is."""
@@ -222,7 +231,7 @@ class Schedule:
             cabinet.put(str(turn.subject))
             return str(turn.subject)
         decision = self.decision_of(turn) if turn.kind == DECISION else None
-        if cabinet is None or decision is None or decision == Wars(self.game, turn.seat).appeal():
+        if cabinet is None or decision is None or decision == Wars(self.game, turn.seat).appeal() or self.asks_relief(decision):
             return ""
         if self._is_lean and decision != next(one for one in self.game.waiting(turn.seat) if one.kind == decision.kind):
             return ""  # the card would answer the earlier decision, which was left to ministers
@@ -251,6 +260,8 @@ class Schedule:
             until = min([until, *(dealing.next_call(cabinet) for cabinet in cabinets)])
         game.halted_on = game.day
         for decision in (one for seat in seats for one in game.waiting(seat)) if self._is_lean and not game.is_past else ():
+            if self.asks_relief(decision) and decision.deadline > game.today:
+                continue
             if (order := answer_by_position(game, decision)) is not None:
                 game.give(order)
             elif decision.kind == "deal" and decision.deadline <= game.today and not self._is_grave(decision):

@@ -35,6 +35,7 @@ from sim.game.turns.questions import (
     Question,
     Turn,
 )
+from sim.game.turns.relief import relief_moves
 from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
 from sim.game.turns.war_decisions import plan_moves
@@ -285,6 +286,8 @@ class Table:
         if decision is None or decision == wars.appeal():
             topic, crisis = (turn.kind, serial) if decision is None else (decision.kind, decision.subject)
             return moves.war_moves(wars, topic, crisis), partial(war_descriptions.describe_question, wars, topic, crisis)
+        if self.schedule.asks_relief(decision):
+            return relief_moves(game, decision), partial(describe_decision, game, decision)
         if turn.kind == VOTE:
             describe = describe_appeal_vote if is_position(game, decision) else describe_motion
             return moves.decision_moves(game, decision), partial(describe, Council(game, turn.seat), serial)

@@ -26,6 +26,7 @@ from sim.gui.screens.scene.war.marks import UNIT
 from sim.gui.screens.watch.beats import BETWEEN_STATES, PICTURES
 from sim.orders.prices import open_crisis_index
 from sim.report.names import sentence_case
+from sim.vocab.contingents import CAVEATS
 
 REASON_WORDS = 24
 """The room for the members' reasons beside a row of answers."""
@@ -69,6 +70,8 @@ def bargains_with(question: Question, state: str) -> list[Move]:
 def _bargains(question: Question) -> Sequence[Move]:
     """Return a question's bargains, without those for a no to the player's own motion, or for a ballot against its goals."""
     moves = question.moves[len(question.answers) :]
+    if any(move.id.startswith("send:") for move in question.answers):  # they set the caveat
+        return [move for move in moves if move.order and move.order.option not in CAVEATS]
     if question.kind == VOTE and moves:
         sponsor = question.matter.facts["motion"]["target" if question.briefs[0].crisis else "proposer"]
         if sponsor == question.seat:
