@@ -70,6 +70,7 @@ GOOD = {
     "owes(ARD, BOR)": False,
     "promises_kept(ARD) + promises_broken(ARD) == 0": True,
     "overthrown(ARD) or lost_land(ARD) or soldiers_lost(ARD) > 0 or departures(PACT) > 0": False,
+    "fight_size + fight_ground_lost + fight_ground_taken + fight_army_lost + fight_deaths + fight_soldiers_lost(ARD) > 0": False,
     "troops_sent(ARD, BOR) + troops_hosted(BOR) == 0 and place_held(ford)": True,
     "troops_allowed(PACT, attack) and not by_ballot(PACT, use_of_force) and clause(PACT, no_exit) == 0": True,
     "chairs(ARD, PACT)": True,

@@ -2,26 +2,23 @@
 
 from collections.abc import Iterable
 
-from sim.game.article.words import long_date
-from sim.game.briefs import wording
 from sim.game.briefs.decisions import decision_brief
 from sim.game.briefs.goals import with_goals
-from sim.game.briefs.records import Brief, Caption, Effect
+from sim.game.briefs.records import Brief, Caption, Effect, Way
 from sim.game.diplomacy.contingents import Contingent
 from sim.game.view.goal_effects import GoalEffects
 from sim.game.view.relief import Offer, Relief
 from sim.game.view.situation import format_money
-from sim.utils.messages import translatable
+from sim.utils.dates import format_date
+from sim.utils.messages import Message, translatable
 from sim.utils.translation import translate, translate_message
 
+DAY = Message("{d} {MMMM}", context="date")
 TITLES = translatable({
     "send:all": "Send all to fight", "send:guard_only": "Send all, only to defend", "send:part": "Send a quarter",
     "send:no_combat": "Send all, but not to fight", "contribute:no": "Send no troops",
 })  # fmt: skip
 ICONS = {"send:guard_only": "shield", "send:no_combat": "shield", "send:part": "users"}
-SUCCESS = translatable((
-    "Victory is very unlikely", "Victory is unlikely", "Victory is a toss-up", "Victory is likely", "Victory is almost certain",
-))  # fmt: skip
 NOTES = translatable({
     "send:all": "Your host will owe you a full favour.", "send:part": "Your host will owe you less.",
     "send:guard_only": "They hold the line, but never attack. Your host will owe you less.",
@@ -44,30 +41,34 @@ def relief_brief(relief: Relief, offers: Iterable[Offer]) -> Brief:
         offer.id: with_goals(_caption(relief, offer, brief), goals.of_order(offer.orders[-1]), game.names, after=3)
         for offer in offers
     }
-    return brief._replace(ask=translate("What do you send?", game.names.language), captions=captions)
+    own, language = relief.fights.own_contingent(relief.request.subject), game.names.language
+    way = Way(translate("Your troops", language), "send", "gold", own.state, "" if own.route == "in_country" else own.state)
+    note = translate("The forecasts assume that you send no more. Your dead include any troops already based there.", language)
+    if relief.may_be_covered:
+        note = translate("The leading power may make up what you withhold, with troops of its own.", language)
+    return brief._replace(ask=translate("What do you send?", language), captions=captions, ways=(way,), note=brief.note or note)
 
 
 def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
     language, prospect, sent = relief.game.names.language, relief.prospect(offer), offer.contingent
-    odds = wording.odds_words(SUCCESS, prospect.success, language)
-    chance = translate("Chance of victory", language), f"{prospect.success:.0%}"
+    ground = Effect(translate("Expect to hold {share:.0%} of the ground", language, share=prospect.ground))
     if sent is None:
         refusal = request.captions[offer.id]
-        return refusal._replace(effects=(*refusal.effects, odds), figures=(chance,))
+        return refusal._replace(effects=(*refusal.effects, ground))
     cost, upkeep = (format_money(one, 1.0, language) for one in (prospect.cost, relief.weekly_upkeep(sent.troops)))
     price = translate("Costs {money} and about {n:,.0f} dead", language, money=cost, n=float(f"{prospect.dead:.2g}"))
-    journey = relief.fights.describe_journey(sent, lambda day: long_date(language, day.toordinal(), False))
+    journey = relief.fights.describe_journey(sent, lambda day: format_date(day, DAY, language))
     notes = [translate_message(journey, language), translate("Your army is less ready while they are away.", language)]
     if not relief.game.space.world.theatres["against"][relief.slot]:
         notes.append(translate(NOTES[offer.id], language))
     return Caption(
-        offer_title(relief, offer), ICONS.get(offer.id, "send"), (_arrival(sent, language), Effect(price, "bad"), odds),
-        figures=(chance, (translate("Upkeep a week", language), upkeep)), note=" ".join(notes),
+        offer_title(relief, offer), ICONS.get(offer.id, "send"), (_arrival(sent, language), Effect(price, "bad"), ground),
+        figures=((translate("Upkeep a week", language), upkeep),), note=" ".join(notes),
     )  # fmt: skip
 
 
 def _arrival(sent: Contingent, language: str) -> Effect:
     if sent.carried is not None and sent.carried <= 0.0:
         return Effect(translate("No transport is free for them", language), "danger")
-    troops, day = min(sent.troops, sent.carried or sent.troops), long_date(language, sent.complete.toordinal(), False)
+    troops, day = min(sent.troops, sent.carried or sent.troops), format_date(sent.complete, DAY, language)
     return Effect(translate("{n:,.0f} troops, all there by {day}", language, n=troops, day=day), "gold")

@@ -42,11 +42,11 @@ CONDITIONS = {
 """The goals of a crisis without a fight."""
 TEXTS = {
     "hold": translatable((
-        "Hold the ground", "Your main goal. Ground that is lost and won back counts half.",
+        "Hold the ground in {target}", "Your main goal. Lost ground costs points, and half as many if it is won back.",
         "Most of the ground at stake was held or won back.", "Most of the ground at stake fell, and not all was won back.",
     )),
     "prevail": translatable((
-        "Take ground and keep it", "Your main goal. Ground that is taken and lost again counts half.",
+        "Take ground and keep it", "Your main goal. Captured ground earns points, and half as many if it is lost again.",
         "Your side took most of the ground at stake.", "Your side holds less than half of the ground at stake.",
     )),
     "seize": translatable((

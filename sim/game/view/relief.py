@@ -13,10 +13,11 @@ from sim.game.view.fights import Fights
 from sim.orders.contingent_orders import force_being_raised
 from sim.orders.dispatch import OpenDecision
 from sim.orders.order import Order
+from sim.orders.prices import open_crisis_index
 from sim.orders.troop_orders import theatre_of
 from sim.theatre.allied_forces import OF_SEVERAL
 from sim.theatre.losses import KILLED
-from sim.theatre.order_preview import GUESTS_LOST, SEEN
+from sim.theatre.order_preview import GUESTS_LOST, KEPT
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import WEEK
@@ -36,15 +37,15 @@ class Offer(NamedTuple):
 
 
 class Prospect(NamedTuple):
-    """What to expect after an offer, if the commanders do the rest.
+    """What to expect after an offer, if the seat sends no more and the commanders do the rest.
 
     Attributes:
-        success: The chance that the side which is helped loses neither land nor power, or overthrows a usurper.
+        ground: The share of the contested ground that the side which is helped has at the end.
         dead: The seat's soldiers who are yet to die, with those of its bases there.
         cost: What the seat pays when the force sets out, in million USD.
     """
 
-    success: float
+    ground: float
     dead: float
     cost: float
 
@@ -79,6 +80,13 @@ class Relief:
         measure, kind = world.deployments["instrument"][self.force], world.theatres["kind"][self.slot]
         return bool(measure == kinds.COLLECTIVE_DEFENCE or (measure != kinds.PEACEKEEPERS and kind != kinds.UNREST))
 
+    @property
+    def may_be_covered(self) -> bool:
+        """Whether a leading power that nobody plays may fill a shortfall (`contributions.cover_troop_shortfall`)."""
+        world = self.game.space.world
+        leading = world.organisations["leading"][world.deployments["organisation"][self.force]]
+        return bool(leading >= 0 and not world.states["played"][leading] and world.contingents["asked"][self.force, leading] > 0)
+
     def offers(self, may_refuse: bool) -> list[Offer]:
         """Return the whole contingent, the same under a caveat that restricts it, a part of it, and possibly none."""
         request, offers = self.request, []
@@ -103,10 +111,11 @@ class Relief:
         game, draws = self.game, []
         fight = cast(Fight, Fight.of(game, self.crisis, str(self.request.state)))
         fight = fight._replace(space=fork_with_orders(fight.space, fight.setting, game.names, offer.orders))
+        fight.space.world.positions["asked_alone"][open_crisis_index(game.space, self.crisis), self.state] = 1
         seen = fight.simulate(observe=lambda world, rows: draws.append(self._price_in(world, rows))).seen
-        is_against = game.space.world.theatres["against"][self.slot]
-        wins = (words.GOVERNMENT_FALLEN,) if is_against else (words.HELD_OUT, words.SETTLED)
-        return Prospect(float(np.isin(seen[:, SEEN.index("outcome")], wins).mean()), *np.mean(draws, axis=0).tolist())
+        kept = float(seen[:, KEPT].mean())
+        ground = 1.0 - kept if game.space.world.theatres["against"][self.slot] else kept
+        return Prospect(ground, *np.mean(draws, axis=0).tolist())
 
     def _price_in(self, world: World, seen: np.ndarray) -> tuple[float, float]:
         """Return the seat's dead in some rollouts, and what it has paid in the world from which they began."""

@@ -15,7 +15,7 @@ FUNCTIONS: dict[str, tuple[tuple[int, Operation], ...]] = {
 Some are overloaded: `present` for states and organisations, and `granted` with and without an organisation.
 """
 
-WORDS = {"year": opcodes.YEAR, "month": opcodes.MONTH, "today": opcodes.TODAY}
+WORDS = {row.word: number for number, row in enumerate(OPCODES) if row.group == "question" and not row.takes}
 """Names that are written without parentheses."""
 
 OF_TWO = {"max": opcodes.GREATER_OF, "min": opcodes.LESSER_OF}

@@ -114,6 +114,8 @@ def fit_to_span(base: MergedSource, own: MergedSource, lost_events: set[str]) ->
         day = next((entry[key] for key in ("day", "by", "at", "since") if isinstance(entry.get(key), str)), "")
         if day[:1].isdigit() and (day > last or (kind == BOOKMARK and not first <= day < last)):
             misfits[path] = "dated outside the span"
+        elif kind == BOOKMARK and str(entry.get("fight")) in lost_events:
+            misfits[path] = f"the event {entry['fight']} is not in this scenario"
         elif kind in (CARD, GOAL) and lost_events and (named := names_in(entry) & lost_events):
             misfits[path] = f"the event {min(named)} is not in this scenario"
     leave_out(base, own, misfits)

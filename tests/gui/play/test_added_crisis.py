@@ -40,7 +40,7 @@ def test_the_authors_crisis_comes_first_under_its_own_title(tmp_path, monkeypatc
         to_the_question(stage, screen)
     assert answers[:2] == ["asked-appeal:defence", "vote:yes"] and HAND not in kinds
     votes = [one for one in screen.game.rulings if one.target == "TJK" and one.instrument == "collective_defence"]
-    assert screen.game.goals("TJK")[1].is_won and any(one.passed for one in votes)
+    assert screen.game.goals("TJK")[0].is_won and any(one.passed for one in votes)
     stage.app.close()
 
 
@@ -48,7 +48,7 @@ def test_the_authors_crisis_comes_first_under_its_own_title(tmp_path, monkeypatc
     ("event", "start", "goals"),
     [
         ("title: 'A \"long\" 100% {war}: " + "and on " * 9 + "', do: [war: {from: Poland, on: BLR}]", "",
-         {"BLR": "hold troops office", "POL": "prevail isolate office", "RUS": "hold spare office"}),
+         {"BLR": "hold lives army", "POL": "prevail spare", "RUS": "hold spare"}),
         ("crisis: {kind: disaster, target: KGZ}", "start: 2023-05-01", {"KGZ": "aid office"}),
     ],
 )  # fmt: skip

@@ -2,11 +2,12 @@
 
 from sim.game.briefs.records import Brief, Reading, Stand, Tone
 from sim.game.core.bookmarks import HOUR
+from sim.game.core.goals import Goal
 from sim.game.review.calendar_review import AllyRecord, CalendarReview
 from sim.game.review.epilogue import deadliest_war, remembered_deed, troops_arrived
 from sim.game.session import Game
 from sim.game.view.appeals import Appeals
-from sim.game.view.situation import goal_text
+from sim.game.view.situation import describe_result, goal_text
 from sim.gui.i18n import translate
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import scenario_text
@@ -59,8 +60,13 @@ def campaign_brief(game: Game, seat: str) -> Brief:
         yours = deeds.SENT_TROOPS if state in helped else remembered_deed(game, seat, state)
         if theirs or yours:
             stands[state] = _stand_after(theirs, yours)
-    lines = tuple((GOAL_ICONS[goal.result], goal_text(game.names, goal, goal.title)) for goal in goals[-MOST_GOALS:])
+    lines = tuple((GOAL_ICONS[goal.result], _goal_line(game, goal)) for goal in goals[-MOST_GOALS:])
     return brief._replace(stands=stands, readings=(*readings,), lines=lines)
+
+
+def _goal_line(game: Game, goal: Goal) -> str:
+    """Return a goal's title, with its points if it is graded."""
+    return goal_text(game.names, goal, goal.title) if goal.entry.score is None else describe_result(game.names, goal)
 
 
 def _troops_reading(heading: str, years: dict[str, set[int]]) -> Reading:
