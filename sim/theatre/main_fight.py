@@ -15,7 +15,7 @@ def note_main_fight(world: WorldRows, setting: SettingRows, theatre: int) -> Non
     if fight.crisis == 0 and contest.event >= 0 and setting.script[contest.event].number == fight.number:
         holder, challenger = world.theatre_sides[theatre, words.HOLDER], world.theatre_sides[theatre, words.CHALLENGER]
         fight.crisis, fight.army = contest.crisis, holder.start + holder.distant
-        fight.size = holder.start + challenger.start
+        fight.troops = holder.start + challenger.start
 
 
 @rarely_called

@@ -26,8 +26,8 @@ DAYS = 120
 GROUND = "(fight_ground_lost + fight_ground_taken) / 2"
 SCORES = {
     "hold": f"1 - {GROUND}", "prevail": GROUND, "seize": "fight_ground_taken", "army": "1 - fight_army_lost",
-    "lives": "1 - fight_deaths / (fight_deaths + fight_size / 10)",
-    "spare": "1 - fight_soldiers_lost({state}) / (fight_soldiers_lost({state}) + fight_size / 10)",
+    "lives": "1 - fight_deaths / (fight_deaths + fight_troops / 10)",
+    "spare": "1 - fight_soldiers_lost({state}) / (fight_soldiers_lost({state}) + fight_troops / 10)",
 }  # fmt: skip
 """The graded goals of a fight. Deaths halve a score when they reach a tenth of both sides' fighters (a judgement).
 

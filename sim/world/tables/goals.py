@@ -51,7 +51,7 @@ MAIN_FIGHT = Table(
     (
         identity("number", "stable hash of the id of its event"),
         integer("crisis", "0..", "serial of its crisis; 0 until it begins"),
-        real("size", "persons", "0..", "the fighters of both sides on the first day of the game's main fight"),
+        real("troops", "persons", "0..", "the fighters of both sides on the first day of the game's main fight"),
         real("army", "persons", "0..", "the holder's troops on that day, with those still to be brought up"),
         real("recalled", "persons", "0..", "the holder's troops that were sent home"),
         real("army_lost", "share", "0..1", "the share of the defender's army killed, wounded or sent home in the main fight"),

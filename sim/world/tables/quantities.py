@@ -261,7 +261,7 @@ REGISTER = (
     *OF_GOVERNMENTS,
     *(
         Quantity(f"fight_{field}", MAIN_FIGHT, (), field=field)
-        for field in ("size", "ground_lost", "ground_taken", "army_lost", "deaths")
+        for field in ("troops", "ground_lost", "ground_taken", "army_lost", "deaths")
     ),
     Quantity("fight_soldiers_lost", SETBACKS, (STATE,)),
 )  # fmt: skip
