@@ -22,7 +22,7 @@ OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused", "unusable-a
 """Findings that are suppressed in a parent's files: a child may remove the readers of its flags, or the towns of its axes."""
 
 
-OF_A_SPAN = ("event-cannot-fire", "condition-always-true", "goal-never-holds", "card-never-dealt")
+OF_A_SPAN = ("event-cannot-fire", "condition-always-true", "goal-never-holds", "goal-after-game", "card-never-dealt")
 """Findings on inherited conditions that a narrower span can cause."""
 
 

@@ -364,6 +364,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("flag-unused", "meaning", "a flag or variable that is neither set nor read", "remove it"),
     CodeInfo("event-cannot-fire", "meaning", "the event can never be triggered", "the message names the clause that cannot hold"),
     CodeInfo("goal-never-holds", "meaning", "a goal can never be won", "change its condition or its date"),
+    CodeInfo("goal-after-game", "meaning", "a goal falls due after its game has ended", "move its date, or lengthen the game"),
     CodeInfo("ending-never-holds", "meaning", "no run can have this ending", "change its condition, or move it up"),
     CodeInfo("ask-never-arises", "meaning", "the `if` of an ask or an occasion can never hold in time", "change it, or the day"),
     CodeInfo("end-without-consequence", "meaning", "no event brings what a scripted end implies", "add `occupy`"),

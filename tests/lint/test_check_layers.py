@@ -74,6 +74,10 @@ CASES = (
     ("condition-always-true", changed('"affinity(BET, GAM) < 0"', '"stability(BET) >= 0"')),
     ("goal-never-holds", changed("active_military: 150000", "active_military: 150000\n    playable: true\n"
         "    objectives: {calm: {title: Calm, condition: stability(BET) > 1}}")),
+    ("goal-after-game", changed("pairs:", "bookmarks:\n  dawn: {day: 2000-02-01, until: 2000-06-01, title: A,\n"
+        "    summary: B, briefing: C, seats: {BET: {summary: D, goals: {calm: {title: E, won: F, lost: G,\n"
+        "    condition: stability(BET) > 0.5, at: 2001-01-01}}}}}\n"
+        "pairs:")),
     ("ending-never-holds", changed("pairs:", "endings:\n  calm: {title: Calm, condition: stability(BET) > 1}\n"
         "  other: {title: Other}\npairs:")),
     ("measure-never-taken", MINIMAL + "measures: {m: {title: M, unit: '1', expression: year, given: stability(BET) > 1}}\n"),
