@@ -7,7 +7,8 @@ from functools import cached_property, lru_cache
 
 import numpy as np
 
-from sim.game.core.added_crisis import added_crisis_overrides
+from sim.engine.day import OF_NOBODY, simulate_until
+from sim.game.core.added_crisis import added_crisis, added_crisis_overrides
 from sim.game.core.bookmarks import HOUR, Begun, begun_at, with_seats
 from sim.game.core.card_triggers import CardTriggers
 from sim.game.core.goals import GoalBook
@@ -85,7 +86,7 @@ class GameStart:
 
         Raises:
             ScenarioError: If the scenario is invalid.
-            ValueError: For an unknown state, governor or bookmark, or a seed out of range.
+            ValueError: For an unknown state, governor or bookmark, a seed out of range, or a what-if without its crisis.
         """
         if not 0 <= setup.seed < 2**64:
             raise ValueError(f"the seed must be between 0 and 2**64 - 1, not {setup.seed}")
@@ -100,6 +101,20 @@ class GameStart:
             digest = self.start.digest
             self.start = begun_at(self.start, setup.scenario, setup.bookmark, setup.length)
             self.begun = replace(self._begun(setup.bookmark), scenario_digest=digest)
+            if setup.bookmark == ADDED_CRISIS and start is None:
+                self._require_crisis()
+
+    def _require_crisis(self) -> None:
+        """Raise ValueError if the crisis for which a what-if is played does not break out on its first day."""
+        if (crisis := added_crisis(load(self.setup.scenario, self.setup.overrides))) is None:
+            return
+        world = self.world(self.setup.seed).world
+        simulate_until(world, self.setting, int(world.now["day"][0]) + 1, OF_NOBODY)
+        if not world.events["fired"][self.names.event(crisis.event)]:
+            raise ValueError(
+                f"the crisis of the event {crisis.event!r} cannot begin on {crisis.day}, so there is nothing to play; "
+                "run `article4 check` on the scenario for the cause"
+            )
 
     def _begun(self, bookmark: str) -> Begun:
         """Return the players' starting treasuries. Raises ValueError if there is no player or one's state has ended."""
