@@ -38,6 +38,8 @@ GAP_REWORDED, GAP_GENERIC, GAP_OTHER = 12, 15, 36
 """Months until a card may return: with an `again` text, a generic one that is not rationed, and any other."""
 FORGOTTEN = 3652
 """Days after which a generic card that is not rationed may say the same again. A seat without own cards has nothing else."""
+GAP_SELDOM = 120
+"""Months until a generic card may return in a game that `skips_routine`. It must also be urgent or have an unused text."""
 GAP_GUESTS = 6
 """Months between two cards on allied troops that have outstayed a fight."""
 
@@ -186,7 +188,10 @@ def is_too_recent(cabinet: Advisers, name: str) -> bool:
         entries = (one for one in reversed(cabinet.game.branch.entries[: log.orders_read]) if one["kind"] == KIND)
         last = next(one["day"] for one in entries if (one["state"], one["card"], one["part"]) == (cabinet.state, name, "dealt"))
         return (cabinet.game.today - date.fromisoformat(last)).days < max(1, card.cooldown)
-    if log.times[name] <= len(cabinet.cards[name].again):
+    is_reworded = log.times[name] <= len(card.again)
+    if cabinet.game.skips_routine and name not in cabinet.own:
+        months = GAP_SELDOM if is_reworded or (card.rate or 0.0) >= URGENT else NEVER
+    elif is_reworded:
         months = GAP_REWORDED
     else:
         months = GAP_GENERIC if _is_routine(cabinet, name) else GAP_OTHER

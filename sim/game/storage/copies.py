@@ -34,7 +34,9 @@ class GameParts(NamedTuple):
 def parts_of(game: Game) -> GameParts:
     """Return the parts of a game at its present position. Later play does not change them."""
     frame = game.bare_checkpoint()
-    attributes = {name: deepcopy(getattr(game, name)) for name in ("at_table", "halted_on", "thought_on", "notes")}
+    attributes = {
+        name: deepcopy(getattr(game, name)) for name in ("at_table", "halted_on", "thought_on", "notes", "skips_routine")
+    }
     return GameParts(game.beginning, [_branch_copy(branch) for branch in game.branches], game.branch.number, frame, attributes)
 
 

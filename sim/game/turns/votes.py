@@ -2,7 +2,9 @@
 
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.session import Game
+from sim.game.view.goal_effects import GoalEffects
 from sim.orders.prices import open_motion_index
+from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.vocab import deals, kinds
 
 DOUBTFUL = 0.1
@@ -11,6 +13,8 @@ BLOCKED = 0.02
 """A motion whose chance is below this is as good as rejected."""
 DRAWS = 200
 """Samples for the chance that decides whether to ask. A rough value is enough."""
+TOKENS = ("consultation", "statement", "mission")
+"""The measures that send neither supplies nor troops."""
 BY_PERSON = kinds.DECIDERS[kinds.BY_PERSON]
 
 
@@ -45,7 +49,8 @@ def is_worth_asking(game: Game, seat: str, serial: int) -> bool:
 def is_grave(game: Game, seat: str, serial: int) -> bool:
     """Return whether a motion is on troops or their claim, or binds or concerns the seat, or changes the alliance and may pass.
 
-    So is the first vote in another state's crisis. Ministers answer the lesser measures after it, and routine business.
+    So is the first vote in another state's crisis. Ministers answer the lesser measures after it, and routine business. In a
+    game that `skips_routine`, they also answer what `_changes_little`.
     """
     if open_motion_index(game.space, serial) < 0:
         return False
@@ -55,6 +60,8 @@ def is_grave(game: Game, seat: str, serial: int) -> bool:
         return False
     if motion.claim or game.promises_on(serial, seat):
         return True
+    if game.skips_routine and _changes_little(game, seat, fork):
+        return False
     if motion.crisis > 0:
         is_first = place != motion.target and not any(one.votes for one in game.rulings if one.crisis == motion.crisis)
         return (is_first or motion.instrument in kinds.TROOPS) and motion.business != deals.RENEWAL
@@ -62,6 +69,34 @@ def is_grave(game: Game, seat: str, serial: int) -> bool:
         return True
     is_routine = motion.business not in (deals.NO_BUSINESS, deals.AMENDMENT)
     return not is_routine and fork.chance({place: kinds.YES}, DRAWS) >= DOUBTFUL
+
+
+def _changes_little(game: Game, seat: str, fork: MotionFork) -> bool:
+    """Return whether a motion offers only words or observers, or is the seat's own and needs no bargaining.
+
+    Help counts if it bears on a goal or belongs to a what-if's story, and any motion if it concerns another player.
+    """
+    motion, place = fork.proposal, game.names.state(seat)
+    if any(game.names.state(one) in (motion.proposer, motion.target) for one in game.seats.people if one != seat):
+        return False
+    if motion.crisis <= 0:
+        is_words = motion.matter == kinds.DECLARATION
+        return bool(motion.proposer == place and (is_words or fork.chance({place: kinds.YES}, DRAWS) > 1.0 - DOUBTFUL))
+    if game.setup.bookmark == ADDED_CRISIS and game.today <= game.scenario.bookmarks[ADDED_CRISIS].until:
+        return False
+    measure = kinds.INSTRUMENTS[motion.instrument]
+    return measure in TOKENS and not GoalEffects(game, seat).of_help(int(motion.crisis), measure)
+
+
+def is_routine_offer(game: Game, seat: str, serial: int) -> bool:
+    """Return whether ministers refuse an offer unasked: a computer state's mere promise of support, for a vote not on troops."""
+    deal = game.deal(serial)
+    if not game.skips_routine or deal is None or (deal.taker, deal.give) != (seat, "support") or deal.giver in game.seats.people:
+        return False
+    if deal.get not in ("yes", "no") or (slot := open_motion_index(game.space, deal.subject)) < 0:
+        return False
+    motion = game.space.world.proposals[slot]
+    return not motion["claim"] and motion["instrument"] not in kinds.TROOPS
 
 
 def is_saved_under_other_rules(game: Game) -> bool:

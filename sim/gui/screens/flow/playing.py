@@ -65,7 +65,8 @@ class PlayExits:
 
 
 def play_screen(app: "App", game: Game) -> PlayScreen:
-    """Return the screen on which a game is played."""
+    """Return the screen on which a game is played. From now on, the game skips its routine."""
+    game.skips_routine = True
     return PlayScreen(app, game, PlayExits(app))
 
 
