@@ -353,6 +353,15 @@ indicators:
     states: [RUS, KAZ, UZB]
     warn_below: 42
     text: "Below about 40, a republic considers leaving."
+  republics-support:
+    label: "Republics' support"
+    expression: >-
+      100 * sum(members(USS), min(1, population(it) / 1000000) * min(1, max(0, opinion(it, USS) + variable(goodwill))))
+      / max(1, sum(members(USS), min(1, population(it) / 1000000)))
+    unit: "%"
+    states: [UNI]
+    warn_below: 42
+    text: "The mean of the republics. Below about 40, a republic considers leaving."
   russian-support:
     label: "Russia's support"
     expression: "100 * min(1, max(0, (opinion(RUS, USS) + variable(goodwill))))"

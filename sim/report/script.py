@@ -17,16 +17,18 @@ from sim.report.phrases import (
     TRUCE,
     WAR_WON,
 )
+from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import EFFECTS, bodies, unconditional
 from sim.scenario.models.effects.crises import War
-from sim.scenario.models.effects.diplomacy import Recognition
+from sim.scenario.models.effects.diplomacy import Recognition, WarEffort
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.utils.alphabet import ALPHABET
 from sim.vocab import kinds
 from sim.vocab.calendar import DAYS_IN_YEAR
 from sim.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT, SETTLED, TERRITORY_LOST
+from sim.world.layout import World
 
 BRINGS = {body.key: body.brings for body in EFFECTS if body.brings}
 """For each scripted effect, the event kinds that it emits and that the event's title already covers."""
@@ -59,9 +61,34 @@ def crises_off_land(scenario: Scenario, names: Names) -> dict[int, bool]:
     return {names.event(name): crisis.delimited for name, crisis in crises.items() if not crisis.treaty_territory} | abroad
 
 
+def is_off_map(scenario: Scenario, names: Names, world: World, serial: int) -> bool:
+    """Return whether a crisis is an insurgency in a country that the scenario lacks. Its target's towns only stand in for it."""
+    event = int(world.crises["event"][world.crises["serial"] == serial].max(initial=-1))
+    crisis = scenario.events[names.events[event]].crisis if 0 <= event < len(names.events) else None
+    if crisis is None or crisis.kind != "insurgency":
+        return False
+    return not (crisis.treaty_territory or crisis.aggressor or crisis.country or crisis.places)
+
+
 def counterattacks(scenario: Scenario, names: Names) -> set[int]:
     """Return the indices of the events whose crisis is part of a war that its target began."""
     return {names.event(name) for name, event in scenario.events.items() if event.crisis and event.crisis.self_inflicted}
+
+
+def narrated_wars(scenario: Scenario, names: Names, world: World) -> list[frozenset[int]]:
+    """Return the parties of the wars that go on without a crisis.
+
+    Two states are in such a war if the scenario has a counterattack between them, an event without a crisis has set the
+    `war_effort` of both, and both are still engaged.
+    """
+    crises = (event.crisis for event in scenario.events.values() if event.crisis and event.crisis.self_inflicted)
+    pairs, wars = [{one.target, attacker_of(scenario, one)} for one in crises], []
+    for name, event in scenario.events.items() if pairs else ():
+        effects = [*bodies(event.do)] if event.crisis is None and world.events["fired"][names.event(name)] else []
+        engaged = {one.state for one in effects if isinstance(one, WarEffort)}
+        if engaged in pairs and not any(isinstance(one, War | CrisisEffect) for one in effects):
+            wars.append(frozenset(map(names.state, engaged)))
+    return [parties for parties in wars if world.states["engaged"][[*parties]].all()]
 
 
 def recognitions(scenario: Scenario, names: Names, language: str) -> dict[tuple[int, int], str]:

@@ -18,7 +18,7 @@ from sim.scenario.models.schema import Scenario
 from sim.theatre.losses import theatre_is_pogrom
 from sim.utils.alphabet import ALPHABET
 from sim.utils.messages import Message, translatable
-from sim.utils.translation import translate
+from sim.utils.translation import translate, translate_message
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -198,7 +198,7 @@ def seen_side(world: World, slot: int, side: int, names: Names, language: str) -
     """Return the view of one side."""
     row = world.theatre_sides[slot, side]
     name: str = CROWDS.get(int(world.theatres["aim"][slot]), "") or name_attackers(world, slot, names, language)
-    name = Message("crowds") if call(theatre_is_pogrom, world, slot) else name
+    name = translate_message(Message("crowds") if call(theatre_is_pogrom, world, slot) else name, language)
     if int(row.state) >= 0:
         name = names.text("states", int(row.state), language)
     elif int(row.actor) >= 0:

@@ -3,6 +3,7 @@
 import math
 from typing import NamedTuple
 
+from sim.compiler import call
 from sim.game.cards import meter_causes
 from sim.game.core.goals import Goal
 from sim.game.core.meters import Cause, causes_of, explain_meters
@@ -17,6 +18,8 @@ from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.name_index import Names
 from sim.utils.placeholders import fill_placeholders
 from sim.utils.translation import ENGLISH, format_number, translate, translate_plural
+from sim.vocab import kinds
+from sim.world.crises.appeals import is_before_council
 
 FORECAST_RUNS = BRANCHES
 """The rollouts of the standing forecast that the charts show."""
@@ -60,6 +63,12 @@ class Situation(Subject):
             return meters
         is_at_risk = any(risk.state == self.state for risk in scenario.office_risks.values())
         return {level: meters[level] for level in (("home", "trust") if is_at_risk else ("trust",))}
+
+    def is_appealing(self) -> bool:
+        """Return whether help for a crisis of the seat's own is still to be decided."""
+        world = self.game.space.world
+        is_own = (world.crises["stage"] == kinds.CRISIS_OPEN) & (world.crises["target"] == self.game.names.state(self.state))
+        return any(call(is_before_council, world, serial) for serial in world.crises["serial"][is_own].tolist())
 
     def meter_causes(self, level: str) -> list[tuple[Cause, int]]:
         """Return what a meter is made of, in points that add up to its reading. Trust lists every ally, even with none."""

@@ -47,7 +47,7 @@ MEANINGS = {
     "frozen_line": Message("The fighting stops without a deal."),
     "territory_lost": Message("Territory is ceded to end it."),
     "government_fallen": Message("A new government takes power."),
-    "running": Message("It is still going on in ten years."),
+    "running": Message("The fighting outlasts the forecast."),
     "protest held": Message("The streets empty. Nothing changes."),
     "protest settled": Message("The government gives way, and stays."),
     "power held": Message("The bid for power fails."),

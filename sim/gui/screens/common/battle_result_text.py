@@ -6,7 +6,7 @@ from sim.vocab import theatre as words
 
 STORY_WORDS = {
     "held": "The attack failed.",
-    "settled": "Both sides have signed a settlement. It is over.",
+    "settled": "A settlement has ended this fight.",
     "frozen_line": "The fighting stopped along the front line. No settlement was signed.",
     "territory_lost": "Territory was ceded to end the fighting.",
     "government_fallen": "A new government is in power.",

@@ -62,6 +62,8 @@ def describe_meter(situation: Situation, level: str) -> str:
                 state=names.text("states", names.state(trust.attacker)),
             )
             ruling = translate("The council would first have to rule that it is an armed attack, not a border incident.")
+        if situation.is_appealing():
+            words += " " + translate("This is about a future attack. Your present appeal has its own chance.")
         return f"{words} {ruling}" if trust.upheld is not None else words
     if level == "threat":
         words = translate(

@@ -2,11 +2,13 @@
 
 from sim.game.briefs.records import Brief, Reading, Stand, Tone
 from sim.game.core.bookmarks import HOUR
+from sim.game.core.goals import Goal
 from sim.game.review.calendar_review import AllyRecord, CalendarReview
 from sim.game.review.epilogue import deadliest_war, remembered_deed, troops_arrived
 from sim.game.session import Game
 from sim.game.view.appeals import Appeals
 from sim.game.view.situation import goal_text
+from sim.gui.date_format import format_month
 from sim.gui.i18n import translate
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import scenario_text
@@ -30,12 +32,12 @@ GOAL_ICONS = {"won": "star", "lost": "x", "open": "hourglass"}
 DEEDS: dict[int, tuple[str, str, str, Tone]] = {
     deeds.SENT_TROOPS: (translatable("Sent you troops"), translatable("You sent it troops"), "plane-landing", "good"),
     deeds.BACKED: (translatable("Backed you"), translatable("You backed it"), "check", "good"),
-    deeds.STOOD_ASIDE: (translatable("Stood aside"), translatable("You stood aside"), "minus", "second"),
+    deeds.STOOD_ASIDE: (translatable("Sent no troops"), translatable("You sent no troops"), "minus", "second"),
     deeds.VOTED_AGAINST: (translatable("Voted no"), translatable("You said no"), "x", "danger"),
     deeds.LEFT_EARLY: (translatable("Left early"), translatable("You left early"), "log-out", "danger"),
     deeds.BROKE_PROMISE: (translatable("Broke its word"), translatable("You broke your word"), "x", "danger"),
 }
-"""A deed as an ally's and as the player's, with its icon and tone."""
+"""A deed as an ally's and as the player's, with its icon and tone. `STOOD_ASIDE` includes a yes without a contingent."""
 
 
 def campaign_brief(game: Game, seat: str) -> Brief:
@@ -59,8 +61,16 @@ def campaign_brief(game: Game, seat: str) -> Brief:
         yours = deeds.SENT_TROOPS if state in helped else remembered_deed(game, seat, state)
         if theirs or yours:
             stands[state] = _stand_after(theirs, yours)
-    lines = tuple((GOAL_ICONS[goal.result], goal_text(game.names, goal, goal.title)) for goal in goals[-MOST_GOALS:])
+    lines = tuple((GOAL_ICONS[goal.result], _dated_title(game, goal)) for goal in goals[-MOST_GOALS:])
     return brief._replace(stands=stands, readings=(*readings,), lines=lines)
+
+
+def _dated_title(game: Game, goal: Goal) -> str:
+    """Return a goal's title, with its month if it was judged before the last day and may no longer be true."""
+    title = goal_text(game.names, goal, goal.title)
+    if goal.decided is None or goal.decided.toordinal() >= game.day - 1:
+        return title
+    return f"{title} ({format_month(goal.decided, True)})"
 
 
 def _troops_reading(heading: str, years: dict[str, set[int]]) -> Reading:

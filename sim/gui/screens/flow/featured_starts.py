@@ -22,6 +22,11 @@ CALENDAR = re.compile(rb"^calendar:", re.MULTILINE)
 TUTORIAL = "first-appeal"
 CAMPAIGNS = ("siberia", "preserved-ussr")
 """The alternate worlds that the start screen offers beside the real timeline."""
+CAMPAIGN_SEATS = {
+    "real-timeline": ("six-signatures", "RUS"), "siberia": ("an-ocean-away", "SIB"),
+    "preserved-ussr": ("the-union-that-stayed", "UNI"),
+}  # fmt: skip
+"""The bookmark and the state of each world's campaign. It lasts until the bookmark's `until`, which its own cards fill."""
 SECTIONS = ("title", "summary", "briefing", "bookmarks", "calendar", "endings", "states")
 
 
@@ -111,6 +116,16 @@ def tutorial_start() -> FeaturedStart:
     if start is None:
         raise ValueError(f"{TUTORIAL} has no bookmark for the state of its calendar")
     return start
+
+
+@cache
+def campaign_start(world: str) -> FeaturedStart:
+    """Return the campaign of one of `CAMPAIGN_SEATS`. Raises ScenarioError or ValueError for a damaged file."""
+    (bookmark, state), data = CAMPAIGN_SEATS[world], _read(world, ("title", "summary", "credit", "bookmarks", "states"))
+    mark, flag = data.get("bookmarks", {}).get(bookmark), data.get("states", {}).get(state, {}).get("flag")
+    title = WorldTitle(world, data.get("title", world), data.get("summary"), data.get("credit", ""))
+    svg = svg_of(FlagEntry.model_validate(flag)) if flag else ""
+    return FeaturedStart(title, state, bookmark, BookmarkEntry.model_validate(mark), flag=svg)
 
 
 def war_warning(scenario: Scenario, state: str, first: date, last: date) -> str:

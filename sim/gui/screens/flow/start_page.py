@@ -22,7 +22,7 @@ from sim.gui.place_names import localised_name
 from sim.gui.save_slots import title_of
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.briefing import Briefing
-from sim.gui.screens.flow.featured_starts import FeaturedStart, featured_starts, tutorial_start
+from sim.gui.screens.flow.featured_starts import FeaturedStart, campaign_start, featured_starts, tutorial_start
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.save_dialogs import draw_load, list_saves
 from sim.gui.screens.flow.scenario_loader import WORLD
@@ -35,7 +35,7 @@ from sim.scenario.errors import ScenarioError
 from sim.utils.asset_paths import asset
 from sim.utils.messages import translatable
 
-EDGE, GAP, WORDS = 32.0, 20.0, 284.0
+EDGE, GAP, WORDS = 32.0, 20.0, 324.0
 """The page's margin, the gap between worlds, and the height of a world's card below its map."""
 LARGEST = (1500.0, 860.0)
 
@@ -48,19 +48,21 @@ class World(NamedTuple):
     era: str
     title: str
     premise: str
+    campaign: str
 
 
 WORLDS = (
     World(WORLD, "blue", *translatable((
         "History · 1992 to 2024", "The real timeline", "Six states promise to defend each other, and any one of them can veto.",
+        "Campaign: Russia, 1992 to 1994",
     ))),
     World("siberia", "good", *translatable((
         "Alternate history · 2009 to 2020", "Siberia",
-        "After a nuclear war, the last Soviet state has allies a month away by sea.",
+        "After a nuclear war, the last Soviet state has allies a month away by sea.", "Campaign: Siberia, 2009 to 2013",
     ))),
     World("preserved-ussr", "danger", *translatable((
         "Alternate history · 1991 to 2024", "The preserved Union",
-        "The republics keep their Union. It has a president, an army and no taxes.",
+        "The republics keep their Union. It has a president, an army and no taxes.", "Campaign: the Union, 1991 to 1999",
     ))),
 )  # fmt: skip
 
@@ -73,6 +75,8 @@ class StartPage:
         self.seats: dict[str, str] = {}
         """The id of the featured start that is chosen in each world."""
         self.dialog: Callable[[Ui, App], bool] | None = None
+        self.error = ""
+        """Why a start could not be read."""
 
     @cached_property
     def last(self) -> SaveInfo | None:
@@ -92,8 +96,9 @@ def draw_start_page(ui: Ui, opening: StartPage) -> None:
     try:
         starts = featured_starts()
     except (ScenarioError, ValueError, OSError) as error:  # watching, free play and the saves stay within reach
-        starts = ()
-        ui.text(page.x, page.y + 106.0, str(error).splitlines()[0], 15, c.bad, most=page.w)
+        starts, opening.error = (), str(error)
+    if opening.error:
+        ui.text(page.x, page.y + 106.0, opening.error.splitlines()[0], 15, c.bad, most=page.w)
     for world, box in zip(WORLDS, cards.columns(len(WORLDS), GAP), strict=True):
         _draw_world(ui, opening, world, [start for start in starts if (start.campaign or WORLD) == world.id], box)
     _draw_foot(ui, opening, Box(page.x, page.bottom - 62.0, page.w, 44.0))
@@ -141,7 +146,7 @@ def _draw_world(ui: Ui, opening: StartPage, world: World, starts: list[FeaturedS
     ui.text(line.x, line.y + 18.0, translate(world.title), 30, c.text, "bold", most=line.w)
     premise = translate(world.premise)
     draw_text(ui, line._replace(y=line.y + 62.0), premise, size_within(ui, premise, line.w, 2, 17), c.second)
-    play, watch = Box(line.x, box.bottom - 68.0, line.w, 50.0).columns(2, 10.0)
+    play, watch = Box(line.x, box.bottom - 112.0, line.w, 50.0).columns(2, 10.0)
     if button(
         ui, f"opening.watch.{world.id}", watch, translate("Watch"), "eye", primary=True, default=world.id == WORLD, size=19
     ):
@@ -160,6 +165,12 @@ def _draw_world(ui: Ui, opening: StartPage, world: World, starts: list[FeaturedS
             )
             ui.box(label := scene.inset(10.0)._replace(h=26.0), (*NIGHT, 215), 6)
             ui.middle_text(label, f"{best} · {endings}", 14, c.gold, "medium")
+    below = line._replace(y=play.bottom + 8.0, h=38.0)
+    if button(ui, f"opening.campaign.{world.id}", below, translate(world.campaign), "scroll-text", size=16):
+        try:
+            app.push(Briefing(app, campaign_start(world.id)))
+        except (ScenarioError, ValueError, OSError) as error:
+            opening.error = str(error)
 
 
 def _draw_seats(ui: Ui, opening: StartPage, world: World, starts: list[FeaturedStart], row: Box) -> FeaturedStart:

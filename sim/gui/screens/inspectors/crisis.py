@@ -15,6 +15,7 @@ from sim.gui.screens.voting.vote_count import verdict_title
 from sim.gui.view_state import View
 from sim.orders.order import Order
 from sim.report.names import sentence_case
+from sim.report.script import is_off_map
 from sim.vocab import kinds
 
 APPEAL_WORDS = (
@@ -160,7 +161,8 @@ def forces(ui: Ui, view: View, serial: int, flow: Flow) -> None:
 def lead(ui: Ui, view: View, serial: int, flow: Flow) -> None:
     """If the player's troops are involved, draw a button to take command and open the battle map."""
     seat = str(view.seat)
-    if serial not in fights_of(view.game.space, view.game.names.state(seat)):
+    space, names = view.game.space, view.game.names
+    if serial not in fights_of(space, names.state(seat)) or is_off_map(view.game.scenario, names, space.world, serial):
         return
     is_delegated = view.schedule.is_with_staff(seat, serial) or is_left(view.game, serial, seat)
     label = translate("Take command") if is_delegated else translate("Give orders")

@@ -1,6 +1,6 @@
 """The header of the player's screen: its state, the date, and the few gauges that its answers move."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
@@ -51,6 +51,8 @@ GAUGES = translatable({
 """What each gauge means."""
 TONES = {"security": "good", "office": "gold", "independence": "blue", "threat": "danger", "home": "blue", "trust": "good"}
 COURSE_ICONS = {"appeal": "flame", "visit": "plane", "crisis": "swords"}
+MOST_READINGS = 4
+"""The meters and indicators of a campaign that the header shows together."""
 MOST_GOALS, COURSE = 5, 440.0
 TITLE, CORNER, WIDEST = 300.0, 120.0, 176.0
 """The room of the state's name, that of the buttons, and the most for a gauge."""
@@ -71,6 +73,8 @@ class Gauge(NamedTuple):
     """An arrow with its tone, if it has moved since the last question."""
     causes: Tip | None = None
     """What a meter is made of."""
+    is_low: bool = False
+    """Whether the value calls for a warning."""
 
 
 class Header(NamedTuple):
@@ -90,7 +94,7 @@ def header_of(game: Game, seat: str, shifts: Sequence[Shift] = ()) -> Header:
         levels = seen.calendar.outcomes()._asdict()
         shown = [*levels][seen.calendar.stage != "closed" :]  # security is counted at the end
         gauges = [Gauge(id, translate(OUTCOME_NAMES[id]), f"{levels[id]:.0f}", levels[id]) for id in shown]
-        gauges += [_indicator_gauge(game, own)] if (own := seen.situation.indicators()) and seen.calendar.stage == "open" else []
+        gauges += _indicator_gauges(game, seen.situation.indicators(), 1) if seen.calendar.stage == "open" else []
     elif seat in game.cabinets:
         means, unit = seen.situation.resources(), game.cabinets[seat].cash_unit
         moved = {shift.level: shift for shift in shifts}
@@ -98,6 +102,9 @@ def header_of(game: Game, seat: str, shifts: Sequence[Shift] = ()) -> Header:
             _meter_gauge(id, level, moved.get(id), meter_tip(seen.situation, id))
             for id, level in seen.situation.shown_meters().items()
         ]
+        if seen.situation.is_appealing():  # the appeal shows its own chance, which is another
+            gauges = [one._replace(label=translate("Trust next time")) if one.id == "trust" else one for one in gauges]
+        gauges += _indicator_gauges(game, seen.situation.indicators(), MOST_READINGS - len(gauges))
         gauges.append(Gauge("influence", translate("Influence"), format_points(means.shown_influence, names.language)))
         gauges.append(Gauge("money", translate("Money"), format_money(means.money, unit, names.language)))
         if goals := seen.situation.goals():
@@ -118,14 +125,16 @@ def _meter_gauge(id: str, level: float, shift: Shift | None, causes: Tip) -> Gau
     return gauge._replace(note=f"{shift.block().result}. {shift.cause}", trend=(arrow, shift.block().tone))
 
 
-def _indicator_gauge(game: Game, indicators: Sequence[Indicator]) -> Gauge:
-    """Return the first of a start's own indicators, with all of them in its tooltip."""
-    names, indicator = game.names, indicators[0]
-    lines = (
+def _indicator_gauges(game: Game, indicators: Sequence[Indicator], most: int) -> Iterator[Gauge]:
+    """Yield the first few of a scenario's own indicators, each with all of them in its tooltip."""
+    names = game.names
+    note = "\n".join(
         f"{localise(names, one.entry.label)}: {format_indicator(names, one)}. {localise(names, one.entry.text)}"
         for one in indicators
     )
-    return Gauge("indicator", localise(names, indicator.entry.label), format_indicator(names, indicator), note="\n".join(lines))
+    for index, one in enumerate(indicators[:most]):
+        label = localise(names, one.entry.label)
+        yield Gauge(f"indicator{index or ''}", label, format_indicator(names, one), note=note, is_low=one.is_low)
 
 
 def _goals_gauge(game: Game, goals: Sequence[Goal]) -> Gauge:
@@ -165,6 +174,22 @@ def _draw_course(ui: Ui, course: Sequence[Chapter], day: int, box: Box) -> None:
             ui.text(x, 33.0, chapter.label, 14, tone if index >= present else c.second, align="middle")
 
 
+def _boxes_of(ui: Ui, gauges: Sequence[Gauge], row: Box) -> Iterator[Box]:
+    """Yield the gauges' boxes. Each gets the width of its texts, and an equal share of what is left or lacking."""
+    needs = [
+        ui.text_width(one.label, 14) + ui.text_width("100", 20, "bold") + 4.0
+        if one.level is not None
+        else max(ui.text_width(one.label, 14), ui.text_width(one.value, 18, "bold"), 22.0 * len(one.marks))
+        for one in gauges
+    ]
+    x, gaps = row.x, max(1, len(needs) - 1)
+    gap = min(18.0, max(6.0, (row.w - sum(needs)) / gaps - 1.0))
+    for need in needs:
+        wide = need + (row.w - sum(needs) - gap * gaps) / len(needs)
+        yield row._replace(x=x, w=wide)
+        x += wide + gap
+
+
 def draw_player(ui: Ui, header: Header, day: int, is_focusable: bool = False) -> None:
     """Draw the header, without its buttons. With `is_focusable`, Tab stops at the gauges."""
     draw_header(ui, header.name, format_day(day), TITLE - 50.0, header.flag)
@@ -173,12 +198,12 @@ def draw_player(ui: Ui, header: Header, day: int, is_focusable: bool = False) ->
     row = Box(ui.screen.w - EDGE - CORNER - wide, 8.0, wide, 40.0)
     if header.course:
         _draw_course(ui, header.course, day, Box(EDGE + TITLE - 70.0, 0.0, COURSE, 56.0))
-    for gauge, box in zip(header.gauges, row.columns(len(header.gauges), 18.0) if header.gauges else (), strict=True):
+    for gauge, box in zip(header.gauges, _boxes_of(ui, header.gauges, row), strict=True):
         for index, (icon, tone) in enumerate(gauge.marks):
             ui.icon(icon, box.x + 22.0 * index, box.y + 19.0, 18, getattr(c, tone))
         if gauge.level is None:
             ui.text(box.x, box.y - 2.0, gauge.label, 14, c.second, most=box.w)
-            ui.text(box.x, box.y + 16.0, gauge.value, 18, c.text, "bold", most=box.w)
+            ui.text(box.x, box.y + 16.0, gauge.value, 18, c.bad if gauge.is_low else c.text, "bold", most=box.w)
         else:
             room = box.w - ui.text(box.right, box.y - 1.0, gauge.value, 20, c.text, "bold", "right") - 4.0
             ui.text(box.x, box.y + 4.0, gauge.label, ui.fitting(gauge.label, 15, room, least=14), c.second, most=room)
