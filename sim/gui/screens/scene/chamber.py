@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date
+from functools import cached_property
 
 from sim.compiler import call
 from sim.game.briefs.records import Stand
@@ -26,7 +27,8 @@ from sim.gui.screens.scene.stage import MapView, Seat, Spot
 from sim.presentation.flags import flag_code
 from sim.report.invented_names import Name, spell
 from sim.report.names import sentence_case
-from sim.report.wars.fronts import open_wars
+from sim.report.script import narrated_wars
+from sim.report.wars.fronts import Wars, open_wars
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.vocab import kinds
@@ -176,10 +178,16 @@ class Chamber:
         capitals = [self.capital_of(state) for state in self.members or range(len(self.names.states))]
         return self.map_of(capitals, palette, enemy=enemy)
 
+    @cached_property
+    def wars(self) -> Wars:
+        """The wars that are being fought. Those that the scenario only narrates have negative keys."""
+        narrated = narrated_wars(self.scenario, self.names, self.space.world)
+        return open_wars(self.space.world) | dict(enumerate(narrated, -len(narrated)))
+
     def _enemies(self, target: int, attacker: int) -> set[int]:
         """Return the states at war with a player and the attacker in a crisis; its target instead, if a player attacks."""
         played = {state for state, is_played in enumerate(self.space.world.states["played"]) if is_played}
-        at_war = (state for parties in open_wars(self.space.world).values() if parties & played for state in parties)
+        at_war = (state for parties in self.wars.values() if parties & played for state in parties)
         return {*at_war, target if attacker in played else attacker} - played - {-1}
 
     def map_of(self, subject: Iterable[Place], palette: str, target: int = -1, enemy: int = -1) -> MapView:

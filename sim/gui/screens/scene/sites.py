@@ -11,6 +11,7 @@ from sim.gui.map.adapter import with_places
 from sim.gui.map.marker_data import Place
 from sim.gui.map.projections import degrees_apart
 from sim.gui.place_names import localised_name
+from sim.report.script import is_off_map
 from sim.report.theatres import PlaceSeen, dated_place_names, place_names, seen_theatre
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.name_index import Names
@@ -35,7 +36,7 @@ class Site(NamedTuple):
 def site_of(scenario: Scenario, names: Names, world: World, crisis: int) -> Site | None:
     """Return the site of the crisis with this serial, or None if it has no fight today."""
     slots, rows = np.flatnonzero(world.theatres["crisis"] == crisis), world.crises[world.crises["serial"] == crisis]
-    if not len(slots) or not len(rows):
+    if not len(slots) or not len(rows) or is_off_map(scenario, names, world, crisis):
         return None
     day = date.fromordinal(int(world.now["day"][0]))
     state = names.states[int(rows["target"][0])]

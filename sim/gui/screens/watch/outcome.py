@@ -13,7 +13,7 @@ from sim.report.appeals import MANY, format_delay
 from sim.report.names import sentence_case
 from sim.report.script import crises_off_land, outcome_to_tell
 from sim.report.sentences import EventContext
-from sim.report.wars.fronts import front_words, open_wars
+from sim.report.wars.fronts import front_words
 from sim.vocab import deeds, kinds
 from sim.vocab.theatre import HELD_OUT, SETTLED
 
@@ -29,7 +29,7 @@ def outcome_title(scene: CrisisScene, later: Chamber) -> str:
     row = outcome_to_tell(episode.opening, episode.ending, is_open_land)
     row.value = 0.0  # the deaths stand on the map
     context = EventContext(episode.ending, later.names, language=chosen["language"])
-    return sentence_case(front_words(open_wars(later.space.world), context)) or scene.sentence(row)
+    return sentence_case(front_words(later.wars, context)) or scene.sentence(row)
 
 
 def outcome_beat(scene: CrisisScene) -> Beat:
@@ -60,7 +60,7 @@ def _is_repelled(scene: CrisisScene, later: Chamber) -> bool:
     """Return whether an outsider's attack has failed and left no war. Its land in red would then read as a conquest."""
     world, parties = later.space.world, {scene.episode.target, scene.enemy}
     is_outsider = scene.enemy >= 0 and scene.enemy not in later.members and not world.states["played"][scene.enemy]
-    return is_outsider and scene.episode.outcome == HELD_OUT and parties not in open_wars(world).values()
+    return is_outsider and scene.episode.outcome == HELD_OUT and parties not in later.wars.values()
 
 
 def _after_refusal(scene: CrisisScene) -> str:
