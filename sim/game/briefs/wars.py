@@ -12,6 +12,7 @@ from sim.game.view.fights import Fights
 from sim.game.view.wars import HEADINGS, WarForecast, Wars
 from sim.orders.troop_orders import theatre_of
 from sim.report.names import sentence_case
+from sim.report.script import is_off_map
 from sim.utils.messages import Message, join_messages, translatable
 from sim.utils.translation import translate, translate_message
 from sim.vocab import kinds
@@ -41,7 +42,7 @@ def _situation(wars: Wars, crisis: int, kicker: str, ask: str, captions: Mapping
     """Return a brief with the two sides of a crisis's fight, if it has one."""
     game, language = wars.game, wars.game.names.language
     brief = Brief(kicker, wording.crisis_title(game.space, game.names, crisis), "", ask, captions, crisis=crisis)
-    if theatre_of(game.space, crisis) < 0:
+    if theatre_of(game.space, crisis) < 0 or is_off_map(game.scenario, game.names, game.space.world, crisis):
         return brief
     field = Fights(game, wars.seat).battlefield(crisis)
     own, enemy = round(field.strengths[0], -1), float(f"{field.strengths[1]:.2g}")

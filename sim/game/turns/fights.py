@@ -7,6 +7,7 @@ from sim.game.battles.battle import MATTERS, Battle, fights_of, is_left, next_tu
 from sim.game.session import Game
 from sim.game.turns.questions import FIGHT, Turn
 from sim.orders.order import Order
+from sim.report.script import is_off_map
 from sim.report.standoffs import read_standoff
 from sim.vocab import kinds
 from sim.vocab import theatre as words
@@ -38,7 +39,8 @@ class Fights:
             return
         for seat in seats:
             for serial in game.cached((fights_of, seat), partial(fights_of, game.space, game.names.state(seat))):
-                yield Turn(seat, FIGHT, serial)
+                if not is_off_map(game.scenario, game.names, game.space.world, serial):
+                    yield Turn(seat, FIGHT, serial)
 
     def next_day(self, seats: tuple[str, ...]) -> int:
         """Return the day of the next turn in any fight of some seats, or `NEVER`."""

@@ -12,7 +12,7 @@ from sim.game.session import AN_ANSWER, AT_THE_DAY, Game
 from sim.game.turns.fights import Fights
 from sim.game.turns.positions import answer_by_position
 from sim.game.turns.questions import CARD, DECISION, FIGHT, HAND, KINDS, TERMS, VOTE, WAR_KINDS, Turn
-from sim.game.turns.votes import is_grave, is_worth_asking
+from sim.game.turns.votes import is_grave, is_routine_offer, is_worth_asking
 from sim.game.turns.wars import awaits_contingents, awaits_vote, due_question, renew_offer
 from sim.game.view.appeals import is_position
 from sim.game.view.calendar import DECISIONS, Calendar
@@ -132,6 +132,8 @@ class Schedule:
         seat, deal = str(decision.state), self.game.deal(decision.subject) if decision.kind != VOTE else None
         if deal is not None and deal.get not in ("yes", "no"):
             return True
+        if deal is not None and is_routine_offer(self.game, seat, decision.subject):
+            return False
         if deal is not None and not any(self._is_open_vote(one, deal.subject) for one in self.game.waiting(seat)):
             return False
         key = self._key(Turn(seat, VOTE, decision.subject if deal is None else deal.subject))
