@@ -48,8 +48,6 @@ HEADLINE_WORDS, ASIDE_WORDS = 20, 26
 """The room beside a card for the scenario's events, or else for a result."""
 LINE_WORDS = 10
 """The room beside any question for a single line of news."""
-RECENT = 31
-"""Days for which the outcome of a crisis can still carry today's meters."""
 PATIENCE = 7
 """Days after which a crisis is shown without waiting for a late appeal."""
 
@@ -211,7 +209,7 @@ class Narration:
             else:
                 beats.append(bridge)
         is_current = bool(beats) and beats[-1].name == NEWS and beats[-1].day == game.day
-        if notable and beats and beats[-1].name in (NEWS, BRIDGE, OUTCOME) and beats[-1].day >= game.day - RECENT:
+        if notable and beats and beats[-1].name in (NEWS, BRIDGE, OUTCOME) and beats[-1].day >= game.day - 1:
             beats[-1], is_current = _with_shifts(beats[-1], notable), True
         elif notable:
             aside = (shifts_block(notable),)
@@ -260,9 +258,11 @@ class Narration:
     def _crisis_beats(self, answer: str, palette: str) -> list[Beat]:
         """Return the beats of the votes and crises since the last call."""
         story = self.story = self.story.today()
-        beats = []
+        beats, tabled = [], story.events[story.events["kind"] == kinds.E_PROPOSAL_OPENED]
+        own = {row["subject"] for seat in self._meters for row in tabled[tabled["who"] == story.names.state(seat)]}
         for vote in story.rulings[self._rulings :]:
-            if vote.ruling.serial in self._motions and has_stands(vote):
+            is_own = vote.ruling.crisis <= 0 and vote.ruling.serial in own
+            if (is_own or vote.ruling.serial in self._motions) and has_stands(vote):
                 beat = self._with_reasons(roll_call_of(story, vote, palette), int(vote.ruling.target))
                 beats.append(self._with_answer(beat, answer, -1, int(vote.ruling.serial)))
         for episode in story.episodes:
