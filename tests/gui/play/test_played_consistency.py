@@ -43,6 +43,9 @@ def test_no_screen_contradicts_the_run_or_the_player(start):
         pages = [page for _, shown in rounds if shown.prompt for page in shown.prompt.pages]
         texts = [effect.text for page in pages for tile in page.tiles for effect in tile.caption.effects]
         assert texts and not [*filter(BOOKKEEPING.search, [*texts, *(page.stage.card.text for page in pages)])], seed
+        for shown in (shown for _, shown in rounds if shown.prompt and start in LONG):
+            days = [beat.day for beat in shown.beats if any("→" in block.result for block in beat.stage.aftermath)]
+            assert all(day >= shown.prompt.question.day.toordinal() - 1 for day in days), "a beat shows later meters"
         for answer, shown in rounds if start in SHORT else ():
             votes = [beat for beat in shown.beats if beat.name == ROLL_CALL]
             if answer in BALLOTS:

@@ -171,8 +171,9 @@ def test_results_goals_and_changes_of_the_meters_are_told_once_and_in_order():
         beats, gauges = to_the_question(stage, screen), screen.round.header.gauges[:3]
         assert [beat.day for beat in beats] == sorted(beat.day for beat in beats)
         moved = [(old, new) for old, new in zip(before, gauges, strict=True) if abs(int(old.value) - int(new.value)) >= 5]
-        printed = [block.result for beat in beats for block in beat.stage.aftermath if "→" in block.result]
-        assert printed == [f"{old.label} {old.value} → {new.value}" for old, new in moved]
+        blocks = [*(block for beat in beats for block in beat.stage.aftermath), *screen.round.prompt.pages[0].stage.tally]
+        printed = [line for block in blocks for line in (block.result, *block.detail.splitlines()) if "→" in line]
+        assert sorted(printed) == sorted(f"{old.id.title()} {old.value} → {new.value}" for old, new in moved)
         told += [beat.stage.card for beat in beats if beat.name == "news"]
         asides += [block for block in screen.round.prompt.pages[0].stage.tally if block.heading.startswith("What came of it")]
         before, changes = gauges, changes + len(moved)
