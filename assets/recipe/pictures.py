@@ -31,7 +31,7 @@ BATCH, PAGE_WIDTH = "batch", 1100
 PICTURES = {
     "opening": screenshot.ScreenshotRequest("real-timeline", 3, panel="featured"),
     "month": screenshot.ScreenshotRequest("real-timeline", 3, panel="table:six-signatures"),
-    "operations": screenshot.ScreenshotRequest("real-timeline", 2, "2022-01-07", panel="operations:bloody-january"),
+    "operations": screenshot.ScreenshotRequest("armenia-2021", 1, "2022-09-17", panel="operations:one-brigade"),
     "tutorial": screenshot.ScreenshotRequest("first-appeal", panel="tutorial:1"),
     "verdict": screenshot.ScreenshotRequest("armenia-2021", panel="verdict"),
 }

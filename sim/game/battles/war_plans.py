@@ -4,13 +4,12 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import Literal, NamedTuple
 
-import numpy as np
-
 from sim.compiler import call
 from sim.game.battles.battle import battle_of
 from sim.game.battles.fight_day import read_fight
 from sim.game.battles.plan_outlook import PlanOutlook
 from sim.game.battles.turning_points import TurningPoint, is_offered_terms
+from sim.game.core.command_prices import CommandPrice, price_of_commands
 from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER, given
 from sim.game.session import Game
 from sim.orders.edits import Refusal
@@ -40,15 +39,6 @@ class Plan(NamedTuple):
     def id(self) -> str:
         """Its move id."""
         return f"plan:{self.kind}" if self.unit < 0 else f"unit:{self.unit}:{self.place}"
-
-
-class Price(NamedTuple):
-    """What a plan costs at once, in points."""
-
-    office: float
-    influence: float
-    will: float
-    readiness: float
 
 
 class WarPlans:
@@ -109,15 +99,10 @@ class WarPlans:
             self._outlooks[plan] = PlanOutlook(seen, self.fight, lost, horizon)
         return self._outlooks[plan]
 
-    def price(self, plan: Plan) -> Price:
-        """Return what a plan costs, by obeying it in a copy of the world."""
-        battle, readings = self.battle, []
-        for orders in ((), plan.orders):
-            world = battle.with_orders(orders).world
-            call(obey, world, battle.setting)
-            state, will = world.states[battle.place], world.theatre_sides["will"][battle.slot, battle.side]
-            readings.append((world.outcomes["office"][battle.place], state["influence"], 100 * will, 100 * state["readiness"]))
-        return Price(*np.subtract(*readings).tolist())
+    def price(self, plan: Plan) -> CommandPrice:
+        """Return what a plan costs at once, beside influence."""
+        battle = self.battle
+        return price_of_commands(battle.space, battle.setting, battle.names, plan.orders, battle.side)
 
     def marches(self, plan: Plan) -> list[tuple[int, int, int]]:
         """Return the row, goal and task of each of the seat's own forces under a plan."""

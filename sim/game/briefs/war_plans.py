@@ -74,10 +74,10 @@ EDGES = translatable(
     ("Worse chances at {place}", "Better chances at {place}", "A worse end is likelier", "A better end is likelier")
 )
 PRICES = translatable((
-    "Office \N{MINUS SIGN}{n:.0f}", "Influence \N{MINUS SIGN}{n:.0f}", "Will \N{MINUS SIGN}{n:.0f}",
-    "Readiness \N{MINUS SIGN}{n:.0f}",
+    "Office \N{MINUS SIGN}{n:.0f}", "Will \N{MINUS SIGN}{n:.0f}", "Readiness \N{MINUS SIGN}{n:.0f}",
+    "Reputation \N{MINUS SIGN}{n:.0f}", "Influence \N{MINUS SIGN}{n:.0f}",
 ))  # fmt: skip
-"""The words for the fields of a `Price`."""
+"""The words for the fields of a `CommandPrice`, and for influence."""
 NEARER = 0.25
 """By how much more the answers must differ in another place's chances, for it to be named instead of the main battle's."""
 
@@ -227,7 +227,8 @@ class PlanWords:
         return edge if abs(gains[place]) >= NOTICED else None
 
     def _price(self, plan: Plan) -> str:
-        points = zip(PRICES, self.war.price(plan), strict=True)
+        counted = tuple(order for order in plan.orders if words.COMMANDS.index(order.option) < words.LEAD)
+        points = zip(PRICES, (*self.war.price(plan), self.war.battle.price(counted)), strict=True)
         prices = [translate(template, self.language, n=n) for template, n in points if n >= 0.5]
         if plan.kind == "offer":
             prices.append(translate("If refused, will \N{MINUS SIGN}{n:.0f}", self.language, n=100 * REFUSED_OFFER))

@@ -17,6 +17,7 @@ from sim.game.view.calendar import Calendar
 from sim.game.view.wars import Wars
 from sim.orders.order import Order
 from sim.orders.troop_orders import commands_of, side_of, theatre_of
+from sim.report.script import is_off_map
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 
 
@@ -39,7 +40,7 @@ class WarDecisions:
         game, serial = self.game, int(turn.subject)
         if own_commands(game, serial, turn.seat):
             return not is_left(game, serial, turn.seat)
-        if self._days_in(self.left, turn):
+        if self._days_in(self.left, turn) or is_off_map(game.scenario, game.names, game.space.world, serial):
             return False
         slot = theatre_of(game.space, serial)
         theatre, is_party = game.space.world.theatres[slot], side_of(game.space, slot, game.names.state(turn.seat)) >= 0
@@ -53,6 +54,8 @@ class WarDecisions:
         """Return whether a seat can be asked today: it leads a side of the fight, or troops of its own have arrived."""
         game, serial, state = self.game, int(turn.subject), self.game.names.state(turn.seat)
         if game.is_past or game.is_over or serial not in fights_of(game.space, state):
+            return False
+        if is_off_map(game.scenario, game.names, game.space.world, serial):
             return False
         slot = theatre_of(game.space, serial)
         present = {one.row for one in read_fight(game.space.world, slot, serial).forces if one.owner == state}
