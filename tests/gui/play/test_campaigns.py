@@ -7,9 +7,10 @@ from gui.scene import assert_readable, blank_maps, seated, to_the_question  # no
 from gui.stage import Stage
 
 from sim.game.cards.dealing import GAP_SELDOM, is_too_recent
-from sim.game.turns.questions import DECISION, PASS, STAFF_KINDS, VOTE
+from sim.game.turns.questions import DECISION, PASS, VOTE, WINDOW_KINDS
 from sim.game.turns.table import Table
 from sim.game.turns.votes import is_grave, is_routine_offer
+from sim.game.view.fights import Fights
 from sim.gui.screens.flow.ending_briefs import campaign_brief
 from sim.gui.screens.flow.featured_starts import CAMPAIGN_SEATS, start_in
 from sim.gui.screens.flow.main_menu import OpeningScreen
@@ -99,10 +100,11 @@ def test_a_what_if_is_not_played_without_its_war(tmp_path):
 @pytest.mark.parametrize("is_at_home", [True, False])
 def test_an_insurgency_abroad_is_not_fought_in_the_players_towns(tmp_path, is_at_home):
     crisis = f"kind: insurgency, aim: land, target: RUS, intensity: 0.6, treaty_territory: {str(is_at_home).lower()}"
-    table, briefs = what_if(tmp_path, crisis, "RUS", ask=STAFF_KINDS, language="ru"), []
-    table.play_out(lambda _: briefs.extend(table.question.briefs) or PASS)
-    assert any(brief.front for brief in briefs) == is_at_home
-    assert "Rebels" not in [reading.heading for brief in briefs for reading in brief.readings]
+    table, played = what_if(tmp_path, crisis, "RUS", ask=WINDOW_KINDS, language="ru"), []
+    for fight in table.schedule.fights.of_players(("RUS",)) if table.question else ():
+        played += [table.schedule.wars.is_played(fight), table.schedule.wars.takes_orders(fight)]
+        assert not Fights(table.game, "RUS").battlefield(fight.subject).theatre.sides[1].name.isascii()
+    assert played == [is_at_home] * 2
 
 
 def test_trust_is_told_apart_from_an_open_appeal_and_an_earlier_goal_has_its_date():

@@ -11,7 +11,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.theme import Colour
 from sim.gui.map.marker_data import Place
 from sim.gui.map.marker_layout import separate_markers
-from sim.gui.map.render import Picture
+from sim.gui.map.render import NOWHERE, Picture
 from sim.gui.screens.scene.war_records import Geography
 
 SHORTEST_ROAD, CLEARANCE = 30.0, 17.0
@@ -81,11 +81,12 @@ class Roads:
 
 
 def land_at_stake(picture: Picture, roads: Roads, density: float) -> np.ndarray:
-    """Return whether each pixel of a map, by row and column, belongs to whoever holds the towns that are fought over."""
-    holders, limits = np.array([*picture.ground.holders, "~"]), np.array(picture.pieces.shape) - 1
-    under = {holders[picture.pieces[tuple(np.clip(at * density, 0, limits).astype(int))]] for at in roads.towns.values()}
-    country = roads.geography.country
-    return np.isin(holders, [country] if country in under else [*under - {"~"}])[picture.pieces.T]
+    """Return whether each pixel of a map, by row and column, has the holder and the owner of the towns that are fought over."""
+    claims, limits = [*zip(picture.ground.holders, picture.ground.owners, strict=True)], np.array(picture.pieces.shape) - 1
+    pieces = (picture.pieces[tuple(np.clip(at * density, 0, limits).astype(int))] for at in roads.towns.values())
+    under = {claims[piece] for piece in pieces if piece != NOWHERE}
+    own = {claim for claim in under if claim[0] == roads.geography.country}  # a coarse border may put a town on its wrong side
+    return np.array([*(claim in (own or under) for claim in claims), False])[picture.pieces.T]
 
 
 @lru_cache(8)
