@@ -8,7 +8,7 @@ from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.chronicle import schedule_wakeup
 from sim.world.journeys import arrival_without_airhead
-from sim.world.row_types import SettingRows, WorldRows
+from sim.world.row_types import FormationRow, SettingRows, WorldRows
 from sim.world.troops import side_helped
 
 
@@ -44,6 +44,12 @@ def is_cut_off(world: WorldRows, theatre: int) -> bool:
         if place.worth > 0.0 and place.status > words.LOST and has_own_airport(world, theatre, index):
             return False
     return True
+
+
+@rule
+def is_stranded(world: WorldRows, theatre: int, guest: FormationRow) -> bool:
+    """Return True for allies with neither an airhead nor a road. Their arrival is put off every day, so nobody waits for it."""
+    return guest.arrives > world.now[0].day and guest.by_road >= NEVER and is_cut_off(world, theatre)
 
 
 @rule

@@ -7,6 +7,7 @@ troops come, it ends as the fight would have ended.
 from sim.compiler import rarely_called, rule
 from sim.theatre.axes import has_lost_capital
 from sim.theatre.commitment import engaged_by, is_being_raised
+from sim.theatre.entry_points import is_stranded
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -33,7 +34,8 @@ def first_relief(world: WorldRows, theatre: int) -> int:
         for index in range(words.FIRST[2], words.FIRST[3]):
             guest = world.formations[theatre, index]
             if guest.guest == 1 and guest.men > 0.0 and guest.may_assault == 1 and guest.side == words.HOLDER:
-                day, men = min(day, guest.arrives), men + guest.men + guest.lost
+                if not is_stranded(world, theatre, guest):
+                    day, men = min(day, guest.arrives), men + guest.men + guest.lost
     return day if engaged_by(men, contest.need) >= contest.margin else NEVER
 
 
@@ -55,7 +57,8 @@ def holds_out_for_more(world: WorldRows, theatre: int) -> bool:
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         if guest.men > 0.0 and guest.guest == 1 and guest.may_assault == 1 and world.now[0].day < guest.complete < NEVER:
-            return True
+            if not is_stranded(world, theatre, guest):
+                return True
     return False
 
 

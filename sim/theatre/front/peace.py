@@ -2,6 +2,7 @@
 
 from sim.compiler import rule
 from sim.theatre.axes import fallen_places, has_lost_capital, is_engaged, main_line
+from sim.theatre.entry_points import is_stranded
 from sim.theatre.front.combat import cover_against, share_at_front
 from sim.theatre.front.plans import strength_by
 from sim.theatre.front.staff import CONFIDENT, has_halted
@@ -33,6 +34,7 @@ def is_reinforcing(world: WorldRows, theatre: int) -> bool:
         guest = world.formations[theatre, index]
         if guest.men > 0.0 and guest.guest == 1 and guest.may_assault == 1 and guest.side == words.HOLDER:
             is_landing = world.now[0].day <= guest.complete < NEVER or guest.en_route > 0.0
+            is_landing = is_landing and not is_stranded(world, theatre, guest)
             is_sent_up = guest.ordered == 0 and guest.task == words.GUARD and guest.arrives <= world.now[0].day
             if is_landing or (is_sent_up and not is_engaged(guest, world.theatre_places[theatre, guest.stood])):
                 return is_relieved(world, theatre)

@@ -121,5 +121,5 @@ def test_ukraine_stays_an_enemy_while_the_narrated_war_goes_on():
     while stage.app.top is screen:
         screen.answer(PASS)
         beats += to_the_question(stage, screen)
-    assert [("UKR", ENEMY) in beat.stage.map.ground.looks for beat in (beats[0], beats[-1])] == [False, True]
+    assert [beat.stage.map.ground.look("UKR").key == ENEMY.key for beat in (beats[0], beats[-1])] == [False, True]
     stage.app.close()
