@@ -6,7 +6,7 @@ calendar:
   office: 64
   independence: 74
   rival: {name: "Baku", state: AZE}
-  brigade: {unit: armenian-brigade, share: 0.6, wear: 0.3}
+  brigade: {unit: armenian-brigade, share: 0.4, wear: 0.3}
   crisis:
     event: armenia_sept_2022
     title: "Baku attacks in September 2022"
@@ -14,7 +14,7 @@ calendar:
     supposed: "If Baku attacked today"
     ruling: "call it aggression"
     measure: force
-    until: 2022-10-07
+    until: 2022-10-06
   acts:
     - appeal:
         event: kyrgyz_tajik_2021

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The four crises. Dates and parties follow the record, except for the Afghan incursion; all sizes are assumptions.
-# Each place has more cover than the one before it, so that more defenders stop an attack sooner.
+# In the allies' crises each place has more cover than the one before it, so that more defenders stop an attack sooner.
 # Each ally's case is just clear enough that its council agrees about four times in five, unless Armenia says no.
 
 events:
@@ -49,9 +49,9 @@ events:
       holders: 1400
       loyalty: 0.9
       places:
-        panj: {kind: crossing, name: Panj, at: [69.1, 37.3], worth: 0.3, cover: 1.0, status: held}
-        ishkoshim: {kind: villages, name: Ishkoshim, at: [71.6, 36.8], worth: 0.3, cover: 1.5, status: held, behind: panj}
-        khorugh: {kind: town, name: Khorugh, at: [71.6, 37.5], worth: 0.4, cover: 2.2, status: held, behind: ishkoshim}
+        ishkoshim: {kind: crossing, name: Ishkoshim, at: [71.6, 36.8], worth: 0.3, cover: 1.0, status: held}
+        khorugh: {kind: town, name: Khorugh, at: [71.6, 37.5], worth: 0.4, cover: 1.5, status: held, behind: ishkoshim, km: 105}
+        rushon: {kind: town, name: Rushon, at: [71.56, 37.95], worth: 0.3, cover: 2.2, status: held, behind: khorugh, km: 65}
     source: "invented: on record the Taliban reached the border, and nobody attacked"
 
   kazakhstan_2022:
@@ -90,18 +90,24 @@ events:
       clarity: 0.6
       delimited: false
       enough: 1.0
-      men: 4900
-      troops: regulars
-      cause: 0.55  # allied troops can break it, unless offers of terms encourage it
-      holders: 2650
+      men: 5600
+      troops: conscripts
+      cause: 0.7
+      holders: 2000
       loyalty: 0.7  # refused offers can break an army that is losing
-      places:
-        sotk: {kind: villages, name: Sotk, at: [45.9, 40.2], worth: 0.2, cover: 1.0, status: held}
-        jermuk: {kind: town, name: Jermuk, at: [45.7, 39.8], worth: 0.2, cover: 1.3, status: held, behind: sotk}
-        goris: {kind: town, name: Goris, at: [46.3, 39.5], worth: 0.2, cover: 1.7, status: held, behind: jermuk}
-        kapan: {kind: town, name: Kapan, at: [46.4, 39.2], worth: 0.2, cover: 2.2, status: held, behind: goris}
-        meghri: {kind: town, name: Meghri, at: [46.2, 38.9], worth: 0.2, cover: 3.0, status: held, behind: kapan}
-    source: "real-timeline's attack of September 2022, enlarged to an attempt on the corridor"
+      places:  # no depth: the province is two towns deep, and the larger ones stand at the border
+        goris: {kind: town, name: Goris, at: [46.34, 39.51], worth: 0.38, cover: 1.8, km: 15}
+        sisian: {kind: town, name: Sisian, at: [46.03, 39.52], worth: 0.22, cover: 2.5, behind: goris, km: 36}
+        kapan: {kind: town, name: Kapan, at: [46.41, 39.21], worth: 0.28, cover: 2.0, km: 8}
+        kajaran: {kind: town, name: Kajaran, at: [46.15, 39.15], worth: 0.12, cover: 3.0, behind: kapan, km: 26}
+    source: "real-timeline's attack of September 2022, enlarged to an attempt to cut off the south"
+  prague_ceasefire:
+    title: "Mediators stop the war in Armenia"
+    narrative: "mediators stopped the war in Armenia"
+    at: 2022-10-06
+    if: "crisis_open(armenia_sept_2022)"
+    do: [{end_crisis: {of: armenia_sept_2022}}]
+    source: "invented, on the day of the Prague meeting; on record the fighting stopped after two days"
   moscow_needs_friends:
     title: "Short of friends, Moscow thinks twice about losing Armenia"
     narrative: "Moscow, short of friends, began to think twice about losing Armenia"

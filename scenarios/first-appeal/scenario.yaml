@@ -70,7 +70,7 @@ calendar:
     supposed: "If Baku attacked today"
     ruling: "call it aggression"
     measure: force
-    until: 2022-10-07
+    until: 2022-10-06
   acts:
     - appeal:
         event: kazakhstan_2022

@@ -6,7 +6,7 @@ calendar:
   office: 68
   independence: 76
   rival: {name: "The West"}
-  brigade: {unit: russian-brigade, share: 0.6, wear: 0.3}
+  brigade: {unit: russian-brigade, share: 0.4, wear: 0.3}
   crisis:
     event: valuyki_2022
     title: "Kyiv strikes back in November 2022"

@@ -27,7 +27,7 @@ include: [war.yaml, calendar.yaml]
 
 parameters:
   calendar_resolve: 45
-  calendar_call_up: 21  # about what reserves gain in this fight
+  calendar_call_up: 72  # a second mobilisation in two months; about what reserves gain in this fight
   calendar_safe: 80
   calendar_defeat: 0.9  # a ruler who began the war answers for a defeat at home
 

@@ -70,15 +70,22 @@ events:
       delimited: false
       self_inflicted: true
       enough: 1.0
-      men: 3000
-      troops: regulars
-      cause: 0.55  # allied troops can break it, unless offers of terms encourage it
+      men: 5200
+      troops: conscripts
+      cause: 0.75
       holders: 1400
       loyalty: 0.75  # refused offers can break an army that is losing
-      places:
-        posts: {kind: villages, name: Border posts, at: [38.1, 50.0], worth: 0.2, cover: 1.0, status: held}
-        urazovo: {kind: villages, name: Urazovo, at: [38.05, 50.08], worth: 0.2, cover: 1.3, status: held, behind: posts}
-        oskol: {kind: bridge, name: The Oskol bridge, at: [38.07, 50.15], worth: 0.2, cover: 1.7, status: held, behind: urazovo}
-        junction: {kind: town, name: The junction, at: [38.1, 50.19], worth: 0.2, cover: 2.2, status: held, behind: oskol}
-        valuyki: {kind: town, name: Valuyki, at: [38.11, 50.21], worth: 0.2, cover: 3.0, status: held, behind: junction}
+      places:  # one junction: the roads fork at Valuyki, so its fall doubles the front
+        urazovo: {kind: town, name: Urazovo, at: [38.05, 50.08], worth: 0.15, cover: 1.2, km: 12}
+        valuyki: {kind: town, name: Valuyki, at: [38.10, 50.21], worth: 0.4, cover: 1.4, behind: urazovo}
+        volokonovka: {kind: town, name: Volokonovka, at: [37.86, 50.48], worth: 0.15, cover: 1.6, behind: valuyki}
+        novy-oskol: {kind: town, name: Novy Oskol, at: [37.87, 50.76], worth: 0.2, cover: 2.5, behind: volokonovka}
+        veydelevka: {kind: town, name: Veydelevka, at: [38.45, 50.15], worth: 0.1, cover: 1.3, behind: valuyki}
     source: "invented, after the Kharkiv offensive of September 2022 and the Kursk incursion of 2024; the sizes are assumptions"
+  valuyki_mud:
+    title: "Mud ends the fighting around Valuyki"
+    narrative: "mud ended the fighting around Valuyki"
+    at: 2022-12-02
+    if: "crisis_open(valuyki_2022)"
+    do: [{end_crisis: {of: valuyki_2022}}]
+    source: "invented"

@@ -8,7 +8,7 @@ calendar:
   rival: {name: "The Confederation", state: BRA}
   brigade:
     unit: brigade-1
-    share: 0.3
+    share: 0.15
     wear: 0.3
     leaves: [{set: {supply: tour-stores, to: 1}}]
     returns: [{set: {supply: tour-stores, to: 0}}]
@@ -19,7 +19,7 @@ calendar:
     supposed: "If China attacked today"
     ruling: "send the rapid reaction force"
     measure: force
-    until: 2013-10-25
+    until: 2013-11-15
   acts:
     - appeal:
         event: border-rebels

@@ -4,28 +4,35 @@
 
 templates:
   release: {on: {measure: force}}
-  upriver: {on: {measure: force}}
 
 events:
-  songhua-2013:  # each place has more cover than the one before it, so that more defenders stop the attack sooner
+  songhua-2013:
     crisis:
       enough: 1.0
-      men: 6000
-      troops: regulars  # against militia, holding fire would do as much as the allies
-      cause: 0.6
+      men: 18000
+      troops: militia
+      cause: 0.9
       holders: 3000
       loyalty: 0.7  # refused offers of terms can break an army that is losing
-      places:
-        songhua: {worth: 0.25, cover: 1.0}
-        anda: {worth: 0.25, cover: 1.5, behind: songhua}
-        daqing: {worth: 0.25, cover: 2.2, behind: anda}
-        qiqihar: {worth: 0.25, cover: 3.0, behind: daqing}
+      places:  # depth to give: the railway from Harbin crosses empty country, and marshes guard the oil at its far end
+        songhua: {at: [126.55, 45.85], worth: 0.04, cover: 1.8, km: 10}
+        anda: {worth: 0.08, cover: 1.6, behind: songhua, km: 125}
+        daqing: {worth: 0.5, cover: 2.6, behind: anda}
+        qiqihar: {worth: 0.38, cover: 3.0, behind: daqing}
+  manchurian-winter:
+    title: "Winter ends the war in Manchuria"
+    narrative: "winter ended the war in Manchuria"
+    at: 2013-11-15
+    if: "crisis_open(songhua-2013)"
+    do: [{end_crisis: {of: songhua-2013}}]
+    source: "invented"
+  spare-convoy-sails: {do: [{enlist: {of: songhua-2013, men: 500}}]}
   supplied-reserves:
     title: "The Songhua depots feed reserves from Chita"
     narrative: "stores laid up on the Songhua let reserves from Chita join the defence"
     on: {what: crisis_opened, crisis: songhua-2013}
     if: "stock(depots) >= 1"
-    do: [{enlist: {of: songhua-2013, men: "150 * stock(depots)"}}]
+    do: [{enlist: {of: songhua-2013, men: "75 * stock(depots)"}}]
   border-rebels:
     title: "Rebels cross into Nicaragua from Costa Rica"
     narrative: "rebels crossed into Nicaragua from Costa Rica"

@@ -13,6 +13,10 @@ remove:
   - cards
   - flags.appealed
   - templates.reserve
+  - templates.upriver
+  - events.cuban-tankers
+  - events.nicaraguan-tankers
+  - events.dominican-tankers
   - events.allies-called
   - events.australian-stores
   - events.first-reserve
@@ -36,10 +40,12 @@ parameters:
   calendar_rival: 0.6
   calendar_resolve: 40
   calendar_troops_bill: 40
+  calendar_call_up: 48  # about what reserves gain in this fight
   calendar_safe: 80
   calendar_defeat: 0.5
   calendar_objection: 1.2
   calendar_applause: 0.4
+  hidden_spread: 0.1  # the attack is long expected, so each side knows the other fairly well
   talks_offered: 1  # suing for peace does not replace the allies
   favour_of_troops: 2.5
   slight_of_standing_aside: 0.6
@@ -49,6 +55,7 @@ parameters:
   vote_unbound: 0  # a member that is against troops says so
   talks_of_others: 0  # this world has nobody to mediate
   talks_ripe: 0.1
+  war_recruits: 0.09  # the Emperor's levies keep coming, so no line holds for ever without help
   occasion_days: 30
   planned_odds: 6  # a force takes every brigade that is offered
   patience: 0.5  # no government takes its brigade out of a fight of a few weeks
@@ -62,13 +69,13 @@ indicators:
     expression: "lift_free(SIB)"
     states: [SIB]
     text: >-
-      A tour of your brigade takes the spare convoy. While it is idle, it supplies 150 more reserves every four weeks.
-      If it is idle when the war begins, it brings 1,500 marines.
+      A tour of your brigade takes the spare convoy. While it is idle, it supplies 75 more reserves every four weeks.
+      If it is idle when the war begins, it brings 500 marines.
   depots:
     label: "Reserves supplied"
-    expression: "150 * stock(depots)"
+    expression: "75 * stock(depots)"
     states: [SIB]
-    text: "They join the war, as do 1,500 marines if the convoy is idle."
+    text: "They join the war, as do 500 marines if the convoy is idle."
 
 bookmarks:
   one-convoy:

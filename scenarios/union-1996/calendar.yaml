@@ -19,7 +19,7 @@ calendar:
     supposed: "If the north rose today"
     ruling: "send the rapid reaction force"
     measure: force
-    until: 1997-11-07
+    until: 1997-11-28
   acts:
     - appeal:
         event: tajik-war

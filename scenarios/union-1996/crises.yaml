@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The four crises. All dates and sizes are invented. Each place has more cover than the one before it.
+# The four crises. All dates and sizes are invented. In the allies' crises each place has more cover than the one before it.
 
 events:
   tajik-war:
@@ -84,15 +84,21 @@ events:
       external: 0.35
       clarity: 0.6
       enough: 1.0
-      men: 4000
-      troops: regulars
-      cause: 0.62
+      men: 9000
+      troops: militia
+      cause: 0.7
       holders: 4000
       loyalty: 0.95
-      places:
-        mamlyut: {kind: villages, name: Mamlyutka, at: [68.5, 54.9], worth: 0.2, cover: 1.0, status: held}
-        petropavl: {kind: town, name: Petropavl, at: [69.15, 54.87], worth: 0.2, cover: 1.3, status: held, behind: mamlyut}
-        taiynsha: {kind: town, name: Taiynsha, at: [69.8, 53.85], worth: 0.2, cover: 1.7, status: held, behind: petropavl}
-        kokchetav: {kind: town, name: Kokchetav, at: [69.4, 53.28], worth: 0.2, cover: 2.2, status: held, behind: taiynsha}
-        akmola: {kind: town, name: Akmola, at: [71.4, 51.15], worth: 0.2, cover: 3.0, status: held, behind: kokchetav}
+      places:  # ground to retake: the rebels begin with the north, and dig in while the government waits
+        petropavl: {kind: town, name: Petropavl, at: [69.15, 54.87], worth: 0.25, cover: 1.1, status: lost}
+        taiynsha: {kind: town, name: Taiynsha, at: [69.77, 53.85], worth: 0.15, cover: 1.1, status: lost, behind: petropavl}
+        kokchetav: {kind: town, name: Kokchetav, at: [69.39, 53.28], worth: 0.35, cover: 1.3, behind: taiynsha}
+        shchuchinsk: {kind: town, name: Shchuchinsk, at: [70.19, 52.94], worth: 0.25, cover: 1.6, behind: kokchetav}
     source: "the campaign's rising, made certain"
+  northern-winter:
+    title: "Snow ends the fighting in northern Kazakhstan"
+    narrative: "snow ended the fighting in northern Kazakhstan"
+    at: 1997-11-28
+    if: "crisis_open(northern-rising)"
+    do: [{end_crisis: {of: northern-rising}}]
+    source: "invented"

@@ -36,12 +36,13 @@ parameters:
   calendar_outbid: 1
   calendar_resolve: 50
   calendar_troops_bill: 40
-  calendar_call_up: 20  # about what reserves gain in this fight
+  calendar_call_up: 36  # about what reserves gain in this fight
   calendar_safe: 80
   calendar_defeat: 0.5
   calendar_objection: 1.2
   calendar_gift: 1.2
   calendar_applause: 0.4
+  hidden_spread: 0.2  # the attack is long expected, so each side knows the other fairly well
   talks_offered: 1  # suing for peace does not replace the allies
   favour_of_troops: 2.5
   slight_of_standing_aside: 0.6

@@ -7,13 +7,15 @@ position in a sector is a *depth*, which is measured from the far side of the to
 from sim.compiler import rule
 from sim.theatre.marches import squared_distance
 from sim.vocab import theatre as words
-from sim.vocab.arithmetic import square_root
+from sim.vocab.arithmetic import ratio, share, square_root
 from sim.world.row_types import FormationRow, TheatrePlaceRow, WorldRows
 
 TOWN_KM = 10.0
 """The depth of a town with its outskirts. A side has to fight through all of it to take or retake the town. An assumption."""
 CONTACT_KM = 1.0
 """The distance from the line within which troops take part in the fighting."""
+ROAD_WORTH = 0.2
+"""The share of a sector's worth that lies outside its town, in a game's scores. A judgement: people and trade are in the town."""
 
 
 @rule
@@ -144,6 +146,18 @@ def fallen_places(world: WorldRows, theatre: int) -> int:
     for index in range(words.PLACES):
         fallen |= world.theatre_places[theatre, index].has_fallen << index
     return fallen
+
+
+@rule
+def worth_occupied(world: WorldRows, theatre: int) -> float:
+    """Return the share of a front's stake that lies behind the invader's line, as a game's scores count it."""
+    occupied = 0.0
+    for index in range(words.PLACES):
+        place = world.theatre_places[theatre, index]
+        if place.wanted == 1 and place.gained > 0.0:
+            town = share(1.0 - depth_held(place) / TOWN_KM)
+            occupied += place.worth * (ROAD_WORTH * place.gained + (1.0 - ROAD_WORTH) * town)
+    return share(ratio(occupied, world.theatres[theatre].wanted))
 
 
 @rule

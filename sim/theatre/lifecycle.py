@@ -2,7 +2,7 @@
 
 from sim.compiler import rule
 from sim.theatre.allied_forces import lose_patience, report_losses
-from sim.theatre.axes import fallen_places
+from sim.theatre.axes import fallen_places, worth_occupied
 from sim.theatre.briefing import brief
 from sim.theatre.consequences import apply_theatre_consequences
 from sim.theatre.entry_points import hold_back
@@ -13,7 +13,7 @@ from sim.theatre.outcome import count_places
 from sim.theatre.positional_war import note_fallen_places
 from sim.theatre.recorded_end import review_recorded_end
 from sim.theatre.second_front import break_off_other_wars
-from sim.theatre.setbacks import lose_security, record_setbacks, share_lost
+from sim.theatre.setbacks import lose_security, record_setbacks, stake_lost
 from sim.theatre.setup import has_places, open_theatre
 from sim.theatre.step import simulate_step
 from sim.theatre.turn import days_ahead, next_fighting
@@ -46,7 +46,7 @@ def close_theatre(world, setting, theatre, outcome):
         log_advance(world, theatre)
     record_setbacks(world, theatre)
     if contest.crisis == world.main_fight[0].crisis:
-        count_main_fight(world, theatre, share_lost(world, theatre))
+        count_main_fight(world, theatre, stake_lost(world, theatre))
     lose_security(world, setting, theatre)
     target, other = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
     crisis = crisis_slot(world, contest.crisis)
@@ -98,7 +98,9 @@ def take_turn(world, setting, theatre, crisis):
         log_event(world, kinds.E_STANDOFF, who=attacker, whom=record.target, subject=record.serial)
     report_losses(world, theatre)
     if contest.crisis == world.main_fight[0].crisis:
-        count_main_fight(world, theatre, ratio(contest.taken, contest.wanted))
+        count_main_fight(
+            world, theatre, worth_occupied(world, theatre) if contest.is_front == 1 else ratio(contest.taken, contest.wanted)
+        )
     lose_patience(world, setting, theatre)
     is_opening = contest.is_front == 1 and contest.turn < words.DAILY  # others first judge an invasion by its size
     record.intensity = contest.level if is_opening else read_intensity(setting, contest)

@@ -1,7 +1,7 @@
 """Record what a fight has cost its sides, for the conditions that ask about it later."""
 
 from sim.compiler import rule
-from sim.theatre.axes import TOWN_KM, depth_held
+from sim.theatre.axes import TOWN_KM, depth_held, worth_occupied
 from sim.theatre.consequences import final_status
 from sim.theatre.losses import KILLED
 from sim.theatre.prospects import share_taken
@@ -59,10 +59,18 @@ def share_lost(world: WorldRows, theatre: int) -> float:
 
 
 @rule
+def stake_lost(world: WorldRows, theatre: int) -> float:
+    """Return `share_lost` for a game's scores, in which a front's towns count for more than its roads."""
+    contest, lost = world.theatres[theatre], share_lost(world, theatre)
+    return worth_occupied(world, theatre) if contest.is_front == 1 and 0.0 < lost < 1.0 else lost
+
+
+@rule
 def security_kept(world: WorldRows, setting: SettingRows, theatre: int) -> float:
     """Return the share of its security that a fight leaves a holder that follows a calendar, by the ground lost and its own dead.
 
-    Ground counts by the square of the intensity, which keeps a skirmish small beside a war. Rebels are its own people.
+    Ground counts by the square of the intensity, which keeps a skirmish small beside a war. On a front, ground that was lost and
+    won back counts half. Rebels are its own people.
     """
     p, contest, holder = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, words.HOLDER].state
     if holder < 0 or not has_calendar(world, holder):
@@ -71,7 +79,9 @@ def security_kept(world: WorldRows, setting: SettingRows, theatre: int) -> float
     if world.theatre_sides[theatre, words.CHALLENGER].state >= 0:
         dead = KILLED * world.theatre_sides[theatre, words.HOLDER].lost + contest.civilians
     spared = 1.0 - ratio(dead, dead + p.security_dead * world.states[holder].population)
-    return (1.0 - gravity * gravity * share_lost(world, theatre)) * spared
+    lost = stake_lost(world, theatre)
+    won_back = max(0.0, contest.most_occupied - max(lost, contest.begun))
+    return (1.0 - gravity * gravity * (lost + 0.5 * won_back)) * spared
 
 
 @rule

@@ -23,6 +23,8 @@ class PlanOutlook:
         relieved_in: The days until half of the allied troops stand at their posts.
         deepest: For each sector, the median of the challenger's furthest advance.
         whole, ousted: The chances that the holder loses neither land nor power, and that its leader falls.
+        ground: The share of the stake that the holder is expected to keep. A place that is lost and won back counts half.
+        security: The mean factor on the holder's security, if it follows a calendar.
         stops: The chance that the fighting stops with the next turn, which holds the talks.
         dead: The mean deaths still to come: of the seat's soldiers or, where `counts_all_dead`, of everybody.
     """
@@ -38,6 +40,9 @@ class PlanOutlook:
             (seen[:, FELL : FELL + words.PLACES] < horizon) | (is_left_lost & (columns["days"] <= horizon)[:, None])
         ).mean(axis=0)
         self.stays_lost = is_left_lost.mean(axis=0)
+        stake = fight.places["worth"] * fight.places["wanted"]
+        self.ground = 1.0 - float(stake @ (self.falls + self.stays_lost)) / (2.0 * float(stake.sum()) or 1.0)
+        self.security = float(columns["security"].mean())
         self.whole = float(np.isin(columns["outcome"], (words.HELD_OUT, words.SETTLED)).mean())
         self.ousted, self.kept = float(columns["ousted"].mean()), float(columns["kept"].mean())
         is_soon = columns["days"] <= fight.theatre["next_turn"] - fight.day + 1
@@ -55,6 +60,8 @@ class PlanOutlook:
 
     def gains_over(self, other: "PlanOutlook", side: int) -> bool:
         """Return whether a side would notice that this outlook is better than another in ground, in office or in lives."""
-        mine, theirs = (np.array([*-one.falls, *-one.stays_lost, one.whole, -one.ousted, one.kept]) for one in (self, other))
+        mine, theirs = (
+            np.array([*-one.falls, *-one.stays_lost, one.whole, -one.ousted, one.kept, one.security]) for one in (self, other)
+        )
         gain = float((mine - theirs if side == words.HOLDER else theirs - mine).max())
         return gain >= NOTICED or other.dead - self.dead >= max(FEW_DEATHS, NOTICED_DEATHS * other.dead)

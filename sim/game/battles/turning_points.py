@@ -53,11 +53,17 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
         return TurningPoint("lapsed")
     is_mustering = fight.answer == "granted" and not fight.help and game.day <= fight.theatre["answered"] + PAUSE
     is_awaited = is_mustering or (game.day < since + WEEK and call(is_before_council, game.space.world, serial))
-    if decided >= MOST or game.day < since + PAUSE or is_awaited:
+    if decided >= (1 if _is_lesson(game) else MOST) or game.day < since + PAUSE or is_awaited:
         return None
     news = _news(fight, since, lost, side >= 0)
     is_grave = news is not None and (news.kind in ("answer", "landed", "lull") or news.place == fight.theatre["objective"] >= 0)
     return news if is_grave or decided < MOST_MINOR else None
+
+
+def _is_lesson(game: Game) -> bool:
+    """Return whether a game is an easy short start, whose war asks one question."""
+    bookmark = game.scenario.bookmarks.get(game.setup.bookmark)
+    return game.scenario.calendar is not None and bookmark is not None and bookmark.difficulty == "easy"
 
 
 def _commands(game: Game, serial: int) -> list[dict[str, Any]]:
@@ -79,20 +85,25 @@ def _has_lapsed(game: Game, seat: str, serial: int, own: list[int]) -> bool:
     return last == ["rest"] and not units["ordered"].any() and bool((units["task"] == words.REST).any())
 
 
+def _given_up(fight: FightDay) -> set[int]:
+    """Return the lesser towns that the holder's government has ordered its army out of. Their fall is no news."""
+    rally, worth = int(fight.theatre["rally"]), fight.places["worth"]
+    is_ordered = fight.theatre["plan"] == words.FALL_BACK and rally >= 0
+    return {town for town in fight.towns if is_ordered and worth[town] < 0.5 * worth[rally]}
+
+
 def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> TurningPoint | None:
     def most_valuable(places: frozenset[int]) -> int:
         return max(places, key=lambda index: fight.places["worth"][index])
 
-    axis = [int(fight.theatre["objective"])] if fight.is_front else fight.towns
-    while fight.is_front and (before := int(fight.places["behind"][axis[-1]])) not in (-1, *axis):
-        axis.append(before)
+    towns = sorted({*fight.towns} - _given_up(fight), key=lambda index: -fight.places["worth"][index])
     if is_party and fight.theatre["answered"] >= since:
         return TurningPoint("answer")
-    if fallen := (fight.lost - lost) & {*axis}:
+    if fallen := (fight.lost - lost) & {*towns}:
         return TurningPoint("fell", most_valuable(fallen))
     if is_party and since < fight.lands <= fight.day:
         return TurningPoint("landed")
-    for index in axis if fight.is_front else ():
+    for index in towns if fight.is_front else ():
         if index not in fight.lost and -fight.places["advance"][index] < fight.km_to_town(index) <= 0.0:
             return TurningPoint("besieged", index)
     if lost - fight.lost:

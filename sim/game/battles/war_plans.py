@@ -1,6 +1,6 @@
 """The answers at a turning point of a fight. Each is a few ordinary commands, with their price and their forecast."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from functools import cached_property
 from typing import Literal, NamedTuple
 
@@ -14,16 +14,17 @@ from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER, given
 from sim.game.session import Game
 from sim.orders.edits import Refusal
 from sim.orders.order import Order
-from sim.theatre.axes import entry_of, main_line
+from sim.theatre.axes import entry_of, flank_line, main_line
 from sim.theatre.commands import obey
 from sim.theatre.front.plans import choose_rally
 from sim.theatre.front.staff import direct_troops
 from sim.theatre.turn import days_of
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
+from sim.world.calendars import is_announced
 
 Kind = Literal["hold", "fall_back", "attack", "guard", "carry_on", "reserves", "offer", "accept", "forward", "rear", "home"]
-MOST_PLANS, CALL_UP = 3, 0.5
+MOST_PLANS, CALL_UP = 3, 0.25
 """The answers to one question, and the reservists of one call-up as a share of the troops with which a side began."""
 
 
@@ -114,6 +115,13 @@ class WarPlans:
         return [(row, int(units["place"][row]), int(units["task"][row])) for row in rows if plan.kind != "home"]
 
     @property
+    def last_day(self) -> int:
+        """The day on which the seat's calendar scores this fight, or `NEVER`."""
+        battle, world = self.battle, self.game.space.world
+        is_scored = call(is_announced, world, battle.setting, battle.serial) and world.calendar["state"][0] == battle.place
+        return int(battle.setting.calendar_plan["last_day"][0]) if is_scored else NEVER
+
+    @property
     def order_days(self) -> int:
         """For how many days an order to a unit stands."""
         theatre, wait = self.fight.theatre, int(self.fight.theatre["next_turn"]) - self.fight.day
@@ -125,6 +133,10 @@ class WarPlans:
         mine, theirs, side = self.outlook(plan), self.outlook(other), self.battle.side
         is_open = plan.kind == "fall_back" and theirs.gains_over(mine, side)
         return plan.kind in ("accept", "home") or is_open or mine.gains_over(theirs, side)
+
+    def _merit(self, plan: Plan) -> tuple[float, float]:
+        """Return how the holder's staff ranks a plan. Security differs only in a game with a calendar."""
+        return self.outlook(plan).security, self.outlook(plan).ground
 
     def _is_theirs(self, place: int) -> bool:
         return bool(self.fight.places["status"][place] == (words.LOST if self.battle.side == words.HOLDER else words.HELD))
@@ -140,11 +152,10 @@ class WarPlans:
     def _commands(self, *options: str) -> tuple[Order, ...]:
         return tuple(map(self.battle.order, options))
 
-    def _tasks(self, task: str, place: int, first: Sequence[Order] = ()) -> tuple[Order, ...]:
-        """Return a task for as many of the largest units as take it without a price, after some `first` orders; or nothing."""
+    def _tasks(self, task: str, place: int) -> tuple[Order, ...]:
+        """Return a task for as many of the largest units as take it without a price."""
         orders = (self.battle.task(task, one.row, place) for one in self.own)
-        tasks = [order for order in orders if not self.battle.refusal(order)][: words.FREE_COMMANDS]
-        return (*first, *tasks) if tasks else ()
+        return tuple(order for order in orders if not self.battle.refusal(order))[: words.FREE_COMMANDS]
 
     def _party_plans(self) -> Iterator[Plan]:
         battle, fight = self.battle, self.fight
@@ -152,7 +163,12 @@ class WarPlans:
         side = fight.sides[battle.side]
         call_up = battle.order("reinforce", float(int(min(side["reserve"], float(f"{CALL_UP * side['start']:.2g}")))))
         has_called = "reinforce" in given(self.game, battle.serial, battle.state)
-        reserves = Plan("reserves", first.place, () if has_called else (*first.orders, call_up))
+        best = first
+        if battle.is_front and battle.side == words.HOLDER:
+            others = [plan for plan in others if self._is_legal(plan) and self._is_alternative(plan, first)]
+            others.sort(key=self._merit, reverse=True)
+            best = max((first, *(plan for plan in others if plan.kind == "fall_back")), key=self._merit)
+        reserves = Plan("reserves", best.place, () if has_called else (*best.orders, call_up))
         terms = Plan("accept" if self._is_offered else "offer", -1, self._commands(TAKEN_OVER, "talks"))
         if self._is_offered:
             yield from (first, terms, *others, reserves)
@@ -170,9 +186,17 @@ class WarPlans:
         is_pressed = fight.sides["shown"][words.CHALLENGER] >= 0 or fight.theatre["turn"] == 0
         if rally not in fight.lost and (is_pressed or fight.theatre["rally"] >= 0):
             yield Plan("fall_back", rally, self._commands("fall_back"))
+        flank = int(call(flank_line, battle.space.world, battle.slot, self.line))
+        posts = {row: place for row, place, _ in self.marches(Plan("hold", self.line, forward))}
+        shifts = []
+        for town in sorted({flank, self.line} - fight.lost):  # the smallest unit of the other axis leaves it
+            for row in [row for row, post in posts.items() if post != town][-1:]:
+                shifts.append(Plan("guard", town, (*forward, battle.task("guard", row, town))))
+        yield from sorted(filter(self._is_legal, shifts), key=self._merit)[-1:]
         behind = int(fight.places["behind"][self.line])
         goal = behind if behind in fight.lost and self.line not in fight.lost else self.line
-        yield Plan("attack", goal, self._tasks("assault", self.line, forward))
+        assaults = [battle.task("assault", row, self.line) for row, post in posts.items() if post == self.line]
+        yield Plan("attack", goal, (*forward, *assaults[: words.FREE_COMMANDS]) if assaults else ())
 
     def _staff_plans(self) -> Iterator[Plan]:
         yield Plan("carry_on", self.line, self._commands(HANDED_OVER, TAKEN_OVER))

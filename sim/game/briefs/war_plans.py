@@ -32,12 +32,13 @@ TITLES = translatable({
     "accept": "Accept the ceasefire", "forward": "Go forward to {place}", "rear": "Guard the rear at {place}",
     "home": "Bring them home",
 })  # fmt: skip
+CALL_UPS = translatable({"fight_forward": "Call up {n:,.0f} and stand", "fall_back": "Call up {n:,.0f} and dig in"})
 MEANINGS = translatable({
     "hold": "The army meets them on the line, and attacks when the odds allow.",
     "fall_back": "A rearguard delays them, while the army and its allies fortify the town.",
     "attack": "Your troops attack, whatever the odds.", "guard": "Your troops defend this place, and make no attack.",
     "carry_on": "The staff guards what is threatened, and attacks when the odds allow.",
-    "reserves": "They join at once, and the fight goes on as under the first answer. You can call them up once.",
+    "reserves": "They join at once. You can call them up only once.",
     "offer": "Your troops make no attack until the talks are over. A refusal also encourages the enemy.",
     "accept": "The fighting stops at the next talks.", "forward": "Your troops join the fight, as far as their mandate allows.",
     "rear": "Your troops fight only if the enemy comes to them.", "home": "Your ally will remember that you left.",
@@ -79,7 +80,7 @@ PRICES = translatable((
 ))  # fmt: skip
 """The words for the fields of a `CommandPrice`, and for influence."""
 NEARER = 0.25
-"""By how much more the answers must differ in another place's chances, for it to be named instead of the main battle's."""
+"""What a place's being in danger counts towards naming it, beside the difference that the answers make to its chances."""
 
 
 class PlanWords:
@@ -105,6 +106,10 @@ class PlanWords:
             template = translatable("Meet them before {place}")
         elif plan.kind == "fall_back" and plan.place == self.war.line:
             template = translatable("Dig in at {place}")
+        elif plan.kind == "guard" and plan.unit < 0 and self.fight.is_front:
+            template = translatable("Shift troops to {place}")
+        elif plan.kind == "reserves" and plan.orders[0].option in words.PLANS:
+            template = CALL_UPS[plan.orders[0].option]
         elif plan.kind == "attack" and is_lost and not self.field.is_challenger:
             template = translatable("Storm {place} now")
         elif plan.kind == "offer" and self.fight.theatre["aim"] not in (words.LAND, words.CLASH):
@@ -118,15 +123,15 @@ class PlanWords:
     def captions(self, plans: Sequence[Plan]) -> dict[str, Caption]:
         """Return the captions of some answers by move id."""
         fight, outlooks = self.fight, [self.war.outlook(plan) for plan in plans]
-        spread = np.ptp([[self._keeps(one, place) for place in range(words.PLACES)] for one in outlooks], axis=0).round(1)
         is_for_power = fight.theatre["aim"] in (words.POWER, words.PROTEST)
-        is_for_power |= np.ptp([one.ousted for one in outlooks]) > max(NOTICED, np.ptp([one.whole for one in outlooks]))
-        spread[self.war.line] += NEARER
-        spread[fight.places["kind"] == words.CAPITAL] -= is_for_power and fight.is_front  # the next line has its fate
-        place = max(fight.towns, key=lambda place: spread[place])
+        if not fight.is_front or fight.places["kind"][fight.theatre["objective"]] == words.CAPITAL:
+            is_for_power |= np.ptp([one.ousted for one in outlooks]) > max(NOTICED, np.ptp([one.whole for one in outlooks]))
+        named = self._places_to_name(outlooks, bool(is_for_power))
+        if is_for_power or not fight.is_front or any(plan.kind in ("offer", "accept") for plan in plans):
+            named = named[:1]  # the second line has the end of the fight
         captions: dict[str, Caption] = {}
         for plan, outlook in zip(plans, outlooks, strict=True):
-            effects, note = tuple(self._effects(plan, outlook, place, bool(is_for_power))), self._meaning(plan)
+            effects, note = tuple(self._effects(plan, outlook, sorted(named), bool(is_for_power))), self._meaning(plan)
             if captions and effects[:-1] == captions[plans[0].id].effects[:-1] and (edge := self._edge(outlook, outlooks[0])):
                 effects = (effects[0], edge, effects[-1])
             captions[plan.id] = Caption(
@@ -190,18 +195,32 @@ class PlanWords:
         is_reversed = self.field.is_challenger and templates is not STOPS
         return Effect(self._fill(templates[band], place), wording.TONES[-1 - band if is_reversed else band])
 
-    def _effects(self, plan: Plan, outlook: PlanOutlook, place: int, is_for_power: bool) -> Iterator[Effect]:
-        if plan.kind in ("offer", "accept"):
-            yield self._odds(STOPS, outlook.stops)
-        elif self.fight.is_front and place not in self.fight.lost and (days := outlook.falls_in[place] + 1) < NEVER:
-            name, tone = sentence_case(self.field.location_name(place)), self._odds(HOLDS, self._keeps(outlook, place)).tone
-            text = translate_plural(
-                "{place} falls in about {n} day", "{place} falls in about {n} days", days, self.language, place=name
-            )
-            yield Effect(text, tone)
-        else:
-            yield self._odds(RETURNS if place in self.fight.lost else HOLDS, self._keeps(outlook, place), place)
-        if is_for_power:
+    def _places_to_name(self, outlooks: Sequence[PlanOutlook], is_for_power: bool) -> list[int]:
+        """Return the one or two places at which most is at stake between some answers, the graver first."""
+        fight = self.fight
+        keeps = np.array([[self._keeps(one, place) for place in range(words.PLACES)] for one in outlooks])
+        is_open = np.where(fight.places["status"] == words.LOST, keeps.max(axis=0) > NEARER, keeps.min(axis=0) < 1.0 - NEARER)
+        is_open[self.war.line] = True
+        stakes = fight.places["worth"] * (np.ptp(keeps, axis=0).round(1) + NEARER * is_open)
+        stakes[fight.places["kind"] == words.CAPITAL] -= is_for_power and fight.is_front  # the government's line has its fate
+        first, *others = sorted(fight.towns, key=lambda place: -stakes[place])
+        return [first, *(place for place in others[:1] if stakes[place] > 0.0)]
+
+    def _fate(self, outlook: PlanOutlook, place: int) -> Effect:
+        odds = self._odds(RETURNS if place in self.fight.lost else HOLDS, self._keeps(outlook, place), place)
+        if not self.fight.is_front or place in self.fight.lost or (days := outlook.falls_in[place] + 1) >= NEVER:
+            return odds
+        name = sentence_case(self.field.location_name(place))
+        text = translate_plural(
+            "{place} falls in about {n} day", "{place} falls in about {n} days", days, self.language, place=name
+        )
+        return Effect(text, odds.tone) if self._keeps(outlook, place) < wording.BANDS[1] else odds
+
+    def _effects(self, plan: Plan, outlook: PlanOutlook, places: Sequence[int], is_for_power: bool) -> Iterator[Effect]:
+        yield self._odds(STOPS, outlook.stops) if plan.kind in ("offer", "accept") else self._fate(outlook, places[0])
+        if len(places) > 1:
+            yield self._fate(outlook, places[1])
+        elif is_for_power:
             yield self._odds(STANDS, 1.0 - outlook.ousted)
         elif count := int((outlook.stays_lost[self.fight.towns] > 0.5).sum()):
             text = translate_plural(
@@ -246,3 +265,6 @@ class PlanWords:
             template = translatable("{place} is freed") if place in self.fight.lost else translatable("{place} holds")
             yield self._fill(template, place), percent(round(self._keeps(outlook, place), 2))
         yield translate("The government survives", self.language), percent(round(1.0 - outlook.ousted, 2))
+        if self.war.last_day < NEVER:
+            security = self.war.game.space.world.outcomes["security"][self.war.battle.place]
+            yield translate("Expected security", self.language), f"{security * outlook.security:.0f}"

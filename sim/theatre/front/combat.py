@@ -4,7 +4,7 @@ All constants are assumptions. `docs/validation.md` compares the resulting pace 
 """
 
 from sim.compiler import rarely_called, rule
-from sim.theatre.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland
+from sim.theatre.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland, worth_occupied
 from sim.theatre.battle import (
     DEEPEST,
     DIGGING,
@@ -184,6 +184,7 @@ def move_line(world: WorldRows, setting: SettingRows, theatre: int, index: int, 
     contest.regained_on = world.now[0].day if gained < place.gained else contest.regained_on
     place.gained = gained
     contest.deepest = max(contest.deepest, km_from_border(world, theatre, index))
+    contest.most_occupied = max(contest.most_occupied, worth_occupied(world, theatre))
     if place.has_fallen == 0 and gained >= 1.0:
         change_hands(world, setting, theatre, index, words.CHALLENGER)
     elif place.has_fallen == 1 and depth_held(place) >= TOWN_KM:

@@ -41,17 +41,30 @@ def expected_odds(world: WorldRows, setting: SettingRows, theatre: int, index: i
 
 
 @rule
+def most_valuable_town(world: WorldRows, theatre: int, index: int) -> int:
+    """Return the holder's most valuable town from a sector back to the objective. Of equal ones, it is the objective."""
+    objective = best = world.theatres[theatre].objective
+    while index >= 0:
+        place = world.theatre_places[theatre, index]
+        if place.has_fallen == 0 and place.worth > world.theatre_places[theatre, best].worth:
+            best = index
+        index = next_inland(world, theatre, index, objective)
+    return best
+
+
+@rule
 def choose_rally(world: WorldRows, setting: SettingRows, theatre: int) -> int:
-    """Return the first town behind the line that the holder could fortify in time and then hold, or else the objective."""
-    contest, index, km = world.theatres[theatre], main_line(world, theatre), 0.0
+    """Return the first town that the holder could fortify in time and then hold, but none behind the most valuable one."""
+    index, km = main_line(world, theatre), 0.0
+    last = most_valuable_town(world, theatre, index)
     while index >= 0:
         place = world.theatre_places[theatre, index]
         km += depth_held(place)
         dug = share(place.dug + (words.EACH_SIDE - 1) * DIGGING * km / setting.parameters[0].advance_speed)
         if not is_besieged(place) and expected_odds(world, setting, theatre, index, WEEK) <= UNTENABLE * (1.0 + DEEPEST * dug):
             return index
-        index = next_inland(world, theatre, index, contest.objective)
-    return contest.objective
+        index = next_inland(world, theatre, index, last)
+    return last
 
 
 @rule
