@@ -18,6 +18,9 @@ parameters:
   favour_of_troops: 3.0
   slight_of_standing_aside: 1.0
 
+events:
+  armenia_sept_2022: {crisis: {men: 5000}}
+
 bookmarks:
   one-good-turn:
     day: 2022-01-04

@@ -94,6 +94,7 @@ GROUPS = {
     "turning-points": Group("campaigns:measure_turning_points", scenario_pages("turning-points", CAMPAIGNS)),
     "steering": Group("campaigns:measure_steering", scenario_pages("steering", CAMPAIGNS)),
     "chapters": Group("chapters:measure_chapters", {"chapters": VALIDATION}),
+    "war-skill": Group("war_skill:measure_war_skill", {"war-skill": VALIDATION}),
     "ladder-v3": Group("skill:measure_third_ladder", {"ladder-v3": "docs/programs.md"}),
     "speed": Group(
         "speed:measure_speed", {"headline-speed": "README.md", "runs": VALIDATION, "batches": VALIDATION}, is_timed=True

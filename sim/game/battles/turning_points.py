@@ -7,12 +7,15 @@ from sim.game.battles.battle import pending_commands
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.game.session import Game
 from sim.orders.troop_orders import commands_of, side_of, theatre_of
+from sim.theatre.axes import TOWN_KM
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import WEEK
 from sim.world.crises.appeals import is_before_council
 
-Kind = Literal["opening", "terms", "fell", "answer", "landed", "besieged", "retaken", "lapsed", "lull", "orders"]
+Kind = Literal[
+    "opening", "terms", "fell", "answer", "landed", "besieged", "streets", "turned", "retaken", "lapsed", "lull", "orders"
+]
 MOST, MOST_MINOR, PAUSE = 6, 4, 3
 """The decisions in one fight, those after which only grave news asks again, and the least days between two."""
 
@@ -104,10 +107,15 @@ def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> 
     if is_party and since < fight.lands <= fight.day:
         return TurningPoint("landed")
     for index in towns if fight.is_front else ():
-        if index not in fight.lost and -fight.places["advance"][index] < fight.km_to_town(index) <= 0.0:
+        km, gained = fight.km_to_town(index), fight.places["advance"][index]
+        if index not in fight.lost and -gained < km <= 0.0:
             return TurningPoint("besieged", index)
+        if index not in fight.lost and -gained < km + 0.5 * TOWN_KM <= 0.0:
+            return TurningPoint("streets", index)
     if lost - fight.lost:
         return TurningPoint("retaken", most_valuable(lost - fight.lost))
+    if fight.is_front and fight.theatre["regained_on"] == fight.day - 1 and fight.day >= since + WEEK:
+        return TurningPoint("turned")
     if fight.is_front:
         return TurningPoint("lull") if since < fight.theatre["moved_on"] + WEEK <= fight.day else None
     return TurningPoint("orders") if fight.day >= since + max(WEEK, since - int(fight.theatre["opened"])) else None

@@ -131,7 +131,7 @@ class WarPlans:
     def _is_alternative(self, plan: Plan, other: Plan) -> bool:
         """Return whether a plan gains something over another. A retreat need only differ, since it may be the standing order."""
         mine, theirs, side = self.outlook(plan), self.outlook(other), self.battle.side
-        is_open = plan.kind == "fall_back" and theirs.gains_over(mine, side)
+        is_open = plan.kind in ("fall_back", "rear") and theirs.gains_over(mine, side)
         return plan.kind in ("accept", "home") or is_open or mine.gains_over(theirs, side)
 
     def _merit(self, plan: Plan) -> tuple[float, float]:
@@ -212,8 +212,11 @@ class WarPlans:
         battle, fight = self.battle, self.fight
         rally = int(fight.theatre["rally"]) if battle.is_front and battle.side == words.HOLDER else -1
         forward = self._tasks("guard", self.line) if rally >= 0 else self._commands(HANDED_OVER, TAKEN_OVER)
-        yield Plan("forward", self.line, forward)
+        yield (first := Plan("forward", self.line, forward))
         rear = max(fight.towns, key=lambda at: (not self._is_theirs(at), at != self.line, fight.places["worth"][at]))
         rear = int(call(entry_of, battle.space.world, battle.slot, battle.side)) if battle.is_front else rear
-        yield Plan("rear", rear, self._tasks("rest", rear))
+        attack = Plan("attack", self.line, self._tasks("assault", self.line) if battle.is_front else ())
+        is_resting = given(self.game, battle.serial, battle.state)[-1:] == ["rest"]
+        may_lead = self.point.kind != "landed" and not is_resting and self._is_legal(attack)
+        yield attack if may_lead and self._is_alternative(attack, first) else Plan("rear", rear, self._tasks("rest", rear))
         yield Plan("home", -1, self._commands("withdraw"))

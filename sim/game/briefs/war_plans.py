@@ -25,6 +25,7 @@ HEADLINES = translatable({
     "ally landed": "Your troops have arrived", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
     "alone": "Help comes without the council", "enemy alone": "Their allies are coming",
     "enemy landed": "Their allies have arrived", "enemy retaken": "You have lost {place}",
+    "streets": "Street fighting in {place}", "turned": "The enemy is giving ground", "enemy turned": "You are losing ground",
 })  # fmt: skip
 TITLES = translatable({
     "hold": "Hold {place}", "fall_back": "Fall back on {place}", "attack": "Attack at {place}", "guard": "Guard {place}",
@@ -36,7 +37,7 @@ CALL_UPS = translatable({"fight_forward": "Call up {n:,.0f} and stand", "fall_ba
 MEANINGS = translatable({
     "hold": "The army meets them on the line, and attacks when the odds allow.",
     "fall_back": "A rearguard delays them, while the army and its allies fortify the town.",
-    "attack": "Your troops attack, whatever the odds.", "guard": "Your troops defend this place, and make no attack.",
+    "attack": "Your troops attack all out, whatever the odds: they gain ground faster, with up to twice the losses.", "guard": "Your troops defend this place, and make no attack.",
     "carry_on": "The staff guards what is threatened, and attacks when the odds allow.",
     "reserves": "They join at once. You can call them up only once.",
     "offer": "Your troops make no attack until the talks are over. A refusal also encourages the enemy.",

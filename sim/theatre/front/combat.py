@@ -38,6 +38,8 @@ IN_STREETS = 0.4
 """The pace of an attack through a town, relative to that on the road."""
 OCCUPIER_DIGS = 0.04
 """The entrenchment that an invader adds each day to a captured town. A third of the holder's army adds `DIGGING` to its own."""
+ALL_OUT, ALL_OUT_LOSSES = 0.5, 1.0
+"""The shares that an all-out attack adds to its odds and to its own losses. Only a government's order makes one."""
 FORTUNE = 0.5
 """The range over which chance varies an attack's power from one turn to the next, as a share of that power."""
 
@@ -126,17 +128,33 @@ def pace_at(setting: SettingRows, odds: float) -> float:
 
 
 @rule
-def attack(setting: SettingRows, place: TheatrePlaceRow, attacker: int, fortune: float) -> float:
-    """Add the losses of a side's attack to a sector, and return the km that it gains. A week of it costs one assault."""
+def power_ordered(world: WorldRows, setting: SettingRows, theatre: int, side: int, index: int) -> float:
+    """Return the power that attacks for a side in a sector by its government's order."""
+    power = 0.0
+    for row in range(words.FORMATIONS):
+        formation = world.formations[theatre, row]
+        if formation.ordered > 0 and formation.task == words.ASSAULT and formation.side == side and formation.stood == index:
+            if formation.arrives <= world.now[0].day and is_engaged(formation, world.theatre_places[theatre, index]):
+                power += fighting_power(world, setting, theatre, formation)
+    return power
+
+
+@rule
+def attack(setting: SettingRows, place: TheatrePlaceRow, attacker: int, fortune: float, ordered: float) -> float:
+    """Add the losses of a side's attack to a sector, and return the km that it gains. A week of it costs one assault.
+
+    It is all-out in so far as a third of its power is `ordered` to lead it.
+    """
     is_invader = attacker == words.CHALLENGER
     power = with_support(place.strike1, place.guard1) if is_invader else with_support(place.strike0, place.guard0)
     defence, cover = power_against(place, attacker), cover_against(place, attacker)
     fought = EVEN * setting.parameters[0].fight_losses * ratio(power * defence, (power + defence) * (power + defence)) / WEEK
     fought *= 1.0 - SLIPS_AWAY * ratio(place.watch, place.men0) if is_invader else 1.0
-    suffered, dealt = fought * defence * cover, fought * power / cover
+    effort = share(ratio(words.EACH_SIDE * ordered, power))
+    suffered, dealt = fought * defence * cover * (1.0 + ALL_OUT_LOSSES * effort), fought * power / cover
     place.toll0 += dealt if is_invader else suffered
     place.toll1 += suffered if is_invader else dealt
-    km = pace_at(setting, fortune * power / (1.0 + cover * defence)) / place.cover
+    km = pace_at(setting, fortune * (1.0 + ALL_OUT * effort) * power / (1.0 + cover * defence)) / place.cover
     return km * IN_STREETS if is_besieged(place) else km
 
 
@@ -145,9 +163,11 @@ def fight_on_line(world: WorldRows, setting: SettingRows, theatre: int, key: int
     """Fight for a day in a sector. Return the km that the invader gains, which are negative if it is pushed back."""
     p, place, km = setting.parameters[0], world.theatre_places[theatre, index], 0.0
     if place.strike1 > 0.0:
-        km += attack(setting, place, words.CHALLENGER, 1.0 + FORTUNE * (uniform_for_key(key, DRAW_ASSAULT + index, 1) - 0.5))
+        fortune = 1.0 + FORTUNE * (uniform_for_key(key, DRAW_ASSAULT + index, 1) - 0.5)
+        km += attack(setting, place, words.CHALLENGER, fortune, power_ordered(world, setting, theatre, words.CHALLENGER, index))
     if place.strike0 > 0.0:
-        km -= attack(setting, place, words.HOLDER, 1.0 + FORTUNE * (uniform_for_key(key, DRAW_ASSAULT + index, 0) - 0.5))
+        fortune = 1.0 + FORTUNE * (uniform_for_key(key, DRAW_ASSAULT + index, 0) - 0.5)
+        km -= attack(setting, place, words.HOLDER, fortune, power_ordered(world, setting, theatre, words.HOLDER, index))
     if place.strike0 == 0.0 and place.strike1 == 0.0:
         calm = 1.0 / (1.0 + p.separation * place.between / (place.guard0 + place.guard1 + 1.0))
         place.toll0 = place.toll1 = p.skirmish_losses * p.fight_losses * calm * min(place.guard0, place.guard1) / WEEK
