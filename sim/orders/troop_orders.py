@@ -12,6 +12,7 @@ import numpy as np
 from sim.compiler import call
 from sim.orders.edits import Refusal
 from sim.orders.prices import open_crisis_index, rows_of
+from sim.theatre.allied_forces import OF_SEVERAL
 from sim.theatre.plans import is_in_rear
 from sim.utils.messages import Message
 from sim.vocab import kinds
@@ -245,7 +246,7 @@ def check_brigade(space: StateBuffer, theatre: int, state: int, place: float) ->
 
 
 def check_recall(space: StateBuffer, theatre: int, state: int, value: float) -> Refusal | None:
-    """Refuse to recall allied troops, a defender's garrison, or a defender's last formation.
+    """Refuse to recall allied troops, a defender's garrison, or its last formation after this turn's other recalls.
 
     An attacker may recall everything, including a garrison, which ends the conflict.
     """
@@ -258,7 +259,10 @@ def check_recall(space: StateBuffer, theatre: int, state: int, value: float) -> 
     if int(rows["guest"][formation]):
         return Refusal(None, "only the state that sent these troops can withdraw them")
     mine = (rows["owner"] == state) & (rows["guest"] == 0) & (rows["men"] > 0.0)
-    if int(mine.sum()) < 2 and not is_attacker:
+    given = space.world.decisions[rows_of(space, kinds.COMMAND)]
+    given = given[(given["subject"] == space.world.theatres["crisis"][theatre]) & (given["option"] == words.RECALL)]
+    leaving = {formation, *(given["value"] // words.PACKED)}
+    if leaving.issuperset(np.flatnonzero(mine)) and not is_attacker:
         return Refusal(None, "these are our last troops: withdrawing them would end the fight")
     return None
 
@@ -280,7 +284,9 @@ def check_talks(space: StateBuffer, theatre: int, state: int) -> Refusal | None:
 def check_stay(space: StateBuffer, theatre: int, state: int, option: int, days: float) -> Refusal | None:
     """Refuse a withdrawal or extension without troops in the theatre. Only the leading power may extend a mandate."""
     guests = space.world.formations[theatre, words.FIRST[2] :]
-    if not ((guests["owner"] == state) & (guests["men"] > 0)).any():
+    forces = space.world.deployments["serial"][space.world.contingents["troops"][:, state] > 0.0]
+    is_pooled = (guests["owner"] == OF_SEVERAL) & np.isin(guests["deployment"], forces[forces > 0])
+    if not (((guests["owner"] == state) | is_pooled) & (guests["men"] > 0)).any():
         return Refusal(None, "this state has no troops here")
     if option == words.WITHDRAW:
         return None

@@ -120,7 +120,7 @@ def stand(world, theatre, state, rally):
 
 @rule
 def set_task(world, theatre, option, formation, place):
-    """Order a formation to perform a task at a location for `ORDERS_STAND` turns."""
+    """Order a formation to perform a task at a location for `ORDERS_STAND` turns, as `count_down_order` counts them."""
     record = world.formations[theatre, formation]
     record.place = place
     record.task = option - words.FIRST_TASK

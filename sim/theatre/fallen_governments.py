@@ -74,7 +74,10 @@ def collapse_other_fronts(world: WorldRows, theatre: int, state: int) -> None:
 
 @rule
 def oust(world: WorldRows, setting: SettingRows, theatre: int, side: int, chance: float) -> None:
-    """Sample whether the leader of a defeated side loses office. Whoever has captured its capital chooses the successor."""
+    """Sample whether the leader of a defeated side loses office.
+
+    A successor is imposed only on a holder whose own capital the challenger has captured (`new_leader`).
+    """
     key = partial_key(world.now[0].seed, L_COURSE, derive_key(world.theatres[theatre].occasion, DRAW_HIDDEN, 0))
     if uniform_for_key(key, DRAW_OUSTED, side) < chance:
         state, winner = world.theatre_sides[theatre, side].state, world.theatre_sides[theatre, 1 - side].state

@@ -9,7 +9,7 @@ from sim.vocab import theatre as words
 from sim.vocab.arithmetic import ratio
 from sim.world.rng import uniform_for_key
 from sim.world.row_types import WorldRows
-from sim.world.troops import side_helped
+from sim.world.troops import count_down_order, side_helped
 
 DRAW_TARGET, DRAW_SIGHT = 16, 32
 """First RNG indices, within a turn, for target selection and for intelligence reports."""
@@ -159,7 +159,7 @@ def command(world, setting, theatre, side):
         if formation.side != side:
             continue
         if formation.ordered > 0:
-            formation.ordered -= 1
+            count_down_order(world, theatre, formation)
             if formation.task == words.ASSAULT and formation.ready < p.assault_ready:
                 formation.task, formation.ordered = words.GUARD, 0  # the attack is over; the troops must rest
         elif formation.men > 0.0 and is_awake and formation.garrison == 0:

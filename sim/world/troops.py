@@ -1,9 +1,9 @@
-"""The number of troops a crisis requires, depending on their task."""
+"""The number of troops that a crisis requires for their task, and how long their orders stand."""
 
 from sim.compiler import rule
 from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
-from sim.world.row_types import SettingRows
+from sim.world.row_types import FormationRow, SettingRows, WorldRows
 
 THIRD = 1.0 / 3.0
 """Share of a side's troops at any one location, since each side has three formations."""
@@ -55,3 +55,18 @@ def troops_needed(world, setting, theatre, instrument):
     if instrument == kinds.PEACEKEEPERS and (aim == words.LAND or aim == words.CLASH):
         return interposition_troops(world, setting, theatre)
     return to_hold(world, setting, theatre)
+
+
+@rule
+def is_played(world: WorldRows, formation: FormationRow) -> bool:
+    """Return True if a formation belongs to a player's state alone."""
+    return formation.owner >= 0 and world.states[formation.owner].played == 1
+
+
+@rule
+def count_down_order(world: WorldRows, theatre: int, formation: FormationRow) -> None:
+    """Count a turn against a formation's order. A player's contingent rests until further orders, unless its place falls."""
+    if formation.ordered > 0:
+        fallen = words.HELD if formation.side == words.CHALLENGER else words.LOST
+        is_in_rear = formation.task == words.REST and world.theatre_places[theatre, formation.place].status != fallen
+        formation.ordered -= 0 if is_in_rear and formation.guest == 1 and is_played(world, formation) else 1
