@@ -12,7 +12,7 @@ from sim.vocab import theatre as words
 from sim.vocab.calendar import WEEK
 from sim.world.crises.appeals import is_before_council
 
-Kind = Literal["opening", "terms", "fell", "answer", "landed", "besieged", "retaken", "lapsed", "lull", "orders"]
+Kind = Literal["opening", "terms", "fell", "answer", "landed", "besieged", "retaken", "lull", "orders"]
 MOST, MOST_MINOR, PAUSE = 6, 4, 3
 """The decisions in one fight, those after which only grave news asks again, and the least days between two."""
 
@@ -49,8 +49,6 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
         return None
     if since == 0:
         return TurningPoint("landed" if side < 0 else "opening" if fight.theatre["turn"] <= 1 else "orders")
-    if side < 0 and _has_lapsed(game, seat, serial, own):
-        return TurningPoint("lapsed")
     is_mustering = fight.answer == "granted" and not fight.help and game.day <= fight.theatre["answered"] + PAUSE
     is_awaited = is_mustering or (game.day < since + WEEK and call(is_before_council, game.space.world, serial))
     if decided >= MOST or game.day < since + PAUSE or is_awaited:
@@ -70,13 +68,6 @@ def _is_offer_new(game: Game, seat: str, serial: int, since: int) -> bool:
     rows = (row for row in game.branch.events[: game.seen_events] if row["day"] >= since)
     has_stood_down = any((row["kind"], row["subject"]) == (kinds.E_CEASEFIRE_OFFERED, serial) for row in rows)
     return has_stood_down or (bool(orders) and orders[-1]["state"] != seat)
-
-
-def _has_lapsed(game: Game, seat: str, serial: int, own: list[int]) -> bool:
-    """Return whether an order to stay in the rear has run out, so that the staff would now send the troops forward."""
-    last = [entry["option"] for entry in _commands(game, serial) if entry["state"] == seat][-1:]
-    units = game.space.world.formations[theatre_of(game.space, serial), own]
-    return last == ["rest"] and not units["ordered"].any() and bool((units["task"] == words.REST).any())
 
 
 def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> TurningPoint | None:

@@ -124,6 +124,7 @@ class WarPlans:
         """Return whether a plan gains something over another. A retreat need only differ, since it may be the standing order."""
         mine, theirs, side = self.outlook(plan), self.outlook(other), self.battle.side
         is_open = plan.kind == "fall_back" and theirs.gains_over(mine, side)
+        is_open |= plan.kind == "rear" and given(self.game, self.battle.serial, self.battle.state)[-1:] == ["rest"]
         return plan.kind in ("accept", "home") or is_open or mine.gains_over(theirs, side)
 
     def _is_theirs(self, place: int) -> bool:

@@ -21,7 +21,7 @@ from sim.vocab.number_format import percent
 HEADLINES = translatable({
     "terms": "They offer a ceasefire", "fell": "{place} has fallen", "granted": "The allies are coming",
     "refused": "The council sends no troops", "landed": "The first allies have arrived", "besieged": "The battle for {place}",
-    "retaken": "{place} is retaken", "lapsed": "Your order has run out", "lull": "The front stands still",
+    "retaken": "{place} is retaken", "lull": "The front stands still",
     "ally landed": "Your troops have arrived", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
     "alone": "Help comes without the council", "enemy alone": "Their allies are coming",
     "enemy landed": "Their allies have arrived", "enemy retaken": "You have lost {place}",
@@ -232,13 +232,13 @@ class PlanWords:
         prices = [translate(template, self.language, n=n) for template, n in points if n >= 0.5]
         if plan.kind == "offer":
             prices.append(translate("If refused, will \N{MINUS SIGN}{n:.0f}", self.language, n=100 * REFUSED_OFFER))
-        if plan.kind == "rear":
-            prices.append(translate_plural("For {n} day", "For {n} days", self.war.order_days, self.language))
         return " · ".join(prices)
 
     def _meaning(self, plan: Plan) -> str:
         meaning, days = translate(MEANINGS[plan.kind], self.language), self.war.order_days
         lasts = translate_plural("The order stands for {n} day.", "The order stands for {n} days.", days, self.language)
+        if plan.kind == "rear":
+            lasts = translate("The order stands until you change it, unless the place falls.", self.language)
         return f"{meaning} {lasts}" if plan.orders[-1].option in words.FORMATION_TASKS else meaning
 
     def _figures(self, outlook: PlanOutlook) -> Iterator[tuple[str, str]]:

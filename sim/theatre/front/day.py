@@ -19,6 +19,7 @@ from sim.vocab import theatre as words
 from sim.vocab.arithmetic import share
 from sim.world.rng import L_COURSE, derive_key, partial_key
 from sim.world.row_types import SettingRows, WorldRows
+from sim.world.troops import count_down_order
 
 FRUSTRATION = 0.005
 """The will that an invader loses on each day on which it is halted short of its aim. An assumption."""
@@ -86,7 +87,7 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
             weigh_refused_offer(world, theatre)
     if today + 1 == (today + days_of(contest.turn) if is_turn else contest.next_turn):  # orders last to the eve of a turn
         for index in range(words.FORMATIONS):
-            world.formations[theatre, index].ordered = max(0, world.formations[theatre, index].ordered - 1)
+            count_down_order(world, theatre, world.formations[theatre, index])
     if is_turn:
         count_turn(world, theatre)
     contest.next_step = today + 1
