@@ -8,6 +8,7 @@ from sim.compiler import rarely_called, rule
 from sim.dynamics.logistics import dispatch
 from sim.dynamics.staying import end_lapsed_force, force_awaiting
 from sim.vocab import deeds, kinds
+from sim.vocab.contingents import GUARD_ONLY, NO_CAVEAT, SEND, SEND_TO_GUARD
 from sim.vocab.theatre import CHALLENGER, HOLDER
 from sim.world.chronicle import log_event, schedule_wakeup
 from sim.world.crises.expeditions import count_troops, open_own_help
@@ -16,6 +17,7 @@ from sim.world.crises.patrons import ask_for_own_help, is_patron_deciding, most_
 from sim.world.military.belligerents import fighters_sent
 from sim.world.pools import close_decision, crisis_slot
 from sim.world.row_types import SettingRows, WorldRows
+from sim.world.troops import commitment_under
 
 WORTH_ADDING = 0.5
 """The least reinforcement that a patron sends on its own, relative to its contingent in the council's force."""
@@ -76,7 +78,7 @@ def has_come_alone(world: WorldRows, crisis: int, patron: int) -> bool:
 
 @rarely_called
 @rule
-def send_own_troops(world: WorldRows, setting: SettingRows, crisis: int, patron: int, troops: float) -> None:
+def send_own_troops(world: WorldRows, setting: SettingRows, crisis: int, patron: int, troops: float, caveat: int) -> None:
     """Send a patron's expedition to the target of a crisis, at its own cost."""
     record, cost = world.crises[crisis], troops * setting.parameters[0].mobilisation_cost
     force = open_own_help(world, record)
@@ -84,7 +86,7 @@ def send_own_troops(world: WorldRows, setting: SettingRows, crisis: int, patron:
         return
     deployment, contingent = world.deployments[force], world.contingents[force, patron]
     deployment.cost = cost
-    contingent.answer, contingent.troops = 1, troops
+    contingent.answer, contingent.troops, contingent.caveat = 1, troops, caveat
     world.states[patron].treasury = max(0.0, world.states[patron].treasury - cost)
     dispatch(world, setting, force, patron)
     count_troops(world, force)
@@ -92,9 +94,8 @@ def send_own_troops(world: WorldRows, setting: SettingRows, crisis: int, patron:
         world, kinds.E_TROOPS_SENT, who=patron, whom=record.target, organisation=record.organisation, subject=record.serial,
         value=troops,
     )  # fmt: skip
-    remember_troops(
-        world, setting, crisis, host=record.target, state=patron, part=min(1.0, troops / setting.parameters[0].first_echelon)
-    )
+    part = min(1.0, troops / setting.parameters[0].first_echelon) * commitment_under(setting, caveat)
+    remember_troops(world, setting, crisis, host=record.target, state=patron, part=part)
     schedule_wakeup(world, world.now[0].day)
 
 
@@ -104,7 +105,8 @@ def take_answers(world: WorldRows, setting: SettingRows) -> None:
     for question in range(world.now[0].decisions_used):
         decision = world.decisions[question]
         if decision.serial > 0 and decision.kind == kinds.OWN_HELP and decision.deadline <= world.now[0].day:
-            crisis, patron, is_sent = crisis_slot(world, decision.subject), decision.state, decision.option == 1
+            crisis, patron, is_sent = crisis_slot(world, decision.subject), decision.state, decision.option >= SEND
+            caveat = GUARD_ONLY if decision.option == SEND_TO_GUARD else NO_CAVEAT
             lapsed = force_awaiting(world, decision.serial)
             close_decision(world, question)
             is_moot = crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN or world.states[patron].present == 0
@@ -114,7 +116,7 @@ def take_answers(world: WorldRows, setting: SettingRows) -> None:
                 continue
             record = world.crises[crisis]
             if is_sent:
-                send_own_troops(world, setting, crisis, patron, decision.value)
+                send_own_troops(world, setting, crisis, patron, troops=decision.value, caveat=caveat)
             elif fighters_sent(world, record, patron)[0] <= 0.0:
                 log_event(
                     world, kinds.E_OWN_HELP_REFUSED, who=patron, whom=record.target, organisation=record.organisation,

@@ -20,7 +20,7 @@ from sim.orders.lift_orders import take_assignment
 from sim.orders.prices import today
 from sim.utils.messages import Message
 from sim.vocab import kinds
-from sim.vocab.contingents import FIRST_CAVEAT
+from sim.vocab.contingents import FIRST_CAVEAT, SEND_TO_GUARD
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
 
@@ -219,6 +219,8 @@ def answer(space: StateBuffer, place: int, ask: Ask, by: int) -> Refusal | None:
     """Answer an open decision. Return a `Refusal` for an unlawful option or troop count, else None."""
     rows = space.world.decisions
     legal, asked = int(rows["legal"][place]), float(rows["value"][place])
+    if ask.kind == kinds.OWN_HELP and rows["serial"][place] not in space.world.deployments["awaited_decision"]:
+        legal |= 1 << SEND_TO_GUARD  # troops that only stay on keep the caveat that they have
     if (legal >> ask.option) & 1 == 0:
         name, lawful = OPTIONS[ask.kind][ask.option], ", ".join(option_names(ask.kind, legal))
         return Refusal(None, Message("{} is not available to this state here; available: {}", name, lawful))

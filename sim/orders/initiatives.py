@@ -50,7 +50,7 @@ OPTIONS: dict[int, tuple[str, ...]] = {
     kinds.APPEAL: kinds.HELP,
     kinds.VOTE: kinds.CHOICES,
     kinds.CONTRIBUTE: contingents.ORDERS,
-    kinds.OWN_HELP: NO_OR_YES,
+    kinds.OWN_HELP: contingents.OWN_HELP_ORDERS,
     kinds.CONSENT: NO_OR_YES,
     kinds.ESCALATE: kinds.ESCALATIONS,
     kinds.RENEW: NO_OR_YES,

@@ -26,5 +26,9 @@ ORDERS = ("no", "yes", *CAVEATS, "unit", "offer_lift", "withdraw_lift")
 FIRST_CAVEAT = 2
 UNIT, OFFER_LIFT, WITHDRAW_LIFT = range(5, 8)
 
+OWN_HELP_ORDERS = ("no", "yes", "guard_only")
+"""The options of an `own_help` order. The last is a yes with that caveat, and is not listed among a decision's options."""
+SEND, SEND_TO_GUARD = 1, 2
+
 AS_ORDERED, AFTER_LOSSES = range(2)
 """Why an expedition's contingent leaves: the `detail` of `E_TROOPS_RETURNED`."""

@@ -9,9 +9,11 @@ import pytest
 from sim.cli import main
 from sim.game.session import Game
 from sim.game.turns.table import Table
+from sim.game.view.relief import Relief
 from sim.model import AllianceModel, State, start_of
 from sim.seats.features import QUESTION_FEATURES, question_features, read_matter
 from sim.vocab import deeds, kinds
+from sim.vocab.contingents import CAVEATS
 
 pytestmark = pytest.mark.extended
 
@@ -118,6 +120,20 @@ def test_a_player_in_the_patrons_seat_decides(unasked, option, tmp_path):
     table.game.pass_time(AFTER.toordinal(), answers=False)
     sent = [round(event.value) for event in table.game.events if event.kind == "troops sent" and event.whom == "BLR"]
     assert sent == [troops] * (option == "yes")
+    assert {move.id for move in question.answers} == {"pass", "own_help:yes", "own_help:no"}
+
+
+def test_the_window_lets_a_patron_choose_the_size_and_caveat_of_its_own_help(unasked):
+    table = Table.start(unasked, "RUS", "added-crisis", ask=("decision", "plan"))
+    assert [*table.question.briefs[0].captions] == ["send:all", "send:guard_only", "send:part", "own_help:no"]
+    relief = Relief(table.game, table.schedule.decision_of(table.question.turn))
+    for offer in relief.offers(may_refuse=False):
+        (other := table.clone()).play(offer.id)
+        other.schedule.pass_time(other.game.day + 1)
+        world, stated = other.game.space.world, offer.contingent
+        (sent,) = world.contingents[world.deployments["crisis"] == relief.crisis, relief.state]
+        assert (sent["troops"], CAVEATS[sent["caveat"]]) == (stated.troops, stated.caveat)
+        assert sent["complete"] == stated.complete.toordinal()
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from sim.utils.translation import translate, translate_message
 DAY = Message("{d} {MMMM}", context="date")
 TITLES = translatable({
     "send:all": "Send all to fight", "send:guard_only": "Send all, only to defend", "send:part": "Send a quarter",
-    "send:no_combat": "Send all, but not to fight", "contribute:no": "Send no troops",
+    "send:no_combat": "Send all, but not to fight", "contribute:no": "Send no troops", "own_help:no": "Send no troops",
 })  # fmt: skip
 ICONS = {"send:guard_only": "shield", "send:no_combat": "shield", "send:part": "users"}
 NOTES = translatable({
@@ -41,9 +41,11 @@ def relief_brief(relief: Relief, offers: Iterable[Offer]) -> Brief:
         offer.id: with_goals(_caption(relief, offer, brief), goals.of_order(offer.orders[-1]), game.names, after=3)
         for offer in offers
     }
-    own, language = relief.fights.own_contingent(relief.request.subject), game.names.language
+    own, language = relief.contingent(), game.names.language
     way = Way(translate("Your troops", language), "send", "gold", own.state, "" if own.route == "in_country" else own.state)
     note = translate("The forecasts assume that you send no more. Your dead include any troops already based there.", language)
+    if relief.is_own:
+        note = translate("If you send any troops, you are at war with the invader.", language)
     if relief.may_be_covered:
         note = translate("The leading power may make up what you withhold, with troops of its own.", language)
     return brief._replace(ask=translate("What do you send?", language), captions=captions, ways=(way,), note=brief.note or note)
@@ -51,7 +53,7 @@ def relief_brief(relief: Relief, offers: Iterable[Offer]) -> Brief:
 
 def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
     language, prospect, sent = relief.game.names.language, relief.prospect(offer), offer.contingent
-    ground = Effect(translate("Expect to hold {share:.0%} of the ground", language, share=prospect.ground))
+    ground = Effect(translate("Ground kept: about {share:.0%}", language, share=prospect.ground))
     if sent is None:
         refusal = request.captions[offer.id]
         return refusal._replace(effects=(*refusal.effects, ground))
@@ -59,7 +61,9 @@ def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
     price = translate("Costs {money} and about {n:,.0f} dead", language, money=cost, n=float(f"{prospect.dead:.2g}"))
     journey = relief.fights.describe_journey(sent, lambda day: format_date(day, DAY, language))
     notes = [translate_message(journey, language), translate("Your army is less ready while they are away.", language)]
-    if not relief.game.space.world.theatres["against"][relief.slot]:
+    if relief.is_own:
+        notes += [translate("They hold the line, but never attack.", language)] if sent.caveat == "guard_only" else []
+    elif not relief.game.space.world.theatres["against"][relief.slot]:
         notes.append(translate(NOTES[offer.id], language))
     return Caption(
         offer_title(relief, offer), ICONS.get(offer.id, "send"), (_arrival(sent, language), Effect(price, "bad"), ground),
@@ -71,4 +75,4 @@ def _arrival(sent: Contingent, language: str) -> Effect:
     if sent.carried is not None and sent.carried <= 0.0:
         return Effect(translate("No transport is free for them", language), "danger")
     troops, day = min(sent.troops, sent.carried or sent.troops), format_date(sent.complete, DAY, language)
-    return Effect(translate("{n:,.0f} troops, all there by {day}", language, n=troops, day=day), "gold")
+    return Effect(translate("{n:,.0f} troops by {day}", language, n=troops, day=day), "gold")

@@ -17,6 +17,7 @@ from sim.utils.messages import Message
 from sim.vocab import contingents as words
 from sim.vocab import kinds
 from sim.world.journeys import days_to_first_echelon, days_to_half_strength, garrison, is_available, journey, origin_of
+from sim.world.layout import Setting, World
 from sim.world.lift import quickest_route
 from sim.world.routes import closed_airspace
 
@@ -68,9 +69,11 @@ def contingents(game: GamePosition, serial: int) -> list[Contingent]:
     return [contingent_of(game, force, int(state)) for state in np.argsort(-asked, kind="stable") if asked[state] > 0.0]
 
 
-def contingent_of(game: GamePosition, force: int, state: int, troops: float | None = None) -> Contingent:
-    """Return one contingent of the deployment with index `force`, with another number of `troops` if given."""
-    world, setting, states = game.space.world, game.setting, game.names.states
+def contingent_of(
+    game: GamePosition, force: int, state: int, troops: float | None = None, fork: World | None = None
+) -> Contingent:
+    """Return one contingent of the deployment with index `force`, with another number of `troops` or in a `fork` if given."""
+    world, setting, states = fork or game.space.world, game.setting, game.names.states
     row, rows = world.contingents[force, state], world.decisions
     mine = (rows["serial"] > 0) & (rows["kind"] == kinds.CONTRIBUTE) & (rows["state"] == state)
     mine &= rows["subject"] == world.deployments["serial"][force]
@@ -80,7 +83,7 @@ def contingent_of(game: GamePosition, force: int, state: int, troops: float | No
     route, days = call(journey, world, setting, force, state, troops)
     origin = call(origin_of, world, setting, force, state)
     closed = call(closed_airspace, world, setting, force, state, origin) if route == words.AIR else -1
-    leaves = int(rows["deadline"][mine].max(initial=game.day))
+    leaves = int(rows["deadline"][mine].max(initial=world.now["day"][0]))
     return Contingent(
         states[state],
         troops,
@@ -93,13 +96,13 @@ def contingent_of(game: GamePosition, force: int, state: int, troops: float | No
         date.fromordinal(leaves + int(call(days_to_first_echelon, world, setting, force, state, troops))),
         date.fromordinal(leaves + int(days)),
         date.fromordinal(leaves + int(call(days_to_half_strength, world, setting, force, state, troops))),
-        carried_by_route(game, origin, force, state, troops) if route == words.SEA else None,
+        carried_by_route(world, setting, origin, force, state, troops) if route == words.SEA else None,
     )
 
 
-def carried_by_route(game: GamePosition, origin: int, force: int, state: int, troops: float) -> float:
+def carried_by_route(world: World, setting: Setting, origin: int, force: int, state: int, troops: float) -> float:
     """Return the troops of a contingent that could set out today by a declared route, with those already in the host."""
-    world, setting, host = game.space.world, game.setting, int(game.space.world.deployments["host"][force])
+    host = int(world.deployments["host"][force])
     based = float(call(garrison, world, host, state))
     carried = float(call(troops_carried, world, setting, call(quickest_route, world, setting, origin, host), troops - based))
     return carried + based if carried > 0.0 else 0.0

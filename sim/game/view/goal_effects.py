@@ -86,7 +86,7 @@ class GoalEffects(Subject):
         if (order.kind, order.option) == ("contribute", "yes"):
             forces = space.world.deployments
             return self.of_sending(int(forces["host"][forces["serial"] == order.subject][0]))
-        if (order.kind, order.option) == ("own_help", "yes"):
+        if order.kind == "own_help" and order.option != "no":
             crises = space.world.crises
             return self.of_sending(int(crises["target"][crises["serial"] == order.subject][0]))
         if order.kind in ("deal", "keep") and order.option == "yes":

@@ -4,9 +4,10 @@ from typing import NamedTuple, cast
 
 import numpy as np
 
+from sim.compiler import call
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy.available_orders import answer_order
-from sim.game.diplomacy.contingents import Contingent
+from sim.game.diplomacy.contingents import Contingent, contingent_of
 from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.session import Game
 from sim.game.view.fights import Fights
@@ -21,6 +22,7 @@ from sim.theatre.order_preview import GUESTS_LOST, KEPT
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import WEEK
+from sim.world.crises.expeditions import open_own_help
 from sim.world.layout import World
 
 PART = 0.25
@@ -52,10 +54,11 @@ class Prospect(NamedTuple):
 
 def is_for_main_war(game: Game, decision: OpenDecision) -> bool:
     """Return whether a decision asks for troops for the bookmark's fight or, in a campaign, for any war on a front."""
-    if decision.kind != "contribute" or game.scenario.calendar is not None:
+    if decision.kind not in ("contribute", "own_help") or game.scenario.calendar is not None:
         return False
     world, force = game.space.world, force_being_raised(game.space, decision.subject)
-    if force < 0 or (slot := theatre_of(game.space, crisis := world.deployments["crisis"].item(force))) < 0:
+    crisis = decision.subject if force < 0 else world.deployments["crisis"].item(force)
+    if (slot := theatre_of(game.space, crisis)) < 0 or decision.serial in world.deployments["awaited_decision"]:
         return False
     if crisis in world.main_fight["crisis"]:
         return True
@@ -64,13 +67,14 @@ def is_for_main_war(game: Game, decision: OpenDecision) -> bool:
 
 
 class Relief:
-    """A request for which `is_for_main_war` holds."""
+    """A request for which `is_for_main_war` holds: a council's, or else the question of a patron's own help (`is_own`)."""
 
     def __init__(self, game: Game, request: OpenDecision) -> None:
         """Read the force that is being raised, and its fight."""
         self.game, self.request, self.fights = game, request, Fights(game, str(request.state))
         self.state, self.force = game.names.state(str(request.state)), force_being_raised(game.space, request.subject)
-        self.crisis = self.fights.crisis_of(request.subject)
+        self.is_own = request.kind == "own_help"
+        self.crisis = request.subject if self.is_own else self.fights.crisis_of(request.subject)
         self.slot = theatre_of(game.space, self.crisis)
 
     @property
@@ -78,32 +82,48 @@ class Relief:
         """Whether the mandate lets troops without a caveat attack (`allied_forces.take_task`)."""
         world = self.game.space.world
         measure, kind = world.deployments["instrument"][self.force], world.theatres["kind"][self.slot]
-        return bool(measure == kinds.COLLECTIVE_DEFENCE or (measure != kinds.PEACEKEEPERS and kind != kinds.UNREST))
+        return bool(
+            self.is_own or measure == kinds.COLLECTIVE_DEFENCE or (measure != kinds.PEACEKEEPERS and kind != kinds.UNREST)
+        )
 
     @property
     def may_be_covered(self) -> bool:
         """Whether a leading power that nobody plays may fill a shortfall (`contributions.cover_troop_shortfall`)."""
+        if self.is_own:
+            return False
         world = self.game.space.world
         leading = world.organisations["leading"][world.deployments["organisation"][self.force]]
         return bool(leading >= 0 and not world.states["played"][leading] and world.contingents["asked"][self.force, leading] > 0)
 
+    def contingent(self, troops: float | None = None) -> Contingent:
+        """Return the seat's contingent as requested, or with another number of troops."""
+        if not self.is_own:
+            return self.fights.own_contingent(self.request.subject, troops)
+        world = self.game.space.fork().world
+        world.now["day"] = self.request.deadline.toordinal()
+        force = call(open_own_help, world, world.crises[open_crisis_index(self.game.space, self.crisis)])
+        return contingent_of(self.game, max(0, force), self.state, troops or self.request.value, world)
+
     def offers(self, may_refuse: bool) -> list[Offer]:
         """Return the whole contingent, the same under a caveat that restricts it, a part of it, and possibly none."""
         request, offers = self.request, []
-        whole, restricted = self.fights.own_contingent(request.subject).troops, "guard_only" if self.may_attack else "no_combat"
+        whole, restricted = self.contingent().troops, "guard_only" if self.may_attack else "no_combat"
         for name, part, caveat in (("all", 1.0, "no_caveat"), (restricted, 1.0, restricted), ("part", PART, "no_caveat")):
-            sent = self.fights.own_contingent(request.subject, part * whole)._replace(caveat=caveat)
+            sent = self.contingent(part * whole)._replace(caveat=caveat)
             yes = answer_order(request, "yes")._replace(value=sent.troops)
-            offers.append(Offer(f"send:{name}", (Order(yes.state, "contribute", caveat, request.subject), yes), sent))
+            alone = (yes if caveat == "no_caveat" else yes._replace(option=caveat),)
+            orders = alone if self.is_own else (Order(yes.state, "contribute", caveat, request.subject), yes)
+            offers.append(Offer(f"send:{name}", orders, sent))
         if may_refuse and "no" in request.options:
-            offers.append(Offer("contribute:no", (answer_order(request, "no"),), None))
+            offers.append(Offer(f"{request.kind}:no", (answer_order(request, "no"),), None))
         return offers
 
     def weekly_upkeep(self, troops: float) -> float:
         """Return what some troops cost the seat once they are there, in million USD. The leading power pays a part."""
         world = self.game.space.world
         alliance = world.deployments["organisation"][self.force]
-        borne = 0.0 if world.organisations["leading"][alliance] in (-1, self.state) else world.charters["leader_pays"][alliance]
+        pays_all = self.is_own or world.organisations["leading"][alliance] in (-1, self.state)
+        borne = 0.0 if pays_all else world.charters["leader_pays"][alliance]
         return float((1.0 - borne) * WEEK * troops * self.game.setting.parameters["upkeep_cost"][0] / 1e6)
 
     def prospect(self, offer: Offer) -> Prospect:
