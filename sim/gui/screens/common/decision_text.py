@@ -100,6 +100,8 @@ def contingent_words(view: GameQueries, entry: dict[str, Any]) -> str:
     option, value = str(entry["option"]), float(entry.get("value") or 0.0)
     if entry["kind"] not in ("contribute", "own_help"):
         return ""
+    if (entry["kind"], option) == ("own_help", "guard_only"):
+        return translate("Send troops, only to defend")
     if option in ARRANGEMENTS:
         unit = view.game.names.text("units", int(value) - 1) or translate("Troops from the whole army")
         return sentence_case(translate(ARRANGEMENTS[option], whom=view.state_name(entry.get("whom")), label=unit))
