@@ -34,7 +34,8 @@ from sim.report.events import ChronicleEvent
 from sim.report.motions import describe_motion
 from sim.report.narrator import Narrator
 from sim.report.ruling_view import RulingView, decided
-from sim.report.theatres import TheatreView, dated_place_names, place_names, seen_theatre
+from sim.report.script import is_off_map
+from sim.report.theatres import TheatreView, dated_place_names, place_names, seen_theatre, unnamed_places
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.readings import readings_of
 from sim.vocab import calendars, kinds
@@ -189,7 +190,7 @@ class GameReadings(Bargaining, GameRecord):
     def theatre(self, crisis: int) -> TheatreView | None:
         """Return the current theatre of the crisis with this serial, or None if it has none."""
         slot = theatre_of(self.space, crisis)
-        return None if slot < 0 else seen_theatre(self.space.world, slot, self.names, self.place_names, self.names.language)
+        return None if slot < 0 else read_theatre(self, self.space.world, slot, crisis)
 
     @property
     def place_names(self) -> Mapping[int, Mapping[Any, str]]:
@@ -252,3 +253,10 @@ class GameReadings(Bargaining, GameRecord):
             if reading.path[:4] == ("states", state, "goals", objective):
                 return index
         raise ValueError(f"{state} has no objective {objective!r}")
+
+
+def read_theatre(game: GameReadings, world: World, slot: int, crisis: int) -> TheatreView:
+    """Return a crisis's theatre from its row of a world state. A fight off the map names no towns."""
+    names, is_abroad = game.names, is_off_map(game.scenario, game.names, world, crisis)
+    places = unnamed_places(world, slot, names.language) if is_abroad else game.place_names
+    return seen_theatre(world, slot, names, places, names.language)

@@ -36,6 +36,11 @@ SITES = translatable({
     "water intake": "water intake at {town}",
 })  # fmt: skip
 """The kinds of location that a generated battlefield names after a town (`sim.scenario.models.battlefields.site_at`)."""
+UNNAMED = translatable({
+    "valley": "a valley abroad", "pass": "a pass abroad", "crossing": "a crossing abroad", "city": "a city abroad",
+    "capital": "a capital abroad",
+})  # fmt: skip
+"""The locations of an insurgency in a country that the scenario lacks (`sim.report.script.is_off_map`)."""
 
 
 class PlaceSeen(NamedTuple):
@@ -123,6 +128,12 @@ def dated_place_names(places: PlaceNames, entry: MapEntry, day: date) -> PlaceNa
             dated = entry.name_on(usual, day)
             found[number] = name_feature(feature, dated) if at else dated
     return found
+
+
+def unnamed_places(world: World, slot: int, language: str) -> PlaceNames:
+    """Return names without towns for the locations of a theatre that is off the map."""
+    found = {int(row.number): words.PLACE_KINDS[row.kind] for row in world.theatre_places[slot]}
+    return {number: {language: translate(UNNAMED.get(kind, kind), language)} for number, kind in found.items()}
 
 
 def seen_theatre(

@@ -8,9 +8,10 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.compiler import call
+from sim.game.readings import read_theatre
 from sim.game.session import Game
 from sim.orders.troop_orders import side_of
-from sim.report.theatres import TheatreView, seen_theatre
+from sim.report.theatres import TheatreView
 from sim.theatre.consequences import final_status
 from sim.theatre.front.peace import LULL, has_its_aim
 from sim.theatre.prospects import SPENT, STALEMATE
@@ -97,7 +98,7 @@ def aftermath(game: Game, row: np.record, state: str) -> Aftermath | None:
         state=state,
         side=side,
         end=words.OUTCOMES[int(row["detail"])],
-        seen=seen_theatre(world, slot, game.names, game.place_names, game.names.language),
+        seen=read_theatre(game, world, slot, crisis),
         last=last_of(world, slot),
         fates=fates_of(world, slot),
         stopped=stopped_by(world, slot, ended),

@@ -5,10 +5,11 @@ from typing import NamedTuple
 from sim.compiler import call
 from sim.game.battles.battle_summary import Aftermath, aftermath, closed_row, ended_fights, fate_of, fates_of
 from sim.game.core.standing_orders import given
+from sim.game.readings import read_theatre
 from sim.game.session import Game
 from sim.game.view.calendar import Calendar
 from sim.orders.troop_orders import theatre_of
-from sim.report.theatres import TheatreView, seen_theatre
+from sim.report.theatres import TheatreView
 from sim.theatre.setbacks import lose_security, shares_power
 from sim.vocab import calendars
 
@@ -55,7 +56,7 @@ def account_of(game: Game, seat: str) -> CrisisAccount | None:
         places = world.theatre_places[slot]
         fates = tuple(fate_of(status, status) for status in places["status"][places["worth"] > 0.0].tolist())
     return CrisisAccount(
-        seen_theatre(world, slot, game.names, game.place_names, game.names.language), after, fates,
+        read_theatre(game, world, slot, crisis), after, fates,
         _terms(given(game, crisis, seat), after), _loss(game, seat, slot, calendar.outcomes().security, has_fought_before),
     )  # fmt: skip
 

@@ -9,12 +9,13 @@ from sim.compiler import call
 from sim.game.battles.battle import MATTERS, battle_of, commands_today
 from sim.game.battles.outlook import Outlook
 from sim.game.forecasting.hidden_information import troops_before_turn
+from sim.game.readings import read_theatre
 from sim.game.session import Game
 from sim.game.view.stakes import TITLES
 from sim.orders.order import Order
 from sim.orders.troop_orders import free_orders
 from sim.report.names import sentence_case
-from sim.report.theatres import TheatreView, seen_theatre
+from sim.report.theatres import TheatreView
 from sim.theatre.prospects import SPENT
 from sim.utils.messages import Message, join_messages
 from sim.utils.translation import translate
@@ -126,8 +127,7 @@ class Battlefield:
     @cached_property
     def theatre(self) -> TheatreView:
         """The names and totals of the fight. Plans, morale, reserves and `next_turn`, which may be a recorded end, are blank."""
-        names = self.battle.names
-        seen = seen_theatre(self._world, self.battle.slot, names, self._game.place_names, names.language)
+        seen = read_theatre(self._game, self._world, self.battle.slot, self.battle.serial)
         holder, challenger = (side._replace(will=0.0, reserve=0.0) for side in seen.sides)
         return seen._replace(sides=(holder, challenger), formations=(), next_turn=0)
 

@@ -104,7 +104,16 @@ def test_an_insurgency_abroad_is_not_fought_in_the_players_towns(tmp_path, is_at
     for fight in table.schedule.fights.of_players(("RUS",)) if table.question else ():
         played += [table.schedule.wars.is_played(fight), table.schedule.wars.takes_orders(fight)]
         assert not Fights(table.game, "RUS").battlefield(fight.subject).theatre.sides[1].name.isascii()
+        for theatre in (table.game.theatre(fight.subject), Fights(table.game, "RUS").battlefield(fight.subject).theatre):
+            assert {"за рубежом" in place.name for place in theatre.places} == {not is_at_home}
     assert played == [is_at_home] * 2
+
+
+def test_the_afghan_incursion_is_fought_on_the_afghan_border():
+    table = Table.start("afghan-border-2021", "TJK", ADDED_CRISIS)
+    assert table.question
+    places = table.game.theatre(table.game.space.world.main_fight["crisis"].item(0)).places
+    assert max(place.at[1] for place in places) < 38.7
 
 
 def test_trust_is_told_apart_from_an_open_appeal_and_an_earlier_goal_has_its_date():
