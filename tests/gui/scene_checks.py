@@ -15,6 +15,7 @@ from sim.gui.map.territory_styles import membership
 from sim.gui.screens.scene.chamber import TARGET
 from sim.gui.screens.watch.beats import BETWEEN_STATES, DEPLOYMENT, FIGHTING, OUTCOME, ROLL_CALL
 from sim.vocab import deeds, kinds
+from sim.vocab.theatre import LOST, RUNNING
 
 SENDS, SENT = ("Sends troops", "Comes on its own"), ("Came", "Came on its own", "Sent troops")
 CITED = {"Voted yes": ("Yes",), "Voted no": ("No",), "Stood aside": ("Abstains", "Stays away")}
@@ -145,7 +146,33 @@ def no_enemy_is_an_ally(story, beats):
         yield from (f"{where(beat)}: {state} is blue" for state, look in ground.looks if look.key in ALLIED and state in others)
 
 
+def fight_contradictions(story, fight, serial):
+    """Check one morning of the war screen against the run's world and its log."""
+    world, when = story.morning(fight.day).space.world, date.fromordinal(fight.day)
+    for slot in np.flatnonzero(world.theatres["crisis"] == serial) if fight.outcome == RUNNING else ():
+        units, sent = world.formations[slot], world.contingents[world.deployments["crisis"] == serial]
+        for one in fight.forces:
+            if one.men > units["men"][one.row] or (one.is_guest and units["arrives"][one.row] > fight.day):
+                yield f"{when}: force {one.row} is drawn, and is not there"
+        if any(not one.there <= one.troops <= sent["troops"][:, one.state].sum() + 1.0 for one in fight.help):
+            yield f"{when}: help is shown that was not sent"
+        if fight.lost != {place for place in fight.towns if world.theatre_places["status"][slot, place] == LOST}:
+            yield f"{when}: other places are lost"
+        if (fight.sides["will"] != world.theatre_sides["will"][slot]).any():
+            yield f"{when}: the will is another"
+    orders = (order for episode in story.episodes if episode.serial == serial for order in episode.forces)
+    if fight.outcome == RUNNING and fight.answer != "granted" and any(order["day"] < fight.day for order in orders):
+        yield f"{when}: troops were voted, and the answer is {fight.answer!r}"
+
+
+def fights_are_those_of_the_run(story, beats):
+    for beat in (one for one in beats if one.stage.war is not None):
+        days = beat.stage.war.days
+        for fight in (days[len(days) // 2], days[-1]):
+            yield from fight_contradictions(story, fight, beat.crisis)
+
+
 CHECKS = (
     troops_shown_were_sent, one_force_has_one_size, dates_run_forward, cited_votes_were_shown, reasons_fit_deeds,
-    no_enemy_is_an_ally,
+    no_enemy_is_an_ally, fights_are_those_of_the_run,
 )  # fmt: skip

@@ -5,7 +5,7 @@ import re
 
 import pytest
 from gui.scene import blank_maps, seated  # noqa: F401
-from gui.scene_checks import SENDS, SENT, contradictions, labels
+from gui.scene_checks import SENDS, SENT, contradictions, fight_contradictions, labels
 
 from sim.game.session import Game
 from sim.game.turns.questions import PASS
@@ -41,6 +41,8 @@ def test_no_screen_contradicts_the_run_or_the_player(start):
         story, rounds = play(*start, seed)
         assert contradictions(story, [beat for _, shown in rounds for beat in shown.beats]) == [], seed
         pages = [page for _, shown in rounds if shown.prompt for page in shown.prompt.pages]
+        for prompt in (shown.prompt for _, shown in rounds if shown.prompt and shown.prompt.plans):
+            assert not [*fight_contradictions(story, prompt.pages[0].stage.war.days[-1], prompt.question.turn.subject)], seed
         texts = [effect.text for page in pages for tile in page.tiles for effect in tile.caption.effects]
         assert texts and not [*filter(BOOKKEEPING.search, [*texts, *(page.stage.card.text for page in pages)])], seed
         for shown in (shown for _, shown in rounds if shown.prompt and start in LONG):

@@ -56,6 +56,9 @@ def test_each_check_finds_its_contradiction(monkeypatch):
     monkeypatch.setattr(scene_checks, "ALLIED", (OUTSIDER.key,))
 
     def spoilt(beat):
+        if (war := beat.stage.war) is not None:  # the first day shows the forces and the ground of a later one
+            days = (war.days[len(war.days) // 2]._replace(day=war.days[0].day),)
+            beat = beat._replace(stage=beat.stage._replace(war=war._replace(days=days)))
         stage = beat.stage.with_stances({"SIB": (Stance("Sends none", "", ""), "")})._replace(tally=(Block("", "1 troops"),))
         return beat._replace(stage=stage if beat.name == DEPLOYMENT else beat.stage, ahead=None)
 
