@@ -3,10 +3,17 @@
 import pytest
 
 from sim.game import Table
-from sim.game.turns.questions import KINDS, PASS, WINDOW_KINDS
+from sim.game.core.standing_orders import HANDED_OVER
+from sim.game.turns.fight_descriptions import describe_positions
+from sim.game.turns.questions import KINDS, PASS, PLAN, WINDOW_KINDS, Turn
+from sim.game.view.fights import Fights
 from sim.game.view.relief import Relief
 from sim.orders.order import Order
+from sim.orders.troop_orders import commands_of, theatre_of
+from sim.report.positions.reasons import DEEDS
+from sim.vocab import theatre as words
 from sim.vocab.contingents import CAVEATS
+from sim.vocab.deeds import STOOD_ASIDE
 
 pytestmark = pytest.mark.extended
 SEED = 3
@@ -87,3 +94,74 @@ def test_an_ally_sends_what_it_chose_by_the_day_that_was_stated(invasion, index)
 
 def test_a_program_keeps_its_moves(invasion):
     assert at_the_request(invasion("KAZ", KINDS)).question.answers[1].id == "asked-contribute:send"
+
+
+def after_sending(invasion, seats):
+    """Return a game on the morning after its players' troops have set out, with the serial and the row of its fight."""
+    game = (table := invasion(seats, ("decision", "vote", "plan"))).game
+    pass_day(table)
+    serial = game.space.world.main_fight["crisis"].item(0)
+    slot = theatre_of(game.space, serial)
+    while not (game.is_over or game.space.world.formations["deployment"][slot].any()):
+        table.play(table.question.move("send:all") or helpful(table)) if table.schedule.next() else pass_day(table)
+    pass_day(table)
+    return table, serial, slot
+
+
+def pass_day(table):
+    table.schedule.pass_time(table.game.day + 1)
+
+
+@pytest.mark.parametrize("seat", ["ARM", "BLR", "KAZ", "KGZ"])
+def test_a_played_ally_commands_a_formation_of_its_own(invasion, seat):
+    table, serial, slot = after_sending(invasion, [seat])
+    (row,) = commands_of(table.game.space, slot, state := table.game.names.state(seat))
+    world = table.game.space.world
+    (sent,) = world.contingents["troops"][world.deployments["crisis"] == serial, state][:1]
+    assert world.formations["men"][slot, row] == pytest.approx(sent)
+
+
+def test_players_for_whom_no_formation_is_left_can_come_home(invasion):
+    table, serial, slot = after_sending(invasion, ["KGZ", "ARM", "BLR", "KAZ"])
+    game, state = table.game, table.game.names.state("KGZ")
+    assert not commands_of(game.space, slot, state) and game.give(Order("KGZ", "command", "withdraw", serial)) is None
+    pass_day(table)
+    assert not game.space.world.contingents["troops"][game.space.world.deployments["crisis"] == serial, state].any()
+
+
+def test_an_ally_guards_the_rear_until_it_gives_another_order(invasion):
+    table, serial, slot = after_sending(invasion, ["RUS"])
+    game, world = table.game, table.game.space.world
+    row, rear = commands_of(game.space, slot, game.names.state("RUS"))[0], world.theatres["objective"][slot]
+    assert game.give(Order("RUS", "command", "rest", serial, float(words.PACKED * row + rear))) is None
+    game.pass_time(game.day + 4, answers=False)
+    assert world.formations[["task", "ordered"]][slot, row].item() == (words.REST, words.ORDERS_STAND)
+    assert "rear" in [plan.kind for plan in table.schedule.wars.plans(Turn("RUS", PLAN, serial)).plans]
+    assert game.give(Order("RUS", "command", HANDED_OVER, serial)) is None
+    pass_day(table)
+    assert world.formations["ordered"][slot, row] == 0
+
+
+def test_a_program_is_told_which_units_are_still_on_their_way(invasion):
+    table, serial, _ = after_sending(invasion, ["KAZ"])
+    text = describe_positions(Fights(table.game, "KAZ").battlefield(serial)).text
+    assert next(line for line in text.splitlines() if "(Kazakhstan)" in line).endswith("still on their way.")
+
+
+def test_recalls_in_one_turn_leave_the_last_troops(invasion):
+    pass_day(table := invasion("TJK", ()))
+    serial = table.game.space.world.main_fight["crisis"].item(0)
+    *accepted, last = (table.game.give(Order("TJK", "command", "recall", serial, 10.0 * row)) for row in range(3))
+    assert accepted == [None, None] and "last troops" in last.text
+
+
+@pytest.mark.parametrize("ask", [KINDS, WINDOW_KINDS])
+def test_only_a_program_is_asked_after_the_war_of_a_what_if(invasion, ask):
+    table = invasion("RUS", ask)
+    while table.question and theatre_of(table.game.space, table.game.space.world.main_fight["crisis"].item(0)) >= 0:
+        table.play(helpful(table))
+    assert table.game.is_over == (ask == WINDOW_KINDS)
+
+
+def test_a_reason_does_not_call_a_yes_without_troops_an_abstention():
+    assert "stood aside" not in DEEDS[STOOD_ASIDE]

@@ -75,7 +75,11 @@ def describe_positions(field: Battlefield) -> Description:
         owner, place = names.text("states", names.state(unit.state)) if unit.state else "", field.location_name(unit.place)
         units.append({"unit": unit.row, "owner": owner, "men": round(unit.men), "place": place, "task": unit.task})
         name = owner or field.unit_name(unit.row)
-        lines.append(Message("Unit {} ({}): {:,.0f} troops; its plan: {}, {}.", unit.row, name, unit.men, unit.task, place))
+        units[-1]["has_arrived"] = unit.arrives == 0
+        if unit.arrives > 0:
+            lines.append(Message("Unit {} ({}): {:,.0f} troops, still on their way.", unit.row, name, unit.men))
+        else:
+            lines.append(Message("Unit {} ({}): {:,.0f} troops; its plan: {}, {}.", unit.row, name, unit.men, unit.task, place))
     lines += [Message("Your orders in this turn, which replace those plans: {}.", ", ".join(given))] if given else []
     lines.append(Message("Free orders left in this turn: {}. Orders take effect when you pass.", field.free_orders))
     facts = {

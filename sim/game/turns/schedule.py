@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Iterator
 from sim.game.battles.battle import next_turn
 from sim.game.briefs.wars import has_choice
 from sim.game.cards import dealing
+from sim.game.core.bookmarks import HOUR
 from sim.game.core.position import next_month
 from sim.game.core.standing_orders import is_commanded, own_commands
 from sim.game.diplomacy.available_orders import answer_order
@@ -20,6 +21,7 @@ from sim.game.view.appeals import is_position
 from sim.game.view.calendar import DECISIONS, Calendar
 from sim.game.view.wars import Wars
 from sim.orders.dispatch import OpenDecision
+from sim.orders.troop_orders import theatre_of
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.vocab.calendar import NEVER
 from sim.world.layout import World
@@ -97,6 +99,8 @@ class Schedule:
         if early is not None and (early.kind == CARD or self.decision_of(early) is not None):
             yield early
         yield from (turn for turn in plans if turn == early and self.wars.takes_orders(turn))
+        if PLAN in self.ask and is_story_over(game):
+            return
         yield from self._cards(seats)
         due = [one for seat in seats for one in game.waiting(seat) if one.deadline.toordinal() <= game.day]
         yield from self._decisions(sorted(due, key=lambda one: one.kind == VOTE))
@@ -281,6 +285,13 @@ class Schedule:
             return read_military_state(world), is_triggered and game.day
 
         return game.pass_time(until, stop_for, answers=not self.ask.isdisjoint((VOTE, DECISION)), watch=watch)
+
+
+def is_story_over(game: Game) -> bool:
+    """Return whether a what-if's fight has ended in a game that lasts only until its goals are judged."""
+    if (game.setup.bookmark, game.setup.length) != (ADDED_CRISIS, HOUR):
+        return False
+    return any(crisis > 0 and theatre_of(game.space, crisis) < 0 for crisis in game.space.world.main_fight["crisis"].tolist())
 
 
 def read_military_state(world: World) -> tuple[bytes, ...]:

@@ -29,7 +29,7 @@ LEAST_MOTIVE = 0.1
 DEEDS = translatable({
     deeds.SENT_TROOPS: "{state} sent it troops in {year}",
     deeds.BACKED: "{state} backed its appeal in {year}",
-    deeds.STOOD_ASIDE: "{state} stood aside when it appealed in {year}",
+    deeds.STOOD_ASIDE: "{state} withheld help when it appealed in {year}",
     deeds.VOTED_AGAINST: "{state} voted against its appeal in {year}",
     deeds.BROKE_PROMISE: "{state} broke a promise to it in {year}",
 })  # fmt: skip
