@@ -11,6 +11,8 @@ from sim.vocab import theatre as words
 
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.05, 0.15, 10.0
 """The least differences that make a choice: in a chance or a share of the ground, and in deaths, as a share and as a number."""
+NOTICED_SECURITY = 0.03
+"""The same in a calendar's security: it is a point of the score."""
 NEARLY_ALL = 0.75
 
 
@@ -60,8 +62,7 @@ class PlanOutlook:
 
     def gains_over(self, other: "PlanOutlook", side: int) -> bool:
         """Return whether a side would notice that this outlook is better than another in ground, in office or in lives."""
-        mine, theirs = (
-            np.array([*-one.falls, *-one.stays_lost, one.whole, -one.ousted, one.kept, one.security]) for one in (self, other)
-        )
+        mine, theirs = (np.array([*-one.falls, *-one.stays_lost, one.whole, -one.ousted, one.kept]) for one in (self, other))
         gain = float((mine - theirs if side == words.HOLDER else theirs - mine).max())
-        return gain >= NOTICED or other.dead - self.dead >= max(FEW_DEATHS, NOTICED_DEATHS * other.dead)
+        is_safer = side == words.HOLDER and self.security - other.security >= NOTICED_SECURITY
+        return gain >= NOTICED or is_safer or other.dead - self.dead >= max(FEW_DEATHS, NOTICED_DEATHS * other.dead)

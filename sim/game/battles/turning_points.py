@@ -13,11 +13,11 @@ from sim.vocab import theatre as words
 from sim.vocab.calendar import WEEK
 from sim.world.crises.appeals import is_before_council
 
-Kind = Literal[
-    "opening", "terms", "fell", "answer", "landed", "besieged", "streets", "turned", "retaken", "lapsed", "lull", "orders"
-]
+Kind = Literal["opening", "terms", "fell", "answer", "landed", "besieged", "streets", "turned", "retaken", "lull", "orders"]
 MOST, MOST_MINOR, PAUSE = 6, 4, 3
 """The decisions in one fight, those after which only grave news asks again, and the least days between two."""
+NOTICED_KM = 1.0
+"""The ground that the holder regains in a day when the tide has turned."""
 
 
 class TurningPoint(NamedTuple):
@@ -52,8 +52,6 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
         return None
     if since == 0:
         return TurningPoint("landed" if side < 0 else "opening" if fight.theatre["turn"] <= 1 else "orders")
-    if side < 0 and _has_lapsed(game, seat, serial, own):
-        return TurningPoint("lapsed")
     is_mustering = fight.answer == "granted" and not fight.help and game.day <= fight.theatre["answered"] + PAUSE
     is_awaited = is_mustering or (game.day < since + WEEK and call(is_before_council, game.space.world, serial))
     if decided >= (1 if _is_lesson(game) else MOST) or game.day < since + PAUSE or is_awaited:
@@ -79,13 +77,6 @@ def _is_offer_new(game: Game, seat: str, serial: int, since: int) -> bool:
     rows = (row for row in game.branch.events[: game.seen_events] if row["day"] >= since)
     has_stood_down = any((row["kind"], row["subject"]) == (kinds.E_CEASEFIRE_OFFERED, serial) for row in rows)
     return has_stood_down or (bool(orders) and orders[-1]["state"] != seat)
-
-
-def _has_lapsed(game: Game, seat: str, serial: int, own: list[int]) -> bool:
-    """Return whether an order to stay in the rear has run out, so that the staff would now send the troops forward."""
-    last = [entry["option"] for entry in _commands(game, serial) if entry["state"] == seat][-1:]
-    units = game.space.world.formations[theatre_of(game.space, serial), own]
-    return last == ["rest"] and not units["ordered"].any() and bool((units["task"] == words.REST).any())
 
 
 def _given_up(fight: FightDay) -> set[int]:
@@ -114,7 +105,7 @@ def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> 
             return TurningPoint("streets", index)
     if lost - fight.lost:
         return TurningPoint("retaken", most_valuable(lost - fight.lost))
-    if fight.is_front and fight.theatre["regained_on"] == fight.day - 1 and fight.day >= since + WEEK:
+    if fight.is_front and fight.places["advance"].sum() <= -NOTICED_KM and fight.day >= since + WEEK:
         return TurningPoint("turned")
     if fight.is_front:
         return TurningPoint("lull") if since < fight.theatre["moved_on"] + WEEK <= fight.day else None

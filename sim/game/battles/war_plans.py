@@ -132,7 +132,11 @@ class WarPlans:
         """Return whether a plan gains something over another. A retreat need only differ, since it may be the standing order."""
         mine, theirs, side = self.outlook(plan), self.outlook(other), self.battle.side
         is_open = plan.kind in ("fall_back", "rear") and theirs.gains_over(mine, side)
+        is_open |= plan.kind == "rear" and self._is_in_rear()
         return plan.kind in ("accept", "home") or is_open or mine.gains_over(theirs, side)
+
+    def _is_in_rear(self) -> bool:
+        return given(self.game, self.battle.serial, self.battle.state)[-1:] == ["rest"]
 
     def _merit(self, plan: Plan) -> tuple[float, float]:
         """Return how the holder's staff ranks a plan. Security differs only in a game with a calendar."""
@@ -216,7 +220,6 @@ class WarPlans:
         rear = max(fight.towns, key=lambda at: (not self._is_theirs(at), at != self.line, fight.places["worth"][at]))
         rear = int(call(entry_of, battle.space.world, battle.slot, battle.side)) if battle.is_front else rear
         attack = Plan("attack", self.line, self._tasks("assault", self.line) if battle.is_front else ())
-        is_resting = given(self.game, battle.serial, battle.state)[-1:] == ["rest"]
-        may_lead = self.point.kind != "landed" and not is_resting and self._is_legal(attack)
+        may_lead = self.point.kind != "landed" and not self._is_in_rear() and self._is_legal(attack)
         yield attack if may_lead and self._is_alternative(attack, first) else Plan("rear", rear, self._tasks("rest", rear))
         yield Plan("home", -1, self._commands("withdraw"))

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 import numpy as np
 
-from sim.game.battles.plan_outlook import NOTICED, PlanOutlook
+from sim.game.battles.plan_outlook import FEW_DEATHS, NOTICED, PlanOutlook
 from sim.game.battles.war_plans import Plan, WarPlans
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Caption, Effect
@@ -21,7 +21,7 @@ from sim.vocab.number_format import percent
 HEADLINES = translatable({
     "terms": "They offer a ceasefire", "fell": "{place} has fallen", "granted": "The allies are coming",
     "refused": "The council sends no troops", "landed": "The first allies have arrived", "besieged": "The battle for {place}",
-    "retaken": "{place} is retaken", "lapsed": "Your order has run out", "lull": "The front stands still",
+    "retaken": "{place} is retaken", "lull": "The front stands still",
     "ally landed": "Your troops have arrived", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
     "alone": "Help comes without the council", "enemy alone": "Their allies are coming",
     "enemy landed": "Their allies have arrived", "enemy retaken": "You have lost {place}",
@@ -37,7 +37,8 @@ CALL_UPS = translatable({"fight_forward": "Call up {n:,.0f} and stand", "fall_ba
 MEANINGS = translatable({
     "hold": "The army meets them on the line, and attacks when the odds allow.",
     "fall_back": "A rearguard delays them, while the army and its allies fortify the town.",
-    "attack": "Your troops attack all out, whatever the odds: they gain ground faster, with up to twice the losses.", "guard": "Your troops defend this place, and make no attack.",
+    "attack": "Your troops attack all out, whatever the odds: they gain ground faster, with up to twice the losses.",
+    "guard": "Your troops defend this place, and make no attack.",
     "carry_on": "The staff guards what is threatened, and attacks when the odds allow.",
     "reserves": "They join at once. You can call them up only once.",
     "offer": "Your troops make no attack until the talks are over. A refusal also encourages the enemy.",
@@ -232,6 +233,10 @@ class PlanWords:
             yield self._odds(GAINS if self.field.is_challenger else WHOLE, outlook.whole)
         if plan.kind == "home":
             yield Effect(translate("Your ally will not forget it", self.language), "bad")
+        elif outlook.dead < FEW_DEATHS:
+            yield Effect(
+                translate("Few more people die" if outlook.counts_all_dead else "Few of your soldiers die", self.language)
+            )
         elif outlook.counts_all_dead:
             yield Effect(translate("About {n:,.0f} more people die", self.language, n=rounded(outlook.dead)))
         else:
@@ -252,13 +257,13 @@ class PlanWords:
         prices = [translate(template, self.language, n=n) for template, n in points if n >= 0.5]
         if plan.kind == "offer":
             prices.append(translate("If refused, will \N{MINUS SIGN}{n:.0f}", self.language, n=100 * REFUSED_OFFER))
-        if plan.kind == "rear":
-            prices.append(translate_plural("For {n} day", "For {n} days", self.war.order_days, self.language))
         return " · ".join(prices)
 
     def _meaning(self, plan: Plan) -> str:
         meaning, days = translate(MEANINGS[plan.kind], self.language), self.war.order_days
         lasts = translate_plural("The order stands for {n} day.", "The order stands for {n} days.", days, self.language)
+        if plan.kind == "rear":
+            lasts = translate("The order stands until you change it, unless the place falls.", self.language)
         return f"{meaning} {lasts}" if plan.orders[-1].option in words.FORMATION_TASKS else meaning
 
     def _figures(self, outlook: PlanOutlook) -> Iterator[tuple[str, str]]:

@@ -39,7 +39,7 @@ IN_STREETS = 0.4
 OCCUPIER_DIGS = 0.04
 """The entrenchment that an invader adds each day to a captured town. A third of the holder's army adds `DIGGING` to its own."""
 ALL_OUT, ALL_OUT_LOSSES = 0.5, 1.0
-"""The shares that an all-out attack adds to its odds and to its own losses. Only a government's order makes one."""
+"""The shares that an all-out attack adds to its power and to its own losses. Only a government's order makes one."""
 FORTUNE = 0.5
 """The range over which chance varies an attack's power from one turn to the next, as a share of that power."""
 
@@ -151,10 +151,11 @@ def attack(setting: SettingRows, place: TheatrePlaceRow, attacker: int, fortune:
     fought = EVEN * setting.parameters[0].fight_losses * ratio(power * defence, (power + defence) * (power + defence)) / WEEK
     fought *= 1.0 - SLIPS_AWAY * ratio(place.watch, place.men0) if is_invader else 1.0
     effort = share(ratio(words.EACH_SIDE * ordered, power))
+    power *= 1.0 + ALL_OUT * effort
     suffered, dealt = fought * defence * cover * (1.0 + ALL_OUT_LOSSES * effort), fought * power / cover
     place.toll0 += dealt if is_invader else suffered
     place.toll1 += suffered if is_invader else dealt
-    km = pace_at(setting, fortune * (1.0 + ALL_OUT * effort) * power / (1.0 + cover * defence)) / place.cover
+    km = pace_at(setting, fortune * power / (1.0 + cover * defence)) / place.cover
     return km * IN_STREETS if is_besieged(place) else km
 
 
