@@ -7,7 +7,7 @@ from typing import Literal, NamedTuple
 from sim.compiler import call
 from sim.game.battles.battle import battle_of
 from sim.game.battles.fight_day import read_fight
-from sim.game.battles.plan_outlook import PlanOutlook
+from sim.game.battles.plan_outlook import NOTICED, PlanOutlook
 from sim.game.battles.turning_points import TurningPoint, is_offered_terms
 from sim.game.core.command_prices import CommandPrice, price_of_commands
 from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER, given
@@ -131,6 +131,8 @@ class WarPlans:
     def _is_alternative(self, plan: Plan, other: Plan) -> bool:
         """Return whether a plan gains something over another. A retreat need only differ, since it may be the standing order."""
         mine, theirs, side = self.outlook(plan), self.outlook(other), self.battle.side
+        if plan.kind == "offer" and mine.stops < NOTICED:
+            return False
         is_open = plan.kind in ("fall_back", "rear") and theirs.gains_over(mine, side)
         is_open |= plan.kind == "rear" and self._is_in_rear()
         return plan.kind in ("accept", "home") or is_open or mine.gains_over(theirs, side)
