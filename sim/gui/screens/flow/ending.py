@@ -35,7 +35,8 @@ from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.play.answers import GAP, Tile, draw_tiles, words_drawn
 from sim.gui.screens.play.header import Gauge, Header, draw_player, header_of
 from sim.gui.screens.play.prompts import stage_of
-from sim.gui.screens.play.screen import FOOT, MOST_TILES, UNREAD, foot_of
+from sim.gui.screens.play.question_view import FOOT, MOST_TILES, foot_of
+from sim.gui.screens.play.screen import UNREAD
 from sim.gui.screens.scene.controls import Control, draw_corner, draw_row, width_of
 from sim.gui.screens.scene.drawing import CouncilScene, Moment
 from sim.gui.screens.scene.stage import Block, Stage

@@ -32,6 +32,8 @@ REASON_WORDS = 24
 """The room for the members' reasons beside a row of answers."""
 CARD_WORDS = 120
 """The room for a card, the news, the members and the answers. A speaker's line is left out sooner than an effect."""
+Offers = tuple[tuple[Tile, ...], Mapping[str, Stage]]
+"""Some answers, and their previews by move id."""
 
 
 class Page(NamedTuple):
@@ -110,7 +112,7 @@ def war_prompt(question: Question, plans: WarPlans, palette: str, report: str) -
     return Prompt(question, (page,), frozenset(f"{UNIT}{plan.unit}" for plan in plans.unit_moves), plans)
 
 
-def offers_under(prompt: Prompt, partner: str) -> tuple[tuple[Tile, ...], Mapping[str, Stage]]:
+def offers_under(prompt: Prompt, partner: str) -> Offers:
     """Return the tiles and previews of a member's bargains, or of a unit's moves. Do it outside a frame."""
     question, plans = prompt.question, prompt.plans
     if plans is None:

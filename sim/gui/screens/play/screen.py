@@ -1,11 +1,11 @@
 """The player's screen: the council scene with a seat. It puts each question of a `Table`, and tells what follows."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Protocol
 
 from sim.game.session import Game
-from sim.game.turns.questions import HAND, PASS, PLAN, IllegalMove
+from sim.game.turns.questions import PASS, IllegalMove
 from sim.gui.i18n import text_languages, translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -14,16 +14,16 @@ from sim.gui.kit.widgets import button
 from sim.gui.map.worker import Worker
 from sim.gui.place_names import translated
 from sim.gui.screens.hud.handover import handover
-from sim.gui.screens.play.answers import GAP, Tile, count_words, draw_tiles, tile_in_view, words_drawn
+from sim.gui.screens.play.answers import GAP
 from sim.gui.screens.play.header import CORNER, TITLE, Header, draw_player
 from sim.gui.screens.play.narration import NEWS, answer_block
-from sim.gui.screens.play.prompts import Page, Prompt, offers_under
+from sim.gui.screens.play.prompts import Offers, Prompt, offers_under
+from sim.gui.screens.play.question_view import FOOT, HEADING, MOST_TILES, QuestionView, foot_of, passing_label
 from sim.gui.screens.play.rounds import PausingTable, Round, Rounds
-from sim.gui.screens.scene.controls import Control, draw_corner, draw_row, width_of
-from sim.gui.screens.scene.drawing import EDGE, HEADER, CouncilScene, Moment, members_called, motion_seconds
+from sim.gui.screens.scene.controls import Control, draw_corner, draw_row
+from sim.gui.screens.scene.drawing import EDGE, HEADER, CouncilScene, Drawn, Moment, members_called, motion_seconds
 from sim.gui.screens.scene.panels import draw_block
 from sim.gui.screens.scene.stage import Block, Stage
-from sim.gui.screens.scene.war.marks import TOWN, UNIT
 from sim.gui.screens.scene.war.race import draw_race
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
 from sim.gui.screens.watch.timeline import TIMELINE, draw_timeline
@@ -32,10 +32,8 @@ from sim.gui.view_state import View
 if TYPE_CHECKING:
     from sim.gui.app import App
 
-HEADING, TILES = 38.0, 112.0
-FOOT = HEADING + TILES + 12.0
-MOST_TILES, MOST_BARGAINS, HASTE = 4, 3, 1.5
-"""The answers and the bargains that are shown at a time, and how much faster than for a spectator a beat plays."""
+HASTE = 1.5
+"""How much faster than for a spectator a beat plays."""
 STARTLED, UNREAD = 0.35, 1.2
 """Seconds for which a new screen ignores input that was meant for the last, and those if answers take the place of answers."""
 BEAT_SOUNDS = {APPEAL: "drum", DEPLOYMENT: "engines"}
@@ -50,23 +48,10 @@ class Exits(Protocol):
     def end(self, game: Game) -> None: ...
 
 
-def foot_of(ui: Ui) -> tuple[Box, Box]:
-    """Return the boxes of the heading and of the answers."""
-    heading = Box(EDGE, ui.screen.h - FOOT, ui.screen.w - 2 * EDGE, HEADING - 6.0)
-    return heading, heading._replace(y=heading.y + HEADING, h=TILES)
-
-
 def onward_box(ui: Ui) -> Box:
     """Return the box of Continue. A question has its heading there, so one click too many answers nothing."""
     heading, row = foot_of(ui)
     return heading._replace(w=row.columns(MOST_TILES, GAP)[0].w, h=HEADING - 3.0)
-
-
-def passing_label(kind: str) -> str:
-    """Return what it is called to pass on a kind of question."""
-    if kind == PLAN:
-        return translate("Leave it to the General Staff")
-    return translate("Leave the rest to ministers" if kind == HAND else "Leave it to ministers")
 
 
 class PlayScreen:
@@ -75,9 +60,6 @@ class PlayScreen:
     Attributes:
         round: The present one, or None while it is being prepared.
         beat: The index of the beat that is shown. After the last, the question is.
-        page: The index of the question's matter, such as one of the month's cards.
-        first: The index of the first answer that is shown.
-        selected: The member whose asks or bargains take the place of the answers, the unit whose moves do, or "".
     """
 
     fills_window = True
@@ -87,15 +69,13 @@ class PlayScreen:
         self.table.schedule, self.view.schedule.routine_until = self.view.schedule, 0
         self.scene, self._worker = CouncilScene(app.waits_for_queries), Worker("queries: play")
         self.round: Round | None = None
-        self.beat = self.page = self.first = 0
-        self.selected, self._since, self._is_busy = "", app.now, False
+        self.beat, self.question = 0, QuestionView(self)
+        self._since, self._is_busy = app.now, False
         self.rounds = Rounds(self.table, self.view)
-        self._bargains: dict[str, tuple[tuple[Tile, ...], Mapping[str, Stage]]] = {}
+        self._bargains: dict[str, Offers] = {}
         self._last: tuple[Stage, int] | None = None
         self._header = Header("", "", ())
         """The last stage with its day, and the last header, which stay while the next round is prepared."""
-        self._words = 0
-        """The words beside a question's answers. They are not counted during a preview, which must not change the answers."""
         self._has_map = False
         self._answer = self._order = ""
         """The titles of the last answer, and of the last one in a fight."""
@@ -143,8 +123,8 @@ class PlayScreen:
         self._is_busy = False
         found = self._worker.finish()
         if isinstance(found, Round):
-            self.round, self.beat, self.page, self.first, self.selected, self._since = found, 0, 0, 0, "", self.app.now
-            self._header, self._has_ended, self._words = found.header, False, 0
+            self.round, self.beat, self.question, self._since = found, 0, QuestionView(self), self.app.now
+            self._header, self._has_ended = found.header, False
             if not found.header.course:  # its beats have the answer, and the next question may be settled on the map
                 self._answer = ""
             asked = self.view.seat if found.prompt is None else found.prompt.question.seat
@@ -153,13 +133,19 @@ class PlayScreen:
         elif found is not None:
             self._bargains |= found
 
-    def _bargains_with(self, prompt: Prompt, state: str) -> tuple[Tile, ...] | None:
+    def offers(self, prompt: Prompt, partner: str) -> Offers | None:
         """Return the bargains under a member or the moves of a unit, or None while the thread describes them."""
-        if state in prompt.partners and state not in self._bargains and not self._is_busy:
+        if partner in prompt.partners and partner not in self._bargains and not self._is_busy:
             self._is_busy = True
-            self._worker.want(lambda: {state: offers_under(prompt, state)})
+            self._worker.want(lambda: {partner: offers_under(prompt, partner)})
             self._collect(self.app.waits_for_queries)
-        return self._bargains.get(state, (None,))[0] if state in prompt.partners else ()
+        return self._bargains.get(partner) if partner in prompt.partners else ((), {})
+
+    def postpone(self) -> None:
+        """Return to the map from a question that was opened there, and leave it unanswered."""
+        self._collect(is_patient=True)
+        self.view.schedule.early = None
+        self.exits.open_map(self.view)
 
     def answer(self, id: str) -> None:
         """Play a move of the open question. A refusal is shown, and changes nothing."""
@@ -199,10 +185,8 @@ class PlayScreen:
             return
         elif self.beat < len(shown.beats):
             self._draw_beat(ui, shown, shown.beats[self.beat])
-        elif shown.prompt is not None and shown.prompt.plans is not None:
-            self._draw_turning_point(ui, shown.prompt, shown.prompt.pages[0])
         elif shown.prompt is not None:
-            self._draw_question(ui, shown.prompt, shown.prompt.pages[self.page])
+            self.question.draw(ui, shown.prompt)
         elif shown.pause is not None:
             self._draw_pause(ui, shown.pause)
         elif shown.past is not None:
@@ -212,8 +196,8 @@ class PlayScreen:
         if self.is_at_rest and self.app.top is self:
             self.exits.draw_dialogs(ui, self.view)
 
-    def _draw_stage(self, ui: Ui, stage: Stage, day: int, moment: Moment | None = None, lit: str = "") -> str:
-        """Draw a stage with the header, and return the member that was pressed, or ""."""
+    def draw_stage(self, ui: Ui, stage: Stage, day: int, moment: Moment | None = None, lit: str = "") -> Drawn:
+        """Draw a stage with the header."""
         shown, self._last = self.round, (stage, day)
         stages = [] if shown is None else [beat.stage for beat in shown.beats[self.beat + 1 :]]
         stages += [page.stage for page in shown.prompt.pages] if shown is not None and shown.prompt is not None else []
@@ -232,7 +216,7 @@ class PlayScreen:
             open_map, key = partial(self._open_map, shown, is_counting), ui.keymap.key("minimap")
             menu = Control("menu", "", "list", self._escape, "escape", translate("Menu"))
             draw_corner(ui, "play", (Control("map", "", "map", open_map, key, translate("The full map")), menu))
-        return pressed
+        return Drawn(self._has_map, pressed)
 
     def _open_map(self, shown: Round, is_counting: bool) -> None:
         self._collect(is_patient=True)
@@ -242,8 +226,8 @@ class PlayScreen:
             self.exits.open_map(self.view)
 
     def _escape(self) -> None:
-        if self.selected:
-            self.selected, self.first = "", 0
+        if self.question.selected:
+            self.question.select()
         else:
             self.view.dialog = ("menu", None)
 
@@ -251,7 +235,7 @@ class PlayScreen:
         if self._last is None:
             ui.fill(ui.screen, NIGHT)
         else:
-            self._draw_stage(ui, self._last[0], self._last[1])
+            self.draw_stage(ui, self._last[0], self._last[1])
 
     def _draw_waiting(self, ui: Ui) -> None:
         """Keep the last picture still. Drawing it anew would compete with the thread for the interpreter, and slow both."""
@@ -275,7 +259,7 @@ class PlayScreen:
         self._heard = beat
         steps = len(stage.call_order) + 1
         moment = Moment(members_called(stage, played), min(1.0, played / motion_seconds(stage)))
-        self._draw_stage(ui, stage, beat.day_at(moment.progress), moment)
+        self.draw_stage(ui, stage, beat.day_at(moment.progress), moment)
         if stage.war is not None:
             self._draw_fighting(ui, moment, waits=not beat.is_passing)
             return
@@ -318,7 +302,7 @@ class PlayScreen:
             self.app.ui.ignore_input(STARTLED, FOOT)
 
     def _draw_pause(self, ui: Ui, stage: Stage) -> None:
-        self._draw_stage(ui, stage, self.rounds.stop_on)
+        self.draw_stage(ui, stage, self.rounds.stop_on)
         orders = Control(
             "orders", translate("Give orders"), "scroll-text", partial(self.exits.open_map, self.view, "actions"), "o"
         )
@@ -331,7 +315,7 @@ class PlayScreen:
 
     def _draw_past(self, ui: Ui, stage: Stage) -> None:
         game = self.table.game
-        self._draw_stage(ui, stage, game.day)
+        self.draw_stage(ui, stage, game.day)
         onward = Control("branch", translate("Play on from here"), "git-branch", game.branch_here, "space")
         back = Control("present", translate("Back to the present"), "skip-forward", partial(game.switch, game.branch.number), "")
         self._draw_onward(ui, onward)
@@ -344,86 +328,3 @@ class PlayScreen:
             self.exits.end(self.game)
             return
         self._draw_onward(ui, Control("end", translate("The ending"), "trophy", lambda: self.exits.end(self.game), "space"))
-
-    def _draw_question(self, ui: Ui, prompt: Prompt, page: Page) -> None:
-        question, (heading, row) = prompt.question, foot_of(ui)
-        seats = {seat.state: seat for seat in page.stage.seats}
-        members = seats.keys() if prompt.partners else {tile.caption.whom for tile in page.tiles}
-        stage = page.previews.get(tile_in_view(ui), page.stage)
-        pressed = self._draw_stage(ui, stage, question.day.toordinal(), lit=self.selected or page.speaker)
-        if pressed:
-            self.selected, self.first = pressed if pressed != self.selected and pressed in members else "", 0
-        tiles, bargains = (
-            [tile for tile in page.tiles if tile.caption.whom == self.selected],
-            self._bargains_with(prompt, self.selected),
-        )
-        tiles += bargains or ()
-        ask = translate("With {state}", state=seats[self.selected].name) if self.selected else page.ask
-        ask = translate("Before you answer") if self.selected == question.seat else ask
-        x = heading.x + ui.text(heading.x, heading.y + 3.0, ask, 20, ui.colours.gold, "bold") + 16.0
-        if prompt.partners - {question.seat} and not self.selected:
-            ui.text(x, heading.y + 8.0, translate("Press an ally to bargain first."), 15, ui.colours.second)
-        if bargains is None:
-            ui.middle_text(row, translate("Your staff is estimating the outcomes …"), 16, ui.colours.second)
-        elif self.selected and not tiles:
-            ui.middle_text(row, translate("You have no offer to make here now."), 16, ui.colours.second)
-        draw_row(ui, "play", heading, (), self._side_controls(prompt, page, len(tiles)), is_quiet=True)
-        flag_of = {state: seat.flag for state, seat in seats.items()}
-        if stage is page.stage or not self._words:
-            labels = [*(f"{spot.label} {spot.detail}" for spot in stage.spots), *(journey.troops for journey in stage.journeys)]
-            self._words = words_drawn(ui) + (0 if self._has_map else count_words(" ".join(labels)))  # they come with the map
-        if id := draw_tiles(
-            ui, row, tiles[self.first : self.first + self._room], lambda state: flag_of.get(state, ""), self._words
-        ):
-            self.answer(id)
-
-    def _draw_turning_point(self, ui: Ui, prompt: Prompt, page: Page) -> None:
-        (heading, row), unit = foot_of(ui), int(self.selected.removeprefix(UNIT) or -1)
-        tiles = self._bargains_with(prompt, self.selected) if self.selected else page.tiles
-        previews = self._bargains[self.selected][1] if self.selected in self._bargains else page.previews
-        stage = previews.get(tile_in_view(ui) or (ui.hot or "").replace(TOWN, f"unit:{unit}:"), page.stage)
-        assert stage.war is not None
-        pressed = self._draw_stage(ui, stage._replace(war=stage.war._replace(selected=unit)), prompt.question.day.toordinal())
-        ask = translate("{unit}: where to?", unit=stage.war.units[unit]) if self.selected else page.ask
-        controls = self._side_controls(prompt, page, len(tiles or ()))
-        ui.text(heading.x, heading.y + 3.0, ask, 20, ui.colours.gold, "bold", most=heading.w - width_of(ui, *controls))
-        if tiles is None:
-            ui.middle_text(row, translate("Your staff is estimating the outcomes …"), 16, ui.colours.second)
-        id = draw_tiles(ui, row, (tiles or ())[self.first : self.first + self._room], str, None)
-        draw_row(ui, "play", heading, (), controls, is_quiet=True)
-        if pressed in prompt.partners:
-            self.selected, self.first = "" if pressed == self.selected else pressed, 0
-        elif pressed and self.selected and not prompt.question.move(id := pressed.replace(TOWN, f"unit:{unit}:")):
-            self.view.tell(translate("This unit cannot go there."), "refusal")
-        elif id:
-            self.answer(id)
-
-    def _next_unit(self, prompt: Prompt) -> None:
-        self.selected, self.first = min((one for one in prompt.partners if one > self.selected), default=min(prompt.partners)), 0
-
-    @property
-    def _room(self) -> int:
-        return MOST_BARGAINS if self.selected else MOST_TILES
-
-    def _side_controls(self, prompt: Prompt, page: Page, count: int) -> list[Control]:
-        controls, kind = [], prompt.question.kind
-        if count > self._room:
-            following = self.first + self._room if self.first + self._room < count else 0
-            controls.append(
-                Control("more", translate("More answers"), "chevron-right", partial(setattr, self, "first", following), "right")
-            )
-        if self.selected and prompt.plans is not None and len(prompt.partners) > 1:
-            controls.append(Control("unit", translate("Next unit"), "move", partial(self._next_unit, prompt), "u"))
-        if self.selected:
-            return [*controls, Control("back", translate("Back"), "arrow-left", self._escape, "backspace")]
-        if len(prompt.pages) > 1:
-            controls.append(Control("page", translate("Next card"), "skip-forward", partial(self._turn_page, prompt), "n"))
-        if prompt.plans is not None and prompt.partners:
-            controls.append(Control("unit", translate("Move a unit"), "move", partial(self._next_unit, prompt), "u"))
-        if all(tile.id != PASS for tile in page.tiles):
-            label = passing_label(kind)
-            controls.append(Control("pass", label, "users", partial(self.answer, PASS), "0"))
-        return controls
-
-    def _turn_page(self, prompt: Prompt) -> None:
-        self.page, self.first = (self.page + 1) % len(prompt.pages), 0

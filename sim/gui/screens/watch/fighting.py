@@ -6,7 +6,7 @@ from sim.game.battles.fight_day import FightDay, read_fight
 from sim.game.briefs.war_reports import course_words, end_words
 from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Story
-from sim.gui.i18n import chosen, translate
+from sim.gui.i18n import chosen, translate, translate_plural
 from sim.gui.screens.scene.stage import Card, Stage
 from sim.gui.screens.scene.war.panels import tone_of
 from sim.gui.screens.scene.war_records import Advance, Geography, Milestone
@@ -22,6 +22,8 @@ from sim.vocab import theatre as words
 
 MOST_MORNINGS = 14
 """The mornings that one beat samples, beside those after a capture. Each is simulated again."""
+CLOSE_KM = 450.0
+"""The least width of a map whose subject is a town on an earlier front."""
 
 
 def mornings_of(story: Story, episode: Episode) -> range:
@@ -44,6 +46,13 @@ def _days_of(story: Story, episode: Episode, slot: int, first: int, last: int) -
     return tuple(read_fight(world, slot, episode.serial) for world in worlds if world.theatres["opened"][slot] == episode.day)
 
 
+def occupied_words(end: FightDay) -> str:
+    """Return how many places a front has left occupied."""
+    if not end.lost:
+        return translate("No place stays occupied")
+    return translate_plural("{n} place stays occupied", "{n} places stay occupied", len(end.lost))
+
+
 def fighting_beat(scene: CrisisScene, first: int, last: int, seat: str = "") -> Beat | None:
     """Return a fight from one morning to another, as a player's seat or a spectator sees it; None if the crisis has no fight."""
     story, episode, language = scene.history, scene.episode, chosen["language"]
@@ -64,7 +73,8 @@ def fighting_beat(scene: CrisisScene, first: int, last: int, seat: str = "") -> 
         deepest = tuple(np.max([one.places["gained"] for one in days], axis=0).tolist())
         if first <= episode.day + 1:
             war = war._replace(advances=(Advance(deepest, "text", translate("The furthest advance")),))
-        title, text = outcome_title(scene, chamber_on(story, last + 1, episode.council)), end_words(days[-1], names, language)
+        title = outcome_title(scene, chamber_on(story, last + 1, episode.council)) if seat else occupied_words(days[-1])
+        text = end_words(days[-1], names, language)
         after = Card(scene.picture, card.kicker, title, text, results.dead_words(episode.dead), "heart-pulse", "gold")
     return Beat(FIGHTING, stage._replace(card=after, card_before=card, war=war), first, last, crisis=episode.serial)
 
@@ -94,7 +104,11 @@ class LostLand:
                 later = events[(events["day"] >= last) & np.isin(events["who"], parties) & np.isin(events["whom"], parties)]
                 if not np.isin(later["kind"], (kinds.E_DISPUTE_SETTLED, kinds.E_FRONT_CLOSED)).any():
                     occupied += self._left_by(story, episode, last)
-        return stage._replace(map=stage.map._replace(occupied=occupied)) if occupied else stage
+        view = stage.map._replace(occupied=occupied)
+        for geography, _ in occupied if len(view.subject) == 1 else ():
+            if view.subject[0] in (towns := tuple(town.at for town in geography.towns)):  # its mark would hide the ground
+                view = view._replace(subject=towns, narrowest=CLOSE_KM)
+        return stage._replace(map=view) if occupied else stage
 
     def _left_by(self, story: Story, episode: Episode, last: int) -> tuple[tuple[Geography, tuple[float, ...]], ...]:
         if episode.serial not in self._ground:

@@ -4,7 +4,6 @@ from functools import partial
 from typing import TYPE_CHECKING, Protocol
 
 from sim.game.watch.history import History
-from sim.game.watch.what_if import CONTINUATIONS
 from sim.gui.date_format import format_day
 from sim.gui.i18n import chosen, translate
 from sim.gui.kit.boxes import Box
@@ -22,17 +21,16 @@ from sim.gui.screens.scene.drawing import (
     members_called,
     motion_seconds,
 )
-from sim.gui.screens.scene.stage import Block, Card, Stage
+from sim.gui.screens.scene.stage import Stage
 from sim.gui.screens.scene.war.race import draw_race
-from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, FIGHTING, OUTCOME, ROLL_CALL, Beat
+from sim.gui.screens.watch.comparisons import source_block, with_both_rules, with_fronts, with_samples
 from sim.gui.screens.watch.programme import OPENING, Act, Programme, Replay
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_beats, draw_timeline
 from sim.gui.screens.watch.vote import with_dropped_objections
 from sim.report.appeals import format_delay
 from sim.report.names import sentence_case
 from sim.utils.messages import translatable
-from sim.vocab.number_format import percent
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -68,13 +66,7 @@ def seconds_of(beat: Beat) -> float:
     texts = [card.kicker, card.title, card.text, card.note, *(line for _, line in card.lines)]
     texts += [text for block in stage.tally for text in (block.heading, block.result, block.detail)]
     reading = max(LEAST_SECONDS, WORD_SECONDS * len(" ".join(texts).split()))
-    return (
-        motion_seconds(stage) + LEAST_SECONDS
-        if beat.name == FIGHTING
-        else motion_seconds(stage) + 2.0
-        if beat.name == DEPLOYMENT
-        else reading
-    )
+    return {FIGHTING: motion_seconds(stage) + reading, DEPLOYMENT: motion_seconds(stage) + 2.0}.get(beat.name, reading)
 
 
 class WatchScreen:
@@ -151,12 +143,14 @@ class WatchScreen:
             self._step(act, -1)
 
     def _hurry(self, ui: Ui, act: Act | None) -> None:
-        """Show the rest of a roll call, or else the next beat. An act that is still being prepared is not skipped."""
+        """Show the rest of a roll call or of a fight, or else the next beat. An act that is being prepared is not skipped."""
         if act is None:
             return
         beat = act.beats[self.beat]
         if beat.stage.call_order and self._moment(ui, beat).called <= len(beat.stage.call_order):
             self.played = seconds_of(beat) - VERDICT_SECONDS
+        elif beat.name == FIGHTING and self._moment(ui, beat).progress < 1.0:
+            self.played = motion_seconds(beat.stage)
         else:
             self._step(act, 1)
 
@@ -199,48 +193,19 @@ class WatchScreen:
         beat = act.beats[self.beat]
         stage, card = beat.stage, beat.stage.card
         if self.question == "usual":
-            samples = self.programme.samples(self.history, self.act)
-            text = translate("The same crisis, simulated {n} times from its outbreak with other random numbers.", n=CONTINUATIONS)
-            tally = results.shares_of(samples) if samples else (Block(translate("Simulating …")),)
-            card = Card(card.picture, translate("What if"), translate("How usual is this?"), text, tone="blue")
-            return stage._replace(card=card, tally=tally, call_order=(), journeys=())
+            return with_samples(stage, self.programme.samples(self.history, self.act))
         if self.replay is not None and beat.name == OUTCOME:
-            return self._with_fronts(self._comparison(stage, self.replay[0], act.is_by_ballot), act, palette)
+            comparison = with_both_rules(stage, self.replay[0], act.is_by_ballot, bool(self._variant()))
+            return with_fronts(comparison, self.programme.act(*self.replay[1:], palette), act)
         if self.replay is not None and beat.name == ROLL_CALL and act.is_by_ballot:
             return with_dropped_objections(stage, self.replay[0].before, self.history.episodes[self.act], self.history.names)
         if self._offers_replay(act, beat):
             note = translate("More were for than against. What if there had been no veto? Replay the vote by majority.")
             return stage._replace(card=card._replace(note=note, note_icon="rotate-ccw"))
         if act.follows_source is not None and beat is act.beats[-1]:
-            return stage._replace(tally=(*stage.tally, self._course(act.follows_source)))
+            source = source_block(self.history, act.follows_source, self.programme.share_of_source(self.history))
+            return stage._replace(tally=(*stage.tally, source))
         return stage
-
-    def _comparison(self, stage: Stage, replay: Replay, is_by_ballot: bool) -> Stage:
-        rules = (translate("Under consensus"), translate("Under majority vote"))
-        new, old = (
-            (rules[::-1] if is_by_ballot else rules) if replay.after is not None else (rules if is_by_ballot else rules[::-1])
-        )
-        tally = [results.compared_result(replay.before, old)]
-        tally += [] if replay.after is None else [results.compared_result(replay.after, new)]
-        card = stage.card._replace(kicker=new, text=results.difference_words(replay.before, replay.after), tone="blue")
-        note = translate("Only the rule differs, not the random numbers. Continue, or undo the replay.")
-        if self._variant():
-            note = translate("No refusal of troops in this history had a majority in favour. In a variant, the rule decides.")
-        spots = tuple(spot._replace(detail="") for spot in stage.spots)  # the tally has the dead
-        return stage._replace(card=card._replace(note=note), tally=tuple(tally), spots=spots)
-
-    def _with_fronts(self, comparison: Stage, act: Act, palette: str) -> Stage:
-        """Return a comparison on the map of the front, with the furthest advance under each rule, if both have a front."""
-        original = self.replay and self.programme.act(*self.replay[1:], palette)
-        fronts = [(beat.stage, war) for one in (original, act) if one for beat in one.beats if (war := beat.stage.war)]
-        if len(comparison.tally) < 2 or sum(bool(war.advances) for _, war in fronts) < 2:
-            return comparison
-        advances = tuple(
-            war.advances[0]._replace(tone=tone, label=f"{war.advances[0].label}: {block.heading.lower()}")
-            for (_, war), block, tone in zip(fronts, comparison.tally, ("gold", "text"), strict=True)
-        )
-        stage, war = fronts[1]
-        return comparison._replace(map=stage.map, war=war._replace(days=war.days[-1:], advances=advances))
 
     def _variant(self) -> str:
         """Return the scenario to which a replay points, if it changes no help and its history has no veto to outvote; else ""."""
@@ -250,19 +215,6 @@ class WatchScreen:
         replay, original, _ = self.replay
         is_same = replay.after is not None and replay.before.granted == replay.after.granted
         return entry.variant if is_same and not original.has_minority_veto else ""
-
-    def _course(self, follows_source: bool) -> Block:
-        """Return whether this history follows the scenario's source, and how many do."""
-        if any(occasion.is_historical for occasion in self.history.record.values()):
-            result = translate("Follows the record" if follows_source else "Leaves the record")
-        else:
-            result = translate("Follows the story that this world is based on" if follows_source else "Goes its own way")
-        share, detail = self.programme.share_of_source(self.history), ""
-        if share is not None:
-            alike = percent(round(share if follows_source else 1.0 - share, 2))
-            detail = translate("So do {share} of simulated histories.", share=alike)
-        detail = f"{detail} {translate('Single crises and votes can differ.')}".strip() if follows_source else detail
-        return Block(translate("In its main facts, this history"), result, "gold", detail)
 
     # -- a frame --
     def draw(self, ui: Ui) -> None:
