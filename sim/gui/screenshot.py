@@ -121,7 +121,7 @@ def with_question(app: App, game: Game, early: Turn | None = None, card: str = "
         screen.view.take_seat(screen.view.handing)
     if screen.round is not None and screen.round.prompt is not None:
         cards = [brief.card for brief in screen.round.prompt.question.briefs]
-        screen.beat, screen.page = len(screen.round.beats), cards.index(card) if card in cards else 0
+        screen.beat, screen.question.page = len(screen.round.beats), cards.index(card) if card in cards else 0
 
 
 def show_question(app: App, wanted: ScreenshotRequest, about: str) -> None:

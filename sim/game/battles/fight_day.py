@@ -5,6 +5,7 @@ from typing import Literal, NamedTuple
 
 import numpy as np
 
+from sim.charter.contributions import ANSWER_NO, ANSWER_YES
 from sim.compiler import call
 from sim.theatre.axes import CONTACT_KM, TOWN_KM, entry_of, km_between
 from sim.theatre.battle import troops_by
@@ -18,8 +19,6 @@ from sim.world.military.arrivals import troops_there
 from sim.world.troops import side_helped
 
 Answer = Literal["unasked", "open", "refused", "granted"]
-SENDS, REFUSES = 1, 2
-"""The answers in the table of contingents."""
 
 
 class Force(NamedTuple):
@@ -68,6 +67,8 @@ class FightDay(NamedTuple):
     answer: Answer
     landing: int
     """The place at which help joins the holder, or -1 if there is no such place."""
+    answered: int
+    """The day of the council's answer, or 0."""
 
     @property
     def is_front(self) -> bool:
@@ -99,6 +100,18 @@ class FightDay(NamedTuple):
         """The day on which the first troops arrive that are sent from abroad, or `NEVER`."""
         return min((one.arrives for one in self.help if one.route != contingents.IN_COUNTRY and one.troops > 0.0), default=NEVER)
 
+    @property
+    def waiting(self) -> tuple[Force, ...]:
+        """The allies that have landed but are in none of the `forces`, under negative rows. They do not fight yet.
+
+        A formation of several allies takes the field only with its largest part.
+        """
+        owners, side = {one.owner for one in self.forces if one.is_guest}, int(self.theatre["against"])
+        landed = (one for one in self.help if one.there >= 1.0 and one.state not in owners and min(owners, default=0) >= 0)
+        return tuple(
+            Force(-1 - one.state, side, one.state, True, one.there, 0.0, self.landing, 1.0, self.landing, 0.0) for one in landed
+        )
+
     def km_to_town(self, index: int) -> float:
         """Return how far the line in a sector is from the outskirts of its town. It is negative inside them."""
         place = self.places[index]
@@ -123,7 +136,8 @@ def read_fight(world: World, slot: int, serial: int) -> FightDay:
         forces = tuple(one for one in forces if one.side != words.CHALLENGER or not has_left)
     help = tuple(sorted(_help(world, slot, serial), key=lambda one: -one.troops))
     landing = int(call(entry_of, world, slot, words.HOLDER))
-    return FightDay(int(world.now["day"][0]), theatre, sides, places, forces, help, _answer(world, serial), landing)
+    today, answer = int(world.now["day"][0]), _answer(world, serial)
+    return FightDay(today, theatre, sides, places, forces, help, answer, landing, _answered(world, slot, serial, answer))
 
 
 def _forces(world: World, slot: int) -> Iterator[Force]:
@@ -148,16 +162,17 @@ def _help(world: World, slot: int, serial: int) -> Iterator[Help]:
         if state in world.theatre_sides["state"][slot]:
             continue
         rows = [world.contingents[force, state] for force in np.flatnonzero(is_sent & (forces["stage"] <= kinds.IN_PLACE))]
-        rows = [row for row in rows if row["answer"] == SENDS]
+        rows = [row for row in rows if row["answer"] == ANSWER_YES]
         moving = sorted((row for row in rows if row["route"] > 0 and row["troops"] >= 1.0), key=lambda row: row["arrives"])
         if moving:
             first, troops = moving[0], sum(float(row["troops"]) for row in moving)
             there, last = sum(float(call(troops_there, row, today)) for row in moving), max(row["complete"] for row in moving)
-            yield Help(state, SENDS, troops, there, int(first["arrives"]), int(last), int(first["route"]), int(first["caveat"]))
+            arrives, route, caveat = (int(first[field]) for field in ("arrives", "route", "caveat"))
+            yield Help(state, ANSWER_YES, troops, there, arrives, int(last), route, caveat)
         else:
             is_waiting = any(row["arrives"] > today or row["route"] == contingents.NO_ROUTE for row in rows)
-            has_sent = SENDS in world.contingents["answer"][is_sent, state]
-            yield Help(state, SENDS if has_sent else REFUSES, 0.0, 0.0, NEVER if is_waiting else 0, NEVER, 0, 0)
+            has_sent = ANSWER_YES in world.contingents["answer"][is_sent, state]
+            yield Help(state, ANSWER_YES if has_sent else ANSWER_NO, 0.0, 0.0, NEVER if is_waiting else 0, NEVER, 0, 0)
 
 
 def _answer(world: World, serial: int) -> Answer:
@@ -173,3 +188,14 @@ def _answer(world: World, serial: int) -> Answer:
     if has_asked and (len(motions) or (crises["appeal"] == kinds.APPEAL_ANSWERED).any()):
         return "refused"
     return "open" if not len(motions) and call(is_before_council, world, serial) else "unasked"
+
+
+def _answered(world: World, slot: int, serial: int, answer: Answer) -> int:
+    """Return the day of the deciding vote. The theatre notes only the first answer, and a refusal only after the patron's."""
+    if answer not in ("granted", "refused"):
+        return 0
+    votes = world.rulings[: world.now["rulings_written"][0]]
+    votes = votes[(votes["crisis"] == serial) & (np.isin(votes["instrument"], kinds.TROOPS) | (votes["claim"] > 0))]
+    forces = world.deployments[(world.deployments["serial"] > 0) & (world.deployments["crisis"] == serial)]
+    days = forces["decided"][forces["organisation"] >= 0] if answer == "granted" else np.sort(votes["day"])[-1:]
+    return int(min(days, default=world.theatres["answered"][slot]))

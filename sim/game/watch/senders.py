@@ -4,13 +4,11 @@ from collections.abc import Callable, Iterator
 
 import numpy as np
 
+from sim.charter.contributions import ANSWER_YES
 from sim.game.watch.episodes import MUSTER, Contingent, Episode, merge_contingents
 from sim.vocab import kinds
 from sim.vocab.calendar import NEVER
 from sim.world.layout import World
-
-CONTRIBUTES, REFUSES = 1, 2
-"""The answers in the table of contingents."""
 
 
 def force_index(world: World, order: np.record) -> int:
@@ -19,7 +17,7 @@ def force_index(world: World, order: np.record) -> int:
     is_its = forces["serial"] == order["subject"]
     if order["kind"] == kinds.E_TROOPS_SENT:
         is_its = (forces["serial"] > 0) & (forces["organisation"] < 0) & (forces["crisis"] == order["subject"])
-        is_its &= world.contingents["answer"][:, order["who"]] == CONTRIBUTES
+        is_its &= world.contingents["answer"][:, order["who"]] == ANSWER_YES
     return next(iter(np.flatnonzero(is_its).tolist()), -1)
 
 
@@ -60,5 +58,5 @@ def _departures(order: np.record, world_on: Callable[[int], World], end: int) ->
                 seen.add(state)
                 row = rows[state]
                 yield Contingent(state, float(row["troops"]), int(row["arrives"]), int(row["complete"]))
-        if seen and len(seen) == (rows["answer"] == CONTRIBUTES).sum():
+        if seen and len(seen) == (rows["answer"] == ANSWER_YES).sum():
             return

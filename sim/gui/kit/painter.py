@@ -297,8 +297,11 @@ class Painter:
         if len(points) < 2:
             return
         s = self.theme.scale
+        is_steep = len(points) == 2 and abs(points[1][1] - points[0][1]) > abs(points[1][0] - points[0][0])
         for extra in range(max(1, self.px(thick))):
-            self.run([(x * s, y * s + extra) for x, y in points], colour)
+            self.run(
+                [(x * s + extra - self.px(thick) // 2, y * s) if is_steep else (x * s, y * s + extra) for x, y in points], colour
+            )
 
     def run(self, points: Sequence[Point], colour: Tint, wide: int = 0) -> None:
         """Draw a polyline in device pixels: antialiased if `wide` is 0, otherwise `wide` pixels thick."""

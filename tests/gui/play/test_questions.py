@@ -51,7 +51,7 @@ def play_at_random(stage, screen, most=None):
     for prompt in islice(prompts(stage, screen), most):
         for index, page in enumerate(prompt.pages):
             for member in {"", *(tile.caption.whom for tile in page.tiles)}:
-                screen.page, screen.selected = index, member
+                screen.question.page, screen.question.selected = index, member
                 stage.step()
                 assert_readable(stage)
         screen.answer(dice.choice([tile.id for tile in prompt.pages[0].tiles] or [PASS]))

@@ -54,7 +54,7 @@ def test_a_unit_is_chosen_released_and_moved_by_keys():
     plan = min(screen.round.prompt.plans.unit_moves, key=lambda one: one.unit)
     stage.key("u")
     stage.key("backspace")
-    assert not screen.selected and not given(screen.game, turn.subject, "KAZ")
+    assert not screen.question.selected and not given(screen.game, turn.subject, "KAZ")
     stage.key("u")
     stage.key("1")
     assert [one["value"] for one in own_commands(screen.game, turn.subject, "KAZ")] == [packed(plan.unit, plan.place)]

@@ -101,6 +101,10 @@ def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], s
         ui.text(
             line.right, box.y + 0.5 * (size - 16.0) + 1.0, caption.price, 16, c.gold, "bold", "right"
         ) if caption.price else None
+    elif is_tight and caption.price:  # on the tile's lower edge, so that the effects keep their room
+        wide = min(box.w, ui.text_width(caption.price, 14, "bold") + 16.0)
+        ui.box(badge := Box(box.right - wide, box.bottom + 0.5, wide, 19.0), c.panel, 6, c.edge)
+        ui.text(badge.centre[0], badge.y, caption.price, 14, c.gold, "bold", "middle", most=wide)
     else:
         y += draw_text(ui, line._replace(y=y - 3.0, h=box.bottom - y + 3.0), caption.price, 15, c.gold, "bold")
     y -= 6.0 * (is_tight and y > box.y + 40.0)

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from sim.compiler import call
 from sim.game.battles.plan_outlook import PlanOutlook
 from sim.game.battles.war_plans import Plan, WarPlans
 from sim.game.briefs.war_plans import PlanWords
@@ -11,6 +12,7 @@ from sim.gui.screens.scene.stage import Card, Stage
 from sim.gui.screens.scene.war.panels import tone_of
 from sim.gui.screens.scene.war_records import Advance, March, Milestone, War
 from sim.gui.screens.scene.war_stage import war_stage
+from sim.theatre.front.movement import march
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 
@@ -31,16 +33,29 @@ def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[
         outlook, fight = plans.outlook(plan), plans.fight
         marches = [March(one.row, -1, False) for one in plans.own if plan.kind == "home"]
         for row, goal, task in plans.marches(plan) if plan.kind not in ("offer", "accept") else ():
-            marches.append(March(row, goal, fight.is_front and task != words.REST and fight.places["status"][goal] != words.HELD))
-        advance = Advance(outlook.deepest, "text", translate("How far the attack would get"))
-        shown = war._replace(marches=tuple(marches), advances=(advance,), milestones=(*_expected(war, outlook),))
+            is_to_line = fight.is_front and task != words.REST and fight.places["status"][goal] != words.HELD
+            marches.append(March(row, goal, is_to_line, _days_of_march(plans, row, goal, task) if fight.is_front else 0))
+        advances = (Advance(outlook.deepest, "text", translate("How far the attack would get")),)
+        shown = war._replace(marches=tuple(marches), advances=advances, milestones=(*_expected(war, outlook),))
         previews[plan.id] = stage._replace(war=shown)
     return previews
+
+
+def _days_of_march(plans: WarPlans, row: int, goal: int, task: int) -> int:
+    """Return the days in which a formation reaches its post on a front that stands still."""
+    world, slot = plans.game.space.fork().world, plans.battle.slot
+    unit, seen = world.formations[slot, row], set()
+    unit["place"], unit["task"] = goal, task
+    while (where := (int(unit["stood"]), round(unit["depth"]), round(unit["marched"]))) not in seen:
+        seen.add(where)
+        call(march, world, slot, unit, float(plans.battle.setting.parameters["march_speed"][0]))
+    return len(seen) - 1
 
 
 def _expected(war: War, outlook: PlanOutlook) -> Iterator[Milestone]:
     today = war.days[-1]
     falling = [town for town in war.geography.towns if town.index not in today.lost and outlook.falls_in[town.index] < NEVER]
+    falling = [town for town in falling if outlook.falls[town.index] >= 0.5]  # within the days that the answers speak of
     falling.sort(key=lambda town: outlook.falls_in[town.index])
     for town in dict.fromkeys((*falling[:1], *falling[-1:])):
         label = translate("{place} falls?", place=town.name)

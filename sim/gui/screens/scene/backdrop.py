@@ -146,7 +146,7 @@ class Backdrop:
         is_ready = picture is not None and self._camera == wanted[0][1]
         with ui.clip(box):
             if picture is not None and is_ready and (war := stage.war) is not None:
-                key, is_front = (picture.surface, war.geography), war.days[0].is_front
+                key, is_front = (picture.surface, war.geography, ui.theme.text_factor), war.days[0].is_front
                 if self._war is None or self._war[0] != key:
                     self._war = key, WarMarks(ui, war.geography, is_front, picture, stage.map.kind, box, free)
                 self.pressed = self._war[1].draw(ui, war, progress)

@@ -125,8 +125,9 @@ class CouncilScene:
         if (war := stage.war) is not None:
             is_passing = moment.progress < 1.0 and len(war.days) > 1
             ui.fill(table, ui.colours.bar)
-            draw_card(ui, stage.card_before if is_passing and stage.card_before else stage.card, card)
-            draw_legend(ui, () if is_passing else war.advances, EDGE, table.y - 6.0)
+            caption = "".join(war.captions[int(moment.progress * (len(war.days) - 1)) :][:1])
+            draw_card(ui, stage.card_before._replace(text=caption) if is_passing and stage.card_before else stage.card, card)
+            draw_legend(ui, () if is_passing else war.lines, EDGE, table.y - 6.0)
             if stage.tally and not is_passing:
                 draw_tally(ui, stage.tally, (), tally)
             else:

@@ -7,6 +7,9 @@ from sim.game.battles.fight_day import FightDay
 from sim.gui.map.marker_data import Place
 from sim.report.names import sentence_case
 
+VISIBLE = 0.02
+"""The least share of a sector by which an advance must differ from the front to get a line of its own."""
+
 
 class Town(NamedTuple):
     """A place of a fight. Its road comes from the place `behind`, or else from `entry` on the border, if it has one."""
@@ -30,6 +33,8 @@ class Geography(NamedTuple):
     towns: tuple[Town, ...]
     country: str
     enemy: str
+    names: tuple[str, str] = ("", "")
+    """What the map calls those two."""
 
 
 class Advance(NamedTuple):
@@ -39,6 +44,10 @@ class Advance(NamedTuple):
     tone: str
     label: str
 
+    def is_beyond(self, day: FightDay) -> bool:
+        """Return whether it lies visibly beyond the front of a morning."""
+        return day.is_front and bool((day.places["gained"] + VISIBLE < self.gained).any())
+
 
 class March(NamedTuple):
     """A planned move of the force in `row` to the line or the town of a sector, or home if that is -1."""
@@ -46,6 +55,8 @@ class March(NamedTuple):
     row: int
     sector: int
     is_to_line: bool
+    days: int = 0
+    """How long it takes on a front, if the line stays where it is."""
 
 
 class Milestone(NamedTuple):
@@ -74,7 +85,9 @@ class War(NamedTuple):
         side: The one whose colours are friendly.
         relief: What the allied troops are called.
         capitals: Where each state's troops come from.
+        refusals: Why a state sends none, by its index.
         milestones: Those beside the ones that a day itself shows.
+        captions: For each of the `days`, the last capture before it and its cause, or "".
         units: The names of the forces that can be pressed, by row.
         selected: The row of the one that waits for a town, or -1.
     """
@@ -86,11 +99,18 @@ class War(NamedTuple):
     side: int
     relief: str
     capitals: tuple[Place, ...]
+    refusals: Mapping[int, str] = {}
     milestones: tuple[Milestone, ...] = ()
     advances: tuple[Advance, ...] = ()
     marches: tuple[March, ...] = ()
+    captions: tuple[str, ...] = ()
     units: Mapping[int, str] = {}
     selected: int = -1
+
+    @property
+    def lines(self) -> tuple[Advance, ...]:
+        """The `advances` to draw. A single one is left out if it would only retrace the front."""
+        return tuple(one for one in self.advances if len(self.advances) > 1 or one.is_beyond(self.days[-1]))
 
     def moment(self, progress: float) -> tuple[FightDay, FightDay, float]:
         """Return the two mornings between which a share of the stage's time falls, and how far it is from the first."""

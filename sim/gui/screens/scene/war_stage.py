@@ -8,10 +8,12 @@ from sim.compiler import call
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.gui.i18n import translate, translate_term
 from sim.gui.map.atlas import atlas
+from sim.gui.place_names import localised_name
 from sim.gui.screens.common.battle_text import PLACE_ICONS
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.sites import named_theatre
 from sim.gui.screens.scene.stage import Card, Stage
+from sim.gui.screens.scene.war.refusals import refusals
 from sim.gui.screens.scene.war_records import Geography, Party, Town, War
 from sim.orders.prices import open_crisis_index
 from sim.orders.troop_orders import theatre_of
@@ -44,9 +46,11 @@ def war_stage(chamber: Chamber, serial: int, card: Card, palette: str, side: int
         towns.append(Town(index, place.name, PLACE_ICONS[place.kind], place.at, behind, entry))
     states = tuple(Party(sentence_case(chamber.name_of(state)), chamber.flag_of(state)) for state in range(len(names.states)))
     enemy = states[challenger] if challenger >= 0 else Party(sentence_case(translate_term(seen.sides[1].name)), "")
+    lands = states[country].name, states[names.state(origin)].name if origin else ""
     war = War(
-        Geography(tuple(towns), road.country, origin or ""), (fight,), states, (states[holder], enemy), side,
+        Geography(tuple(towns), road.country, origin or "", lands), (fight,), states, (states[holder], enemy), side,
         _relief_name(chamber, serial), tuple(map(chamber.capital_of, range(len(states)))),
+        dict(refusals(chamber.space, chamber.setting, serial)),
     )  # fmt: skip
     subject = (*view.subject, *(town.entry for town in towns if town.entry))
     return Stage(card, view._replace(subject=subject, narrowest=NARROWEST_KM, margin=(90.0, 56.0)), (), war=war)
@@ -63,4 +67,4 @@ def _relief_name(chamber: Chamber, serial: int) -> str:
     is_sent = (forces["serial"] > 0) & (forces["crisis"] == serial) & (forces["organisation"] == chamber.council)
     is_rapid = (forces["instrument"][is_sent] == kinds.RAPID_REACTION_FORCE).any()
     is_rapid |= world.contingents["standby"][is_sent & (forces["instrument"] == kinds.COLLECTIVE_DEFENCE)].any()
-    return translate_term(entry.rapid_force) if is_rapid and entry.rapid_force else translate("Help")
+    return localised_name(entry.rapid_force) if is_rapid and entry.rapid_force else translate("Help")

@@ -55,7 +55,7 @@ def with_fronts(comparison: Stage, original: Act | None, replayed: Act) -> Stage
     (stage, war), card = fronts[1], comparison.card._replace(title=occupied_words(ends[1]))
     if ends[0].outcome == ends[1].outcome and ends[0].lost != ends[1].lost:
         card = card._replace(text=translate("The rule changes where the front stops."))
-    war = war._replace(days=(ends[1]._replace(forces=()),), advances=advances)
+    war = war._replace(days=(ends[1]._replace(forces=(), landing=-1),), advances=advances)
     return comparison._replace(card=card, tally=tally, map=stage.map, war=war)
 
 

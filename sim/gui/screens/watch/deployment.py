@@ -14,6 +14,7 @@ from sim.gui.map.adapter import VEHICLES
 from sim.gui.map.marker_data import Place
 from sim.gui.map.sea_lanes import course_of
 from sim.gui.number_format import format_number
+from sim.gui.place_names import localised_name
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Block, Card, Journey, Stage, Stance
 from sim.gui.screens.watch import results
@@ -66,7 +67,7 @@ def deployment_beat(scene: CrisisScene) -> Beat:
         seat._replace(tip=tips.get(seat.state, seat.tip)) for seat in chamber.seats(chamber.attending, {}, worried=episode.target)
     )
     picture = in_climate("harbour" if journeys[0].icon == "ship" else "airfield", scene.spots[0].at[1])
-    texts, tally = zip(*_force_texts(scene, chamber, entry.rapid_force or ""), strict=True)
+    texts, tally = zip(*_force_texts(scene, chamber, localised_name(entry.rapid_force)), strict=True)
     card = Card(picture, translate("Deployment"), translate("They are coming"), " ".join(texts), tone="good")
     view = chamber.map_of([place for one in journeys for place in one.course], scene.palette, episode.target, scene.enemy)
     stage = Stage(card, view, seats, tally, (scene.spots[0]._replace(detail=""),), tuple(journeys))

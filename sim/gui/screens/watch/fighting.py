@@ -1,7 +1,10 @@
 """The beat in which the days of a fight pass, and the land that earlier fights have left occupied."""
 
+from itertools import accumulate, pairwise
+
 import numpy as np
 
+from sim.charter.contributions import ANSWER_NO
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.game.briefs.war_reports import course_words, end_words
 from sim.game.watch.episodes import Episode
@@ -9,6 +12,7 @@ from sim.game.watch.story import Story
 from sim.gui.i18n import chosen, translate, translate_plural
 from sim.gui.screens.scene.stage import Card, Stage
 from sim.gui.screens.scene.war.panels import tone_of
+from sim.gui.screens.scene.war.refusals import refusals
 from sim.gui.screens.scene.war_records import Advance, Geography, Milestone
 from sim.gui.screens.scene.war_stage import war_stage
 from sim.gui.screens.watch import results
@@ -68,6 +72,10 @@ def fighting_beat(scene: CrisisScene, first: int, last: int, seat: str = "") -> 
     falls = {int(row["detail"]): int(row["day"]) for row in _captures(story, episode)[::-1] if row["kind"] == kinds.E_PLACE_FELL}
     labels = ((day, translate("{place} falls", place=names[numbers.index(number)])) for number, day in falls.items())
     war = war._replace(milestones=tuple(Milestone(day, sentence_case(label), "flag", tone_of(war, 1)) for day, label in labels))
+    refused = story.morning(max(running or days, key=lambda day: sum(one.answer == ANSWER_NO for one in day.help)).day)
+    war = war._replace(refusals=dict(refusals(refused.space, refused.setting, episode.serial)))  # not with hindsight
+    captures = (course_words(pair, names, language) if pair[0].lost != pair[1].lost else "" for pair in pairwise(running))
+    war = war._replace(captions=tuple(accumulate(map(sentence_case, captures), lambda last, new: new or last, initial="")))
     after = card._replace(text=sentence_case(course_words(running, names, language)))
     if days[-1].outcome != words.RUNNING:
         deepest = tuple(np.max([one.places["gained"] for one in days], axis=0).tolist())

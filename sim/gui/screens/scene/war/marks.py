@@ -16,13 +16,13 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
 from sim.gui.map import arcs
 from sim.gui.map.marker_data import Place
-from sim.gui.map.marker_layout import covering
 from sim.gui.map.projections import Projection, place_on
 from sim.gui.map.render import Picture
 from sim.gui.number_format import format_number
 from sim.gui.screens.scene.war.panels import ROUTE_ICONS, draw_banner, tone_of
+from sim.gui.screens.scene.war.placement import Placement
 from sim.gui.screens.scene.war.roads import Roads, land_at_stake, paint_ground, unit
-from sim.gui.screens.scene.war_records import Geography, War
+from sim.gui.screens.scene.war_records import Advance, Geography, Party, War
 from sim.utils.messages import translatable
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -31,9 +31,10 @@ from sim.vocab.number_format import percent
 TOWN, UNIT = "war.town.", "war.unit."
 """The prefixes of the ids of what can be pressed."""
 RADIUS, TAG, TOGETHER = 14.0, 28.0, 26.0
-"""The radius of a town, the height of a force's tag, and the distance within which one state's forces share a tag."""
+"""The radius of a town, the height of a force's tag, and the distance within which allies' or one state's forces share a tag."""
+FLAG, SPACING, THRUST = 28.0, 4.0, 56.0
+"""The room for each flag on a tag, that between the letters of a country's name, and the least length of a thrust."""
 STATUSES = translatable(("Held by the attackers", "Fought over", "Held by the defenders"))
-DIRECTIONS = np.array([(1, 0), (-1, 0), (1, -1), (-1, -1), (1, 1), (-1, 1), (0, -1), (0, 1)], dtype=float)
 
 
 def projected(picture: Picture, kind: Projection, density: float, place: Place) -> np.ndarray:
@@ -47,70 +48,94 @@ class WarMarks:
     def __init__(
         self, ui: Ui, geography: Geography, is_front: bool, picture: Picture, kind: Projection, box: Box, free: Box
     ) -> None:
-        self.box, self.free, self.corner, density = box, free, np.array(box[:2]), ui.theme.scale
+        self.box, self.corner, density = box, np.array(box[:2]), ui.theme.scale
         self._project = partial(projected, picture, kind, density)
         self.roads = Roads(geography, self._project, free._replace(x=free.x - box.x, y=free.y - box.y), is_front)
         land = land_at_stake(picture, self.roads, density)
         self._ground = lru_cache(8)(lambda gained, *style: paint_ground(self.roads, gained, land, density, *style))
-        ways = (self.roads.point(index, along) for index in self.roads.towns if is_front for along in np.linspace(0.0, 1.0, 9))
-        self._ways = np.array([(*(self.corner + at - 5.0), 10.0, 10.0) for at in ways]).reshape(-1, 4)
-        self._taken: list[Box] = []
+        ways = [self.roads.point(index, along) for index in self.roads.towns if is_front for along in np.linspace(0.0, 1.0, 9)]
+        self._room = room = Placement(free, self.corner + np.reshape(ways, (-1, 2)))
+        self._towns = {index: self.corner + at for index, at in self.roads.towns.items()}
+        room.begin([Box(*_xy(at - RADIUS), 2 * RADIUS, 2 * RADIUS) for at in self._towns.values()])
+        middle, self._labels, self._countries = np.mean([*self._towns.values()], axis=0), [], []
+        for town, at in zip(geography.towns, self._towns.values(), strict=True):
+            size = ui.text_width(town.name, 17, "bold") + 10.0, 24.0
+            self._labels.append(room.beside(town, at, size, RADIUS + 3.0, unit(at - middle) * (6.0, 0.0)))
+        for state, name in zip((geography.country, geography.enemy), map(str.upper, geography.names), strict=True):
+            is_its = np.array([*(holder == state for holder in picture.ground.holders), False])[picture.pieces[::4, ::4]]
+            if name and (label := room.on_land(is_its, box, ui.text_width(name, 16, "medium") + SPACING * len(name))):
+                self._countries.append((name, label))
+        self._fixed = room.taken
 
     def draw(self, ui: Ui, war: War, progress: float) -> str:
         """Draw the fight at a share of its days. Return the id of the town or the unit that was pressed, or ""."""
-        c, (before, after, share) = ui.colours, war.moment(progress)
+        c, towns, (before, after, share) = ui.colours, self._towns, war.moment(progress)
         gained = before.places["gained"] + share * (after.places["gained"] - before.places["gained"])
+        forces = (*before.forces, *(one for one in before.waiting if one.sector in towns))
         later = {one.row: self.roads.position(one) for one in after.forces}
-        stands = {one.row: self.roads.position(one) for one in before.forces}
+        stands = {one.row: self.roads.position(one) for one in forces}
         stands = {row: self.corner + at + share * (later.get(row, at) - at) for row, at in stands.items()}
-        towns = {index: self.corner + at for index, at in self.roads.towns.items()}
-        self._taken = [Box(*_xy(at - RADIUS), 2 * RADIUS, 2 * RADIUS) for at in towns.values()]
+        self._room.begin(self._fixed)
         if before.is_front:
-            self._draw_ground(ui, gained, getattr(c, tone_of(war, words.CHALLENGER)), True)
-            for advance in war.advances if before is after else ():
-                self._draw_ground(ui, advance.gained, getattr(c, advance.tone), False)
-            for town in (town for town in war.geography.towns if town.behind >= 0):
-                ui.lines([towns[town.behind].tolist(), towns[town.index].tolist()], c.second, 2.5)
+            self._draw_front(ui, war, gained, war.lines if before is after else ())
+            self._draw_thrusts(ui, war, after if after.outcome == words.RUNNING else before, gained)
+        else:
+            self._draw_target(ui, war, before)
         for town in () if before.is_front else war.geography.towns:  # its mark may have been moved aside
             ui.lines([(self.corner + self._project(town.at)).tolist(), towns[town.index].tolist()], c.second, 1.0)
-        self._draw_thrusts(ui, war, after if after.outcome == words.RUNNING else before, gained)
-        self._draw_marches(ui, war, stands, gained)
+        for name, label in self._countries:
+            ui.text(label.x, label.y, name, 16, c.second, "medium", spacing=SPACING)
+        marches = [*self._draw_marches(ui, war, stands, gained)]
         relief = self._draw_relief_way(ui, war, before, towns)
-        middle, sizes = (
-            np.mean([*towns.values()], axis=0),
-            [(ui.text_width(one.name, 17, "bold") + 10.0, 24.0) for one in war.geography.towns],
-        )
-        labels = [
-            self._place(at, size, RADIUS + 3.0, unit(at - middle) * (1.0, 0.0))
-            for at, size in zip(towns.values(), sizes, strict=True)
-        ]
-        tags = [(group, self._pin(ui, war, group, stands[group[0].row])) for group in _groups(before, stands)]
-        pressed = [*self._draw_towns(ui, war, before, labels), *(_draw_force(ui, war, *tag) for tag in tags)]
+        tags = [(group, self._pin(ui, war, group, stands[group[0].row])) for group in _groups(war, forces, stands)]
+        pressed = [*self._draw_towns(ui, war, before), *(_draw_force(ui, war, *tag) for tag in tags)]
         if relief is not None:
             self._draw_relief(ui, war, before, relief)
+        if marches:
+            self._draw_days(ui, *max(marches))
         return max(pressed, default="")
+
+    def _draw_front(self, ui: Ui, war: War, gained: np.ndarray, lines: Sequence[Advance]) -> None:
+        """Draw the ground, other lines and the roads. A single line shows only where it leaves the front."""
+        layers = [(gained.tolist(), tone_of(war, words.CHALLENGER), True), *((one.gained, one.tone, False) for one in lines)]
+        for shares, tone, is_filled in layers if len(lines) > 1 else layers[::-1]:
+            self._draw_ground(ui, shares, getattr(ui.colours, tone), is_filled)
+        for town in (town for town in war.geography.towns if town.behind >= 0):
+            ui.lines([self._towns[town.behind].tolist(), self._towns[town.index].tolist()], ui.colours.second, 3.0)
 
     def _draw_ground(self, ui: Ui, gained: Sequence[float] | np.ndarray, colour: Colour, is_filled: bool) -> None:
         if any(gained) and (ground := self._ground(tuple(np.round(gained, 2).tolist()), colour, is_filled)):
             ui.blit(ground[0], ground[0].get_rect(topleft=ground[1]).move(ui.device(self.box).topleft))
 
     def _draw_thrusts(self, ui: Ui, war: War, day: FightDay, gained: np.ndarray) -> None:
-        """Draw an arrow where the line has just moved, or else at the enemy's reported target."""
-        for index in day.towns if day.is_front else {int(day.sides["shown"][1 - war.side])} & {*day.towns}:
-            km, heading, side = float(day.places["advance"][index]), self.roads.heading(index), 1 - war.side
-            tip = self.corner + self.roads.towns[index] - RADIUS * heading
-            if day.is_front:
-                if abs(km) < 0.1:
-                    continue
-                side, heading = words.CHALLENGER if km > 0.0 else words.HOLDER, heading * np.sign(km)
-                line = self.corner + self.roads.point(index, gained[index])
-                tip = line + heading * (min(22.0, float((tip - line) @ heading)) if km > 0.0 else 22.0)
-            wide = 4.0 + 5.0 * min(1.0, float(day.places[f"men{side}"][index] / max(1.0, day.sides["start"][side])))
-            _draw_arrow(ui, tip, heading, 44.0 + 2.0 * min(15.0, abs(km)), wide, getattr(ui.colours, tone_of(war, side)))
+        """Draw an arrow where the line has just moved or, until the first blow, where the invader stands."""
+        invaded = {one.sector for one in day.forces if one.side == words.CHALLENGER and not day.dead and not gained.any()}
+        for index in day.towns:
+            km, heading = float(day.places["advance"][index]), self.roads.heading(index)
+            line = self.corner + self.roads.point(index, gained[index])
+            share = [min(1.0, float(day.places[f"men{side}"][index] / max(1.0, day.sides["start"][side]))) for side in (0, 1)]
+            if km <= -0.1:
+                self._draw_thrust(ui, tone_of(war, words.HOLDER), line - 22.0 * heading, -THRUST * heading, share[0])
+            elif index in invaded or (km >= 0.1 and not gained[day.places["behind"] == index].any()):
+                tip = line + heading * min(36.0, float((self._towns[index] - line) @ heading) - RADIUS - 2.0)
+                length = np.clip(((tip - self.corner - self.roads.starts[index]) @ heading).round(-1), THRUST, 2.5 * THRUST)
+                self._draw_thrust(ui, tone_of(war, words.CHALLENGER), tip, length * heading, share[1] or 0.5)
 
-    def _draw_marches(self, ui: Ui, war: War, stands: dict[int, np.ndarray], gained: np.ndarray) -> None:
+    def _draw_target(self, ui: Ui, war: War, day: FightDay) -> None:
+        """Draw an arrow at the enemy's reported target in a fight without a line, from where most of its other men are."""
+        if (index := int(day.sides["shown"][1 - war.side])) in self._towns:
+            others = [(one.men, one.sector) for one in day.forces if one.side == 1 - war.side and one.sector != index]
+            heading = unit(self._towns[index] - self._towns[max(others)[1]]) if others else -self.roads.heading(index)
+            self._draw_thrust(ui, "danger", self._towns[index] - (RADIUS + 2.0) * heading, THRUST * heading, 0.3)
+
+    def _draw_thrust(self, ui: Ui, tone: str, tip: np.ndarray, way: np.ndarray, strength: float) -> None:
+        _draw_arrow(ui, tip, unit(way), float(np.hypot(*way)), 4.0 + 5.0 * strength, getattr(ui.colours, tone))
+        self._room.avoid(np.linspace(tip - way, tip, 7)[1:-1], 22.0)
+
+    def _draw_marches(self, ui: Ui, war: War, stands: dict[int, np.ndarray], gained: np.ndarray) -> Iterator[tuple[int, Place]]:
+        """Draw the planned marches, and yield the days and the middle of each whose time is known."""
         forces, behind, gold = {one.row: one for one in war.days[-1].forces}, war.days[-1].places["behind"], ui.colours.gold
-        for row, sector, is_to_line in war.marches:
+        for row, sector, is_to_line, days in war.marches:
             start = stands[row] - self.corner
             if sector < 0:
                 way = [start + 110.0 * unit(self._project(war.capitals[forces[row].owner]) - start)]
@@ -122,28 +147,28 @@ class WarMarks:
                 ]
             points = self.corner + np.array([start, *way])
             if (length := float(np.hypot(*np.diff(points, axis=0).T).sum())) < 2 * RADIUS:
-                ui.circle(*_xy(points[-1]), RADIUS + 8.0, gold, 2.5)
+                if not is_to_line:
+                    ui.circle(*_xy(points[-1]), RADIUS + 5.0, gold, 2.5)
                 continue
             dots = np.array([arcs.point_along(points, offset / length) for offset in np.arange(length - RADIUS, 0.0, -10.0)])
+            while len(dots) > 2 and min(np.hypot(*(at - dots[1])) for at in self._towns.values()) < RADIUS + 6.0:
+                dots = dots[1:]  # a town would hide the arrowhead
+            self._room.avoid(dots[:-2], 6.0)
             for dot in map(_xy, dots[2:]):
                 ui.circle(*dot, 3.4, gold)
             _draw_arrow(ui, dots[0], unit(dots[0] - dots[1]), 17.0, 4.5, gold)
+            if days:
+                yield days, arcs.point_along(points, 0.4)
 
-    def _place(self, at: np.ndarray, size: tuple[float, float], gap: float, toward: np.ndarray) -> Box:
-        """Return and reserve a box beside a point: clear of the others, then off the roads, near, and `toward` a direction."""
-        gaps, ways = np.repeat(gap + np.array([0.0, 18.0, 40.0, 70.0]), len(DIRECTIONS)), np.tile(DIRECTIONS, (4, 1))
-        half, free = np.array(size) / 2, self.free
-        corners = at - half + ways * half + ways * (gaps / np.hypot(*ways.T) ** 2)[:, None]
-        corners = np.clip(corners, free[:2], (free.right - size[0], free.bottom - size[1]))
-        boxes = np.column_stack([corners - 2.0, np.tile(2 * half + 4.0, (len(gaps), 1))])[:, None]
-        cost = covering(boxes, np.array(self._taken)).sum(axis=1) + 30.0 * covering(boxes, self._ways).any(axis=1)
-        cost += gaps + 6.0 * np.abs(ways[:, 1]) - 12.0 * ways @ toward
-        self._taken.append(box := Box(*_xy(corners[cost.argmin()]), *size))
-        return box
+    def _draw_days(self, ui: Ui, days: int, at: Place) -> None:
+        text = translate_plural("{n} day's march", "{n} days' march", days)
+        box = self._room.beside(at, np.array(at), (ui.text_width(text, 15, "bold") + 10.0, 22.0), 8.0, np.zeros(2))
+        ui.box(box, (*NIGHT, 190), 6)
+        ui.middle_text(box, text, 15, ui.colours.gold, "bold")
 
-    def _draw_towns(self, ui: Ui, war: War, day: FightDay, labels: Sequence[Box]) -> Iterator[str]:
+    def _draw_towns(self, ui: Ui, war: War, day: FightDay) -> Iterator[str]:
         c = ui.colours
-        for town, mark, label in zip(war.geography.towns, self._taken, labels, strict=False):
+        for town, mark, label in zip(war.geography.towns, self._fixed, self._labels, strict=False):
             status, id = day.status_of(town.index), f"{TOWN}{town.index}"
             tone = getattr(c, (tone_of(war, words.CHALLENGER), "bad", tone_of(war, words.HOLDER))[status])
             hit = ui.hit(id, mark.inset(-4.0), focusable=False, state=f"{town.name}: {translate(STATUSES[status])}")
@@ -159,8 +184,9 @@ class WarMarks:
     def _pin(self, ui: Ui, war: War, group: list[Force], at: np.ndarray) -> Box:
         """Mark where some forces stand, and return the box of their tag."""
         first, tone = group[0], getattr(ui.colours, tone_of(war, group[0].side))
-        toward = self.roads.heading(first.sector) * (-1.0 if first.side == words.CHALLENGER else 1.0)
-        box = self._place(at, (ui.text_width(_count(group), 16, "bold") + 46.0, TAG), RADIUS + 3.0, toward)
+        toward = self.roads.heading(first.sector) * (-26.0 if first.side == words.CHALLENGER else 26.0)
+        wide = ui.text_width(_count(group), 16, "bold") + 18.0 + FLAG * len({one.owner for one in group})
+        box = self._room.beside(first.row, at, (wide, TAG), RADIUS + 3.0, toward)
         ui.lines([at.tolist(), Box(*_xy(at), 0.0, 0.0).within(box).centre], tone, 1.5)
         ui.circle(*_xy(at), 4.0, tone)
         return box
@@ -177,8 +203,10 @@ class WarMarks:
 
     def _draw_relief(self, ui: Ui, war: War, day: FightDay, at: np.ndarray) -> None:
         first, tone = next(one for one in day.help if one.arrives == day.lands), getattr(ui.colours, tone_of(war, words.HOLDER))
-        text = translate_plural("{force}: in {n} day", "{force}: in {n} days", day.lands - day.day, force=war.relief)
-        box = self._place(at, (ui.text_width(text, 16, "bold") + 46.0, TAG), 4.0, np.zeros(2))
+        text = translate_plural(
+            "{force} arrives in {n} day", "{force} arrives in {n} days", day.lands - day.day, force=war.relief
+        )
+        box = self._room.beside("relief", at, (ui.text_width(text, 16, "bold") + 46.0, TAG), 4.0, np.zeros(2))
         ui.box(box, ui.colours.panel, 6, tone, 1.4)
         ui.icon(ROUTE_ICONS[first.route], box.x + 18.0, box.centre[1], 17, tone, centre=True)
         ui.text(box.x + 35.0, box.centre[1] - ui.line_height(16) / 2, text, 16, ui.colours.text, "bold")
@@ -192,19 +220,28 @@ def _count(group: list[Force]) -> str:
     return format_number(rounded(sum(one.men for one in group)))
 
 
+def _party_of(war: War, force: Force) -> Party:
+    if force.owner >= 0:
+        return war.states[force.owner]
+    return Party(translate("Allies"), "") if force.is_guest else war.sides[force.side % 2]
+
+
 def _draw_force(ui: Ui, war: War, group: list[Force], box: Box) -> str:
     """Draw the tag of some forces that stand together. Each press returns the id of the next of them."""
     c, first, count, id = ui.colours, group[0], _count(group), f"{UNIT}{group[0].row}"
-    party = war.states[first.owner] if first.owner >= 0 else war.sides[first.side % 2]
-    party = party._replace(name=translate("Allies"), flag="") if first.is_guest and first.owner < 0 else party
-    rows = [one.row for one in group if one.row in war.units]
-    tone = c.gold if war.selected in rows else getattr(c, tone_of(war, first.side))
-    hit = ui.hit(id, box, focusable=False, state=f"{party.name}: {count}")
+    parties = {one.owner: _party_of(war, one) for one in group}
+    name = parties[first.owner].name if len(parties) == 1 else translate("Allies")
+    rows, ordered = [one.row for one in group if one.row in war.units], {war.selected, *(one.row for one in war.marches)} - {-1}
+    tone = c.gold if any(one.row in ordered for one in group) else getattr(c, tone_of(war, first.side))
+    hit = ui.hit(id, box, focusable=False, state=f"{name}: {count}")
     ui.box(box, c.pressed if rows and hit.hovered else c.panel, 6, tone, 1.6)
-    draw_banner(ui, party.flag, box.x + 7.0, box.centre[1], tone)
+    for index, party in enumerate(parties.values()):
+        draw_banner(ui, party.flag, box.x + 7.0 + FLAG * index, box.centre[1], tone)
     ui.text(box.right - 8.0, box.centre[1] - ui.line_height(16) / 2, count, 16, c.text, "bold", "right")
-    figures = [TipRow(translate("Worth of a soldier, against a regular"), percent(round(first.skill, 2)))]
-    explain(ui, id, box, lambda: Tip(party.name, count, rows=figures, note=translate("Press to move a unit.") if rows else ""))
+    figures = [TipRow(parties[one.owner].name, _count([one])) for one in group if len(parties) > 1]
+    if not figures and first.skill:
+        figures = [TipRow(translate("Worth of a soldier, against a regular"), percent(round(first.skill, 2)))]
+    explain(ui, id, box, lambda: Tip(name, count, rows=figures, note=translate("Press to move a unit.") if rows else ""))
     return f"{UNIT}{next((row for row in rows if row > war.selected), rows[0])}" if rows and hit.clicked else ""
 
 
@@ -219,10 +256,12 @@ def _towns_between(behind: np.ndarray, first: int, last: int) -> list[int]:
     return []
 
 
-def _groups(day: FightDay, stands: dict[int, np.ndarray]) -> list[list[Force]]:
+def _groups(war: War, forces: Sequence[Force], stands: dict[int, np.ndarray]) -> list[list[Force]]:
+    """Return the forces that share a tag. A player's units are never merged with those of other allies."""
     groups: list[list[Force]] = []
-    for force in day.forces:
-        alike = (group for group in groups if (group[0].side, group[0].owner) == (force.side, force.owner))
+    keys = {one.row: (one.side, None if one.is_guest and one.row not in war.units else one.owner) for one in forces}
+    for force in forces:
+        alike = (group for group in groups if keys[group[0].row] == keys[force.row])
         near = next((group for group in alike if np.hypot(*(stands[group[0].row] - stands[force.row])) < TOGETHER), None)
         if near is None:
             groups.append(near := [])

@@ -2,7 +2,8 @@
 
 from collections.abc import Sequence
 
-from sim.game.battles.fight_day import REFUSES, FightDay, Help
+from sim.charter.contributions import ANSWER_NO
+from sim.game.battles.fight_day import FightDay, Help
 from sim.game.briefs.war_reports import rounded
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
@@ -44,18 +45,24 @@ def draw_banner(ui: Ui, flag: str, x: float, middle: float, tone: Colour) -> Non
             ui.icon("users", x + 12.0, middle, 17, tone, centre=True)
 
 
-def help_words(help: Help, today: int) -> tuple[str, str]:
+def help_words(war: War, day: FightDay, help: Help) -> tuple[str, str]:
     """Return how a state's help stands, and the name of its colour."""
-    if help.answer == REFUSES:
-        return translate("Stays home"), "danger"
+    if help.answer == ANSWER_NO:
+        reason = war.refusals.get(help.state)
+        return translate("Stays home: {reason}", reason=reason) if reason else translate("Stays home"), "danger"
     if help.arrives == NEVER:
         return translate("Waits for transport"), "gold"
     if help.troops < 1.0:
         return translate("Has left the fight"), "second"
-    if help.arrives > today:
+    if any(one.owner == help.state for one in day.waiting):
+        return translate("Here, in reserve"), "gold"
+    if help.arrives > day.day:
+        if day.outcome != words.RUNNING:
+            return translate("Too late"), "second"
         text = translate("From {day}", day=format_day(help.arrives, year=False))
     elif rounded(help.there) < rounded(help.troops):
-        text = translate("Arriving")
+        is_dated = day.day < help.complete < NEVER and not help.caveat and day.outcome == words.RUNNING
+        text = translate("All here by {day}", day=format_day(help.complete, year=False)) if is_dated else translate("Arriving")
     else:
         text = translate("Here")
     return (f"{text}, {translate(CAVEATS[help.caveat])}", "gold") if help.caveat else (text, "good")
@@ -77,7 +84,7 @@ def _draw_help(ui: Ui, war: War, day: FightDay, room: Box) -> float:
     ui.text(x, box.y + 10.0, heading if day.outcome == words.RUNNING else translate("Allies"), 19, c.gold, "bold", most=wide)
     y = box.y + 40.0
     for help in day.help[:MOST_ROWS]:
-        (name, flag), (status, tone) = war.states[help.state], help_words(help, day.day)
+        (name, flag), (status, tone) = war.states[help.state], help_words(war, day, help)
         draw_banner(ui, flag, x, y + 20.0, c.text)
         count = ui.text(x + wide, y, format_number(rounded(help.troops)) if help.troops else "", 16, c.text, "bold", "right")
         most = wide - 42.0 - count
@@ -95,9 +102,10 @@ def _draw_will(ui: Ui, war: War, day: FightDay, box: Box) -> None:
     note = translate("An army without will fights badly. Below the mark, it gives up its attack or breaks.")
     for line, side in enumerate((war.side, 1 - war.side)):
         record, tone, y = day.sides[side], getattr(c, tone_of(war, side)), box.y + 45.0 + 26.0 * line
-        level, value = Box(x + 36.0, y - 4.5, box.w - 2 * MARGIN - 36.0, 9.0), f"{100.0 * record['will']:.0f}"
+        level, value = Box(x + 36.0, y - 4.5, box.w - 2 * MARGIN - 68.0, 9.0), f"{100.0 * record['will']:.0f}"
         draw_banner(ui, war.sides[side].flag, x, y, tone)
         bar(ui, level, float(record["will"]), tone)
+        ui.text(box.right - MARGIN, y - 10.0, value, 15, c.bad if record["will"] < SPENT else c.text, "bold", "right")
         ui.line(level.x + SPENT * level.w, y - 8.0, level.x + SPENT * level.w, y + 8.0, c.text)
         rows = [TipRow(translate(label), f"{round(100.0 * record[field]):+d}") for field, label in CAUSES.items()]
         tip = Tip(war.sides[side].name, value, rows=rows, note=note)

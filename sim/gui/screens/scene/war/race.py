@@ -10,28 +10,34 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
-from sim.gui.screens.scene.war.panels import tone_of
+from sim.gui.screens.scene.war.panels import ROUTE_ICONS, tone_of
 from sim.gui.screens.scene.war_records import Milestone, War
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 
-GAP = 14.0
+GAP = 18.0
 
 
 def milestones_of(war: War, day: FightDay) -> Iterator[Milestone]:
     """Yield what is known or expected of the race on a morning."""
-    is_over, answered = day.outcome != words.RUNNING, int(day.theatre["answered"])
+    is_over = day.outcome != words.RUNNING
     yield Milestone(
         int(day.theatre["opened"]),
         translate("Invasion" if day.is_front and war.sides[1].flag else "Outbreak"),
         "swords",
         "second",
     )
-    if answered and day.answer in ("granted", "refused"):
-        yield Milestone(answered, translate("Troops granted" if day.answer == "granted" else "No troops"), "vote", "second")
+    if day.answered:
+        yield Milestone(
+            day.answered, translate("Troops granted" if day.answer == "granted" else "Council refuses"), "vote", "second"
+        )
     if day.lands < (day.day if is_over else NEVER):
-        yield Milestone(day.lands, translate("{force}: first troops", force=war.relief), "plane-landing", tone_of(war, 0))
-    yield Milestone(day.day, translate("It is over" if is_over else "Today"), "flag" if is_over else "map-pin", "gold")
+        icon = ROUTE_ICONS[max(one.route for one in day.help if one.arrives == day.lands)]
+        yield Milestone(
+            day.lands, translate("{force} arrives", force=war.relief), icon, tone_of(war, int(day.theatre["against"]))
+        )
+    now = translate("It is over") if is_over else translate("Today, day {n}", n=day.day - int(day.theatre["opened"]) + 1)
+    yield Milestone(day.day, now, "flag" if is_over else "map-pin", "gold")
     yield from (one for one in war.milestones if one.is_expected or one.day < day.day)
 
 

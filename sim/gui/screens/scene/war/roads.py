@@ -18,6 +18,8 @@ SHORTEST_ROAD, CLEARANCE = 30.0, 17.0
 """The least length of a road from the border, and how far the line keeps from the centre of a town, in logical pixels."""
 COARSE, BLEND, HATCH = 6, 9.0, 9
 """The pixels for each sample of the ground, those over which two salients merge, and those from stripe to stripe."""
+POCKET = 9
+"""The samples across the largest scrap of land that is drawn as occupied because it is cut off."""
 LEVELS_A_PIXEL = 10.0
 """The distance from the line is scaled as an image with so many levels of grey to a pixel."""
 
@@ -98,6 +100,18 @@ def _inks(colour: Colour, is_filled: bool, density: float) -> np.ndarray:
     return (np.concatenate(alphas)[:, None] * (*colour[::-1], 255)).astype(np.uint8).view(np.uint32).ravel()
 
 
+def _fill_pockets(depth: np.ndarray, land: np.ndarray, towns: np.ndarray) -> None:
+    """Count as occupied the scraps of land without a town that lie between the occupied ground and the border."""
+    image = pygame.surfarray.make_surface((land & (depth <= 0.0)).astype(np.uint8))
+    image.set_colorkey(0)
+    for scrap in pygame.mask.from_surface(image).get_bounding_rects():
+        around = scrap.inflate(4, 4)
+        if max(scrap.size) <= POCKET and image.get_rect().contains(around):
+            part = depth[around.left : around.right, around.top : around.bottom]
+            if part.max() > 0.0 and not any(scrap.collidepoint(at) for at in towns.tolist()):
+                part[:] = 128 / LEVELS_A_PIXEL
+
+
 def paint_ground(
     roads: Roads, gained: Sequence[float], land: np.ndarray, density: float, colour: Colour, is_filled: bool
 ) -> tuple[pygame.Surface, tuple[int, int]] | None:
@@ -108,6 +122,8 @@ def paint_ground(
     low, high = (np.clip(corner, 0, land.shape[::-1]).astype(int) for corner in (points.min(0) - margin, points.max(0) + margin))
     x, y = np.arange(low[0], high[0], step), np.arange(low[1], high[1], step)
     depth = roads.depth_field(gained, x[:, None] / density, y[None, :] / density) * density
+    if roads.is_close and depth.size:
+        _fill_pockets(depth, land[y][:, x].T, (np.array([*roads.towns.values()]) * density - low) / step)
     columns, rows = (np.flatnonzero((depth > -2.0 * step).any(axis=axis)) for axis in (1, 0))
     if min(len(columns), len(rows)) < 2:
         return None
