@@ -11,6 +11,7 @@ from collections.abc import Callable, Sequence
 from functools import lru_cache
 
 import pygame
+import resvg_py
 
 from sim.gui.kit.fonts import font
 from sim.gui.kit.theme import Tint
@@ -213,6 +214,8 @@ def flag(code: str, high: int) -> pygame.Surface:
             large = pygame.image.load(io.BytesIO(rasterised(code)))
         except InvalidPicture:
             return shield("", size)
+    elif path and path.is_file() and "<use" in (svg := path.read_text("utf-8")):  # SDL omits these parts, such as China's stars
+        large = pygame.image.load(io.BytesIO(resvg_py.svg_to_bytes(svg, width=2 * size[0], skip_system_fonts=True)))
     elif path and path.is_file():
         large = pygame.image.load_sized_svg(str(path), (size[0] * 4, size[1] * 4))
     else:

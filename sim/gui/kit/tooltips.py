@@ -52,6 +52,8 @@ class Tip:
     flag: str = ""
     total: tuple[str, str] | None = None
     """The label and value of a total row, drawn below a line."""
+    corner: tuple[float, float] | None = None
+    """Where its lower right corner goes, if it would hide something beside the pointer."""
 
 
 Tell = Callable[[], Tip]
@@ -181,7 +183,9 @@ def draw_tip(ui: Ui, tips: TooltipStack, tip: OpenTooltip, depth: int) -> None:
     width = tip_width(ui, said)
     screen = ui.screen.inset(4)
     box = Box(tip.x, tip.y, width, tip_height(ui, said, width))
-    if box.bottom > screen.bottom:
+    if said.corner is not None:
+        box = box._replace(x=said.corner[0] - box.w, y=said.corner[1] - box.h)
+    elif box.bottom > screen.bottom:
         box = box._replace(y=min(tip.y - 24, tip.top - 6) - box.h)
     box = box.within(screen)
     c = ui.colours

@@ -1,15 +1,20 @@
 """A war is played and watched on its front, and what its screen says is true of the run."""
 
+import re
+
 import numpy as np
 import pytest
 from gui.scene import assert_readable, blank_maps, prompts, seated, skip_background_work, to_the_kind  # noqa: F401
 from gui.stage import Stage
 
+from sim.charter.contributions import ANSWER_NO, ANSWER_YES
+from sim.game.battles.fight_day import Help
 from sim.game.core.setup import Setup
 from sim.game.session import Game
 from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
 from sim.game.turns.table import Table
 from sim.game.watch.history import History
+from sim.gui.kit.shapes import flag
 from sim.gui.screens.flow.watching import WatchExits
 from sim.gui.screens.watch.beats import FIGHTING, OUTCOME
 from sim.gui.screens.watch.programme import beats_of
@@ -65,6 +70,11 @@ def test_every_turning_point_shows_the_run_as_it_stands(window, seat, seed, lang
             assert len(today.lost) == rows.count(kinds.E_PLACE_FELL) - rows.count(kinds.E_PLACE_RETAKEN)
             votes = [one for one in game.rulings if (one.event, one.instrument) == ("invasion", "collective_defence")]
             assert (today.answer == "granted") == any(one.passed for one in votes)
+            drawn = {one.owner for one in (*today.forces, *today.waiting) if one.is_guest}
+            assert all(drawn & {one.state, -1} for one in today.help if one.there >= 1.0)
+            assert today.answered in (0, *(one.day for one in votes))
+            assert {*page.stage.war.refusals} == {one.state for one in today.help if one.answer == ANSWER_NO}
+            assert language == "en" or not re.search("[A-Za-z]{2}", " ".join(stage.ui.texts()))
             assert page.stage.card.note or not asked
             asked += 1
         screen.answer(page.tiles[0].id)
@@ -79,6 +89,30 @@ def test_a_unit_is_sent_to_a_town(window, by_keyboard):
         stage.key(key) if by_keyboard else stage.click(widget)
     orders = [(one["option"], one["value"]) for one in screen.game.past_orders if one["kind"] == "command"]
     assert orders == [("guard", 1.0)]
+
+
+def test_an_ally_that_waits_for_its_formation_is_drawn_where_it_has_landed(window):
+    stage, screen = window()
+    prompt = to_the_kind(stage, screen, PLAN)
+    (page,), war = prompt.pages, prompt.pages[0].stage.war
+    day, state = screen.game.day, screen.game.names.state("KGZ")
+    today = war.days[-1]._replace(help=(Help(state, ANSWER_YES, 370.0, 370.0, day, day, 3, 0),))
+    page = page._replace(stage=page.stage._replace(war=war._replace(days=(today,))))
+    screen.round = screen.round._replace(prompt=prompt._replace(pages=(page,)))
+    stage.step()
+    assert stage.has("Here, in reserve") and stage.ui.place_of(f"war.unit.{today.waiting[0].row}")
+
+
+def test_the_tooltip_of_an_answer_leaves_its_map_in_view(window):
+    stage, screen = window()
+    for tile in to_the_kind(stage, screen, PLAN).pages[0].tiles:
+        stage.hover(f"play.answer.{tile.id}", "to pin")
+        left = min(note.box.x for note in stage.ui.notes if note.text == tile.caption.figures[0][0])
+        assert all(stage.ui.place_of(f"war.town.{town}").right < left for town in screen.round.prompt.plans.fight.towns)
+
+
+def test_the_flag_on_a_tag_has_its_repeated_parts():
+    assert flag("cn", 48).get_at((12, 12)).g > 200
 
 
 def test_the_days_pass_by_themselves_between_two_questions(window):
@@ -139,5 +173,5 @@ def test_a_spectator_sees_the_front_move_the_land_stay_lost_and_both_fronts_of_a
     stage.key("r")
     screen.go_to(screen.act, OUTCOME)
     stage.step()
-    assert stage.has("The furthest advance: under consensus") and stage.has("The furthest advance: under majority vote")
+    assert stage.has("The final front: under consensus") and stage.has("The final front: under majority vote")
     stage.app.close()

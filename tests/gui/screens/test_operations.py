@@ -49,6 +49,22 @@ def test_a_press_on_a_unit_and_on_a_place_gives_that_order():
     stage.app.close()
 
 
+def test_a_question_opened_from_the_map_leads_back_to_it_unanswered():
+    stage, screen = seated(almaty())
+    to_the_question(stage, screen)
+    before, digest = screen.round.prompt.question.turn, screen.game.space.digest()
+    open_crisis(stage, led_by(screen.game, "KAZ")[0])
+    stage.click("crisis.fight")
+    stage.step(count=4)
+    assert stage.app.top is screen and screen.round.prompt.question.kind == PLAN != before.kind
+    stage.key("backspace")
+    assert stage.app.top is not screen
+    stage.key("m")
+    stage.step(count=2)
+    assert screen.round.prompt.question.turn == before and screen.game.space.digest() == digest
+    stage.app.close()
+
+
 def test_a_unit_is_chosen_released_and_moved_by_keys():
     stage, screen, turn = leading(almaty())
     plan = min(screen.round.prompt.plans.unit_moves, key=lambda one: one.unit)

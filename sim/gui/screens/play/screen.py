@@ -156,8 +156,9 @@ class PlayScreen:
             self.view.tell(error.reason, "refusal")
         else:
             prompt = self.round.prompt if self.round else None
-            pages = prompt.pages if prompt else ()
-            titles = (tile.caption.title for page in pages for tile in page.tiles if tile.id == id)
+            rows = [page.tiles for page in prompt.pages] if prompt else []
+            rows += [tiles for tiles, _ in self._bargains.values() if prompt and prompt.plans]
+            titles = (tile.caption.title for tiles in rows for tile in tiles if tile.id == id)
             self.round, self._answer = None, next(titles, passing_label(prompt.question.kind) if prompt and id == PASS else "")
             self._order = self._answer if prompt and prompt.plans else self._order
             self.app.ui.sounds.append("sealed")

@@ -34,6 +34,7 @@ RADIUS, TAG, TOGETHER = 14.0, 28.0, 26.0
 """The radius of a town, the height of a force's tag, and the distance within which allies' or one state's forces share a tag."""
 FLAG, SPACING, THRUST = 28.0, 4.0, 56.0
 """The room for each flag on a tag, that between the letters of a country's name, and the least length of a thrust."""
+MOST_FLAGS = 4
 STATUSES = translatable(("Held by the attackers", "Fought over", "Held by the defenders"))
 
 
@@ -87,8 +88,8 @@ class WarMarks:
             ui.text(label.x, label.y, name, 16, c.second, "medium", spacing=SPACING)
         marches = [*self._draw_marches(ui, war, stands, gained)]
         relief = self._draw_relief_way(ui, war, before, towns)
-        tags = [(group, self._pin(ui, war, group, stands[group[0].row])) for group in _groups(war, forces, stands)]
-        pressed = [*self._draw_towns(ui, war, before), *(_draw_force(ui, war, *tag) for tag in tags)]
+        tags = [(group, self._pin(ui, war, before, group, stands[group[0].row])) for group in _groups(war, forces, stands)]
+        pressed = [*self._draw_towns(ui, war, before), *(_draw_force(ui, war, before, *tag) for tag in tags)]
         if relief is not None:
             self._draw_relief(ui, war, before, relief)
         if marches:
@@ -178,14 +179,15 @@ class WarMarks:
             ui.icon(icon, *mark.centre, 16, NIGHT if status == words.LOST else tone, centre=True)
             ui.box(label, (*NIGHT, 150), 6)
             ui.middle_text(label, town.name, 17, c.text, "bold")
-            explain(ui, id, mark, partial(_town_tip, town.name, day, town.index))
+            if war.selected < 0:  # it would hide the unit's way to the town
+                explain(ui, id, mark, partial(_town_tip, town.name, day, town.index))
             yield id if hit.clicked else ""
 
-    def _pin(self, ui: Ui, war: War, group: list[Force], at: np.ndarray) -> Box:
+    def _pin(self, ui: Ui, war: War, day: FightDay, group: list[Force], at: np.ndarray) -> Box:
         """Mark where some forces stand, and return the box of their tag."""
         first, tone = group[0], getattr(ui.colours, tone_of(war, group[0].side))
         toward = self.roads.heading(first.sector) * (-26.0 if first.side == words.CHALLENGER else 26.0)
-        wide = ui.text_width(_count(group), 16, "bold") + 18.0 + FLAG * len({one.owner for one in group})
+        wide = ui.text_width(_count(group), 16, "bold") + 18.0 + FLAG * len(_flags_of(war, day, group))
         box = self._room.beside(first.row, at, (wide, TAG), RADIUS + 3.0, toward)
         ui.lines([at.tolist(), Box(*_xy(at), 0.0, 0.0).within(box).centre], tone, 1.5)
         ui.circle(*_xy(at), 4.0, tone)
@@ -226,7 +228,16 @@ def _party_of(war: War, force: Force) -> Party:
     return Party(translate("Allies"), "") if force.is_guest else war.sides[force.side % 2]
 
 
-def _draw_force(ui: Ui, war: War, group: list[Force], box: Box) -> str:
+def _flags_of(war: War, day: FightDay, group: list[Force]) -> list[str]:
+    """Return the flags on a tag. A formation of several allies has those of the senders without one of their own."""
+    owners = {one.owner for one in day.forces}
+    pooled = [war.states[one.state].flag for one in day.help if one.there >= 1.0 and one.state not in owners]
+    each = (pooled if one.is_guest and one.owner < 0 and pooled else [_party_of(war, one).flag] for one in group)
+    flags = [*dict.fromkeys(flag for some in each for flag in some)]
+    return flags if len(flags) <= MOST_FLAGS else [*flags[: MOST_FLAGS - 1], ""]
+
+
+def _draw_force(ui: Ui, war: War, day: FightDay, group: list[Force], box: Box) -> str:
     """Draw the tag of some forces that stand together. Each press returns the id of the next of them."""
     c, first, count, id = ui.colours, group[0], _count(group), f"{UNIT}{group[0].row}"
     parties = {one.owner: _party_of(war, one) for one in group}
@@ -235,8 +246,8 @@ def _draw_force(ui: Ui, war: War, group: list[Force], box: Box) -> str:
     tone = c.gold if any(one.row in ordered for one in group) else getattr(c, tone_of(war, first.side))
     hit = ui.hit(id, box, focusable=False, state=f"{name}: {count}")
     ui.box(box, c.pressed if rows and hit.hovered else c.panel, 6, tone, 1.6)
-    for index, party in enumerate(parties.values()):
-        draw_banner(ui, party.flag, box.x + 7.0 + FLAG * index, box.centre[1], tone)
+    for index, flag in enumerate(_flags_of(war, day, group)):
+        draw_banner(ui, flag, box.x + 7.0 + FLAG * index, box.centre[1], tone)
     ui.text(box.right - 8.0, box.centre[1] - ui.line_height(16) / 2, count, 16, c.text, "bold", "right")
     figures = [TipRow(parties[one.owner].name, _count([one])) for one in group if len(parties) > 1]
     if not figures and first.skill:

@@ -6,10 +6,11 @@ from itertools import product
 import numpy as np
 
 from sim.gui.kit.boxes import Box
-from sim.gui.map.marker_layout import covering
+from sim.gui.map.marker_layout import COVERED
 
 DIRECTIONS = np.array([(1, 0), (-1, 0), (1, -1), (-1, -1), (1, 1), (-1, 1), (0, -1), (0, 1)], dtype=float)
 GAPS, WAYS = np.repeat([0.0, 14.0, 32.0, 54.0, 80.0], len(DIRECTIONS)), np.tile(DIRECTIONS, (5, 1))
+HEADINGS = WAYS / np.hypot(*WAYS.T)[:, None]
 ON_ROAD, ON_ARROW, MOVED = 22.0, 60.0, 16.0
 """What it costs a box to cover a road or an arrow, and to change its side, in pixels of distance from its point."""
 ASIDE = 100.0
@@ -39,13 +40,21 @@ class Placement:
 
     def beside(self, key: Hashable, at: np.ndarray, size: tuple[float, float], gap: float, toward: np.ndarray) -> Box:
         """Return and reserve a box near a point, if possible `toward` a direction and on the side that its `key` last had."""
-        half, free, lengths = np.array(size) / 2, self.free, np.hypot(*WAYS.T)
-        corners = at - half + WAYS * half + WAYS * ((gap + GAPS) / lengths)[:, None]
-        corners = np.clip(corners, free[:2], (free.right - size[0], free.bottom - size[1]))
-        boxes = np.column_stack([corners - 2.0, np.tile(2 * half + 4.0, (len(GAPS), 1))])[:, None]
-        cost = covering(boxes, np.array(self.taken)).sum(axis=1) + ON_ROAD * covering(boxes, self.roads).any(axis=1)
-        cost += ON_ARROW * covering(boxes, self.arrows).any(axis=1) + MOVED * (np.arange(len(GAPS)) != self._chosen.get(key, -1))
-        best = self._chosen[key] = int((cost + GAPS + 6.0 * np.abs(WAYS[:, 1]) - WAYS @ toward / lengths).argmin())
+        half, free = np.array(size) / 2, self.free
+        corners = at + (WAYS - 1.0) * half + HEADINGS * (gap + GAPS)[:, None]
+        corners = np.minimum(np.maximum(corners, free[:2]), (free.right - size[0], free.bottom - size[1]))
+        x, y, w, h = np.concatenate([self.roads, self.arrows, np.array(self.taken)]).T
+        across, down = (  # one pass over all obstacles, because this runs for each tag in each frame
+            np.maximum(0.0, np.minimum(own + side + 2.0, start + extent) - np.maximum(own - 2.0, start))
+            for own, side, start, extent in ((corners[:, :1], size[0], x, w), (corners[:, 1:], size[1], y, h))
+        )
+        area, roads, taken = across * down, len(self.roads), len(x) - len(self.taken)
+        covered = area[:, taken:].sum(axis=1)
+        cost = covered + COVERED * (covered > 0.0) + GAPS + 6.0 * np.abs(WAYS[:, 1]) - HEADINGS @ toward
+        cost += ON_ROAD * area[:, :roads].any(axis=1) + ON_ARROW * area[:, roads:taken].any(axis=1)
+        if key in self._chosen:
+            cost[self._chosen[key]] -= MOVED
+        best = self._chosen[key] = int(cost.argmin())
         self.taken.append(box := Box(float(corners[best, 0]), float(corners[best, 1]), *size))
         return box
 
