@@ -163,6 +163,7 @@ def test_a_spectator_sees_the_front_move_the_land_stay_lost_and_both_fronts_of_a
     *_, fighting, outcome = beats_of(history, act, "standard")
     gained = np.array([day.places["gained"].sum() for day in fighting.stage.war.days])
     assert fighting.name == FIGHTING and len({*gained}) > 3
+    assert all(day.answer != "open" for day in fighting.stage.war.days if day.day >= fighting.stage.war.days[-1].answered)
     for beat in (outcome, beats_of(history, len(history.episodes), "standard")[-1]):
         assert [sum(shares) for _, shares in beat.stage.map.occupied] == [pytest.approx(gained[-1])]
     stage = Stage(lambda app: WatchScreen(app, history, WatchExits(app)), (1280, 720), reduced_motion=True)

@@ -7,6 +7,7 @@ from sim.game.turns.questions import HAND, PASS, PLAN
 from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
+from sim.gui.kit.widgets import tips_of
 from sim.gui.screens.play.answers import count_words, draw_tiles, tile_in_view, words_drawn
 from sim.gui.screens.play.prompts import Offers, Page, Prompt
 from sim.gui.screens.scene.controls import Control, draw_row, width_of
@@ -116,6 +117,7 @@ class QuestionView:
         elif pressed and self.selected and not prompt.question.move(id := pressed.replace(TOWN, f"unit:{unit}:")):
             self.host.view.tell(translate("This unit cannot go there."), "refusal")
         elif id:
+            tips_of(ui).hush(ui)
             self.host.answer(id)
 
     def _next_unit(self, prompt: Prompt) -> None:

@@ -47,7 +47,9 @@ def _days_of(story: Story, episode: Episode, slot: int, first: int, last: int) -
     days = {*(first - 1 + np.geomspace(1, last - first + 1, MOST_MORNINGS).round()).astype(int).tolist(), last - 1}
     days |= {*(_captures(story, episode)["day"] + 1).tolist()}
     worlds = (story.morning(day).space.world for day in sorted(days) if first <= day <= last)
-    return tuple(read_fight(world, slot, episode.serial) for world in worlds if world.theatres["opened"][slot] == episode.day)
+    fights = [read_fight(world, slot, episode.serial) for world in worlds if world.theatres["opened"][slot] == episode.day]
+    votes = {one.answered: one.answer for one in fights}  # the day of a vote passes after its roll call was shown
+    return tuple(one._replace(answer=votes[one.day], answered=one.day) if one.day in votes else one for one in fights)
 
 
 def occupied_words(end: FightDay) -> str:

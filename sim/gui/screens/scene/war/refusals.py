@@ -31,7 +31,7 @@ def refusals(space: StateBuffer, setting: Setting, serial: int) -> Iterator[tupl
     is_asked = (forces["serial"] > 0) & (forces["crisis"] == serial) & (forces["organisation"] >= 0)
     has_refused = is_asked[:, None] & (world.contingents["answer"] == ANSWER_NO) & (world.states["played"] == 0)
     for force, state in np.argwhere(has_refused).tolist():
-        if call(is_unable, world, force, state):
+        if world.contingents["probability"][force, state] == 0.0 and call(is_unable, world, force, state):  # then as now
             yield state, translate("has its own war" if call(fights_at_home, world, state) else "boycotts")
         elif call(adopting_ruling, world, force) >= 0:
             world.inquiry["current"], world.motives["weight"] = 1, 0.0  # the rule then records its terms
