@@ -277,7 +277,7 @@ def _groups(war: War, forces: Sequence[Force], stands: dict[int, np.ndarray]) ->
         if near is None:
             groups.append(near := [])
         near.append(force)
-    return groups
+    return sorted(groups, key=lambda group: -sum(one.men for one in group))  # the largest gets the nearest place
 
 
 def _draw_arrow(ui: Ui, tip: np.ndarray, heading: np.ndarray, length: float, wide: float, colour: Colour) -> None:

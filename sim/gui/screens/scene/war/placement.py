@@ -11,7 +11,7 @@ from sim.gui.map.marker_layout import COVERED
 DIRECTIONS = np.array([(1, 0), (-1, 0), (1, -1), (-1, -1), (1, 1), (-1, 1), (0, -1), (0, 1)], dtype=float)
 GAPS, WAYS = np.repeat([0.0, 14.0, 32.0, 54.0, 80.0], len(DIRECTIONS)), np.tile(DIRECTIONS, (5, 1))
 HEADINGS = WAYS / np.hypot(*WAYS.T)[:, None]
-ON_ROAD, ON_ARROW, MOVED = 22.0, 60.0, 16.0
+ON_ROAD, ON_ARROW, MOVED = 14.0, 40.0, 16.0
 """What it costs a box to cover a road or an arrow, and to change its side, in pixels of distance from its point."""
 ASIDE = 100.0
 """How far the name of a country keeps from roads and towns if it can, to leave room for the tags."""
