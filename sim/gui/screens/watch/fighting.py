@@ -1,14 +1,18 @@
 """The beat in which the days of a fight pass, and the land that earlier fights have left occupied."""
 
+from itertools import accumulate, pairwise
+
 import numpy as np
 
+from sim.charter.contributions import ANSWER_NO
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.game.briefs.war_reports import course_words, end_words
 from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Story
-from sim.gui.i18n import chosen, translate
+from sim.gui.i18n import chosen, translate, translate_plural
 from sim.gui.screens.scene.stage import Card, Stage
 from sim.gui.screens.scene.war.panels import tone_of
+from sim.gui.screens.scene.war.refusals import refusals
 from sim.gui.screens.scene.war_records import Advance, Geography, Milestone
 from sim.gui.screens.scene.war_stage import war_stage
 from sim.gui.screens.watch import results
@@ -22,6 +26,8 @@ from sim.vocab import theatre as words
 
 MOST_MORNINGS = 14
 """The mornings that one beat samples, beside those after a capture. Each is simulated again."""
+CLOSE_KM = 450.0
+"""The least width of a map whose subject is a town on an earlier front."""
 
 
 def mornings_of(story: Story, episode: Episode) -> range:
@@ -41,7 +47,16 @@ def _days_of(story: Story, episode: Episode, slot: int, first: int, last: int) -
     days = {*(first - 1 + np.geomspace(1, last - first + 1, MOST_MORNINGS).round()).astype(int).tolist(), last - 1}
     days |= {*(_captures(story, episode)["day"] + 1).tolist()}
     worlds = (story.morning(day).space.world for day in sorted(days) if first <= day <= last)
-    return tuple(read_fight(world, slot, episode.serial) for world in worlds if world.theatres["opened"][slot] == episode.day)
+    fights = [read_fight(world, slot, episode.serial) for world in worlds if world.theatres["opened"][slot] == episode.day]
+    votes = {one.answered: one.answer for one in fights}  # the day of a vote passes after its roll call was shown
+    return tuple(one._replace(answer=votes[one.day], answered=one.day) if one.day in votes else one for one in fights)
+
+
+def occupied_words(end: FightDay) -> str:
+    """Return how many places a front has left occupied."""
+    if not end.lost:
+        return translate("No place stays occupied")
+    return translate_plural("{n} place stays occupied", "{n} places stay occupied", len(end.lost))
 
 
 def fighting_beat(scene: CrisisScene, first: int, last: int, seat: str = "") -> Beat | None:
@@ -59,12 +74,17 @@ def fighting_beat(scene: CrisisScene, first: int, last: int, seat: str = "") -> 
     falls = {int(row["detail"]): int(row["day"]) for row in _captures(story, episode)[::-1] if row["kind"] == kinds.E_PLACE_FELL}
     labels = ((day, translate("{place} falls", place=names[numbers.index(number)])) for number, day in falls.items())
     war = war._replace(milestones=tuple(Milestone(day, sentence_case(label), "flag", tone_of(war, 1)) for day, label in labels))
+    refused = story.morning(max(running or days, key=lambda day: sum(one.answer == ANSWER_NO for one in day.help)).day)
+    war = war._replace(refusals=dict(refusals(refused.space, refused.setting, episode.serial)))  # not with hindsight
+    captures = (course_words(pair, names, language) if pair[0].lost != pair[1].lost else "" for pair in pairwise(running))
+    war = war._replace(captions=tuple(accumulate(map(sentence_case, captures), lambda last, new: new or last, initial="")))
     after = card._replace(text=sentence_case(course_words(running, names, language)))
     if days[-1].outcome != words.RUNNING:
         deepest = tuple(np.max([one.places["gained"] for one in days], axis=0).tolist())
         if first <= episode.day + 1:
             war = war._replace(advances=(Advance(deepest, "text", translate("The furthest advance")),))
-        title, text = outcome_title(scene, chamber_on(story, last + 1, episode.council)), end_words(days[-1], names, language)
+        title = outcome_title(scene, chamber_on(story, last + 1, episode.council)) if seat else occupied_words(days[-1])
+        text = end_words(days[-1], names, language)
         after = Card(scene.picture, card.kicker, title, text, results.dead_words(episode.dead), "heart-pulse", "gold")
     return Beat(FIGHTING, stage._replace(card=after, card_before=card, war=war), first, last, crisis=episode.serial)
 
@@ -94,7 +114,11 @@ class LostLand:
                 later = events[(events["day"] >= last) & np.isin(events["who"], parties) & np.isin(events["whom"], parties)]
                 if not np.isin(later["kind"], (kinds.E_DISPUTE_SETTLED, kinds.E_FRONT_CLOSED)).any():
                     occupied += self._left_by(story, episode, last)
-        return stage._replace(map=stage.map._replace(occupied=occupied)) if occupied else stage
+        view = stage.map._replace(occupied=occupied)
+        for geography, _ in occupied if len(view.subject) == 1 else ():
+            if view.subject[0] in (towns := tuple(town.at for town in geography.towns)):  # its mark would hide the ground
+                view = view._replace(subject=towns, narrowest=CLOSE_KM)
+        return stage._replace(map=view) if occupied else stage
 
     def _left_by(self, story: Story, episode: Episode, last: int) -> tuple[tuple[Geography, tuple[float, ...]], ...]:
         if episode.serial not in self._ground:
