@@ -14,8 +14,8 @@ events:
       cause: 0.9
       holders: 3000
       loyalty: 0.7  # refused offers of terms can break an army that is losing
-      places:  # depth to give: the railway from Harbin crosses empty country, and marshes guard the oil at its far end
-        songhua: {at: [126.55, 45.85], worth: 0.04, cover: 1.8, km: 10}
+      places:  # depth to give: the road from the bridge at Zhaoyuan crosses empty country, and marshes guard the oil
+        songhua: {at: [125.05, 45.47], worth: 0.04, cover: 1.8, km: 10}
         anda: {worth: 0.08, cover: 1.6, behind: songhua, km: 125}
         daqing: {worth: 0.5, cover: 2.6, behind: anda}
         qiqihar: {worth: 0.38, cover: 3.0, behind: daqing}

@@ -1,7 +1,7 @@
 """The answers at a turning point of a fight. Each is a few ordinary commands, with their price and their forecast."""
 
 from collections.abc import Iterator
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Literal, NamedTuple
 
 from sim.compiler import call
@@ -90,14 +90,14 @@ class WarPlans:
             battle, space = self.battle, self.battle.with_orders(plan.orders)
             if self._is_offered and not self.fight.theatre["has_ceasefire"]:  # forecasts hide a player's other orders
                 space.world.theatres["offer"][battle.slot] |= 2 >> battle.side
-            seen = battle.fight._replace(space=space, offers=0, is_spare=True).rollouts()
+            found = battle.fight._replace(space=space, offers=0, is_spare=True).simulate()
             lost = (
                 {}
                 if battle.is_party
                 else {one.row: battle.space.world.formations["lost"][battle.slot, one.row] for one in self.own}
             )
             horizon = NEVER if battle.is_front else self.order_days  # without a line, every place changes hands at some time
-            self._outlooks[plan] = PlanOutlook(seen, self.fight, lost, horizon)
+            self._outlooks[plan] = PlanOutlook(found, self.fight, lost, horizon)
         return self._outlooks[plan]
 
     def price(self, plan: Plan) -> CommandPrice:
@@ -137,6 +137,11 @@ class WarPlans:
         is_open |= plan.kind == "rear" and self._is_in_rear()
         return plan.kind in ("accept", "home") or is_open or mine.gains_over(theirs, side)
 
+    def _is_retreat_needed(self, plan: Plan, best: list[Plan]) -> bool:
+        """Return True for a retreat that is under way, or that keeps about as much ground as the best other answer."""
+        is_close = all(self.outlook(plan).ground + NOTICED > self.outlook(one).ground for one in best)
+        return plan.kind == "fall_back" and (is_close or bool(self.fight.theatre["plan"] == words.FALL_BACK))
+
     def _is_in_rear(self) -> bool:
         return given(self.game, self.battle.serial, self.battle.state)[-1:] == ["rest"]
 
@@ -173,6 +178,7 @@ class WarPlans:
         if battle.is_front and battle.side == words.HOLDER:
             others = [plan for plan in others if self._is_legal(plan) and self._is_alternative(plan, first)]
             others.sort(key=self._merit, reverse=True)
+            others.sort(key=partial(self._is_retreat_needed, best=others[:1]), reverse=True)
             best = max((first, *(plan for plan in others if plan.kind == "fall_back")), key=self._merit)
         reserves = Plan("reserves", best.place, () if has_called else (*best.orders, call_up))
         terms = Plan("accept" if self._is_offered else "offer", -1, self._commands(TAKEN_OVER, "talks"))

@@ -81,6 +81,8 @@ PRICES = translatable((
     "Reputation \N{MINUS SIGN}{n:.0f}", "Influence \N{MINUS SIGN}{n:.0f}",
 ))  # fmt: skip
 """The words for the fields of a `CommandPrice`, and for influence."""
+FAR_OFF = 60
+"""The days beyond which the date of a fall is too uncertain to give."""
 NEARER = 0.25
 """What a place's being in danger counts towards naming it, beside the difference that the answers make to its chances."""
 
@@ -173,11 +175,13 @@ class PlanWords:
         own, enemy = counts[::-1] if self.field.is_challenger else counts
         if self.war.point.kind != "answer" or not fight.help:
             yield translate("Your side has {own:,.0f} against {enemy:,.0f}.", language, own=own, enemy=enemy)
-        if fight.is_front and line not in fight.lost and outlook.falls_in[line] < NEVER:
+        if fight.is_front and line not in fight.lost and outlook.falls_in[line] < FAR_OFF:
             yield translate_plural(
                 "{place} can hold for about {n} day.", "{place} can hold for about {n} days.", outlook.falls_in[line] + 1,
                 language, place=sentence_case(self.field.location_name(line)),
             )  # fmt: skip
+        if fight.answer == "open" and not self.field.is_challenger:
+            yield f"{self._odds(wording.HELP, outlook.granted).text}."
         if 0 < outlook.relieved_in < NEVER and fight.help:
             yield translate_plural(
                 "The allies need {n} day to come in strength.", "The allies need {n} days to come in strength.",
@@ -204,13 +208,14 @@ class PlanWords:
         is_open = np.where(fight.places["status"] == words.LOST, keeps.max(axis=0) > NEARER, keeps.min(axis=0) < 1.0 - NEARER)
         is_open[self.war.line] = True
         stakes = fight.places["worth"] * (np.ptp(keeps, axis=0).round(1) + NEARER * is_open)
-        stakes[fight.places["kind"] == words.CAPITAL] -= is_for_power and fight.is_front  # the government's line has its fate
+        if is_for_power and fight.is_front and self.war.line != fight.theatre["objective"]:
+            stakes[fight.places["kind"] == words.CAPITAL] = -1.0  # the government's line has its fate
         first, *others = sorted(fight.towns, key=lambda place: -stakes[place])
         return [first, *(place for place in others[:1] if stakes[place] > 0.0)]
 
     def _fate(self, outlook: PlanOutlook, place: int) -> Effect:
         odds = self._odds(RETURNS if place in self.fight.lost else HOLDS, self._keeps(outlook, place), place)
-        if not self.fight.is_front or place in self.fight.lost or (days := outlook.falls_in[place] + 1) >= NEVER:
+        if not self.fight.is_front or place in self.fight.lost or (days := outlook.falls_in[place] + 1) > FAR_OFF:
             return odds
         name = sentence_case(self.field.location_name(place))
         text = translate_plural(

@@ -6,6 +6,7 @@ from itertools import pairwise
 import numpy as np
 
 from sim.game.battles.fight_day import FightDay
+from sim.game.battles.turning_points import TurningPoint
 from sim.theatre.axes import TOWN_KM
 from sim.theatre.front.combat import BROKEN
 from sim.theatre.prospects import SPENT
@@ -28,14 +29,24 @@ def in_sentence(place: str, language: str) -> str:
     return f"the {place.removeprefix('The ').removeprefix('the ')}" if is_common else place
 
 
-def course_words(days: Sequence[FightDay], names: Mapping[int, str], language: str) -> str:
-    """Return what changed most between the first and the last of some mornings of a running fight, and why; "" for one."""
+def turning_words(days: Sequence[FightDay], point: TurningPoint, names: Mapping[int, str], language: str) -> str:
+    """Return `course_words` for the place and the days that led to a turning point, so that they explain its headline."""
+    if point.kind in ("lull", "turned"):
+        days = days[-2:]
+    elif point.kind in ("fell", "retaken"):
+        before = [index for index, day in enumerate(days) if (point.place in day.lost) == (point.kind == "retaken")]
+        days = days[max(before, default=len(days)) :]
+    return course_words(days, names, language, point.place)
+
+
+def course_words(days: Sequence[FightDay], names: Mapping[int, str], language: str, at: int = -1) -> str:
+    """Return what changed most, or `at` a place, over some mornings of a running fight, and why; "" for one morning."""
     if len(days) < 2:
         return ""
     first, last = days[0], days[-1]
     changes = np.array([_taken(after) - _taken(before) for before, after in pairwise(days)])
     total = changes.sum(axis=0)
-    place = max(last.towns, key=lambda place: (place in first.lost ^ last.lost, abs(total[place])))
+    place = max(last.towns, key=lambda place: (place == at, place in first.lost ^ last.lost, abs(total[place])))
     if abs(total[place]) < 1.0 and first.lost == last.lost:
         return _standstill(last, language)
     winner, name = words.CHALLENGER if total[place] > 0.0 else words.HOLDER, in_sentence(names[place], language)

@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from sim.game.battles.fight_day import FightDay
-from sim.game.briefs.war_reports import course_words
+from sim.game.battles.turning_points import TurningPoint
+from sim.game.briefs.war_reports import turning_words
 from sim.game.watch.story import Story
 from sim.gui.i18n import chosen
 from sim.gui.screens.watch.beats import DEPLOYMENT, OUTCOME, Beat
@@ -27,10 +28,10 @@ class FightNews:
         self._names: dict[int, dict[int, str]] = {}
         self._reports: dict[int, str] = {}
 
-    def report(self, crisis: int) -> str:
-        """Return why a fight has gone as it did since the last report."""
+    def report(self, crisis: int, point: TurningPoint) -> str:
+        """Return why a fight has come to a turning point since the last report."""
         if days := self._days.pop(crisis, None):
-            self._reports[crisis] = sentence_case(course_words(days, self._names[crisis], chosen["language"]))
+            self._reports[crisis] = sentence_case(turning_words(days, point, self._names[crisis], chosen["language"]))
         return self._reports.get(crisis, "")
 
     def among(self, beats: Sequence[Beat], story: Story, since: int, asked: int, palette: str) -> list[Beat]:

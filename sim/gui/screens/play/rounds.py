@@ -77,7 +77,7 @@ class Rounds:
         report, prompt = narration.catch_up(question, answer, palette), None
         if question is not None and question.kind == PLAN:
             plans = self.table.schedule.wars.plans(question.turn)
-            prompt = war_prompt(question, plans, palette, narration.fights.report(int(question.turn.subject)))
+            prompt = war_prompt(question, plans, palette, narration.fights.report(int(question.turn.subject), plans.point))
         elif question is not None:
             has_result = any(block.heading for block in report.aside)
             prompt = prompt_of(game, question, palette, "" if has_result else narration.headlines(question.seat))

@@ -3,9 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from sim.compiler import call
-from sim.game.battles.plan_outlook import PlanOutlook
 from sim.game.battles.war_plans import Plan, WarPlans
-from sim.game.briefs.war_plans import PlanWords
+from sim.game.briefs.war_plans import FAR_OFF, PlanWords
 from sim.gui.i18n import translate
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Card, Stage
@@ -22,7 +21,7 @@ def turning_point_stage(chamber: Chamber, plans: WarPlans, card: Card, palette: 
     stage = war_stage(chamber, plans.battle.serial, card, palette, plans.battle.side)
     assert stage.war is not None
     units = {row: PlanWords(plans).unit_name(row) for row in sorted({plan.unit for plan in plans.unit_moves})}
-    return stage._replace(war=stage.war._replace(units=units, milestones=(*_expected(stage.war, plans.outlook(plans.plans[0])),)))
+    return stage._replace(war=stage.war._replace(units=units, milestones=(*_expected(stage.war, plans, plans.plans[0]),)))
 
 
 def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[str, Stage]:
@@ -36,7 +35,7 @@ def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[
             is_to_line = fight.is_front and task != words.REST and fight.places["status"][goal] != words.HELD
             marches.append(March(row, goal, is_to_line, _days_of_march(plans, row, goal, task) if fight.is_front else 0))
         advances = (Advance(outlook.deepest, "text", translate("How far the attack would get")),)
-        shown = war._replace(marches=tuple(marches), advances=advances, milestones=(*_expected(war, outlook),))
+        shown = war._replace(marches=tuple(marches), advances=advances, milestones=(*_expected(war, plans, plan),))
         previews[plan.id] = stage._replace(war=shown)
     return previews
 
@@ -52,9 +51,11 @@ def _days_of_march(plans: WarPlans, row: int, goal: int, task: int) -> int:
     return len(seen) - 1
 
 
-def _expected(war: War, outlook: PlanOutlook) -> Iterator[Milestone]:
-    today = war.days[-1]
-    falling = [town for town in war.geography.towns if town.index not in today.lost and outlook.falls_in[town.index] < NEVER]
+def _expected(war: War, plans: WarPlans, plan: Plan) -> Iterator[Milestone]:
+    today, outlook = war.days[-1], plans.outlook(plan)
+    if plans.last_day < NEVER:
+        yield Milestone(plans.last_day, translate("Last day"), "flag", "second", True)
+    falling = [town for town in war.geography.towns if town.index not in today.lost and outlook.falls_in[town.index] < FAR_OFF]
     falling = [town for town in falling if outlook.falls[town.index] >= 0.5]  # within the days that the answers speak of
     falling.sort(key=lambda town: outlook.falls_in[town.index])
     for town in dict.fromkeys((*falling[:1], *falling[-1:])):

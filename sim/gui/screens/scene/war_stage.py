@@ -22,7 +22,7 @@ from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.world.crises.occupation import country_of
 
-NARROWEST_KM = 140.0
+NARROWEST_KM = 90.0
 """On a larger scale the atlas's borders would look coarse."""
 
 
