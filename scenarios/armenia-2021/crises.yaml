@@ -90,7 +90,7 @@ events:
       clarity: 0.6
       delimited: false
       enough: 1.0
-      men: 5600
+      men: 4800
       troops: conscripts
       cause: 0.7
       holders: 2000

@@ -19,7 +19,7 @@ parameters:
   slight_of_standing_aside: 1.0
 
 events:
-  armenia_sept_2022: {crisis: {men: 5000}}
+  armenia_sept_2022: {crisis: {men: 4300}}
 
 bookmarks:
   one-good-turn:

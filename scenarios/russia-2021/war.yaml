@@ -70,7 +70,7 @@ events:
       delimited: false
       self_inflicted: true
       enough: 1.0
-      men: 5200
+      men: 5700
       troops: conscripts
       cause: 0.75
       holders: 1400

@@ -9,7 +9,7 @@ events:
   songhua-2013:
     crisis:
       enough: 1.0
-      men: 18000
+      men: 19500
       troops: militia
       cause: 0.9
       holders: 3000

@@ -42,6 +42,7 @@ parameters:
   calendar_troops_bill: 40
   calendar_call_up: 48  # about what reserves gain in this fight
   calendar_safe: 80
+  security_war: 0.72  # losing the whole province leaves a fifth of the country's security
   calendar_defeat: 0.5
   calendar_objection: 1.2
   calendar_applause: 0.4

@@ -84,7 +84,7 @@ events:
       external: 0.35
       clarity: 0.6
       enough: 1.0
-      men: 8500
+      men: 9500
       troops: militia
       cause: 0.7
       holders: 4000

@@ -32,12 +32,14 @@ remove:
 include: [union.yaml, crises.yaml, calendar.yaml]
 
 parameters:
+  mobilisation_days: 6  # the force is new, and short of fuel
   calendar_rival: 0.6
   calendar_outbid: 1
   calendar_resolve: 50
   calendar_troops_bill: 40
   calendar_call_up: 36  # about what reserves gain in this fight
   calendar_safe: 80
+  security_war: 0.78  # losing the whole province leaves a fifth of the country's security
   calendar_defeat: 0.5
   calendar_objection: 1.2
   calendar_gift: 1.2

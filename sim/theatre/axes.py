@@ -155,7 +155,7 @@ def worth_occupied(world: WorldRows, theatre: int) -> float:
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]
         if place.wanted == 1 and place.gained > 0.0:
-            town = share(1.0 - depth_held(place) / TOWN_KM)
+            town = 0.5 * (share(1.0 - depth_held(place) / TOWN_KM) + place.has_fallen)  # half for its streets, half for its fall
             occupied += place.worth * (ROAD_WORTH * place.gained + (1.0 - ROAD_WORTH) * town)
     return share(ratio(occupied, world.theatres[theatre].wanted))
 

@@ -16,6 +16,8 @@ from sim.world.crises.appeals import is_before_council
 Kind = Literal["opening", "terms", "fell", "answer", "landed", "besieged", "streets", "turned", "retaken", "lull", "orders"]
 MOST, MOST_MINOR, PAUSE = 6, 4, 3
 """The decisions in one fight, those after which only grave news asks again, and the least days between two."""
+MOST_AS_ALLY = 3
+"""An ally has the same few answers at every turning point, so it is asked less often."""
 NOTICED_KM = 1.0
 """The ground that the holder regains in a day when the tide has turned."""
 
@@ -54,7 +56,11 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
         return TurningPoint("landed" if side < 0 else "opening" if fight.theatre["turn"] <= 1 else "orders")
     is_mustering = fight.answer == "granted" and not fight.help and game.day <= fight.theatre["answered"] + PAUSE
     is_awaited = is_mustering or (game.day < since + WEEK and call(is_before_council, game.space.world, serial))
-    if decided >= (1 if _is_lesson(game) else MOST) or game.day < since + PAUSE or is_awaited:
+    if (
+        decided >= (1 if _is_lesson(game) else MOST if side >= 0 else MOST_AS_ALLY)
+        or game.day < since + (PAUSE if side >= 0 else WEEK)
+        or is_awaited
+    ):
         return None
     news = _news(fight, since, lost, side >= 0)
     is_grave = news is not None and (news.kind in ("answer", "landed", "lull") or news.place == fight.theatre["objective"] >= 0)

@@ -47,6 +47,7 @@ class WarPlans:
 
     Attributes:
         line: The place for which the main battle is fought.
+        flank: That of the battle on a second axis, or else `line`.
         own: The seat's own forces that take orders, largest first.
     """
 
@@ -58,6 +59,7 @@ class WarPlans:
         own = (one for one in self.fight.forces if one.row in battle.units and one.owner == battle.place)
         self.own = sorted(own, key=lambda one: -one.men)
         self.line = int(call(main_line, battle.space.world, battle.slot)) if battle.is_front else self._contested_place()
+        self.flank = int(call(flank_line, battle.space.world, battle.slot, self.line)) if battle.is_front else self.line
         self._is_offered = battle.is_party and is_offered_terms(game, serial, battle.side)
         self._outlooks: dict[Plan, PlanOutlook] = {}
 
@@ -196,12 +198,12 @@ class WarPlans:
         if rally < 0 or rally in fight.lost:
             rally = int(call(choose_rally, battle.space.world, battle.setting, battle.slot))
         is_pressed = fight.sides["shown"][words.CHALLENGER] >= 0 or fight.theatre["turn"] == 0
-        if rally not in fight.lost and (is_pressed or fight.theatre["rally"] >= 0):
+        is_at_bay = rally == self.line == self.flank and fight.km_to_town(rally) <= 0.0
+        if rally not in fight.lost and not is_at_bay and (is_pressed or fight.theatre["rally"] >= 0):
             yield Plan("fall_back", rally, self._commands("fall_back"))
-        flank = int(call(flank_line, battle.space.world, battle.slot, self.line))
         posts = {row: place for row, place, _ in self.marches(Plan("hold", self.line, forward))}
         shifts = []
-        for town in sorted({flank, self.line} - fight.lost):  # the smallest unit of the other axis leaves it
+        for town in sorted({self.flank, self.line} - fight.lost):  # the smallest unit of the other axis leaves it
             for row in [row for row, post in posts.items() if post != town][-1:]:
                 shifts.append(Plan("guard", town, (*forward, battle.task("guard", row, town))))
         yield from sorted(filter(self._is_legal, shifts), key=self._merit)[-1:]
@@ -224,10 +226,13 @@ class WarPlans:
         battle, fight = self.battle, self.fight
         rally = int(fight.theatre["rally"]) if battle.is_front and battle.side == words.HOLDER else -1
         forward = self._tasks("guard", self.line) if rally >= 0 else self._commands(HANDED_OVER, TAKEN_OVER)
-        yield (first := Plan("forward", self.line, forward))
+        first = Plan("forward", self.line, forward)
+        if battle.is_front and self._is_legal(first):  # the staff may want them on the second axis
+            first = first._replace(place=next((post for _, post, _ in self.marches(first)), self.line))
+        yield first
         rear = max(fight.towns, key=lambda at: (not self._is_theirs(at), at != self.line, fight.places["worth"][at]))
         rear = int(call(entry_of, battle.space.world, battle.slot, battle.side)) if battle.is_front else rear
-        attack = Plan("attack", self.line, self._tasks("assault", self.line) if battle.is_front else ())
+        attack = Plan("attack", first.place, self._tasks("assault", first.place) if battle.is_front else ())
         may_lead = self.point.kind != "landed" and not self._is_in_rear() and self._is_legal(attack)
         yield attack if may_lead and self._is_alternative(attack, first) else Plan("rear", rear, self._tasks("rest", rear))
         yield Plan("home", -1, self._commands("withdraw"))

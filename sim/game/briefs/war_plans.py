@@ -20,7 +20,7 @@ from sim.vocab.number_format import percent
 
 HEADLINES = translatable({
     "terms": "They offer a ceasefire", "fell": "{place} has fallen", "granted": "The allies are coming",
-    "refused": "The council sends no troops", "landed": "The first allies have arrived", "besieged": "The battle for {place}",
+    "refused": "The council sends no troops", "landed": "Reinforcements have arrived", "besieged": "The battle for {place}",
     "retaken": "{place} is retaken", "lull": "The front stands still",
     "ally landed": "Your troops have arrived", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
     "alone": "Help comes without the council", "enemy alone": "Their allies are coming",
@@ -36,13 +36,14 @@ TITLES = translatable({
 CALL_UPS = translatable({"fight_forward": "Call up {n:,.0f} and stand", "fall_back": "Call up {n:,.0f} and dig in"})
 MEANINGS = translatable({
     "hold": "The army meets them on the line, and attacks when the odds allow.",
-    "fall_back": "A rearguard delays them, while the army and its allies fortify the town.",
+    "fall_back": "A rearguard delays them, while the others fortify the town.",
     "attack": "Your troops attack all out, whatever the odds: they gain ground faster, with up to twice the losses.",
     "guard": "Your troops defend this place, and make no attack.",
     "carry_on": "The staff guards what is threatened, and attacks when the odds allow.",
     "reserves": "They join at once. You can call them up only once.",
     "offer": "Your troops make no attack until the talks are over. A refusal also encourages the enemy.",
-    "accept": "The fighting stops at the next talks.", "forward": "Your troops join the fight, as far as their mandate allows.",
+    "accept": "The fighting stops at the next talks.",
+    "forward": "They fight as far as their mandate allows. The staff may move them later.",
     "rear": "Your troops fight only if the enemy comes to them.", "home": "Your ally will remember that you left.",
 })  # fmt: skip
 ICONS = {
@@ -73,9 +74,7 @@ STOPS = translatable((
     "The fighting almost surely goes on", "The fighting probably goes on", "The fighting may stop",
     "The fighting probably stops", "The fighting almost surely stops",
 ))  # fmt: skip
-EDGES = translatable(
-    ("Worse chances at {place}", "Better chances at {place}", "A worse end is likelier", "A better end is likelier")
-)
+FIGURES = translatable(("Score for ground: about {n}", "Security ends at about {n}"))
 PRICES = translatable((
     "Office \N{MINUS SIGN}{n:.0f}", "Will \N{MINUS SIGN}{n:.0f}", "Readiness \N{MINUS SIGN}{n:.0f}",
     "Reputation \N{MINUS SIGN}{n:.0f}", "Influence \N{MINUS SIGN}{n:.0f}",
@@ -106,19 +105,26 @@ class PlanWords:
         template, is_lost = TITLES[plan.kind], plan.place in self.fight.lost
         if plan.kind == "hold" and (is_lost or self.fight.sides["shown"][words.CHALLENGER] < 0 < self.fight.theatre["turn"]):
             template = translatable("Fight on at {place}")
+        elif plan.kind == "hold" and self.war.flank not in (plan.place, *self.fight.lost):
+            template = translatable("Defend {place} and {other}")
         elif plan.kind == "hold" and any((one.kind, one.place) == ("fall_back", plan.place) for one in self.war.plans):
             template = translatable("Meet them before {place}")
+        elif plan.kind == "hold" and self.war.outlook(plan).falls[plan.place] > wording.BANDS[-1]:
+            template = translatable("Delay them at {place}")
         elif plan.kind == "fall_back" and plan.place == self.war.line:
             template = translatable("Dig in at {place}")
         elif plan.kind == "guard" and plan.unit < 0 and self.fight.is_front:
-            template = translatable("Shift troops to {place}")
+            row = int(plan.orders[-1].value) // words.PACKED
+            is_there = any((one.row, one.goal) == (row, plan.place) for one in self.war.own)
+            template = translatable("Keep the troops at {place}") if is_there else translatable("Shift troops to {place}")
         elif plan.kind == "reserves" and plan.orders[0].option in words.PLANS:
             template = CALL_UPS[plan.orders[0].option]
         elif plan.kind == "attack" and is_lost and not self.field.is_challenger:
             template = translatable("Storm {place} now")
         elif plan.kind == "offer" and self.fight.theatre["aim"] not in (words.LAND, words.CLASH):
             template = translatable("Offer talks")
-        return self._fill(template, plan.place, n=plan.orders[-1].value)
+        other = in_sentence(self.field.location_name(self.war.flank), self.language)
+        return self._fill(template, plan.place, n=plan.orders[-1].value, other=other)
 
     def unit_name(self, row: int) -> str:
         """Return the name of one of the seat's units."""
@@ -133,19 +139,24 @@ class PlanWords:
         named = self._places_to_name(outlooks, bool(is_for_power))
         if is_for_power or not fight.is_front or any(plan.kind in ("offer", "accept") for plan in plans):
             named = named[:1]  # the second line has the end of the fight
-        captions: dict[str, Caption] = {}
-        for plan, outlook in zip(plans, outlooks, strict=True):
-            effects, note = tuple(self._effects(plan, outlook, sorted(named), bool(is_for_power))), self._meaning(plan)
-            if captions and effects[:-1] == captions[plans[0].id].effects[:-1] and (edge := self._edge(outlook, outlooks[0])):
-                effects = (effects[0], edge, effects[-1])
-            captions[plan.id] = Caption(
-                self.title(plan), ICONS[plan.kind], effects, self._price(plan), figures=tuple(self._figures(outlook)), note=note
+        rows = [[*self._effects(*one, sorted(named), bool(is_for_power))] for one in zip(plans, outlooks, strict=True)]
+        by_figure = [
+            [next(self._effects(plan, outlook, named, False)), self._figure(outlook), row[-1]]
+            for plan, outlook, row in zip(plans, outlooks, rows, strict=True)
+        ]
+        if len({tuple(row[:-1]) for row in by_figure}) > len({tuple(row[:-1]) for row in rows}):  # the words hide a difference
+            rows = by_figure
+        return {
+            plan.id: Caption(
+                self.title(plan), ICONS[plan.kind], tuple(row), self._price(plan), figures=tuple(self._figures(outlook)),
+                note=self._meaning(plan),
             )
-        return captions
+            for plan, outlook, row in zip(plans, outlooks, rows, strict=True)
+        }  # fmt: skip
 
-    def _fill(self, template: str, place: int = -1, n: float = 0.0) -> str:
+    def _fill(self, template: str, place: int = -1, **fields: float | str) -> str:
         name = in_sentence(self.field.location_name(place), self.language) if place >= 0 else ""
-        return sentence_case(translate(template, self.language, place=name, n=n))
+        return sentence_case(translate(template, self.language, place=name, **fields))
 
     def _headline(self) -> str:
         war = self.war
@@ -163,8 +174,14 @@ class PlanWords:
             return translate("Do you stop here?", self.language)
         if not war.battle.is_party:
             return translate("What do your troops do?", self.language)
-        if "fall_back" in kinds and self.fight.help and 0 < war.outlook(war.plans[0]).relieved_in < NEVER:
-            return self._fill(translatable("Can {place} hold until help comes?"), war.line)
+        outlooks = [war.outlook(plan) for plan in war.plans]
+        place = self._places_to_name(outlooks, False)[0]
+        is_in_doubt = (
+            place not in self.fight.lost
+            and wording.BANDS[0] < np.mean([one.falls[place] for one in outlooks]) < wording.BANDS[-1]
+        )
+        if is_in_doubt and not self.field.is_challenger and self.fight.help and 0 < outlooks[0].relieved_in < NEVER:
+            return self._fill(translatable("Can {place} hold until help comes?"), place)
         return translate("Where do you make your stand?" if "fall_back" in kinds else "What are your orders?", self.language)
 
     def _race(self, outlook: PlanOutlook) -> Iterator[str]:
@@ -231,7 +248,7 @@ class PlanWords:
             yield self._odds(STANDS, 1.0 - outlook.ousted)
         elif count := int((outlook.stays_lost[self.fight.towns] > 0.5).sum()):
             text = translate_plural(
-                "{n} place probably stays occupied", "{n} places probably stay occupied", count, self.language
+                "Expect {n} place to stay occupied", "Expect {n} places to stay occupied", count, self.language
             )
             yield Effect(text, "good" if self.field.is_challenger else "bad")
         elif self.fight.theatre["aim"] != words.RAID:
@@ -247,14 +264,16 @@ class PlanWords:
         else:
             yield Effect(translate("About {n:,.0f} of your soldiers die", self.language, n=rounded(outlook.dead)))
 
-    def _edge(self, outlook: PlanOutlook, first: PlanOutlook) -> Effect | None:
-        """Return the largest difference from the first answer, where the two would read alike; None if it is slight."""
-        gains = {place: self._keeps(outlook, place) - self._keeps(first, place) for place in self.fight.towns}
-        gains[-1] = max(outlook.whole - first.whole, outlook.kept - first.kept, first.ousted - outlook.ousted, key=abs)
-        place = max(gains, key=lambda place: abs(gains[place]))
-        is_better = (gains[place] > 0.0) != self.field.is_challenger
-        edge = Effect(self._fill(EDGES[2 * (place < 0) + is_better], place), "good" if is_better else "bad")
-        return edge if abs(gains[place]) >= NOTICED else None
+    def _left(self, outlook: PlanOutlook) -> int:
+        """Return what an answer is expected to leave the seat, out of 100: its calendar's security, or else the ground."""
+        if self.war.last_day < NEVER:
+            return round(self.war.game.space.world.outcomes["security"][self.war.battle.place] * outlook.security)
+        return round(100.0 * (1.0 - outlook.ground if self.field.is_challenger else outlook.ground))
+
+    def _figure(self, outlook: PlanOutlook) -> Effect:
+        template = FIGURES[self.war.last_day < NEVER]
+        left = self._left(outlook)
+        return Effect(translate(template, self.language, n=left), wording.TONES[int(np.searchsorted(wording.BANDS, left / 100))])
 
     def _price(self, plan: Plan) -> str:
         counted = tuple(order for order in plan.orders if words.COMMANDS.index(order.option) < words.LEAD)
@@ -276,6 +295,5 @@ class PlanWords:
             template = translatable("{place} is freed") if place in self.fight.lost else translatable("{place} holds")
             yield self._fill(template, place), percent(round(self._keeps(outlook, place), 2))
         yield translate("The government survives", self.language), percent(round(1.0 - outlook.ousted, 2))
-        if self.war.last_day < NEVER:
-            security = self.war.game.space.world.outcomes["security"][self.war.battle.place]
-            yield translate("Expected security", self.language), f"{security * outlook.security:.0f}"
+        title = translate("Expected security" if self.war.last_day < NEVER else "Expected score for ground", self.language)
+        yield title, str(self._left(outlook))

@@ -27,7 +27,8 @@ def strength_by(world: WorldRows, setting: SettingRows, theatre: int, side: int,
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         is_known = guest.guest == 1 and guest.men > 0.0 and guest.promised <= world.now[0].day
-        if is_known and (guest.side == words.CHALLENGER) == (side == words.CHALLENGER) and guest.caveat != contingents.NO_COMBAT:
+        will_fight = guest.caveat != contingents.NO_COMBAT and not (guest.ordered > 0 and guest.task == words.REST)
+        if is_known and will_fight and (guest.side == words.CHALLENGER) == (side == words.CHALLENGER):
             power += guest.skill * troops_by(guest, world.now[0].day + days)
     return power
 

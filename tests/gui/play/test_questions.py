@@ -296,11 +296,11 @@ def test_every_answer_of_a_short_start_shows_what_it_is_for(featured):
 
 
 def test_a_question_of_war_shows_a_force_that_is_on_its_way():
-    stage, screen = seated(begin())
+    stage, screen = seated(start("armenia-2021", "ARM", "one-brigade", seed=4))
     found = 0
     for prompt in prompts(stage, screen):
         if prompt.plans is not None and prompt.plans.fight.answer == "granted":
-            assert stage.has("Kazakhstan")
+            assert stage.has("Belarus")
             found += 1
         screen.answer(prompt.pages[0].tiles[0].id)
     assert found
