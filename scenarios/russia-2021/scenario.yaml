@@ -27,8 +27,9 @@ include: [war.yaml, calendar.yaml]
 
 parameters:
   mobilisation_days: 5
+  talks_offered: 1  # nobody mediates here
   calendar_resolve: 45
-  calendar_call_up: 56  # a second mobilisation in two months; about what reserves gain in this fight
+  calendar_call_up: 64  # a second mobilisation in two months; about what reserves gain in this fight
   calendar_safe: 80
   security_war: 0.67  # losing the whole province leaves a fifth of the country's security
   calendar_defeat: 0.9  # a ruler who began the war answers for a defeat at home

@@ -43,3 +43,12 @@ def test_an_ordered_attack_gains_ground_faster_for_more_lives():
 
     (usual, usual_losses), (gained, losses) = after_a_day(0), after_a_day(words.ORDERS_STAND)
     assert gained > 1.2 * usual > 0.0 and losses > 1.8 * usual_losses
+
+
+@pytest.mark.parametrize(("worth", "plan"), [(0.2, words.FALL_BACK), (0.5, words.FORWARD)])
+def test_a_staff_without_depth_stays_on_both_roads(worth, plan):
+    run = first_morning(road_war())
+    set_odds(run.space.world, 0, 4)
+    run.space.world.theatre_places["worth"][0, BORDER] = worth
+    list(run.live(OPENED + 2))
+    assert run.space.world.theatres["staff_plan"][0] == plan

@@ -85,6 +85,8 @@ def review_plan(world: WorldRows, setting: SettingRows, theatre: int, main: int)
     has_turned = contest.staff_plan == words.FALL_BACK and max(odds, expected_odds(world, setting, theatre, main, 0)) < 1.0
     town = world.theatre_places[theatre, main]
     is_untenable = odds > UNTENABLE * (1.0 + DEEPEST * town.dug * (1 - town.has_fallen))
+    if is_untenable and town.behind < 0 and main != contest.objective:  # a best town at the border leaves no depth to give
+        is_untenable = most_valuable_town(world, theatre, main) != main
     contest.staff_plan = words.FALL_BACK if is_untenable else words.FORWARD if has_turned else contest.staff_plan
     is_at_bay = contest.rally >= 0 and is_besieged(world.theatre_places[theatre, contest.rally])
     if contest.plan == words.FALL_BACK and (has_turned or (is_at_bay and contest.staff_plan == words.FORWARD)):
