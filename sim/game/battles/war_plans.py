@@ -91,11 +91,9 @@ class WarPlans:
             if self._is_offered and not self.fight.theatre["has_ceasefire"]:  # forecasts hide a player's other orders
                 space.world.theatres["offer"][battle.slot] |= 2 >> battle.side
             found = battle.fight._replace(space=space, offers=0, is_spare=True).simulate()
-            lost = (
-                {}
-                if battle.is_party
-                else {one.row: battle.space.world.formations["lost"][battle.slot, one.row] for one in self.own}
-            )
+            units = battle.space.world.formations[battle.slot]
+            guests = () if battle.is_party else range(words.FIRST[2], words.FIRST[3])  # with bases, which take no orders
+            lost = {row: units["lost"][row] for row in guests if units["owner"][row] == battle.place}
             horizon = NEVER if battle.is_front else self.order_days  # without a line, every place changes hands at some time
             self._outlooks[plan] = PlanOutlook(found, self.fight, lost, horizon)
         return self._outlooks[plan]
