@@ -50,7 +50,7 @@ endings:
     title: "A Guarantee for Some"
     games_from: 2024-01-01
     if: "credibility(CSTO) >= 0.5"
-    text: "Its neighbours expect the alliance to act, but a state that it let down has not forgotten."
+    text: "Its neighbours expect the alliance to act, but at least one state bears it a grudge, old or new."
   paper-alliance:
     title: "An Alliance on Paper"
     games_from: 2024-01-01

@@ -76,12 +76,12 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(RUS) >= 50 and granted(valuyki_2022) >= "peacekeepers"'
-    text: "The council voted troops, and you have held out against the attack."
+    text: "The council voted troops, and you have been spared the worst."
     narrative: "The council voted troops for Russia, and the attack fell short."
   own-hands:
     title: "With Our Own Hands"
     if: "security(RUS) >= 50"
-    text: "No ally sent troops, and yet you have held out against the attack."
+    text: "No ally sent troops, and yet you have been spared the worst."
     narrative: "No ally sent troops to Russia, and yet the attack fell short."
   too-late:
     title: "Too Little, Too Late"

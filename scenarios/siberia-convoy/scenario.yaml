@@ -97,7 +97,7 @@ bookmarks:
         goals:
           security:
             title: "Security"
-            text: "How little of Manchuria, and of its army, the war costs."
+            text: "How little of Manchuria the war costs."
             score: "security(SIB) / 100"
             at: 2014-02-28
             won: "The Emperor has not got the province that he came for."
@@ -121,12 +121,12 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(SIB) >= 50 and granted(songhua-2013) >= "peacekeepers"'
-    text: "The council voted troops, and you have held out against the attack."
+    text: "The council voted troops, and you have been spared the worst."
     narrative: "The council voted troops for Siberia, and the attack fell short."
   own-hands:
     title: "With Our Own Hands"
     if: "security(SIB) >= 50"
-    text: "No ally sent troops, and yet you have held out against the attack."
+    text: "No ally sent troops, and yet you have been spared the worst."
     narrative: "No ally sent troops to Siberia, and yet the attack fell short."
   too-late:
     title: "Too Little, Too Late"

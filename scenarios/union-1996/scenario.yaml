@@ -79,7 +79,7 @@ bookmarks:
             text: "How little land and life the rising costs."
             score: "security(KAZ) / 100"
             at: 1997-11-30
-            won: "The north is still Kazakhstan."
+            won: "The rising has not taken the whole north."
             lost: "The north has paid more than the country could afford."
           office:
             title: "Office"
@@ -100,12 +100,12 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(KAZ) >= 50 and granted(northern-rising) >= "peacekeepers"'
-    text: "The council voted troops, and you have held out against the rising."
+    text: "The council voted troops, and you have been spared the worst."
     narrative: "The council voted troops for Kazakhstan, and the rising fell short."
   own-hands:
     title: "With Our Own Hands"
     if: "security(KAZ) >= 50"
-    text: "No ally sent troops, and yet you have held out against the rising."
+    text: "No ally sent troops, and yet you have been spared the worst."
     narrative: "No ally sent troops to Kazakhstan, and yet the rising fell short."
   too-late:
     title: "Too Little, Too Late"

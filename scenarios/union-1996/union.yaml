@@ -27,6 +27,7 @@ organisations:
       votes: {use_of_force: {binds: willing}}
       contestable: []
       days: 1  # the council votes before the first assault, as the forecast of its vote assumes
+      open_to: nobody  # a newcomer would have a veto that no visit could win over
   USS:
     members:
       AZE: {status: left}

@@ -188,7 +188,9 @@ class MatterGrouper:
         elif kind == kinds.E_CRISIS_OPENED and not self.is_said(row):
             self.crises[int(row.subject)] = row
             self.add(row).sentence = sentence
-        elif self.is_said(row) or self.is_small(row) or (kind in OF_AN_APPEAL and self.take_appeal(row)):
+        elif self.is_said(row) and not (kind == kinds.E_OUTCOME and self.is_within_war(row)):
+            return  # an event that ends one fight does not say that the war goes on
+        elif self.is_small(row) or (kind in OF_AN_APPEAL and self.take_appeal(row)):
             return
         elif kind in (kinds.E_MOBILISED, kinds.E_ARRIVED, kinds.E_HALF_STRENGTH, kinds.E_LEAVING, kinds.E_GONE):
             self.take_force(row)

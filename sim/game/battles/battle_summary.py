@@ -3,6 +3,7 @@
 It is read on the following day: a closed theatre's row keeps its last state until another crisis reuses it.
 """
 
+from itertools import pairwise
 from typing import NamedTuple
 
 import numpy as np
@@ -11,9 +12,12 @@ from sim.compiler import call
 from sim.game.readings import read_theatre
 from sim.game.session import Game
 from sim.orders.troop_orders import side_of
+from sim.report.script import effects_of
 from sim.report.theatres import TheatreView
+from sim.theatre.axes import has_lost_capital
 from sim.theatre.consequences import final_status
 from sim.theatre.front.peace import LULL, has_its_aim
+from sim.theatre.front.staff import has_halted
 from sim.theatre.prospects import SPENT, STALEMATE
 from sim.theatre.turn import days_of
 from sim.vocab import kinds
@@ -22,12 +26,15 @@ from sim.vocab.calendar import NEVER
 from sim.world.buffer import StateBuffer
 from sim.world.layout import World
 
-ENDS_OF_WILL = ("worn", "heart", "streets", "guarded", "outmatched", "enough")
-"""Why the challenger gave up: too few men, no will, no streets held, police guarding every target, outmatched, or other."""
+ENDS_OF_WILL = ("worn", "heart", "streets", "guarded", "outmatched", "stalled", "enough")
+"""Why the challenger gave up: too few men, no will, no streets, every target guarded, outmatched, no town taken, or other."""
 
 
-STOPPED = ("talks", "quiet", "spent")
-"""Why both sides stopped: a negotiated agreement, months without an attack, or one side out of will or men."""
+STOPPED = ("talks", "quiet", "spent", "lull", "halted", "aim")
+"""Why both sides stopped: a negotiated agreement, months without an attack, or one side out of will or men.
+
+On a front, also a line that stood still, or an invader that ended its offensive or had its objective.
+"""
 
 
 class Last(NamedTuple):
@@ -76,6 +83,9 @@ class Aftermath(NamedTuple):
     """Why both sides stopped (`STOPPED`); "" if one gave up or the end was imposed."""
     attacks: tuple[int, ...] = ()
     """The indices in `seen` of the locations that the player ordered attacked in the last turn."""
+    is_front: bool = False
+    event: str = ""
+    """The title of the scripted event that ended it, or ""."""
 
 
 def ended_fights(game: Game, since: int) -> list[np.record]:
@@ -94,6 +104,7 @@ def aftermath(game: Game, row: np.record, state: str) -> Aftermath | None:
         return None
     world = game.space.world
     crisis, ended = int(row["subject"]), int(row["day"])
+    event = ending_event(game, row)
     return Aftermath(
         state=state,
         side=side,
@@ -101,9 +112,22 @@ def aftermath(game: Game, row: np.record, state: str) -> Aftermath | None:
         seen=read_theatre(game, world, slot, crisis),
         last=last_of(world, slot),
         fates=fates_of(world, slot),
-        stopped=stopped_by(world, slot, ended),
+        stopped="" if event else stopped_by(world, slot, ended),
+        is_front=bool(world.theatres["is_front"][slot]),
+        event=event,
         attacks=last_attacks(game, slot, crisis, state, ended),
     )  # fmt: skip
+
+
+def ending_event(game: Game, outcome: np.record) -> str:
+    """Return the title of the scripted event that ended a crisis before its fight had an outcome, or ""."""
+    rows = [row for row in game.branch.events if row["day"] >= outcome["day"] - 1 and row["serial"] < outcome["serial"]]
+    for cause, end in pairwise(rows):
+        if (cause["kind"], end["kind"], end["subject"]) == (kinds.E_HAPPENED, kinds.E_CRISIS_ENDED, outcome["subject"]):
+            event = int(cause["subject"])
+            if event < len(game.names.events) and {"end_crisis", "if end_crisis"} & effects_of(game.scenario, game.names)[event]:
+                return game.names.title(event) or ""
+    return ""
 
 
 def goes_on(world: World, row: np.record) -> bool:
@@ -121,6 +145,8 @@ def last_of(world: World, slot: int) -> Last:
         why = "worn"
     elif float(side.will) < SPENT:
         why = "heart"
+    elif theatre.is_front:
+        why = "stalled"
     elif aim == "protest":
         why = "guarded" if float(theatre.taken) > 0.0 or int(theatre.against) else "streets"
     else:
@@ -134,13 +160,26 @@ def stopped_by(world: World, slot: int, ended: int) -> str:
     was_lived = int(theatre.next_turn) - int(call(days_of, int(theatre.turn) - 1)) == ended
     is_quiet = int(theatre.quiet) >= STALEMATE and (sides["target"] < 0).all()
     if theatre.is_front:
-        was_lived = int(theatre.next_step) == ended + 1 and not call(has_its_aim, world, slot)
-        is_quiet = ended - int(theatre.moved_on) >= LULL
+        was_lived = int(theatre.next_step) == ended + 1
+        if was_lived and int(theatre.until) >= NEVER and int(theatre.outcome) != words.HELD_OUT:
+            return _front_stopped_by(world, slot, ended)
     if int(theatre.outcome) not in (words.SETTLED, words.FROZEN_LINE) or int(theatre.until) < NEVER or not was_lived:
         return ""
     if (sides["will"] < SPENT).any() or (sides["men"] < SPENT * sides["start"]).any():
         return "spent"
     return "quiet" if is_quiet else "talks"
+
+
+def _front_stopped_by(world: World, slot: int, ended: int) -> str:
+    """Return which condition of `front_verdict` held. Talks that succeed by chance leave no trace, so they come last."""
+    theatre = world.theatres[slot]
+    if int(theatre.offer) == words.BOTH_OFFER:
+        return "talks"
+    if call(has_its_aim, world, slot) or call(has_lost_capital, world, slot):
+        return "aim"
+    if call(has_halted, world, slot):
+        return "halted"
+    return "lull" if ended - int(theatre.moved_on) >= LULL else "talks"
 
 
 def last_attacks(game: Game, slot: int, crisis: int, state: str, ended: int) -> tuple[int, ...]:

@@ -32,7 +32,7 @@ NEWS = translatable({
     "rival courted": "{rival} has courted {state}, which is now less willing to help you.",
     "brigade pledged": "{state} has your word.",
     "brigade recalled": "Your brigade comes home, and {state} owes you nothing for it.",
-    "brigade rested": "Your brigade is back at full strength.",
+    "brigade rested": "Your rested brigade no longer weakens your defence.",
 })  # fmt: skip
 WELCOME = ("sent", "yes", "obliged", "favour")
 """The deeds that a member is glad of."""
@@ -40,6 +40,8 @@ FELT = 3.0
 """The office, gained or lost by sending, from which people at home are said to take a side."""
 DOUBTED = 0.15
 """The chance of a no from which a member is in doubt."""
+RISKY = 0.1
+"""The chance of a no from which a member that leans to yes is not shown as safe."""
 
 
 def _name(seen: Appeals, state: str) -> str:
@@ -147,11 +149,14 @@ def memory_of(seen: Appeals, state: str, helps: bool | None = None) -> str:
 def _own_stand(seen: Appeals, state: str, odds: Odds) -> Stand:
     """Return how an ally would answer the seat's own crisis today, and what it remembers."""
     language, troops = seen.game.names.language, _men(seen, seen.troops_of(state))
-    reason = memory_of(seen, state, odds.yes >= LEANING)
+    is_risk = odds.yes >= LEANING and odds.no >= RISKY
+    reason = memory_of(seen, state, odds.yes >= LEANING and not is_risk)
     figures = translate("Yes {yes}, no {no}.", language, yes=percent(round(odds.yes, 2)), no=percent(round(odds.no, 2)))
     figures += " " + translate("It has {men} men to send.", language, men=troops)
     if lost := next((one for one in seen.appeals() if one.host == state and one.ground_lost > 0.0), None):
         figures += " " + translate("{place} holds down the rest.", language, place=seen.say(lost.entry.label))
+    if is_risk:
+        return Stand(translate("Might say no", language), "circle-help", "gold", reason, figures)
     if odds.yes >= LEANING and round(seen.troops_of(state), -1) == 0:
         return Stand(translate("Has no men left", language), "minus", "second", reason, figures)
     if odds.yes >= LEANING:
@@ -187,7 +192,7 @@ def _figures(seen: Appeals, after: Position) -> tuple[tuple[str, str], ...]:
     language, positions = seen.game.names.language, (seen.baseline(), after)
     rows = {
         translate("Chance of help for you", language): [percent(round(one.help, 2)) for one in positions],
-        translate("Allied men to expect, on average", language): [_men(seen, round(one.allied_troops, -2)) for one in positions],
+        translate("Allied men, if help is voted", language): [_men(seen, round(one.allied_troops, -2)) for one in positions],
         translate("Fit men in your brigade", language): [_men(seen, one.brigade.fit) for one in positions],
         translate("Your defenders at home", language): [percent(round(1.0 - one.brigade.missing, 2)) for one in positions],
     }
@@ -326,6 +331,9 @@ def _visit(seen: Appeals, preview: Preview) -> Caption:
     way = Way(translate("You", language), "plane", "gold", str(seen.seat), str(seen.seat), whom) if whom else None
     caption = Caption(title, icon, tuple(effects), _price(seen, preview.cases, after.changes), way=way)
     note = seen.say(seen.entry.asks[preview.ask].text) if preview.ask else ""
+    if not preview.order.whom:
+        share = percent(seen.game.setting.calendar_plan["brigade_share"].item(0))
+        note = translate("Whatever its size, your brigade counts as {share} of your defenders.", language, share=share)
     return caption._replace(reading=help_reading(seen, after), figures=_figures(seen, after), note=note)
 
 

@@ -61,6 +61,8 @@ def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
     price = translate("Costs {money} and about {n:,.0f} dead", language, money=cost, n=float(f"{prospect.dead:.2g}"))
     journey = relief.fights.describe_journey(sent, lambda day: format_date(day, DAY, language))
     notes = [translate_message(journey, language), translate("Your army is less ready while they are away.", language)]
+    if not relief.is_own:
+        notes.append(translate("“All” is the share that the council asks of you.", language))
     if relief.is_own:
         notes += [translate("They hold the line, but never attack.", language)] if sent.caveat == "guard_only" else []
     elif not relief.game.space.world.theatres["against"][relief.slot]:

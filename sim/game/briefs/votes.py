@@ -205,7 +205,7 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
             chances = help_before_and_after(council.sealed_world(), game.setting, names.state(seat), names.state(target), choice)
             effects.append(wording.help_change(*chances, language))
         effects += [memories.get(choice, slight)] if is_remembered else []
-        price = translate("{n:,.0f} troops", language, n=share) if choice == "yes" and share >= 1.0 else ""
+        price = translate("About {n:,.0f} troops", language, n=float(f"{share:.2g}")) if choice == "yes" and share >= 1.0 else ""
         is_aside = choice == "absent" or (choice != "yes" and seat == (target if motion.crisis > 0 else motion.proposer))
         caption = Caption(title, icon, tuple(effects), price, whom=seat if is_aside else "")
         yield f"vote:{choice}", with_goals(caption, if_yes if choice == "yes" else [], names, after=1)

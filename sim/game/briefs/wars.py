@@ -1,5 +1,7 @@
 """The brief of the appeal in an announced crisis, and whether a program is asked about reserves or terms."""
 
+from collections.abc import Iterator
+
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Caption, Effect, Reading
 from sim.game.view.fights import Fights
@@ -8,6 +10,7 @@ from sim.orders.troop_orders import theatre_of
 from sim.report.names import sentence_case
 from sim.utils.translation import translate, translate_message
 from sim.vocab import kinds
+from sim.vocab.number_format import percent
 
 NOTICED_POINTS = 1.0
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.03, 0.15, 10.0
@@ -45,10 +48,25 @@ def announced_appeal_brief(wars: Wars, crisis: int) -> Brief:
             elif (risk := wars.office_at_risk(crisis, answer.order.option)) >= 0.5:
                 effects.append(Effect(translate("A refusal may cost {n:.0f} office", language, n=risk), "bad"))
         icon = "minus" if granted is None else "megaphone"
-        captions[answer.id] = Caption(translate_message(answer.title, language), icon, tuple(effects))
+        captions[answer.id] = Caption(
+            translate_message(answer.title, language),
+            icon,
+            tuple(effects),
+            figures=(*_figures(forecasts[answer.id], language),),
+        )
     title, ask = wording.crisis_title(game.space, game.names, crisis), translate_message(HEADINGS["appeal"], language)
     brief = Brief(translate("Your crisis", language), title, "", ask, captions, crisis=crisis)
     return brief if theatre_of(game.space, crisis) < 0 else _with_sides(brief, wars, language)
+
+
+def _figures(forecast: WarForecast, language: str) -> Iterator[tuple[str, str]]:
+    if forecast.granted is not None:
+        yield translate("Chance that you get it", language), percent(round(forecast.granted, 2))
+        if forecast.stakes is not None:
+            yield translate("Security with allied troops", language), f"{forecast.stakes[1]:.0f}"
+            yield translate("Security after a refusal", language), f"{forecast.stakes[0]:.0f}"
+    if forecast.outcomes is not None:
+        yield translate("Score, as the fight has begun", language), f"{forecast.outcomes.score:.0f}"
 
 
 def _with_sides(brief: Brief, wars: Wars, language: str) -> Brief:

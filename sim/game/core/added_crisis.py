@@ -43,7 +43,8 @@ CONDITIONS = {
 TEXTS = {
     "hold": translatable((
         "Hold the ground in {target}", "Your main goal. Lost ground costs points, and half as many if it is won back.",
-        "Most of the ground at stake was held or won back.", "Most of the ground at stake fell, and not all was won back.",
+        "The defenders kept or won back half or more of the ground.",
+        "Most of the ground at stake fell, and not all was won back.",
     )),
     "prevail": translatable((
         "Take ground and keep it", "Your main goal. Captured ground earns points, and half as many if it is lost again.",
@@ -77,7 +78,7 @@ TEXTS = {
     )),
 }  # fmt: skip
 """Each goal's title, its condition in words, and its closing texts if it is won and lost."""
-HEADLINES = translatable({"headline": "The defence holds", "missed": "A defeat for {target}"})
+HEADLINES = translatable({"headline": "The worst is averted", "missed": "A defeat for {target}"})
 ROLES = translatable({
     "target": "It is your crisis. Will your allies come?", "attacker": "It is your doing. Will their allies come?",
     "other": "It is not your crisis. Will you help?",

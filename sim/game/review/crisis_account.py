@@ -20,6 +20,8 @@ class SecurityLoss(NamedTuple):
     ground: float
     dead: float
     earlier: float
+    regained: float = 0.0
+    """Those for ground that was occupied for a time. `ground` is what stays lost."""
 
 
 class CrisisAccount(NamedTuple):
@@ -70,19 +72,22 @@ def _terms(commands: list[str], after: Aftermath | None) -> str:
 
 
 def _loss(game: Game, seat: str, slot: int, security: float, has_fought_before: bool) -> SecurityLoss:
-    """Apply the model's rule to full security in a copy of the world, with the dead and without them.
+    """Apply the model's rule to full security in a copy of the world, then without the dead, then also without regained ground.
 
     The last fight takes a share of what earlier ones left, so these count in full, as they were reported at the time.
     """
     world, state, left = game.space.fork().world, game.names.state(seat), []
     world.calendar["stage"] = calendars.IN_CRISIS
-    for _ in range(2):
+    for step in range(3):
         world.outcomes["security"][state] = calendars.FULL
         call(lose_security, world, game.setting, slot)
         left.append(world.outcomes["security"].item(state))
         world.theatres["dead"][slot] = world.theatres["civilians"][slot] = world.theatre_sides["lost"][slot] = 0.0
+        if step:
+            world.theatres["most_occupied"][slot] = 0.0
+    ground, dead, regained = calendars.FULL - left[2], left[1] - left[0], left[2] - left[1]
     if not has_fought_before and left[0] < calendars.FULL:  # the rule's inputs, such as the population, have moved since
         scale = (calendars.FULL - security) / (calendars.FULL - left[0])
-        return SecurityLoss(scale * (calendars.FULL - left[1]), scale * (left[1] - left[0]), 0.0)
+        return SecurityLoss(scale * ground, scale * dead, 0.0, scale * regained)
     share = min(1.0, security / left[0]) if left[0] > 0.0 else 1.0
-    return SecurityLoss(share * (calendars.FULL - left[1]), share * (left[1] - left[0]), (1.0 - share) * calendars.FULL)
+    return SecurityLoss(share * ground, share * dead, (1.0 - share) * calendars.FULL, share * regained)

@@ -13,7 +13,8 @@ from sim.game.battles.battle_summary import (
     goes_on,
 )
 from sim.game.cards.dealing import after_fight, called
-from sim.game.review.alternatives import play_on_from_deal
+from sim.game.review.alternatives import leave_to_ministers, play_on_from_deal
+from sim.game.review.crisis_account import account_of
 from sim.game.session import Game
 from sim.gui.screens.common.battle_result_text import attack_words, last_words, story_words
 from sim.vocab import kinds
@@ -110,3 +111,15 @@ def test_the_end_says_why_and_what_became_of_the_last_orders():
     after = next(filter(None, (aftermath(game, row, "RUS") for row in ended_fights(game, heard))))
     goal = after.seen.places[after.attacks[0]]
     assert after.stopped == "talks" and goal.name in attack_words(after) and "ceasefire" in story_words(after)
+
+
+@pytest.mark.parametrize("seed", [7144, 1, 2])
+def test_the_end_of_a_front_names_its_cause_and_what_stays_lost(seed):
+    game = Game.start("union-1996", seed, {"KAZ": "person"}, bookmark="back-pay")
+    leave_to_ministers(game, game.last_day + 1)
+    account = account_of(game, "KAZ")
+    text = story_words(account.after)
+    assert ("Snow ends" in text) == any("Snow ends" in event.text for event in game.events)
+    assert all(one.name in text for one, fate in zip(account.seen.places, account.after.fates, strict=True) if fate == "lost")
+    assert account.after.end != "held" or account.loss.ground == 0
+    assert "BLR" not in game.snapshot.members(), "nobody joins the council of a short start"

@@ -93,7 +93,7 @@ def test_the_map_of_a_visit_shows_the_rival_and_no_suspended_member_as_an_ally()
 
 
 def test_a_refusal_and_the_last_fight_cost_as_much_office_as_the_gauge_loses():
-    stage, screen = seated(start("first-appeal", "ARM", "one-good-turn"))
+    stage, screen = seated(game := start("first-appeal", "ARM", "one-good-turn"))
     warnings = []
     for prompt in prompts(stage, screen):
         if prompt.plans is None:  # the last of these is the appeal
@@ -102,7 +102,8 @@ def test_a_refusal_and_the_last_fight_cost_as_much_office_as_the_gauge_loses():
         warnings.append(prompt.pages[0].tiles[0].caption.effects[-1].text)
     assert "A refusal may cost 4 office" in warnings
     _, office = screen.round.beats[-1].stage.tally
-    assert office.detail == f"\N{MINUS SIGN}4 for the refusal\n\N{MINUS SIGN}{before - 4 - int(office.result)} for the fight"
+    cause = f"for security below {game.setting.parameters['calendar_safe'][0]:.0f}"
+    assert office.detail == f"\N{MINUS SIGN}4 for the refusal\n\N{MINUS SIGN}{before - 4 - int(office.result)} {cause}"
     stage.app.close()
 
 

@@ -36,6 +36,7 @@ GAVE_UP_WORDS = {
     "worn": "Hardly any attackers were left.", "heart": "The attackers' morale had broken.",
     "streets": "The crowds no longer held any streets.", "guarded": "A policeman stood on every corner.",
     "outmatched": "The attackers saw that they were outmatched.", "enough": "The attackers had had enough.",
+    "stalled": "The attackers held no town, and gave up.",
 }  # fmt: skip
 """Why they gave up (`sim.game.battles.battle_summary.Last`)."""
 
@@ -59,7 +60,8 @@ def last_words(after: Aftermath) -> str:
 
 STOPPED_WORDS = {
     "talks": "Losses and pressure from outside have brought a ceasefire.", "quiet": "Nobody had attacked for months.",
-    "spent": "One side could not go on.",
+    "spent": "One side could not go on.", "lull": "Neither side had moved the line for weeks.",
+    "halted": "The attackers had ended their offensive.", "aim": "The attackers had reached their objective.",
 }  # fmt: skip
 """Why both sides stopped (`sim.game.battles.battle_summary.STOPPED`)."""
 ATTACK_WORDS = (
@@ -78,10 +80,26 @@ def attack_words(after: Aftermath) -> str:
     return " ".join(told)
 
 
-def story_words(after: Aftermath) -> str:
-    """Summarise a battle's end: the player's attacks, the enemy's last move, why it stopped and the outcome."""
-    why = last_words(after) or (translate(STOPPED_WORDS[after.stopped]) if after.stopped else "")
-    return " ".join(filter(None, (attack_words(after), why, end_words(after))))
+def story_words(after: Aftermath, has_reason: bool = True) -> str:
+    """Summarise a battle's end: the player's attacks, the enemy's last move, why it stopped if `has_reason`, and the outcome."""
+    why = translate(STOPPED_WORDS[after.stopped]) if after.stopped and has_reason else ""
+    if after.event:
+        why = f"{after.event.rstrip('.')}."
+    elif not after.is_front or after.end == "held":
+        why = last_words(after) or why
+    return " ".join(filter(None, (attack_words(after), why, _line_words(after) or end_words(after))))
+
+
+def _line_words(after: Aftermath) -> str:
+    """Name the places that a front leaves lost or divided; "" if there are none."""
+    if not after.is_front or after.end == "government_fallen":
+        return ""
+    lost, split = (
+        ", ".join(one.name for one, fate in zip(after.seen.places, after.fates, strict=True) if fate == wanted)
+        for wanted in ("lost", "contested")
+    )
+    told = [translate("The attackers keep {places}.", places=lost)] if lost else []
+    return " ".join(told + ([translate("Still contested: {places}.", places=split)] if split else []))
 
 
 def end_words(after: Aftermath) -> str:

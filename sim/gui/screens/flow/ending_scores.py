@@ -79,7 +79,10 @@ def compare_calendar(review: CalendarReview, is_wanted: Callable[[], bool]) -> C
     meaning = translate(
         "What you could expect before the last vote, when the chance of troops was {share}.", share=percent(expected.troops)
     )
-    steps.append(Step("expected", translate("Expected as the crisis began"), score, meaning, translate("by your diplomacy")))
+    if review.has_appeals:
+        meaning += " " + translate("The forecast at your appeal came later, and knew how the fight had begun.")
+    title = translate("Expected before the fight" if review.has_appeals else "Expected as the crisis began")
+    steps.append(Step("expected", title, score, meaning, translate("by your diplomacy")))
     skill = [_judged(DIPLOMACY, score - yardstick.score, max(MARGIN, 2 * error))] if yardstick is not None else []
     return Comparison((*steps,), " ".join((*skill, _judged(LUCK, review.yours.score - score))))
 

@@ -38,7 +38,7 @@ from sim.report.names import sentence_case
 from sim.utils.messages import translatable
 
 GAUGES = translatable({
-    "security": "Lost land and lives lower it. The dead count by the size of your population. A defeat also costs office.",
+    "security": "Lost land lowers it, half as much if a front regains it. The dead count by population. A defeat costs office.",
     "office": "Your hold on power. If it runs out, you fall.",
     "independence": "How free your country is of its patrons.",
     "threat": "The danger of an attack or a rising. Lower is better.",

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from sim.compiler import call
 from sim.game.briefs.chapters import news_of
 from sim.game.briefs.records import Brief, Reading, Stand
 from sim.game.briefs.wording import states_words
@@ -24,6 +25,7 @@ from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch.results import dead_words
 from sim.report.names import sentence_case
 from sim.scenario.models.bookmarks import ADDED_CRISIS
+from sim.summits.schedule import cost_of_defeat
 from sim.utils.messages import translatable
 from sim.vocab import theatre
 from sim.vocab.cards import ASKED, LEFT
@@ -165,7 +167,8 @@ def _loss_lines(losses: Iterable[tuple[str, float]]) -> str:
 
 def _security_reading(calendar: Calendar, account: CrisisAccount) -> Reading:
     ground = translate("for ground lost or contested" if "contested" in account.fates else "for lost ground")
-    losses = zip((ground, translate("for your own dead"), translate("for earlier fights")), account.loss, strict=True)
+    causes = ground, translate("for your own dead"), translate("for earlier fights"), translate("for ground lost for a time")
+    losses = zip(causes, account.loss, strict=True)
     return Reading(translate("Security"), f"{calendar.outcomes().security:.0f}", "gold", _loss_lines(losses))
 
 
@@ -173,7 +176,12 @@ def _office_reading(calendar: Calendar, before: float) -> Reading:
     """Return the office that is left. `before` is that of the last morning, when a refusal has been paid for."""
     game, office = calendar.game, calendar.outcomes().office
     refusal = game.space.world.calendar["is_rebuffed"].item(0) * game.setting.parameters["calendar_rebuff"].item(0)
-    losses = (translate("for the refusal"), refusal), (translate("for the fight"), round(before) - office)
+    defeat = translate("for security below {n:.0f}", n=game.setting.parameters["calendar_safe"].item(0))
+    defeat = translate("for losing power") if game.is_out(str(calendar.seat)) else defeat
+    lost = round(before) - office
+    other = 0.0 if game.is_out(str(calendar.seat)) else lost - call(cost_of_defeat, game.setting, calendar.outcomes().security)
+    other = round(other) if other >= 2.0 else 0  # less is rounding; more is the price of an order on the last day
+    losses = (translate("for the refusal"), refusal), (defeat, lost - other), (translate("on the last day"), other)
     return Reading(translate("Office"), f"{office:.0f}", "gold", _loss_lines(losses))
 
 
@@ -189,7 +197,7 @@ def account_news(calendar: Calendar, account: CrisisAccount, office_before: floa
         fates = tuple("returned" if fate == "held" else fate for fate in after.fates)
         if lost < 2 or after.end != "territory_lost":
             title = end_title(after.seen, after.end, False, fates, calendar.game.names.language)
-        sentences.append(story_words(after._replace(stopped="") if account.terms == "accepted" else after))
+        sentences.append(story_words(after, has_reason=account.terms != "accepted"))
     senders = helpers_of(calendar.game, str(calendar.seat))
     came, stayed = (
         Stand(translate("Sent troops"), "plane-landing", "good"),
