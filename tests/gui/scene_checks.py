@@ -10,10 +10,9 @@ from itertools import pairwise
 
 import numpy as np
 
-from sim.game.watch.played import PlayedStory
 from sim.gui.map.territory_styles import membership
 from sim.gui.screens.scene.chamber import TARGET
-from sim.gui.screens.watch.beats import BETWEEN_STATES, DEPLOYMENT, FIGHTING, OUTCOME, ROLL_CALL
+from sim.gui.screens.watch.beats import BETWEEN_STATES, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.vocab import deeds, kinds
 from sim.vocab.theatre import LOST, RUNNING
 
@@ -95,11 +94,10 @@ def one_force_has_one_size(story, beats):
 
 
 def dates_run_forward(story, beats):
-    """A beat that looks ahead has a delay in place of its date. A spectator's war is retold from its first day."""
+    """A beat that looks ahead has a delay in place of its date."""
     yield from (f"{where(one)} runs back" for one in beats if one.last_day < one.day or (one.ahead or 0) < 0)
     for earlier, later in pairwise(one for one in beats if one.ahead is None):
-        is_retold = later.name == FIGHTING and not isinstance(story, PlayedStory)
-        if (later.last_day if is_retold else later.day) < earlier.last_day:
+        if later.day < earlier.last_day:
             yield f"{where(later)} follows {earlier.name} of {date.fromordinal(earlier.last_day)}"
 
 

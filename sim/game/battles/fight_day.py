@@ -7,9 +7,11 @@ import numpy as np
 
 from sim.charter.contributions import ANSWER_NO, ANSWER_YES
 from sim.compiler import call
-from sim.theatre.axes import CONTACT_KM, TOWN_KM, entry_of, km_between
+from sim.game.battles.balance import Balance
+from sim.theatre.axes import CONTACT_KM, TOWN_KM, entry_of, is_engaged, km_between
 from sim.theatre.battle import troops_by
 from sim.theatre.consequences import final_status
+from sim.theatre.losses import KILLED
 from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -19,6 +21,8 @@ from sim.world.military.arrivals import troops_there
 from sim.world.troops import side_helped
 
 Answer = Literal["unasked", "open", "refused", "granted"]
+FORTIFIED = 0.25
+"""The entrenchment from which a town is shown as fortified."""
 
 
 class Force(NamedTuple):
@@ -28,6 +32,8 @@ class Force(NamedTuple):
         owner: The index of its state; -1 for an armed group, or for several allies together.
         sector, along: The place on whose road it stands, and the share of that road that lies between it and the border.
         goal, crossed: The place on another axis to which it is crossing, and the share of that way which it has covered.
+        following: Its troops that have landed, and are still marching up to its `men`.
+        is_stationed: Whether it comes from an ally's base in the country, and so is no part of any `Help`.
     """
 
     row: int
@@ -40,6 +46,9 @@ class Force(NamedTuple):
     along: float
     goal: int
     crossed: float
+    following: float = 0.0
+    is_stationed: bool = False
+    is_engaged: bool = False
 
 
 class Help(NamedTuple):
@@ -69,6 +78,10 @@ class FightDay(NamedTuple):
     """The place at which help joins the holder, or -1 if there is no such place."""
     answered: int
     """The day of the council's answer, or 0."""
+    killed: tuple[float, float] = (0.0, 0.0)
+    """The dead soldiers of the holder and of the challenger, with their allies'."""
+    balance: Balance | None = None
+    """That of the main battle, if a screen has added it."""
 
     @property
     def is_front(self) -> bool:
@@ -106,7 +119,7 @@ class FightDay(NamedTuple):
 
         A formation of several allies takes the field only with its largest part.
         """
-        owners, side = {one.owner for one in self.forces if one.is_guest}, int(self.theatre["against"])
+        owners, side = {one.owner for one in self.forces if one.is_guest and not one.is_stationed}, int(self.theatre["against"])
         landed = (one for one in self.help if one.there >= 1.0 and one.state not in owners and min(owners, default=0) >= 0)
         return tuple(
             Force(-1 - one.state, side, one.state, True, one.there, 0.0, self.landing, 1.0, self.landing, 0.0) for one in landed
@@ -116,6 +129,15 @@ class FightDay(NamedTuple):
         """Return how far the line in a sector is from the outskirts of its town. It is negative inside them."""
         place = self.places[index]
         return float((1.0 - place["gained"]) * (place["km"] + TOWN_KM) - TOWN_KM - CONTACT_KM)
+
+    def share_held(self, index: int) -> float:
+        """Return how much of a town on a front the holder has."""
+        place = self.places[index]
+        return min(1.0, float((1.0 - place["gained"]) * (place["km"] + TOWN_KM) / TOWN_KM))
+
+    def is_fortified(self, index: int) -> bool:
+        """Return whether a town on a front has fortifications that matter."""
+        return self.is_front and bool(self.places["dug"][index] >= FORTIFIED)
 
     def status_of(self, index: int) -> int:
         """Return a place's own status. On a front, fighting on the road to a town leaves the town held."""
@@ -137,20 +159,29 @@ def read_fight(world: World, slot: int, serial: int) -> FightDay:
     help = tuple(sorted(_help(world, slot, serial), key=lambda one: -one.troops))
     landing = int(call(entry_of, world, slot, words.HOLDER))
     today, answer = int(world.now["day"][0]), _answer(world, serial)
-    return FightDay(today, theatre, sides, places, forces, help, answer, landing, _answered(world, slot, serial, answer))
+    units, answered = world.formations[slot], _answered(world, slot, serial, answer)
+    attackers = KILLED * float(units["lost"][units["side"] == words.CHALLENGER].sum())
+    killed = max(0.0, float(theatre["dead"]) - attackers), attackers
+    return FightDay(today, theatre, sides, places, forces, help, answer, landing, answered, killed)
 
 
 def _forces(world: World, slot: int) -> Iterator[Force]:
     today, is_front = world.now["day"][0], world.theatres["is_front"][slot]
-    for row, unit in enumerate(world.formations[slot]):
+    for row, unit in enumerate(world.formations[slot].copy()):
         men, sector = float(unit["men"] * (1.0 - unit["en_route"])), int(unit["stood"])
-        men = min(men, float(call(troops_by, unit, int(today)))) if unit["guest"] else men
+        landed = float(call(troops_by, unit, int(today))) if unit["guest"] else men
+        men = min(men, landed)
         if men >= 1.0 and (row < words.FIRST[2] or unit["arrives"] <= today):
             along = 1.0 - float(unit["depth"] / (world.theatre_places["km"][slot, sector] + TOWN_KM)) if is_front else 1.0
             goal = int(unit["place"]) if unit["marched"] > 0.0 else sector
             crossed = float(unit["marched"] / max(1.0, call(km_between, world, slot, sector, goal))) if goal != sector else 0.0
             side, owner, is_guest = int(unit["side"]), int(unit["owner"]), bool(unit["guest"])
-            yield Force(row, side, owner, is_guest, men, float(unit["skill"]), sector, along, goal, min(1.0, crossed))
+            unit["depth"] -= min(0.0, world.theatre_places["advance"][slot, sector])  # it follows its own gains only today
+            is_on_line = bool(is_front and call(is_engaged, unit, world.theatre_places[slot, sector]))
+            yield Force(
+                row, side, owner, is_guest, men, float(unit["skill"]), sector, along, goal, min(1.0, crossed),
+                landed - men, bool(unit["stationed"]), is_on_line,
+            )  # fmt: skip
 
 
 def _help(world: World, slot: int, serial: int) -> Iterator[Help]:

@@ -5,17 +5,24 @@ from itertools import pairwise
 
 import numpy as np
 
+from sim.game.battles.balance import Balance
 from sim.game.battles.fight_day import FightDay
 from sim.game.battles.turning_points import TurningPoint
 from sim.theatre.axes import TOWN_KM
 from sim.theatre.front.combat import BROKEN
 from sim.theatre.prospects import SPENT
+from sim.utils.messages import translatable
 from sim.utils.translation import ENGLISH, translate
 from sim.vocab import theatre as words
 from sim.vocab.calendar import WEEK
 
 CLEAR = 1.15
 """The least ratio of numbers, will or skill that counts as a cause."""
+ADVANTAGES = translatable({
+    "numbers": "they have more troops", "skill": "they are better trained or rested", "will": "the other side's will is failing",
+    "terrain": "the terrain favours them", "fortification": "they are fortified", "distance": "the attackers are overstretched",
+    "guards": "many against them only guard",
+})  # fmt: skip
 
 
 def rounded(men: float) -> float:
@@ -48,9 +55,9 @@ def course_words(days: Sequence[FightDay], names: Mapping[int, str], language: s
     total = changes.sum(axis=0)
     place = max(last.towns, key=lambda place: (place == at, place in first.lost ^ last.lost, abs(total[place])))
     if abs(total[place]) < 1.0 and first.lost == last.lost:
-        return _standstill(last, language)
+        return _standstill(last, names, language)
     winner, name = words.CHALLENGER if total[place] > 0.0 else words.HOLDER, in_sentence(names[place], language)
-    cause = _cause(days[1 + int((changes[:, place] * np.sign(total[place])).argmax())], place, winner, language)
+    cause = cause_words(days[1 + int((changes[:, place] * np.sign(total[place])).argmax())], place, winner, language)
     if winner == words.CHALLENGER and last.theatre["aim"] == words.PROTEST:
         return translate("The protesters gained ground at {place}: {cause}.", language, place=name, cause=cause)
     if place in last.lost - first.lost:
@@ -69,7 +76,7 @@ def _taken(day: FightDay) -> np.ndarray:
     )
 
 
-def _cause(day: FightDay, index: int, winner: int, language: str) -> str:
+def cause_words(day: FightDay, index: int, winner: int, language: str) -> str:
     """Return the largest of the winner's advantages at a place in the last fighting before a morning."""
     place, loser = day.places[index], 1 - winner
     men, power = [place["men0"], place["men1"]], [place["guard0"] + place["strike0"], place["guard1"] + place["strike1"]]
@@ -89,7 +96,28 @@ def _cause(day: FightDay, index: int, winner: int, language: str) -> str:
     return translate("the other side's will was failing" if will >= skill else "they were better trained or rested", language)
 
 
-def _standstill(day: FightDay, language: str) -> str:
+def balance_words(balance: Balance, language: str) -> str:
+    """Return which side is the stronger at the main battle, and why."""
+    cause = translate(ADVANTAGES[balance.cause], language)
+    if balance.stronger == words.HOLDER != balance.attacker:
+        return translate("The defenders are stronger while they defend: {cause}.", language, cause=cause)
+    if balance.stronger != balance.attacker:
+        return translate("The attackers are hard to dislodge: {cause}.", language, cause=cause)
+    if balance.stronger == words.HOLDER:
+        return translate("The defenders are stronger: {cause}.", language, cause=cause)
+    return translate("The attackers are stronger: {cause}.", language, cause=cause)
+
+
+def battle_words(day: FightDay, names: Mapping[int, str], language: str) -> str:
+    """Return the numbers at the main battle of a morning, and what they are worth; "" without one."""
+    if (balance := day.balance) is None:
+        return ""
+    place, (n, m) = in_sentence(names[balance.place], language), map(rounded, balance.men)
+    numbers = translate("Near {place}, {n:,.0f} defenders face {m:,.0f}.", language, place=place, n=n, m=m)
+    return f"{numbers} {balance_words(balance, language)}"
+
+
+def _standstill(day: FightDay, names: Mapping[int, str], language: str) -> str:
     if day.theatre["standoff"] != words.RUNNING:
         return translate("The attackers hold their gains, and wait to see what the allies do.", language)
     if not day.is_front:
@@ -98,6 +126,8 @@ def _standstill(day: FightDay, language: str) -> str:
         return translate("The line hardly moved: the attackers have ended their offensive.", language)
     if day.theatre["held_fire"]:
         return translate("The line hardly moved while talks were tried.", language)
+    if day.balance and day.balance.stronger == words.HOLDER and day.balance.men[0] < day.balance.men[1]:
+        return battle_words(day, names, language)
     return translate("The line hardly moved: neither side has the odds to break through.", language)
 
 

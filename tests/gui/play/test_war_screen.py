@@ -16,6 +16,7 @@ from sim.game.turns.table import Table
 from sim.game.watch.history import History
 from sim.gui.kit.shapes import flag
 from sim.gui.screens.flow.watching import WatchExits
+from sim.gui.screens.scene.war.panels import ally_rows
 from sim.gui.screens.watch.beats import FIGHTING, OUTCOME
 from sim.gui.screens.watch.programme import beats_of
 from sim.gui.screens.watch.screen import WatchScreen
@@ -107,8 +108,40 @@ def test_the_tooltip_of_an_answer_leaves_its_map_in_view(window):
     stage, screen = window()
     for tile in to_the_kind(stage, screen, PLAN).pages[0].tiles:
         stage.hover(f"play.answer.{tile.id}", "to pin")
-        left = min(note.box.x for note in stage.ui.notes if note.text == tile.caption.figures[0][0])
-        assert all(stage.ui.place_of(f"war.town.{town}").right < left for town in screen.round.prompt.plans.fight.towns)
+        right = min(note.box.right for note in stage.ui.notes if note.text == tile.caption.figures[0][1])
+        kept = ("war.will.0", *(f"war.town.{town}" for town in screen.round.prompt.plans.fight.towns))
+        assert all(stage.ui.place_of(id).x > right for id in kept)
+
+
+def test_the_dispatches_are_those_of_the_log_and_the_line_of_days_keeps_them(window):
+    (stage, screen), wars, starts = window(), [], set()
+    for prompt in prompts(stage, screen):
+        wars += [beat.stage.war for beat in screen.round.beats if beat.stage.war]
+        if prompt.plans and wars:
+            rows = [row for row in screen.game.branch.events if row["subject"] == prompt.plans.battle.serial]
+            falls, war = [row["day"] for row in rows if row["kind"] == kinds.E_PLACE_FELL], prompt.pages[0].stage.war
+            assert [one.day for one in wars[-1].dispatches if one.title.endswith("falls")] == falls
+            assert [one.day for one in war.milestones if one.label.endswith("falls")] == falls
+            assert war.last_day == wars[-1].last_day
+            starts.add(stage.ui.place_of("war.race.0"))
+        screen.answer(prompt.pages[0].tiles[0].id)
+    assert falls and len(starts) == 1
+    for war, day in ((one, morning) for one in wars for morning in one.days):
+        assert sum(day.killed) == pytest.approx(day.theatre["dead"], rel=1e-3)
+        assert sum(one.men for one in day.forces if one.is_guest) <= 1.02 * sum(row[2] for row in ally_rows(war, day))
+        if day.balance:
+            there = [one for one in day.forces if one.is_engaged and one.sector == day.balance.place]
+            assert sum(day.balance.men) == pytest.approx(sum(one.men for one in there), rel=0.05)
+
+
+def test_a_game_that_ends_during_its_war_closes_on_the_front(window):
+    stage, screen = window("RUS")
+    to_the_kind(stage, screen, PLAN)
+    screen.game.last_day = screen.game.day + 2
+    screen.answer(PASS)
+    stage.step()
+    last = screen.round.beats[-1]
+    assert screen.game.is_over and last.stage.war.is_cut_short and not last.is_passing
 
 
 def test_the_flag_on_a_tag_has_its_repeated_parts():

@@ -157,6 +157,8 @@ def test_remembered_troops_were_seen_to_be_sent(world):
     history, beats = featured(world)
     targets = {one.serial: history.names.states[one.target] for one in history.episodes}
     seen = {(targets[beat.crisis], date.fromordinal(beat.day).year) for beat in beats if beat.name == DEPLOYMENT}
+    fronts = [(beat.crisis, day) for beat in beats if beat.stage.war for day in beat.stage.war.days]
+    seen |= {(targets[crisis], date.fromordinal(day.day).year) for crisis, day in fronts if any(one.troops for one in day.help)}
     seats = (seat for beat in beats for seat in beat.stage.seats)
     assert {(seat.state, int(year)) for seat in seats for year in re.findall(r"sent it troops in (\d+)", seat.reason)} <= seen
 

@@ -198,8 +198,7 @@ def test_after_a_minoritys_veto_enter_replays_it_once_and_compares_the_dead(worl
     stage, screen = watch(world, language=language)
     first, texts = screen.history, []
     screen.go_to(act := [one.is_minority_veto for one in first.episodes].index(True), OUTCOME)
-    fighting = ("return",) if world == "siberia" else ()  # only that war has a front
-    for key in ("return", "return", "return", *fighting, "r", "return"):
+    for key in ("return", "return", "return", "r", "return"):
         stage.step(count=2)
         assert_readable(stage)
         texts.append(" ".join(stage.ui.texts()))
@@ -279,7 +278,7 @@ def test_a_patrons_own_troops_are_shown_apart_from_the_councils(is_unasked, tmp_
     )
     stage, screen = watch(tmp_path / "war.yaml", seed=1)
     episode = next(one for one in screen.history.episodes if one.own_help is not None)
-    beats = {beat.name: beat.stage for beat in EpisodeBeats(screen.history, episode, "standard")}
+    beats = {name: EpisodeBeats(screen.history, episode, "standard").beat(name).stage for name in (DEPLOYMENT, OUTCOME)}
     text, own = beats[DEPLOYMENT].card.text, beats[DEPLOYMENT].tally[-1]
     assert bool(episode.contingents) == episode.has_rapid_force == (not is_unasked)
     if is_unasked:

@@ -16,8 +16,8 @@ from sim.gui.screens.scene.text import LEAST_TEXT, draw_text, line_step, size_wi
 PREFIX = "play.answer."
 MARGIN, INDENT, GAP, WIDEST = 14.0, 32.0, 12.0, 520.0
 MOST_EFFECTS = 3
-TIP_ABOVE = 40.0
-"""How far above the answers of a war their tooltips end. They keep to the edge, because the map shows the answer."""
+TIP_ABOVE = 86.0
+"""How far above the answers of a war their tooltips end. They keep to the left edge, clear of the map and the panels."""
 MOST_WORDS, MOST_EFFECT_WORDS = 156, 48
 """The words that a screen has room for beside those of a preview, and those for effects. The tooltips have the rest."""
 
@@ -64,7 +64,7 @@ def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str],
         ui.box(box, mix_colours(c.panel, c.gold, 0.12) if hit.hovered else c.panel, 10, c.gold if hit.hovered else c.edge, 1.4)
         _draw_caption(ui, captions[index], box.inset(MARGIN, 9.0), flag_of, is_tight=used is None)
         ui.focus_ring(id, box, 10)
-        explain(ui, id, box, partial(_tip_of, tile, index + 1, (ui.screen.w, row.y - TIP_ABOVE) if used is None else None))
+        explain(ui, id, box, partial(_tip_of, tile, index + 1, (0.0, row.y - TIP_ABOVE) if used is None else None))
         if hit.clicked or ui.take(str(index + 1)) or (tile.id == PASS and ui.take("0")):
             pressed = tile.id
             ui.sounds.append("press")

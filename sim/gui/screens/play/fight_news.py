@@ -4,12 +4,14 @@ from collections.abc import Iterator, Sequence
 
 from sim.game.battles.fight_day import FightDay
 from sim.game.battles.turning_points import TurningPoint
+from sim.game.briefs.dispatches import Dispatch
 from sim.game.briefs.war_reports import turning_words
 from sim.game.watch.story import Story
-from sim.gui.i18n import chosen
+from sim.gui.i18n import chosen, translate
+from sim.gui.screens.scene.war.news import toll_words
 from sim.gui.screens.watch.beats import DEPLOYMENT, OUTCOME, Beat
 from sim.gui.screens.watch.crisis_scene import CrisisScene
-from sim.gui.screens.watch.fighting import fighting_beat, mornings_of
+from sim.gui.screens.watch.fighting import fighting_beat, held_words, mornings_of
 from sim.report.names import sentence_case
 from sim.vocab.theatre import RUNNING
 
@@ -21,7 +23,10 @@ class FightNews:
         seats: That player's seat, by the serial of the crisis.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, last_day: int) -> None:
+        """`last_day` is that of the game."""
+        self._last_day = last_day
+        self._dispatches: dict[int, tuple[Dispatch, ...]] = {}
         self.seats: dict[int, str] = {}
         self._days: dict[int, list[FightDay]] = {}
         """The mornings that have been shown since each fight's last question."""
@@ -59,4 +64,15 @@ class FightNews:
             if beat is not None and (war := beat.stage.war) is not None:
                 self._days.setdefault(crisis, []).extend(day for day in war.days if day.outcome == RUNNING)
                 self._names[crisis] = {town.index: town.called for town in war.geography.towns}
-                yield beat
+                news = self._dispatches[crisis] = (*self._dispatches.get(crisis, ()), *war.dispatches)
+                war = war._replace(dispatches=news, last_day=min(war.last_day, self._last_day))
+                yield beat._replace(stage=beat.stage._replace(war=war))
+
+
+def cut_short(beat: Beat) -> Beat:
+    """Return the last beat of a game. If it shows a fight that goes on, it waits and says how that stands."""
+    if (war := beat.stage.war) is None or war.is_closing:
+        return beat
+    title, toll = translate("The game ends, but the fighting goes on"), toll_words(war.days[-1])
+    card = beat.stage.card._replace(title=title, text=held_words(war), note=toll, note_icon="heart-pulse", tone="gold")
+    return beat._replace(stage=beat.stage._replace(card=card, war=war._replace(is_cut_short=True)))

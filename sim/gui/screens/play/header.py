@@ -190,11 +190,11 @@ def _boxes_of(ui: Ui, gauges: Sequence[Gauge], row: Box) -> Iterator[Box]:
         x += wide + gap
 
 
-def draw_player(ui: Ui, header: Header, day: int, is_focusable: bool = False) -> None:
+def draw_player(ui: Ui, header: Header, day: int, is_focusable: bool = False, widest: float = WIDEST) -> None:
     """Draw the header, without its buttons. With `is_focusable`, Tab stops at the gauges."""
     draw_header(ui, header.name, format_day(day), TITLE - 50.0, header.flag)
     room = ui.screen.w - 2 * EDGE - TITLE - CORNER - (COURSE - 50.0) * bool(header.course)
-    c, wide = ui.colours, min(WIDEST * len(header.gauges), room)
+    c, wide = ui.colours, min(widest * len(header.gauges), room)
     row = Box(ui.screen.w - EDGE - CORNER - wide, 8.0, wide, 40.0)
     if header.course:
         _draw_course(ui, header.course, day, Box(EDGE + TITLE - 70.0, 0.0, COURSE, 56.0))

@@ -21,7 +21,7 @@ from sim.gui.i18n import translate
 from sim.gui.screens.play import news
 from sim.gui.screens.play.answers import count_words
 from sim.gui.screens.play.appeal_news import AppealNews, with_memories
-from sim.gui.screens.play.fight_news import FightNews
+from sim.gui.screens.play.fight_news import FightNews, cut_short
 from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between, shifts_block
 from sim.gui.screens.play.prompts import Page, stage_of
 from sim.gui.screens.scene.roll_call import roll_call_stage, sequel_words
@@ -80,7 +80,7 @@ class Narration:
     def __init__(self, game: Game) -> None:
         self.game, self.story = game, PlayedStory(game, game.day)
         self._day, self._rulings, self._events = game.day, game.seen_rulings, game.seen_events
-        self.fights, self._lost_land = FightNews(), LostLand()
+        self.fights, self._lost_land = FightNews(game.last_day), LostLand()
         for entry in (entry for entry in game.past_orders if (entry["kind"], entry["by"]) == ("command", "person")):
             self.fights.seats[entry["subject"]] = entry["state"]
         self._motions: set[int] = set()
@@ -229,7 +229,9 @@ class Narration:
         elif notable:
             aside = (shifts_block(notable),)
         asked = account[0].crisis if account else question.briefs[0].crisis if question is not None and question.briefs else 0
-        beats = self.fights.among(beats, self.story, self._day, asked, palette)
+        beats = self.fights.among(beats, self.story, self._day, asked or self._unfinished_fight(), palette)
+        if game.is_over and beats:
+            beats[-1] = cut_short(beats[-1])
         is_current = is_current and beats[-1].name != FIGHTING
         if account and beats and beats[-1].name == FIGHTING:  # the account stands on the map of its fight
             fight, closing = beats.pop(), account[0].stage
@@ -244,6 +246,15 @@ class Narration:
         ]
         self._day, self._question = game.day, question
         return Report(shown, len(beats) - is_current, aside, shifts)
+
+    def _unfinished_fight(self) -> int:
+        """Return the serial of a player's crisis that has outlasted the game, and follow its fight; else 0."""
+        story, seats = self.story, self.fights.seats
+        running = [one.serial for one in story.episodes if one.ending is None and self.game.is_over]
+        serial = max((one for one in running if one in seats or one in story.involved), key=seats.__contains__, default=0)
+        if serial:
+            seats.setdefault(serial, next(iter(self.game.seats.people), ""))
+        return serial
 
     def _shifts(self, question: Question | None) -> tuple[Shift, ...]:
         if question is None or question.kind == PLAN or (before := self._meters.get(question.seat)) is None:

@@ -24,7 +24,9 @@ from sim.gui.screens.scene.controls import Control, draw_corner, draw_row
 from sim.gui.screens.scene.drawing import EDGE, HEADER, CouncilScene, Drawn, Moment, members_called, motion_seconds
 from sim.gui.screens.scene.panels import draw_block
 from sim.gui.screens.scene.stage import Block, Stage
+from sim.gui.screens.scene.war.news import draw_dispatches
 from sim.gui.screens.scene.war.race import draw_race
+from sim.gui.screens.scene.war_records import War
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, OUTCOME, ROLL_CALL, Beat
 from sim.gui.screens.watch.timeline import TIMELINE, draw_timeline
 from sim.gui.view_state import View
@@ -36,6 +38,8 @@ HASTE = 1.5
 """How much faster than for a spectator a beat plays."""
 STARTLED, UNREAD = 0.35, 1.2
 """Seconds for which a new screen ignores input that was meant for the last, and those if answers take the place of answers."""
+OFFICE, DATE = 96.0, 140.0
+"""The widths of the one gauge and of the date in the header of a fight."""
 BEAT_SOUNDS = {APPEAL: "drum", DEPLOYMENT: "engines"}
 
 
@@ -210,8 +214,12 @@ class PlayScreen:
         if stage.war is None:
             draw_player(ui, self._header._replace(gauges=()) if is_early else self._header, day)
         else:
-            draw_player(ui, self._header._replace(gauges=(), course=()), day)
-            draw_race(ui, stage.war, moment.progress, Box(TITLE, 0.0, ui.screen.w - TITLE - CORNER - EDGE, HEADER))
+            office = tuple(one for one in self._header.gauges if one.id == "office")
+            is_hidden = moment.progress < 1.0 or (is_early and not stage.war.is_closing)
+            draw_player(ui, self._header._replace(gauges=() if is_hidden else office, course=()), day, widest=OFFICE)
+            left = EDGE + 60.0 + min(TITLE - 50.0, max(DATE, ui.text_width(self._header.name, 18, "bold")))
+            wide = ui.screen.w - left - CORNER - EDGE - OFFICE * len(office)
+            draw_race(ui, stage.war, moment.progress, Box(left, 0.0, wide, HEADER))
         if shown is not None:
             is_counting = bool(stage.call_order) and moment.called <= len(stage.call_order)
             open_map, key = partial(self._open_map, shown, is_counting), ui.keymap.key("minimap")
@@ -262,7 +270,7 @@ class PlayScreen:
         moment = Moment(members_called(stage, played), min(1.0, played / motion_seconds(stage)))
         self.draw_stage(ui, stage, beat.day_at(moment.progress), moment)
         if stage.war is not None:
-            self._draw_fighting(ui, moment, waits=not beat.is_passing)
+            self._draw_fighting(ui, stage.war, moment, waits=not beat.is_passing)
             return
         past = [stop for stop in shown.stops if stop.day <= (beat.opened or beat.day)]
         if past and beat.name != NEWS and not shown.header.course and not stage.aftermath:
@@ -276,9 +284,10 @@ class PlayScreen:
         else:
             self._draw_onward(ui, Control("on", translate("Continue"), "arrow-right", self._go_on, "space"))
 
-    def _draw_fighting(self, ui: Ui, moment: Moment, waits: bool) -> None:
+    def _draw_fighting(self, ui: Ui, war: War, moment: Moment, waits: bool) -> None:
         """Let the days of a fight pass. Only its end `waits` for the player."""
         self._draw_aftermath(ui, (answer_block(self._order),) if self._order else ())
+        draw_dispatches(ui, war, moment.progress, foot_of(ui)[1].columns(MOST_TILES, GAP)[bool(self._order) :])
         if moment.progress < 1.0:
             self._draw_onward(
                 ui, Control("on", translate("Skip"), "fast-forward", partial(setattr, self, "_since", -1e9), "space")

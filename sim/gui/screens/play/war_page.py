@@ -9,6 +9,7 @@ from sim.gui.i18n import translate
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Card, Stage
 from sim.gui.screens.scene.war.panels import tone_of
+from sim.gui.screens.scene.war.race import capture_milestones
 from sim.gui.screens.scene.war_records import Advance, March, Milestone, War
 from sim.gui.screens.scene.war_stage import war_stage
 from sim.theatre.front.movement import march
@@ -21,7 +22,8 @@ def turning_point_stage(chamber: Chamber, plans: WarPlans, card: Card, palette: 
     stage = war_stage(chamber, plans.battle.serial, card, palette, plans.battle.side)
     assert stage.war is not None
     units = {row: PlanWords(plans).unit_name(row) for row in sorted({plan.unit for plan in plans.unit_moves})}
-    return stage._replace(war=stage.war._replace(units=units, milestones=(*_expected(stage.war, plans, plans.plans[0]),)))
+    war = stage.war._replace(units=units, last_day=min(stage.war.last_day, plans.game.last_day))
+    return stage._replace(war=war._replace(milestones=(*_milestones(war, plans, plans.plans[0]),)))
 
 
 def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[str, Stage]:
@@ -35,7 +37,7 @@ def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[
             is_to_line = fight.is_front and task != words.REST and fight.places["status"][goal] != words.HELD
             marches.append(March(row, goal, is_to_line, _days_of_march(plans, row, goal, task) if fight.is_front else 0))
         advances = (Advance(outlook.deepest, "text", translate("How far the attack would get")),)
-        shown = war._replace(marches=tuple(marches), advances=advances, milestones=(*_expected(war, plans, plan),))
+        shown = war._replace(marches=tuple(marches), advances=advances, milestones=(*_milestones(war, plans, plan),))
         previews[plan.id] = stage._replace(war=shown)
     return previews
 
@@ -51,10 +53,9 @@ def _days_of_march(plans: WarPlans, row: int, goal: int, task: int) -> int:
     return len(seen) - 1
 
 
-def _expected(war: War, plans: WarPlans, plan: Plan) -> Iterator[Milestone]:
+def _milestones(war: War, plans: WarPlans, plan: Plan) -> Iterator[Milestone]:
     today, outlook = war.days[-1], plans.outlook(plan)
-    if plans.last_day < NEVER:
-        yield Milestone(plans.last_day, translate("Last day"), "flag", "second", True)
+    yield from capture_milestones(war, plans.game.branch.events[: plans.game.seen_events], plans.battle.serial)
     falling = [town for town in war.geography.towns if town.index not in today.lost and outlook.falls_in[town.index] < FAR_OFF]
     falling = [town for town in falling if outlook.falls[town.index] >= 0.5]  # within the days that the answers speak of
     falling.sort(key=lambda town: outlook.falls_in[town.index])

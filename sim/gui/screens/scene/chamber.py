@@ -37,6 +37,7 @@ from sim.world.layout import Setting
 
 ENEMY = Look("enemy", "", (176, 58, 48))
 FADED_ENEMY = Look("enemy", "", (136, 72, 70))
+FADED_ALLY = Look("member", "", (74, 92, 118))
 TARGET = Look("target", "", (104, 168, 240))
 OUTSIDER = Look("outsider", "", (168, 160, 148))
 PLAYED = Look("played", "", (196, 160, 72))
@@ -186,12 +187,12 @@ class Chamber:
     ) -> MapView:
         """Return the map around some places, in which `enemy` attacks `target`. Only members that are no enemies are blue.
 
-        The map of a fight needs gold and red for its marks, so its target is blue, even for a player, and enemies are faded.
+        The map of a fight needs gold and red for its marks, so its target is blue, even for a player, and others are faded.
         """
         looks, states, entry = membership(palette), self.names.states, self.scenario.map
         hostile = self._enemies(target, enemy)
         allied = frozenset(states[state] for state in self.attending if state not in hostile)
-        styles = dict.fromkeys(entry.wastelands, WASTELAND) | dict.fromkeys(allied, looks["member"])
+        styles = dict.fromkeys(entry.wastelands, WASTELAND) | dict.fromkeys(allied, FADED_ALLY if is_fight else looks["member"])
         styles |= {states[target]: TARGET if target in self.members else OUTSIDER} if target >= 0 else {}
         styles |= {states[state]: FADED_ENEMY if is_fight else ENEMY for state in hostile}
         styles |= {state: PLAYED for state, is_played in zip(states, self.space.world.states["played"], strict=True) if is_played}

@@ -12,14 +12,15 @@ from sim.gui.screens.scene.backdrop import Backdrop
 from sim.gui.screens.scene.panels import draw_card, draw_tally
 from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.scene.table import BUST, CURVE, MOST_SEATS, Table
+from sim.gui.screens.scene.war.news import toll_words
 from sim.gui.screens.scene.war.panels import draw_legend, draw_panels
 
 HEADER, EDGE, CARD, TALLY, SEATS = 56.0, 24.0, 372.0, 262.0, 142.0
 """The header's height, the margin, the widths of card and tally, and the height of the members' names, stances and reasons."""
 JOURNEY_SECONDS = 4.5
 """The time in which contingents cover their way."""
-WAR_CARD, DAY_SECONDS, WAR_SECONDS = 340.0, 1.0, 8.0
-"""The width of the card beside a fight, the time for one of its mornings, and the most for all of them."""
+WAR_CARD, WAR_SECONDS = 340.0, 26.0
+"""The width of the card beside a fight, and the most time for all of its mornings."""
 BALLOT_SECONDS, MANY_BALLOTS_SECONDS = 0.85, 6.0
 """The time for each member in a roll call, and for all of them if they are grouped."""
 SUSPENSE_SECONDS = 2.0
@@ -78,7 +79,7 @@ def draw_header(ui: Ui, title: str, subtitle: str, most: float, flag: str = "") 
 
 def motion_seconds(stage: Stage) -> float:
     """Return the time in which a stage's contingents cover their way, or its days of fighting pass."""
-    return JOURNEY_SECONDS if stage.war is None else min(WAR_SECONDS, DAY_SECONDS * max(2, len(stage.war.days) - 1))
+    return JOURNEY_SECONDS if stage.war is None else min(WAR_SECONDS, sum(stage.war.pace))
 
 
 def _panel_boxes(ui: Ui, foot: float, stage: Stage) -> tuple[Box, Box, Box]:
@@ -125,8 +126,11 @@ class CouncilScene:
         if (war := stage.war) is not None:
             is_passing = moment.progress < 1.0 and len(war.days) > 1
             ui.fill(table, ui.colours.bar)
-            caption = "".join(war.captions[int(moment.progress * (len(war.days) - 1)) :][:1])
-            draw_card(ui, stage.card_before._replace(text=caption) if is_passing and stage.card_before else stage.card, card)
+            shown, index = stage.card, int(war.position(moment.progress))
+            if is_passing and stage.card_before:
+                toll = toll_words(war.days[index])
+                shown = stage.card_before._replace(text=war.captions[index], note=toll, note_icon="heart-pulse")
+            draw_card(ui, shown, card)
             draw_legend(ui, () if is_passing else war.lines, EDGE, table.y - 6.0)
             if stage.tally and not is_passing:
                 draw_tally(ui, stage.tally, (), tally)

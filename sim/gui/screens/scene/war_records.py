@@ -3,9 +3,14 @@
 from collections.abc import Mapping
 from typing import NamedTuple
 
+import numpy as np
+
 from sim.game.battles.fight_day import FightDay
+from sim.game.briefs.dispatches import Dispatch
 from sim.gui.map.marker_data import Place
 from sim.report.names import sentence_case
+from sim.vocab.calendar import NEVER
+from sim.vocab.theatre import RUNNING
 
 VISIBLE = 0.02
 """The least share of a sector by which an advance must differ from the front to get a line of its own."""
@@ -87,7 +92,10 @@ class War(NamedTuple):
         capitals: Where each state's troops come from.
         refusals: Why a state sends none, by its index.
         milestones: Those beside the ones that a day itself shows.
-        captions: For each of the `days`, the last capture before it and its cause, or "".
+        captions: For each of the `days`, the text of the card while it passes.
+        pace: For each of the `days`, the seconds for which it stays.
+        last_day: The day on which the game ends, or scores the fight.
+        is_cut_short: Whether the game ends with these days, although the fight does not.
         units: The names of the forces that can be pressed, by row.
         selected: The row of the one that waits for a town, or -1.
     """
@@ -106,6 +114,20 @@ class War(NamedTuple):
     captions: tuple[str, ...] = ()
     units: Mapping[int, str] = {}
     selected: int = -1
+    dispatches: tuple[Dispatch, ...] = ()
+    pace: tuple[float, ...] = (1.0,)
+    last_day: int = NEVER
+    is_cut_short: bool = False
+
+    @property
+    def is_closing(self) -> bool:
+        """Whether no more days of it will be shown."""
+        return self.is_cut_short or self.days[-1].outcome != RUNNING
+
+    def position(self, progress: float) -> float:
+        """Return how many of the `days` have passed at a share of the stage's time."""
+        starts = np.cumsum((0.0, *self.pace))
+        return min(len(self.days) - 1.0, float(np.interp(progress * starts[-1], starts, np.arange(len(starts)))))
 
     @property
     def lines(self) -> tuple[Advance, ...]:
@@ -114,5 +136,5 @@ class War(NamedTuple):
 
     def moment(self, progress: float) -> tuple[FightDay, FightDay, float]:
         """Return the two mornings between which a share of the stage's time falls, and how far it is from the first."""
-        index, share = divmod(progress * (len(self.days) - 1), 1.0)
+        index, share = divmod(self.position(progress), 1.0)
         return self.days[int(index)], self.days[min(int(index) + 1, len(self.days) - 1)], share

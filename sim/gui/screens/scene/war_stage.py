@@ -5,6 +5,7 @@ import numpy as np
 from sim.batch.fronts.grounds import Fight
 from sim.batch.fronts.layout import WATER, road_start
 from sim.compiler import call
+from sim.game.battles.balance import read_balance
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.gui.i18n import translate, translate_term
 from sim.gui.map.atlas import atlas
@@ -20,6 +21,7 @@ from sim.orders.troop_orders import theatre_of
 from sim.report.names import sentence_case
 from sim.vocab import kinds
 from sim.vocab import theatre as words
+from sim.world.calendars import is_announced
 from sim.world.crises.occupation import country_of
 
 NARROWEST_KM = 90.0
@@ -30,6 +32,7 @@ def war_stage(chamber: Chamber, serial: int, card: Card, palette: str, side: int
     """Return the stage of a crisis that is being fought on a council's morning, as one side sees it."""
     world, names, slot = chamber.space.world, chamber.names, theatre_of(chamber.space, serial)
     fight, crisis = read_fight(world, slot, serial), world.crises[open_crisis_index(chamber.space, serial)]
+    fight = fight._replace(balance=read_balance(chamber.space, chamber.setting, slot))
     holder, challenger = fight.sides["state"].tolist()
     seen, actor = named_theatre(chamber.scenario, names, world, slot), int(fight.sides["actor"][words.CHALLENGER])
     country = int(call(country_of, chamber.setting, crisis))
@@ -52,6 +55,8 @@ def war_stage(chamber: Chamber, serial: int, card: Card, palette: str, side: int
         _relief_name(chamber, serial), tuple(map(chamber.capital_of, range(len(states)))),
         dict(refusals(chamber.space, chamber.setting, serial)),
     )  # fmt: skip
+    if call(is_announced, world, chamber.setting, serial):
+        war = war._replace(last_day=int(chamber.setting.calendar_plan["last_day"][0]))
     subject = (*view.subject, *(town.entry for town in towns if town.entry))
     return Stage(card, view._replace(subject=subject, narrowest=NARROWEST_KM, margin=(90.0, 56.0)), (), war=war)
 

@@ -11,7 +11,6 @@ from sim.report.ruling_view import RulingView, decided
 from sim.report.rulings import leanings
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
-from sim.vocab.theatre import RUNNING
 
 BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, OUTCOME = "bridge", "appeal", "roll call", "deployment", "outcome"
 FIGHTING = "fighting"
@@ -42,7 +41,7 @@ class Beat(NamedTuple):
     @property
     def is_passing(self) -> bool:
         """Whether it only shows days of a fight that goes on. It waits for nobody, and is left out under reduced motion."""
-        return self.stage.war is not None and not self.stage.tally and self.stage.war.days[-1].outcome == RUNNING
+        return self.stage.war is not None and not self.stage.tally and not self.stage.war.is_closing
 
     def day_at(self, progress: float) -> int:
         """Return the date that is shown at a share of its time."""

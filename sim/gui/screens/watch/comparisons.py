@@ -40,7 +40,8 @@ def with_fronts(comparison: Stage, original: Act | None, replayed: Act) -> Stage
     It has the lines at the end or, if no ground stays occupied under either rule, those of the furthest advance.
     """
     fronts = [(beat.stage, war) for one in (original, replayed) if one for beat in one.beats if (war := beat.stage.war)]
-    if len(comparison.tally) < 2 or sum(bool(war.advances) for _, war in fronts) < 2:
+    fronts = [(stage, war) for stage, war in fronts if war.advances]
+    if len(comparison.tally) < 2 or len(fronts) < 2:
         return comparison
     ends = [war.days[-1] for _, war in fronts]
     lines = [Advance(tuple(end.places["gained"].tolist()), "", translate("The final front")) for end in ends]

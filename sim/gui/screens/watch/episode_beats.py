@@ -6,14 +6,13 @@ from sim.gui.screens.watch.appeal import appeal_beat
 from sim.gui.screens.watch.beats import (
     APPEAL,
     DEPLOYMENT,
-    FIGHTING,
     OUTCOME,
     ROLL_CALL,
     Beat,
 )
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.deployment import deployment_beat
-from sim.gui.screens.watch.fighting import front_beat
+from sim.gui.screens.watch.fighting import front_beats
 from sim.gui.screens.watch.outcome import outcome_beat
 from sim.gui.screens.watch.vote import roll_call_beat
 
@@ -22,14 +21,14 @@ class EpisodeBeats(CrisisScene):
     """Builds the beats of one crisis. That simulates its days again, so do it outside a frame."""
 
     def __iter__(self) -> Iterator[Beat]:
-        """Yield the beats that the crisis has."""
-        return filter(None, map(self.beat, (APPEAL, ROLL_CALL, DEPLOYMENT, FIGHTING, OUTCOME)))
+        """Yield the beats that the crisis has. A front shows who is coming, so it needs no deployment."""
+        appeal, vote = self.beat(APPEAL), self.beat(ROLL_CALL)
+        course = front_beats(self, appeal.last_day if appeal else 0, vote) or (vote, self.beat(DEPLOYMENT))
+        return filter(None, (appeal, *course, self.beat(OUTCOME)))
 
     def beat(self, name: str) -> Beat | None:
         """Return one of the beats. There is no roll call without a vote on help, and no deployment without troops."""
         if (name == ROLL_CALL and self.episode.answer == "no appeal") or (name == DEPLOYMENT and not self.episode.helpers):
             return None
-        if name == FIGHTING:
-            return front_beat(self)
         beat = {APPEAL: appeal_beat, ROLL_CALL: roll_call_beat, DEPLOYMENT: deployment_beat, OUTCOME: outcome_beat}[name](self)
         return beat and beat._replace(crisis=self.episode.serial)

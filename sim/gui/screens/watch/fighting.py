@@ -1,19 +1,23 @@
 """The beat in which the days of a fight pass, and the land that earlier fights have left occupied."""
 
-from itertools import accumulate, pairwise
+from collections.abc import Sequence
+from itertools import pairwise
 
 import numpy as np
 
 from sim.charter.contributions import ANSWER_NO
+from sim.game.battles.balance import read_balance
 from sim.game.battles.fight_day import FightDay, read_fight
-from sim.game.briefs.war_reports import course_words, end_words
+from sim.game.briefs.dispatches import dispatches_of
+from sim.game.briefs.war_reports import battle_words, course_words, end_words
 from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Story
 from sim.gui.i18n import chosen, translate, translate_plural
 from sim.gui.screens.scene.stage import Card, Stage
-from sim.gui.screens.scene.war.panels import tone_of
+from sim.gui.screens.scene.war.news import date_words, pace_of
+from sim.gui.screens.scene.war.race import capture_milestones, captures_in
 from sim.gui.screens.scene.war.refusals import refusals
-from sim.gui.screens.scene.war_records import Advance, Geography, Milestone
+from sim.gui.screens.scene.war_records import Advance, Geography, War
 from sim.gui.screens.scene.war_stage import war_stage
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import FIGHTING, Beat, chamber_on
@@ -24,8 +28,8 @@ from sim.report.names import sentence_case
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 
-MOST_MORNINGS = 14
-"""The mornings that one beat samples, beside those after a capture. Each is simulated again."""
+MOST_MORNINGS = 32
+"""The mornings that one beat samples, beside those around a capture. Each is simulated again."""
 CLOSE_KM = 450.0
 """The least width of a map whose subject is a town on an earlier front."""
 
@@ -37,17 +41,16 @@ def mornings_of(story: Story, episode: Episode) -> range:
     )
 
 
-def _captures(story: Story, episode: Episode) -> np.ndarray:
-    events = story.events[story.events["subject"] == episode.serial]
-    return events[np.isin(events["kind"], (kinds.E_PLACE_FELL, kinds.E_PLACE_RETAKEN))]
-
-
 def _days_of(story: Story, episode: Episode, slot: int, first: int, last: int) -> tuple[FightDay, ...]:
     """Return some mornings of a fight, more of them from its first days, in which most happens."""
     days = {*(first - 1 + np.geomspace(1, last - first + 1, MOST_MORNINGS).round()).astype(int).tolist(), last - 1}
-    days |= {*(_captures(story, episode)["day"] + 1).tolist()}
-    worlds = (story.morning(day).space.world for day in sorted(days) if first <= day <= last)
-    fights = [read_fight(world, slot, episode.serial) for world in worlds if world.theatres["opened"][slot] == episode.day]
+    days |= {int(row["day"]) + after for row in captures_in(story.events, episode.serial) for after in (0, 1)}
+    mornings = (story.morning(day) for day in range(first, last + 1) if day in days or last - first < MOST_MORNINGS)
+    fights = [
+        read_fight(space.world, slot, episode.serial)._replace(balance=read_balance(space, setting, slot))
+        for space, setting, _ in mornings
+        if space.world.theatres["opened"][slot] == episode.day
+    ]
     votes = {one.answered: one.answer for one in fights}  # the day of a vote passes after its roll call was shown
     return tuple(one._replace(answer=votes[one.day], answered=one.day) if one.day in votes else one for one in fights)
 
@@ -57,6 +60,18 @@ def occupied_words(end: FightDay) -> str:
     if not end.lost:
         return translate("No place stays occupied")
     return translate_plural("{n} place stays occupied", "{n} places stay occupied", len(end.lost))
+
+
+def held_words(war: War) -> str:
+    """Return which places the attackers hold on the last morning."""
+    places = ", ".join(town.called for town in war.geography.towns if town.index in war.days[-1].lost)
+    return translate("The attackers hold {places}.", places=places) if places else translate("The attackers hold no place.")
+
+
+def _latest_news(war: War, day: FightDay) -> str:
+    """Return the weightiest of the latest dispatches, for a screen without room for all of them."""
+    known = sorted((one for one in war.dispatches if one.morning <= day.day), key=lambda one: (one.morning, one.is_major))
+    return "".join(f"{date_words(one)}. {one.title}. {one.detail}" for one in known[-1:])
 
 
 def fighting_beat(scene: CrisisScene, first: int, last: int, seat: str = "") -> Beat | None:
@@ -70,32 +85,41 @@ def fighting_beat(scene: CrisisScene, first: int, last: int, seat: str = "") -> 
     stage = war_stage(chamber, episode.serial, card, scene.palette, side)
     assert stage.war is not None
     war, names = stage.war._replace(days=days), {town.index: town.called for town in stage.war.geography.towns}
-    running, numbers = [one for one in days if one.outcome == words.RUNNING], days[0].places["number"].tolist()
-    falls = {int(row["detail"]): int(row["day"]) for row in _captures(story, episode)[::-1] if row["kind"] == kinds.E_PLACE_FELL}
-    labels = ((day, translate("{place} falls", place=names[numbers.index(number)])) for number, day in falls.items())
-    war = war._replace(milestones=tuple(Milestone(day, sentence_case(label), "flag", tone_of(war, 1)) for day, label in labels))
+    running = [one for one in days if one.outcome == words.RUNNING]
+    news = tuple(dispatches_of(days, names, [one.name for one in war.states], language))
+    war = war._replace(
+        milestones=(*capture_milestones(war, story.events, episode.serial),), dispatches=news, pace=pace_of(days, news)
+    )
     refused = story.morning(max(running or days, key=lambda day: sum(one.answer == ANSWER_NO for one in day.help)).day)
     war = war._replace(refusals=dict(refusals(refused.space, refused.setting, episode.serial)))  # not with hindsight
-    captures = (course_words(pair, names, language) if pair[0].lost != pair[1].lost else "" for pair in pairwise(running))
-    war = war._replace(captions=tuple(accumulate(map(sentence_case, captures), lambda last, new: new or last, initial="")))
+    war = war._replace(captions=tuple(battle_words(day, names, language) if seat else _latest_news(war, day) for day in days))
     after = card._replace(text=sentence_case(course_words(running, names, language)))
     if days[-1].outcome != words.RUNNING:
-        deepest = tuple(np.max([one.places["gained"] for one in days], axis=0).tolist())
-        if first <= episode.day + 1:
-            war = war._replace(advances=(Advance(deepest, "text", translate("The furthest advance")),))
+        war = _with_furthest_advance(war, days) if first <= episode.day + 1 else war
         title = outcome_title(scene, chamber_on(story, last + 1, episode.council)) if seat else occupied_words(days[-1])
         text = end_words(days[-1], names, language)
         after = Card(scene.picture, card.kicker, title, text, results.dead_words(episode.dead), "heart-pulse", "gold")
     return Beat(FIGHTING, stage._replace(card=after, card_before=card, war=war), first, last, crisis=episode.serial)
 
 
-def front_beat(scene: CrisisScene) -> Beat | None:
-    """Return the whole course of a war on a front for a spectator, or None for any other crisis."""
+def _with_furthest_advance(war: War, days: Sequence[FightDay]) -> War:
+    deepest = tuple(np.max([one.places["gained"] for one in days], axis=0).tolist())
+    return war._replace(advances=(Advance(deepest, "text", translate("The furthest advance")),))
+
+
+def front_beats(scene: CrisisScene, since: int, vote: Beat | None) -> list[Beat]:
+    """Return a war on a front from a day on for a spectator, with the roll call in its place; nothing for any other crisis."""
     slot, mornings = theatre_of(scene.chamber.space, scene.episode.serial), mornings_of(scene.history, scene.episode)
-    if slot < 0 or not scene.chamber.space.world.theatres["is_front"][slot] or len(mornings) < 2:
-        return None
-    beat = fighting_beat(scene, mornings[0], mornings[-1])
-    return beat and beat._replace(last_day=mornings[-2])  # the last morning shows what the day before has left
+    first, last = max(since, mornings.start), mornings.stop - 1
+    if slot < 0 or not scene.chamber.space.world.theatres["is_front"][slot] or first >= last:
+        return []
+    cuts = (first, vote.day, last) if vote and first < vote.day < last else (first, last)
+    beats = [beat for days in pairwise(cuts) if (beat := fighting_beat(scene, *days))]
+    if not (wars := [beat.stage.war for beat in beats if beat.stage.war]):
+        return []
+    war = _with_furthest_advance(wars[-1], [day for one in wars for day in one.days]) if wars[-1].is_closing else wars[-1]
+    beats[-1] = beats[-1]._replace(stage=beats[-1].stage._replace(war=war), last_day=last - 1)  # its last morning shows that day
+    return sorted(filter(None, (vote, *beats)), key=lambda beat: beat.day)
 
 
 class LostLand:

@@ -69,6 +69,10 @@ def seconds_of(beat: Beat) -> float:
     return {FIGHTING: motion_seconds(stage) + reading, DEPLOYMENT: motion_seconds(stage) + 2.0}.get(beat.name, reading)
 
 
+def _is_before_vote(act: Act, index: int) -> bool:
+    return any(beat.name == ROLL_CALL for beat in act.beats[index + 1 :])
+
+
 class WatchScreen:
     """Shows one history at a time.
 
@@ -250,6 +254,7 @@ class WatchScreen:
         if self.wanted:
             order = (BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, FIGHTING, OUTCOME)
             later = (index for index, beat in enumerate(act.beats) if order.index(beat.name) >= order.index(self.wanted))
+            later = (index for index in later if act.beats[index].name != FIGHTING or not _is_before_vote(act, index))
             self.beat, self.wanted = next(later, len(act.beats) - 1), ""
 
     def _draw_header(self, ui: Ui, act: Act | None, beat: Beat, moment: Moment) -> None:
@@ -264,8 +269,10 @@ class WatchScreen:
         draw_header(ui, title, subtitle, beats.x - EDGE - 50.0)
         if beat.stage.war is not None:
             draw_race(ui, beat.stage.war, moment.progress, beats._replace(w=ui.screen.w - beats.x - 200.0))
-        elif act is not None and self.is_crisis and (name := draw_beats(ui, beats, [one.name for one in act.beats], beat.name)):
-            self.go_to(self.act, name)
+        elif act is not None and self.is_crisis:
+            present = [one.name for one in act.beats] + [DEPLOYMENT] * bool(self.history.episodes[self.act].helpers)
+            if name := draw_beats(ui, beats, present, beat.name):
+                self.go_to(self.act, name)
         if ui.focus_shown and not self.question and ui.take("escape"):  # the arrows step through the history again
             ui.focus_shown = False
         open_map = partial(self.exits.open_map, self.history, day)
@@ -289,7 +296,9 @@ class WatchScreen:
         )
         line = row._replace(y=row.y - GAP - TIMELINE, h=TIMELINE)
         if self._stops:
-            pressed = draw_timeline(ui, line, self._stops, self.act, is_decided and act is not None)
+            pressed = draw_timeline(
+                ui, line, self._stops, self.act, is_decided and act is not None and not _is_before_vote(act, self.beat)
+            )
             if pressed is not None:
                 self.go_to(pressed, APPEAL)
         self.speed = max(0, min(len(SPEEDS) - 1, self.speed + ui.action("faster") - ui.action("slower")))

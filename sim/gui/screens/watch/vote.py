@@ -34,7 +34,11 @@ def roll_call_beat(scene: CrisisScene) -> Beat | None:
     chamber = chamber_on(scene.history, max(day, scene.episode.day + 1), scene.episode.council)
     ruling = shown_ruling(vote, chamber.names)
     ruling = ruling._replace(votes=tuple(_without_unseen_deed(scene, chamber, vote, one) for one in ruling.votes))
-    stage = roll_call_stage(chamber, ruling, scene.view, scene.spots, _what_follows(scene, ruling.passed))
+    spots = chamber.spots_of(scene.episode.serial, scene.episode.target, scene.enemy, scene.episode.kind)
+    spots = spots if spots[0].detail else (scene.spots[0]._replace(detail=""), *scene.spots[1:])  # the fight may be over
+    stage = roll_call_stage(
+        chamber, ruling, scene.view._replace(subject=(spots[0].at,)), spots, _what_follows(scene, ruling.passed)
+    )
     stage = stage._replace(tally_before=(*stage.tally_before, *scene.stakes))
     if scene.episode.answer == "ruled out":
         text = translate("Troops are ruled out, because {reason}.", reason=BECAUSE[scene.episode.bar])

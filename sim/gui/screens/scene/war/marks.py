@@ -35,6 +35,11 @@ RADIUS, TAG, TOGETHER = 14.0, 28.0, 26.0
 FLAG, SPACING, THRUST = 28.0, 4.0, 56.0
 """The room for each flag on a tag, that between the letters of a country's name, and the least length of a thrust."""
 MOST_FLAGS = 4
+BATTLEMENTS = np.array([
+    (RADIUS + height) * np.array([np.sin(angle), np.cos(angle)])
+    for step in range(20) for height in [(7.0, 3.0)[step % 2]] for angle in np.pi / 10 * np.array([step, step + 1])
+])  # fmt: skip
+"""The outline of a fortified town."""
 STATUSES = translatable(("Held by the attackers", "Fought over", "Held by the defenders"))
 
 
@@ -57,13 +62,14 @@ class WarMarks:
         ways = [self.roads.point(index, along) for index in self.roads.towns if is_front for along in np.linspace(0.0, 1.0, 9)]
         self._room = room = Placement(free, self.corner + np.reshape(ways, (-1, 2)))
         self._towns = {index: self.corner + at for index, at in self.roads.towns.items()}
-        room.begin([Box(*_xy(at - RADIUS), 2 * RADIUS, 2 * RADIUS) for at in self._towns.values()])
+        room.begin([Box(*_xy(at - RADIUS), 2 * RADIUS, 2 * RADIUS).inset(-4.0) for at in self._towns.values()])
         middle, self._labels, self._countries = np.mean([*self._towns.values()], axis=0), [], []
         for town, at in zip(geography.towns, self._towns.values(), strict=True):
             size = ui.text_width(town.name, 17, "bold") + 10.0, 24.0
-            self._labels.append(room.beside(town, at, size, RADIUS + 3.0, unit(at - middle) * (6.0, 0.0)))
+            self._labels.append(room.beside(town, at, size, RADIUS + 7.0, unit(at - middle) * (6.0, 0.0)))
         for state, name in zip((geography.country, geography.enemy), map(str.upper, geography.names), strict=True):
-            is_its = np.array([*(holder == state for holder in picture.ground.holders), False])[picture.pieces[::4, ::4]]
+            claims = zip(picture.ground.holders, picture.ground.owners, strict=True)
+            is_its = np.array([*(claim == (state, state) for claim in claims), False])[picture.pieces[::4, ::4]]
             if name and (label := room.on_land(is_its, box, ui.text_width(name, 16, "medium") + SPACING * len(name))):
                 self._countries.append((name, label))
         self._fixed = room.taken
@@ -149,7 +155,7 @@ class WarMarks:
             points = self.corner + np.array([start, *way])
             if (length := float(np.hypot(*np.diff(points, axis=0).T).sum())) < 2 * RADIUS:
                 if not is_to_line:
-                    ui.circle(*_xy(points[-1]), RADIUS + 5.0, gold, 2.5)
+                    ui.circle(*_xy(points[-1]), RADIUS + 10.0, gold, 2.5)
                 continue
             dots = np.array([arcs.point_along(points, offset / length) for offset in np.arange(length - RADIUS, 0.0, -10.0)])
             while len(dots) > 2 and min(np.hypot(*(at - dots[1])) for at in self._towns.values()) < RADIUS + 6.0:
@@ -172,9 +178,14 @@ class WarMarks:
         for town, mark, label in zip(war.geography.towns, self._fixed, self._labels, strict=False):
             status, id = day.status_of(town.index), f"{TOWN}{town.index}"
             tone = getattr(c, (tone_of(war, words.CHALLENGER), "bad", tone_of(war, words.HOLDER))[status])
-            hit = ui.hit(id, mark.inset(-4.0), focusable=False, state=f"{town.name}: {translate(STATUSES[status])}")
+            hit = ui.hit(id, mark, focusable=False, state=f"{town.name}: {translate(STATUSES[status])}")
+            if day.is_fortified(town.index):
+                ui.polygon([_xy(at) for at in np.round(mark.centre) + BATTLEMENTS], c.text)
             ui.circle(*mark.centre, RADIUS + 1.5, NIGHT)
             ui.circle(*mark.centre, RADIUS, tone, 0.0 if status == words.LOST else 2.2)
+            held = day.share_held(town.index)
+            if day.is_front and (status == words.CONTESTED or 0.0 < held < 1.0):
+                _draw_siege(ui, war, mark, held)
             icon = "swords" if status == words.CONTESTED else town.icon
             ui.icon(icon, *mark.centre, 16, NIGHT if status == words.LOST else tone, centre=True)
             ui.box(label, (*NIGHT, 150), 6)
@@ -188,7 +199,7 @@ class WarMarks:
         first, tone = group[0], getattr(ui.colours, tone_of(war, group[0].side))
         toward = self.roads.heading(first.sector) * (-26.0 if first.side == words.CHALLENGER else 26.0)
         wide = ui.text_width(_count(group), 16, "bold") + 18.0 + FLAG * len(_flags_of(war, day, group))
-        box = self._room.beside(first.row, at, (wide, TAG), RADIUS + 3.0, toward)
+        box = self._room.beside(first.row, at, (wide, TAG), RADIUS + 7.0, toward)
         ui.lines([at.tolist(), Box(*_xy(at), 0.0, 0.0).within(box).centre], tone, 1.5)
         ui.circle(*_xy(at), 4.0, tone)
         return box
@@ -218,8 +229,18 @@ def _xy(point: np.ndarray) -> tuple[float, float]:
     return float(point[0]), float(point[1])
 
 
+def _draw_siege(ui: Ui, war: War, mark: Box, held: float) -> None:
+    """Divide a town's ring by how much of it each side has."""
+    ui.circle(*mark.centre, RADIUS + 1.0, getattr(ui.colours, tone_of(war, words.CHALLENGER)), 5.0)
+    angles = np.linspace(0.0, 2 * np.pi * max(0.02, round(held, 2)), 24)
+    arc = np.column_stack([np.sin(angles), -np.cos(angles)])
+    outline = np.array(mark.centre) + np.concatenate([(RADIUS + 1.5) * arc, (RADIUS - 4.5) * arc[::-1]])
+    ui.polygon([*map(_xy, outline)], getattr(ui.colours, tone_of(war, words.HOLDER)))
+
+
 def _count(group: list[Force]) -> str:
-    return format_number(rounded(sum(one.men for one in group)))
+    count = format_number(rounded(sum(one.men for one in group)))
+    return translate("Base {n}", n=count) if group[0].is_stationed else count
 
 
 def _party_of(war: War, force: Force) -> Party:
@@ -230,7 +251,7 @@ def _party_of(war: War, force: Force) -> Party:
 
 def _flags_of(war: War, day: FightDay, group: list[Force]) -> list[str]:
     """Return the flags on a tag. A formation of several allies has those of the senders without one of their own."""
-    owners = {one.owner for one in day.forces}
+    owners = {one.owner for one in day.forces if not one.is_stationed}
     pooled = [war.states[one.state].flag for one in day.help if one.there >= 1.0 and one.state not in owners]
     each = (pooled if one.is_guest and one.owner < 0 and pooled else [_party_of(war, one).flag] for one in group)
     flags = [*dict.fromkeys(flag for some in each for flag in some)]
@@ -268,9 +289,11 @@ def _towns_between(behind: np.ndarray, first: int, last: int) -> list[int]:
 
 
 def _groups(war: War, forces: Sequence[Force], stands: dict[int, np.ndarray]) -> list[list[Force]]:
-    """Return the forces that share a tag. A player's units are never merged with those of other allies."""
+    """Return the forces that share a tag. A player's units and a base's troops are never merged with those of other allies."""
     groups: list[list[Force]] = []
-    keys = {one.row: (one.side, None if one.is_guest and one.row not in war.units else one.owner) for one in forces}
+    keys = {
+        one.row: (one.side, one.is_stationed, None if one.is_guest and one.row not in war.units else one.owner) for one in forces
+    }
     for force in forces:
         alike = (group for group in groups if keys[group[0].row] == keys[force.row])
         near = next((group for group in alike if np.hypot(*(stands[group[0].row] - stands[force.row])) < TOGETHER), None)
@@ -291,4 +314,5 @@ def _town_tip(name: str, day: FightDay, index: int) -> Tip:
     place = day.places[index]
     rows = [TipRow(translate("Inhabitants"), format_number(rounded(place["inhabitants"])))] if place["inhabitants"] else []
     rows += [TipRow(translate("Fortified"), percent(round(float(place["dug"]), 1)))] if day.is_front else []
+    rows += [TipRow(translate("Held by the defenders"), percent(round(day.share_held(index), 2)))] if day.is_front else []
     return Tip(name, rows=rows, note=translate(STATUSES[day.status_of(index)]))

@@ -1,12 +1,13 @@
-"""The panels beside a fight: who is coming, both sides' will, and the legend of other front lines."""
+"""The panels beside a fight: who is coming, both sides' will and strength, and the legend of other front lines."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from sim.charter.contributions import ANSWER_NO
-from sim.game.battles.fight_day import FightDay, Help
-from sim.game.briefs.war_reports import rounded
+from sim.game.battles.balance import Balance
+from sim.game.battles.fight_day import FightDay, Force, Help
+from sim.game.briefs.war_reports import balance_words, rounded
 from sim.gui.date_format import format_day
-from sim.gui.i18n import translate
+from sim.gui.i18n import chosen, translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour
@@ -15,12 +16,15 @@ from sim.gui.kit.widgets import bar, explain
 from sim.gui.number_format import format_number
 from sim.gui.screens.scene.text import draw_text, text_height
 from sim.gui.screens.scene.war_records import Advance, War
+from sim.theatre.front.combat import BROKEN
 from sim.theatre.prospects import SPENT
 from sim.utils.messages import translatable
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
+from sim.vocab.contingents import GUARD_ONLY
+from sim.vocab.number_format import percent
 
-MARGIN, ROW, MOST_ROWS = 16.0, 44.0, 5
+MARGIN, ROW, MOST_ROWS = 16.0, 40.0, 6
 ROUTE_ICONS = ("hourglass", "tent", "truck", "plane", "ship")
 """By `contingents.ROUTES`."""
 CAVEATS = ("", *translatable(("only guards", "will not fight")))
@@ -29,6 +33,10 @@ NOBODY = translatable({
     "refused": "The council sends no troops.", "granted": "Troops are voted, but none have set out.",
 })  # fmt: skip
 CAUSES = translatable({"moved_by_ground": "Ground won and lost", "moved_by_losses": "Losses", "moved_by_allies": "Allies"})
+FACTORS = translatable({
+    "numbers": "Numbers", "skill": "Training and rest", "will": "Will to fight", "terrain": "Terrain",
+    "fortification": "Fortifications", "distance": "Distance", "guards": "Guards only give fire",
+})  # fmt: skip
 
 
 def tone_of(war: War, side: int) -> str:
@@ -54,7 +62,7 @@ def help_words(war: War, day: FightDay, help: Help) -> tuple[str, str]:
         return translate("Waits for transport"), "gold"
     if help.troops < 1.0:
         return translate("Has left the fight"), "second"
-    if any(one.owner == help.state for one in day.waiting):
+    if rounded(help.there) >= rounded(help.troops) and any(one.owner == help.state for one in day.waiting):
         return translate("Here, in reserve"), "gold"
     if help.arrives > day.day:
         if day.outcome != words.RUNNING:
@@ -63,54 +71,118 @@ def help_words(war: War, day: FightDay, help: Help) -> tuple[str, str]:
     elif rounded(help.there) < rounded(help.troops):
         is_dated = day.day < help.complete < NEVER and not help.caveat and day.outcome == words.RUNNING
         text = translate("All here by {day}", day=format_day(help.complete, year=False)) if is_dated else translate("Arriving")
+    elif (following := sum(one.following for one in _forces_of(day, help))) >= 0.02 * help.troops:
+        return translate("{n} still marching up", n=format_number(rounded(following))), "good"
+    elif day.is_front and help.caveat == GUARD_ONLY:
+        return translate("Defence, fire support"), "gold"
     else:
         text = translate("Here")
     return (f"{text}, {translate(CAVEATS[help.caveat])}", "gold") if help.caveat else (text, "good")
 
 
+def _forces_of(day: FightDay, help: Help) -> list[Force]:
+    return [one for one in day.forces if one.is_guest and one.owner == help.state and not one.is_stationed]
+
+
+def ally_rows(war: War, day: FightDay) -> Iterator[tuple[str, str, float, str, str]]:
+    """Yield the name, flag, troops, status and colour of each base that fights, and of each state that was asked."""
+    for base in (one for one in day.forces if one.is_stationed and one.owner >= 0):
+        (name, flag), status = war.states[base.owner], translate("Defence, fire support" if day.is_front else "Here")
+        yield translate("{state}'s base", state=name), flag, base.men, status, "gold"
+    for help in day.help:
+        yield *war.states[help.state], help.troops, *help_words(war, day, help)
+
+
 def draw_panels(ui: Ui, war: War, progress: float, room: Box) -> None:
-    """Draw who is coming and both sides' will, from the top of `room` down."""
+    """Draw who is coming, both sides' will and the balance of the main battle, from the top of `room` down."""
     day = war.moment(progress)[0]
-    _draw_will(ui, war, day, room._replace(y=_draw_help(ui, war, day, room) + 12.0, h=92.0))
+    ui.panel(box := room._replace(y=_draw_help(ui, war, day, room) + 8.0, h=146.0 if day.balance else 82.0), 10)
+    _draw_will(ui, war, day, box)
+    if day.balance:
+        _draw_balance(ui, war, day.balance, Box(box.x + MARGIN, box.y + 80.0, box.w - 2 * MARGIN, 60.0))
 
 
 def _draw_help(ui: Ui, war: War, day: FightDay, room: Box) -> float:
     """Draw the senders, and return the bottom of their panel."""
-    c, x, wide = ui.colours, room.x + MARGIN, room.w - 2 * MARGIN
-    more = translate("And {n} more", n=len(day.help) - MOST_ROWS) if len(day.help) > MOST_ROWS else ""
-    note = more if day.help else translate(NOBODY[day.answer] if day.outcome == words.RUNNING else "Nobody came.")
-    ui.panel(box := room._replace(h=50.0 + ROW * len(day.help[:MOST_ROWS]) + text_height(ui, note, wide, 15.0)), 10)
+    c, x, wide, rows = ui.colours, room.x + MARGIN, room.w - 2 * MARGIN, [*ally_rows(war, day)]
+    meaning = translate("{force}: the rapid reaction force", force=war.relief) if war.relief != translate("Help") else ""
+    if len(rows) > MOST_ROWS:
+        note = translate("And {n} more", n=len(rows) - MOST_ROWS)
+    elif day.help:
+        note = meaning if len(war.days) > 1 else ""  # a question has no room for it
+    else:
+        note = translate(NOBODY[day.answer]) if day.outcome == words.RUNNING else "" if rows else translate("Nobody came.")
+    ui.panel(box := room._replace(h=48.0 + ROW * len(rows[:MOST_ROWS]) + text_height(ui, note, wide, 14.0)), 10)
     heading = translate("Who is coming" if war.side == day.theatre["against"] else "Who is coming for them")
     ui.text(x, box.y + 10.0, heading if day.outcome == words.RUNNING else translate("Allies"), 19, c.gold, "bold", most=wide)
     y = box.y + 40.0
-    for help in day.help[:MOST_ROWS]:
-        (name, flag), (status, tone) = war.states[help.state], help_words(war, day, help)
+    for name, flag, troops, status, tone in rows[:MOST_ROWS]:
         draw_banner(ui, flag, x, y + 20.0, c.text)
-        count = ui.text(x + wide, y, format_number(rounded(help.troops)) if help.troops else "", 16, c.text, "bold", "right")
+        count = ui.text(x + wide, y, format_number(rounded(troops)) if troops else "", 16, c.text, "bold", "right")
         most = wide - 42.0 - count
         ui.text(x + 36.0, y, name, ui.fitting(name, 16, most, "bold", 14), c.text, "bold", most=most)
-        ui.text(x + 36.0, y + 20.0, status, ui.fitting(status, 15, wide - 28.0, least=14), getattr(c, tone), most=wide - 28.0)
+        ui.text(x + 36.0, y + 18.0, status, ui.fitting(status, 15, wide - 28.0, least=14), getattr(c, tone), most=wide - 28.0)
         y += ROW
-    draw_text(ui, Box(x, y, wide, room.h), note, 15.0, c.second)
+    draw_text(ui, Box(x, y, wide, room.h), note, 14.0, c.second)
+    if rows and day.is_front:
+        guards = translate("Troops that only guard, such as those of a base, defend the line and support attacks by fire.")
+        ui.hit("war.allies", box, focusable=False)
+        explain(ui, "war.allies", box, lambda: Tip(translate("Allies"), note=f"{meaning}\n{guards}".strip()))
     return box.bottom
 
 
 def _draw_will(ui: Ui, war: War, day: FightDay, box: Box) -> None:
     c, x = ui.colours, box.x + MARGIN
-    ui.panel(box, 10)
-    ui.text(x, box.y + 9.0, translate("Will to fight"), 15, c.second)
-    note = translate("An army without will fights badly. Below the mark, it gives up its attack or breaks.")
+    ui.text(x, box.y + 8.0, translate("Will adds strength" if day.is_front else "Will to fight"), 15, c.second)
     for line, side in enumerate((war.side, 1 - war.side)):
-        record, tone, y = day.sides[side], getattr(c, tone_of(war, side)), box.y + 45.0 + 26.0 * line
+        record, tone, y = day.sides[side], getattr(c, tone_of(war, side)), box.y + 41.0 + 23.0 * line
         level, value = Box(x + 36.0, y - 4.5, box.w - 2 * MARGIN - 68.0, 9.0), f"{100.0 * record['will']:.0f}"
         draw_banner(ui, war.sides[side].flag, x, y, tone)
         bar(ui, level, float(record["will"]), tone)
         ui.text(box.right - MARGIN, y - 10.0, value, 15, c.bad if record["will"] < SPENT else c.text, "bold", "right")
-        ui.line(level.x + SPENT * level.w, y - 8.0, level.x + SPENT * level.w, y + 8.0, c.text)
+        if side == words.CHALLENGER or not day.is_front:
+            ui.line(level.x + SPENT * level.w, y - 8.0, level.x + SPENT * level.w, y + 8.0, c.text)
         rows = [TipRow(translate(label), f"{round(100.0 * record[field]):+d}") for field, label in CAUSES.items()]
-        tip = Tip(war.sides[side].name, value, rows=rows, note=note)
+        tip = Tip(war.sides[side].name, value, rows=rows, note=_will_note(day, side))
         ui.hit(id := f"war.will.{side}", level.inset(-8.0), focusable=False, state=f"{tip.title}: {value}")
         explain(ui, id, level, lambda tip=tip: tip)
+
+
+def _will_note(day: FightDay, side: int) -> str:
+    if not day.is_front:
+        return translate("Below the mark, a side gives up its attack or breaks.")
+    power = percent(round(min(1.0, BROKEN + float(day.sides["will"][side])), 2))
+    effect = translate("With this will, its own army fights at {share} of its strength.", share=power)
+    if side == words.HOLDER:
+        return f"{effect} {translate('It defends even without any. Its allies are not weakened.')}"
+    return f"{effect} {translate('Below the mark it stops attacking, but need not leave.')}"
+
+
+def _draw_balance(ui: Ui, war: War, balance: Balance, box: Box) -> None:
+    """Draw both sides' strength as the two parts of one bar, and name the stronger one's main advantage."""
+    c, sides, cause = ui.colours, (war.side, 1 - war.side), translate(FACTORS[balance.cause])
+    title = translate(
+        "Strength near {place}", place=next(one.called for one in war.geography.towns if one.index == balance.place)
+    )
+    ui.text(box.x, box.y, title if ui.text_width(title, 15) <= box.w else translate("Strength in the main battle"), 15, c.second)
+    own, other = map(balance.strength, sides)
+    ui.fill(level := box._replace(y=box.y + 25.0, h=11.0), c.danger)
+    ui.fill(level._replace(w=level.w * own / (own + other)), c.good)
+    ui.line(level.centre[0], level.y - 3.0, level.centre[0], level.bottom + 3.0, c.text)
+    x, tone, align = (box.x, c.good, "left") if own > other else (box.right, c.danger, "right")
+    ui.text(x, box.y + 40.0, translate("Edge: {cause}", cause=cause.lower()), 14, tone, align=align, most=box.w)
+
+    def tip() -> Tip:
+        rows = [TipRow(translate("Troops"), " : ".join(format_number(rounded(balance.men[side])) for side in sides))]
+        for name, pair in balance.factors.items():
+            if len({*(shares := [percent(round(pair[side], 2)) for side in sides]), percent(1.0)}) > 1:
+                rows.append(TipRow(translate(FACTORS[name]), " : ".join(shares)))
+        total = translate("Strength in the main battle"), " : ".join(format_number(rounded(one)) for one in (own, other))
+        caution = translate("A slightly weaker attack can still gain ground slowly. An ordered one hits harder than shown.")
+        return Tip(title, rows=rows, total=total, note=f"{balance_words(balance, chosen['language'])} {caution}")
+
+    ui.hit("war.balance", box, focusable=False, state=f"{title}: {percent(round(own / (own + other), 2))}")
+    explain(ui, "war.balance", box, tip)
 
 
 def draw_legend(ui: Ui, advances: Sequence[Advance], x: float, bottom: float) -> None:

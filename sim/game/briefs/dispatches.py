@@ -1,0 +1,108 @@
+"""Dated news of a fight, read from the differences between its mornings."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from sim.game.battles.fight_day import FightDay
+from sim.game.briefs.war_reports import balance_words, cause_words, in_sentence, rounded
+from sim.report.names import sentence_case
+from sim.theatre.prospects import SPENT
+from sim.utils.translation import translate
+from sim.vocab.theatre import CHALLENGER, CONTESTED, HELD, HOLDER, RUNNING
+
+LOW_WILL = 2.0 * SPENT
+"""The will below which a side is reported to waver."""
+GROWTH = 0.1
+"""An army's reinforcements are reported in steps of this share of its first strength."""
+
+
+class Dispatch(NamedTuple):
+    """News that is good for a `side`. It happened on `day` or, unless it `is_exact`, by then. It is known from `morning` on."""
+
+    title: str
+    detail: str
+    side: int
+    is_major: bool = False
+    day: int = 0
+    morning: int = 0
+    is_exact: bool = True
+
+
+def dispatches_of(days: Sequence[FightDay], towns: Mapping[int, str], states: Sequence[str], language: str) -> list[Dispatch]:
+    """Return the news of some mornings in order. Minor news is not repeated."""
+    news: list[Dispatch] = []
+    for before, after in pairwise(day for day in days if day.outcome == RUNNING):
+        fresh = [*_of_armies(before, after, towns, language)] if after.is_front else []
+        fresh += [*_of_allies(before, after, states, language), *_of_towns(before, after, towns, language)]
+        for one in sorted(fresh, key=lambda one: (one.day or after.day - 1, one.is_major)):
+            one = one._replace(title=sentence_case(one.title), detail=sentence_case(one.detail), morning=after.day)
+            if one.is_major or all(one.title != old.title for old in news):
+                news.append(one if one.day else one._replace(day=after.day - 1, is_exact=after.day == before.day + 1))
+    return news
+
+
+def _of_towns(before: FightDay, after: FightDay, towns: Mapping[int, str], language: str) -> Iterator[Dispatch]:
+    for index in after.towns:
+        place = in_sentence(towns[index], language)
+        if index in after.lost - before.lost:
+            why = translate("To the attackers: {cause}.", language, cause=cause_words(after, index, CHALLENGER, language))
+            yield Dispatch(translate("{place} falls", language, place=place), why, CHALLENGER, True)
+        elif index in before.lost - after.lost and (after.is_front or after.status_of(index) == HELD):
+            why = translate("By the defenders: {cause}.", language, cause=cause_words(after, index, HOLDER, language))
+            yield Dispatch(translate("{place} is retaken", language, place=place), why, HOLDER, True)
+        elif after.is_front and index not in after.lost and after.share_held(index) <= 0.5 < before.share_held(index):
+            yield Dispatch(translate("Half of {place} is lost", language, place=place), "", CHALLENGER)
+        elif after.status_of(index) == CONTESTED != before.status_of(index):
+            detail = translate("It is fortified.", language) if after.is_fortified(index) else ""
+            side = HOLDER if index in before.lost else CHALLENGER
+            yield Dispatch(translate("Fighting reaches {place}", language, place=place), detail, side)
+        elif (before.status_of(index), after.status_of(index)) == (CONTESTED, HELD):
+            yield Dispatch(translate("{place} is clear of attackers", language, place=place), "", HOLDER)
+        elif after.is_front and index in after.lost and before.share_held(index) <= 0.0 < after.share_held(index):
+            yield Dispatch(translate("Defenders enter {place}", language, place=place), "", HOLDER)
+
+
+def _of_allies(before: FightDay, after: FightDay, states: Sequence[str], language: str) -> Iterator[Dispatch]:
+    side, landed = int(after.theatre["against"]), [one for one in after.help if before.day < one.arrives <= after.day]
+    for day in {one.arrives for one in landed}:
+        senders = ", ".join(states[one.state] for one in landed if one.arrives == day)
+        yield Dispatch(translate("Allied troops arrive", language), senders, side, True, day)
+    engaged = {one.row for one in before.forces if one.is_engaged}
+    for one in (one for one in after.forces if one.is_guest and one.is_engaged and one.row not in engaged):
+        name = states[one.owner] if one.owner >= 0 else translate("Allies", language)
+        name = translate("{state}'s base", language, state=name) if one.is_stationed else name
+        detail = translate("Troops there: {n:,.0f}.", language, n=rounded(one.men))
+        yield Dispatch(translate("On the line: {force}", language, force=name), detail, one.side)
+
+
+def _of_armies(before: FightDay, after: FightDay, towns: Mapping[int, str], language: str) -> Iterator[Dispatch]:
+    for side, (old, new) in enumerate(zip(before.sides, after.sides, strict=True)):
+        steps = [int(max(0.0, one["men"] / max(1.0, new["start"]) - 1.0) / GROWTH) for one in (old, new)]
+        if steps[1] > steps[0]:
+            title = translate("The attackers are reinforced" if side else "The defenders are reinforced", language)
+            detail = translate("Recruits and reserves bring their own army to {n:,.0f}.", language, n=rounded(new["men"]))
+            yield Dispatch(title, detail, side)
+        if side == CHALLENGER and new["will"] < SPENT <= old["will"]:
+            yield Dispatch(translate("The attackers' will is spent", language), "", HOLDER)
+        elif new["will"] < LOW_WILL <= old["will"]:
+            title = translate("The attackers waver" if side else "The defenders waver", language)
+            yield Dispatch(title, translate("Their will is low, so they fight worse.", language), 1 - side)
+    if before.sides["shown"][CHALLENGER] >= 0 > after.sides["shown"][CHALLENGER]:
+        yield Dispatch(translate("The attack halts", language), _why_halted(after, towns, language), HOLDER)
+    elif before.sides["shown"][CHALLENGER] < 0 <= after.sides["shown"][CHALLENGER] and after.places["advance"].max() > 0.0:
+        yield Dispatch(translate("The attackers advance", language), "", CHALLENGER)
+    if after.places["advance"].min() < 0.0 <= before.places["advance"].min():
+        place = in_sentence(towns[int(after.places["advance"].argmin())], language)
+        detail = translate("They regain ground near {place}.", language, place=place)
+        yield Dispatch(translate("The defenders strike back", language), detail, HOLDER)
+
+
+def _why_halted(day: FightDay, towns: Mapping[int, str], language: str) -> str:
+    if day.theatre["objective"] in day.lost:
+        return translate("The attackers hold their objective, {place}.", language, place=towns[int(day.theatre["objective"])])
+    if day.sides["will"][CHALLENGER] < SPENT:
+        return translate("The attackers lost the will to go on.", language)
+    if day.theatre["has_ceasefire"] or (day.theatre["held_fire"] | day.theatre["offer"]) >> CHALLENGER & 1:
+        return translate("The attackers offer a ceasefire.", language)
+    return balance_words(day.balance, language) if day.balance and day.balance.stronger == HOLDER else ""
