@@ -175,13 +175,11 @@ class PlanWords:
         if not war.battle.is_party:
             return translate("What do your troops do?", self.language)
         outlooks = [war.outlook(plan) for plan in war.plans]
-        place = self._places_to_name(outlooks, False)[0]
-        is_in_doubt = (
-            place not in self.fight.lost
-            and wording.BANDS[0] < np.mean([one.falls[place] for one in outlooks]) < wording.BANDS[-1]
-        )
-        if is_in_doubt and not self.field.is_challenger and self.fight.help and 0 < outlooks[0].relieved_in < NEVER:
-            return self._fill(translatable("Can {place} hold until help comes?"), place)
+        is_race = not self.field.is_challenger and self.fight.help and 0 < outlooks[0].relieved_in < NEVER
+        for place in (war.line, *self._places_to_name(outlooks, False)) if is_race else ():
+            falls = np.mean([one.falls[place] for one in outlooks])
+            if place not in self.fight.lost and wording.BANDS[0] < falls < wording.BANDS[-1]:
+                return self._fill(translatable("Can {place} hold until help comes?"), place)
         return translate("Where do you make your stand?" if "fall_back" in kinds else "What are your orders?", self.language)
 
     def _race(self, outlook: PlanOutlook) -> Iterator[str]:
