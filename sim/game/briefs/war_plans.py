@@ -154,9 +154,9 @@ class PlanWords:
             for plan, outlook, row in zip(plans, outlooks, rows, strict=True)
         }  # fmt: skip
 
-    def _fill(self, template: str, place: int = -1, **fields: float | str) -> str:
+    def _fill(self, template: str, place: int = -1, n: float = 0.0, other: str = "") -> str:
         name = in_sentence(self.field.location_name(place), self.language) if place >= 0 else ""
-        return sentence_case(translate(template, self.language, place=name, **fields))
+        return sentence_case(translate(template, self.language, place=name, n=n, other=other))
 
     def _headline(self) -> str:
         war = self.war
