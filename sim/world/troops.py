@@ -65,8 +65,16 @@ def is_played(world: WorldRows, formation: FormationRow) -> bool:
 
 @rule
 def count_down_order(world: WorldRows, theatre: int, formation: FormationRow) -> None:
-    """Count a turn against a formation's order. A player's contingent rests until further orders, unless its place falls."""
+    """Count a turn against a formation's order.
+
+    Two orders of a player stand until further orders: that a contingent rests, unless its place falls, and that a defender's own
+    unit guards a sector of a front, for as long as that is contested.
+    """
     if formation.ordered > 0:
         fallen = words.HELD if formation.side == words.CHALLENGER else words.LOST
-        is_in_rear = formation.task == words.REST and world.theatre_places[theatre, formation.place].status != fallen
-        formation.ordered -= 0 if is_in_rear and formation.guest == 1 and is_played(world, formation) else 1
+        status = world.theatre_places[theatre, formation.place].status
+        is_in_rear = formation.task == words.REST and status != fallen
+        is_posted = formation.task == words.GUARD and formation.side == words.HOLDER and formation.ordered == words.ORDERS_STAND
+        is_posted = is_posted and world.theatres[theatre].is_front == 1 and status == words.CONTESTED
+        stands = is_in_rear if formation.guest == 1 else is_posted
+        formation.ordered -= 0 if stands and is_played(world, formation) else 1

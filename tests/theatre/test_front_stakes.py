@@ -7,6 +7,7 @@ from sim.compiler import call
 from sim.theatre.axes import TOWN_KM, worth_occupied
 from sim.theatre.front.plans import choose_rally
 from sim.vocab import theatre as words
+from sim.world.troops import count_down_order
 
 BORDER, MIDDLE, CAPITAL = range(3)
 
@@ -52,3 +53,20 @@ def test_a_staff_without_depth_stays_on_both_roads(worth, plan):
     run.space.world.theatre_places["worth"][0, BORDER] = worth
     list(run.live(OPENED + 2))
     assert run.space.world.theatres["staff_plan"][0] == plan
+
+
+@pytest.mark.parametrize("is_played", [True, False])
+def test_a_players_unit_stays_in_the_contested_town_that_it_was_sent_to(is_played):
+    run = first_morning(road_war())
+    world = run.space.world
+    set_odds(world, 0, 2.0)
+    unit = world.formations[0, 2]
+    world.states["played"][unit["owner"]] = is_played
+    unit["place"], unit["task"], unit["ordered"] = BORDER, words.GUARD, words.ORDERS_STAND
+    for _ in range(words.ORDERS_STAND):
+        call(count_down_order, world, 0, unit)
+    assert (unit["ordered"] > 0) == is_played
+    world.theatre_places["status"][0, BORDER] = words.LOST
+    for _ in range(words.ORDERS_STAND):
+        call(count_down_order, world, 0, unit)
+    assert unit["ordered"] == 0

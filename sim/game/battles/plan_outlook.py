@@ -8,7 +8,6 @@ from sim.game.battles.fight_day import FightDay
 from sim.game.forecasting.crisis_outcomes import Rollouts
 from sim.theatre.losses import KILLED
 from sim.theatre.order_preview import DEEPEST, FELL, GUESTS_LOST, LEFT, REACHED, RELIEVED, SEEN
-from sim.vocab import kinds
 from sim.vocab import theatre as words
 
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.05, 0.15, 10.0
@@ -29,14 +28,13 @@ class PlanOutlook:
         whole, ousted: The chances that the holder loses neither land nor power, and that its leader falls.
         ground: The share of the stake that the holder is expected to keep. A place that is lost and won back counts half.
         security: The mean factor on the holder's security, if it follows a calendar.
-        granted: The chance that a council grants troops.
         stops: The chance that the fighting stops with the next turn, which holds the talks.
         dead: The mean deaths still to come: of the seat's soldiers or, where `counts_all_dead`, of everybody.
     """
 
     def __init__(self, found: Rollouts, fight: FightDay, guests_lost: Mapping[int, float], horizon: int) -> None:
         """Summarise some rollouts. An ally gives the losses so far of its formations by row; a party gives none."""
-        seen, self.granted = found.seen, float(np.isin(found.granted, kinds.TROOPS).mean())
+        seen, self.rollouts = found.seen, found
         columns = dict(zip(SEEN, seen.T, strict=True))
         medians = np.quantile(seen, 0.5, axis=0, method="higher")
         self.reached_in, self.falls_in = (medians[at : at + words.PLACES].astype(int).tolist() for at in (REACHED, FELL))

@@ -72,6 +72,12 @@ class WarPlans:
                 plans.append(plan)
         return tuple(plans)
 
+    @property
+    def standing(self) -> Plan:
+        """The answer that continues an ordered retreat, or else the first."""
+        is_retreat = self.fight.theatre["plan"] == words.FALL_BACK
+        return next((plan for plan in self.plans if is_retreat and plan.kind == "fall_back"), self.plans[0])
+
     @cached_property
     def unit_moves(self) -> tuple[Plan, ...]:
         """Each order that sends one unit to a place: to attack if the enemy holds it, and otherwise to guard it."""
@@ -134,13 +140,18 @@ class WarPlans:
         if plan.kind == "offer" and mine.stops < NOTICED:
             return False
         is_open = plan.kind in ("fall_back", "rear") and theirs.gains_over(mine, side)
-        is_open |= plan.kind == "rear" and self._is_in_rear()
+        is_open |= (plan.kind == "rear" and self._is_in_rear()) or (plan.kind == "guard" and self._has_posted_unit())
         return plan.kind in ("accept", "home") or is_open or mine.gains_over(theirs, side)
 
     def _is_retreat_needed(self, plan: Plan, best: list[Plan]) -> bool:
         """Return True for a retreat that is under way, or that keeps about as much ground as the best other answer."""
         is_close = all(self.outlook(plan).ground + NOTICED > self.outlook(one).ground for one in best)
         return plan.kind == "fall_back" and (is_close or bool(self.fight.theatre["plan"] == words.FALL_BACK))
+
+    def _has_posted_unit(self) -> bool:
+        """Return whether a unit guards a front by order. The seat must then be asked, or it could never release it."""
+        units = self.battle.space.world.formations[self.battle.slot, [one.row for one in self.own]]
+        return self.fight.is_front and bool(((units["ordered"] > 0) & (units["task"] == words.GUARD)).any())
 
     def _is_in_rear(self) -> bool:
         return given(self.game, self.battle.serial, self.battle.state)[-1:] == ["rest"]
@@ -204,6 +215,8 @@ class WarPlans:
         for town in sorted({self.flank, self.line} - fight.lost):  # the smallest unit of the other axis leaves it
             for row in [row for row, post in posts.items() if post != town][-1:]:
                 shifts.append(Plan("guard", town, (*forward, battle.task("guard", row, town))))
+        if not shifts and self._has_posted_unit():
+            shifts.append(Plan("guard", self.line, self._tasks("guard", self.line)))
         yield from sorted(filter(self._is_legal, shifts), key=self._merit)[-1:]
         behind = int(fight.places["behind"][self.line])
         goal = behind if behind in fight.lost and self.line not in fight.lost else self.line

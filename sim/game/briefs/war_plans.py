@@ -9,6 +9,7 @@ from sim.game.battles.war_plans import Plan, WarPlans
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.war_reports import in_sentence, rounded
+from sim.game.forecasting.fight_scores import scores_of
 from sim.game.view.fights import Fights
 from sim.report.names import sentence_case
 from sim.theatre.turn import REFUSED_OFFER
@@ -37,7 +38,7 @@ CALL_UPS = translatable({"fight_forward": "Call up {n:,.0f} and stand", "fall_ba
 MEANINGS = translatable({
     "hold": "The army meets them on the line, and attacks when the odds allow.",
     "fall_back": "A rearguard delays them, while the others fortify the town.",
-    "attack": "Your troops attack all out, whatever the odds: they gain ground faster, with up to twice the losses.",
+    "attack": "Your troops attack all out, whatever the odds: they gain ground faster, with up to twice the daily losses.",
     "guard": "Your troops defend this place, and make no attack.",
     "carry_on": "The staff guards what is threatened, and attacks when the odds allow.",
     "reserves": "They join at once. You can call them up only once.",
@@ -97,7 +98,7 @@ class PlanWords:
     def brief(self) -> Brief:
         """Return the question."""
         war = self.war
-        kicker, text = translate("The General Staff", self.language), " ".join(self._race(war.outlook(war.plans[0])))
+        kicker, text = translate("The General Staff", self.language), " ".join(self._race(war.outlook(war.standing)))
         return Brief(kicker, self._headline(), text, self._ask(), self.captions(war.plans), crisis=war.battle.serial)
 
     def title(self, plan: Plan) -> str:
@@ -119,6 +120,8 @@ class PlanWords:
             template = translatable("Keep the troops at {place}") if is_there else translatable("Shift troops to {place}")
         elif plan.kind == "reserves" and plan.orders[0].option in words.PLANS:
             template = CALL_UPS[plan.orders[0].option]
+        elif plan.kind == "forward" and any(one.is_engaged for one in self.war.own):
+            template = translatable("Stay in the fight")
         elif plan.kind == "attack" and is_lost and not self.field.is_challenger:
             template = translatable("Storm {place} now")
         elif plan.kind == "offer" and self.fight.theatre["aim"] not in (words.LAND, words.CLASH):
@@ -183,7 +186,7 @@ class PlanWords:
         return translate("Where do you make your stand?" if "fall_back" in kinds else "What are your orders?", self.language)
 
     def _race(self, outlook: PlanOutlook) -> Iterator[str]:
-        """Yield what the staff expects under the first answer."""
+        """Yield what the staff expects under the standing plan."""
         fight, line, language = self.fight, self.war.line, self.language
         attackers = sum(one.men for one in fight.forces if one.side == words.CHALLENGER)
         counts = rounded(sum(one.men for one in fight.forces) - attackers), rounded(attackers)
@@ -195,8 +198,6 @@ class PlanWords:
                 "{place} can hold for about {n} day.", "{place} can hold for about {n} days.", outlook.falls_in[line] + 1,
                 language, place=sentence_case(self.field.location_name(line)),
             )  # fmt: skip
-        if fight.answer == "open" and not self.field.is_challenger:
-            yield f"{self._odds(wording.HELP, outlook.granted).text}."
         if 0 < outlook.relieved_in < NEVER and fight.help:
             yield translate_plural(
                 "The allies need {n} day to come in strength.", "The allies need {n} days to come in strength.",
@@ -236,7 +237,7 @@ class PlanWords:
         text = translate_plural(
             "{place} falls in about {n} day", "{place} falls in about {n} days", days, self.language, place=name
         )
-        return Effect(text, odds.tone) if self._keeps(outlook, place) < wording.BANDS[1] else odds
+        return Effect(text, odds.tone) if self._keeps(outlook, place) < wording.BANDS[0] else odds
 
     def _effects(self, plan: Plan, outlook: PlanOutlook, places: Sequence[int], is_for_power: bool) -> Iterator[Effect]:
         yield self._odds(STOPS, outlook.stops) if plan.kind in ("offer", "accept") else self._fate(outlook, places[0])
@@ -284,7 +285,10 @@ class PlanWords:
     def _meaning(self, plan: Plan) -> str:
         meaning, days = translate(MEANINGS[plan.kind], self.language), self.war.order_days
         lasts = translate_plural("The order stands for {n} day.", "The order stands for {n} days.", days, self.language)
-        if plan.kind == "rear":
+        is_posted = plan.kind == "guard" and self.fight.is_front and self.war.battle.is_party and not self.field.is_challenger
+        if is_posted and self.fight.places["status"][plan.place] == words.CONTESTED:
+            lasts = translate("The order stands until you change it, or the fight for this place is over.", self.language)
+        elif plan.kind == "rear":
             lasts = translate("The order stands until you change it, unless the place falls.", self.language)
         return f"{meaning} {lasts}" if plan.orders[-1].option in words.FORMATION_TASKS else meaning
 
@@ -295,3 +299,6 @@ class PlanWords:
         yield translate("The government survives", self.language), percent(round(1.0 - outlook.ousted, 2))
         title = translate("Expected security" if self.war.last_day < NEVER else "Expected score for ground", self.language)
         yield title, str(self._left(outlook))
+        if self.war.last_day < NEVER:
+            office = scores_of(outlook.rollouts, self.war.battle.setting).office.mean()
+            yield translate("Expected office, after any defeat", self.language), f"{office:.0f}"

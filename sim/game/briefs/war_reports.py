@@ -112,7 +112,9 @@ def battle_words(day: FightDay, names: Mapping[int, str], language: str) -> str:
     """Return the numbers at the main battle of a morning, and what they are worth; "" without one."""
     if (balance := day.balance) is None:
         return ""
-    place, (n, m) = in_sentence(names[balance.place], language), map(rounded, balance.men)
+    sector = day.places[balance.place]
+    nearer = int(sector["behind"]) if sector["behind"] >= 0 and sector["gained"] < 0.5 else balance.place
+    place, (n, m) = in_sentence(names[nearer], language), map(rounded, balance.men)
     numbers = translate("Near {place}, {n:,.0f} defenders face {m:,.0f}.", language, place=place, n=n, m=m)
     return f"{numbers} {balance_words(balance, language)}"
 

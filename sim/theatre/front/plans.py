@@ -12,10 +12,16 @@ from sim.vocab import contingents
 from sim.vocab import theatre as words
 from sim.vocab.arithmetic import share
 from sim.vocab.calendar import WEEK
-from sim.world.row_types import SettingRows, TheatreRow, WorldRows
+from sim.world.row_types import FormationRow, SettingRows, TheatreRow, WorldRows
 
 UNTENABLE = 1.2
 """The invader's odds, after cover, above which a staff falls back. It goes forward again at even odds. An assumption."""
+
+
+@rule
+def is_held_back(formation: FormationRow) -> bool:
+    """Return True if its government keeps a formation out of the fight, so that no staff can count on it."""
+    return formation.ordered > 0 and formation.task == words.REST
 
 
 @rule
@@ -27,7 +33,7 @@ def strength_by(world: WorldRows, setting: SettingRows, theatre: int, side: int,
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         is_known = guest.guest == 1 and guest.men > 0.0 and guest.promised <= world.now[0].day
-        will_fight = guest.caveat != contingents.NO_COMBAT and not (guest.ordered > 0 and guest.task == words.REST)
+        will_fight = guest.caveat != contingents.NO_COMBAT and not is_held_back(guest)
         if is_known and will_fight and (guest.side == words.CHALLENGER) == (side == words.CHALLENGER):
             power += guest.skill * troops_by(guest, world.now[0].day + days)
     return power

@@ -3,7 +3,7 @@
 from sim.compiler import rule
 from sim.theatre.axes import flank_line, is_besieged, is_engaged, main_line
 from sim.theatre.front.combat import cover_against, fighting_power, power_against, with_support
-from sim.theatre.front.plans import review_plan
+from sim.theatre.front.plans import is_held_back, review_plan
 from sim.theatre.front_setup import is_first_onslaught, is_gathering, is_sought
 from sim.theatre.prospects import is_spent
 from sim.theatre.standoff import has_enough
@@ -23,7 +23,7 @@ REARGUARD = 1
 def sent_to_holder(formation: FormationRow) -> float:
     """Return the troops, before losses, of an allied formation that may defend the holder; 0 for any other."""
     is_ally = formation.guest == 1 and formation.side != words.CHALLENGER and formation.caveat != contingents.NO_COMBAT
-    return formation.men + formation.lost if is_ally else 0.0
+    return formation.men + formation.lost if is_ally and not is_held_back(formation) else 0.0
 
 
 @rule

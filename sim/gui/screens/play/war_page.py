@@ -18,12 +18,12 @@ from sim.vocab.calendar import NEVER
 
 
 def turning_point_stage(chamber: Chamber, plans: WarPlans, card: Card, palette: str) -> Stage:
-    """Return today's fight, with the race as it is expected under the first answer."""
+    """Return today's fight, with the race as it is expected under the standing plan."""
     stage = war_stage(chamber, plans.battle.serial, card, palette, plans.battle.side)
     assert stage.war is not None
     units = {row: PlanWords(plans).unit_name(row) for row in sorted({plan.unit for plan in plans.unit_moves})}
     war = stage.war._replace(units=units, last_day=min(stage.war.last_day, plans.game.last_day))
-    return stage._replace(war=war._replace(milestones=(*_milestones(war, plans, plans.plans[0]),)))
+    return stage._replace(war=war._replace(milestones=(*_milestones(war, plans, plans.standing),)))
 
 
 def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[str, Stage]:

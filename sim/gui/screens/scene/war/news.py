@@ -39,7 +39,8 @@ def toll_words(day: FightDay) -> str:
     if not day.is_front:
         return translate("Dead so far: {n}", n=format_number(rounded(day.dead)))
     holder, challenger = (format_number(rounded(dead)) for dead in day.killed)
-    return translate("Soldiers killed so far: {n} defending, {m} attacking", n=holder, m=challenger)
+    civilians = format_number(rounded(float(day.theatre["civilians"])))
+    return translate("Dead so far: {n} defending, {m} attacking, {k} civilian", n=holder, m=challenger, k=civilians)
 
 
 def draw_dispatches(ui: Ui, war: War, progress: float, cells: Sequence[Box]) -> None:

@@ -133,7 +133,7 @@ def _draw_help(ui: Ui, war: War, day: FightDay, room: Box) -> float:
 
 def _draw_will(ui: Ui, war: War, day: FightDay, box: Box) -> None:
     c, x = ui.colours, box.x + MARGIN
-    ui.text(x, box.y + 8.0, translate("Will adds strength" if day.is_front else "Will to fight"), 15, c.second)
+    ui.text(x, box.y + 8.0, translate("Will to fight"), 15, c.second)
     for line, side in enumerate((war.side, 1 - war.side)):
         record, tone, y = day.sides[side], getattr(c, tone_of(war, side)), box.y + 41.0 + 23.0 * line
         level, value = Box(x + 36.0, y - 4.5, box.w - 2 * MARGIN - 68.0, 9.0), f"{100.0 * record['will']:.0f}"
