@@ -12,6 +12,7 @@ from sim.game.battles.battle import Battle
 from sim.game.core.setup import GameStart, Setup
 from sim.game.session import Game
 from sim.orders.order import Order
+from sim.theatre.front.peace import chance_of_settling
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -164,3 +165,15 @@ def test_a_stationed_corps_counts_but_neither_ten_soldiers_nor_a_distant_corps()
 
     none, there, ten, far = with_corps(0, "SUD"), with_corps(46_000, "SUD"), with_corps(10, "SUD"), with_corps(46_000, "WES")
     assert there <= none - 0.15 and max(abs(ten - none), abs(far - none)) <= 0.05
+
+
+def test_an_invader_that_is_sued_for_peace_settles_the_sooner_the_more_it_holds():
+    chances = []
+    for statuses in ({}, {"border": "lost"}, {"border": "lost", "middle": "lost"}):
+        run = first_morning(start_with(arena("war", {"places": with_status(**statuses)})))
+        world = run.space.world
+        set_odds(world, 0, 8)
+        for turn, offer in ((0, 1), (words.DAILY, 0), (words.DAILY, 1)):
+            world.theatres["turn"][0], world.theatres["offer"][0] = turn, offer
+            chances.append(call(chance_of_settling, world, run.setting, 0))
+    assert not any(chances[::3] + chances[1::3]) and 0 == chances[2] < chances[5] < chances[8] < 1

@@ -64,7 +64,11 @@ class PlanOutlook:
 
     def gains_over(self, other: "PlanOutlook", side: int) -> bool:
         """Return whether a side would notice that this outlook is better than another in ground, in office or in lives."""
+        return self.wins_more_than(other, side) or other.dead - self.dead >= max(FEW_DEATHS, NOTICED_DEATHS * other.dead)
+
+    def wins_more_than(self, other: "PlanOutlook", side: int) -> bool:
+        """Return whether it is noticeably better at any place, in office or in security."""
         mine, theirs = (np.array([*-one.falls, *-one.stays_lost, one.whole, -one.ousted, one.kept]) for one in (self, other))
         gain = float((mine - theirs if side == words.HOLDER else theirs - mine).max())
         is_safer = side == words.HOLDER and self.security - other.security >= NOTICED_SECURITY
-        return gain >= NOTICED or is_safer or other.dead - self.dead >= max(FEW_DEATHS, NOTICED_DEATHS * other.dead)
+        return gain >= NOTICED or is_safer

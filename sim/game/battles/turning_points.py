@@ -3,8 +3,9 @@
 from typing import Any, Literal, NamedTuple
 
 from sim.compiler import call
-from sim.game.battles.battle import pending_commands
+from sim.game.battles.battle import days_of_commands, pending_commands
 from sim.game.battles.fight_day import FightDay, read_fight
+from sim.game.core.standing_orders import given
 from sim.game.session import Game
 from sim.orders.troop_orders import commands_of, side_of, theatre_of
 from sim.theatre.axes import TOWN_KM
@@ -13,7 +14,9 @@ from sim.vocab import theatre as words
 from sim.vocab.calendar import WEEK
 from sim.world.crises.appeals import is_before_council
 
-Kind = Literal["opening", "terms", "fell", "answer", "landed", "besieged", "streets", "turned", "retaken", "lull", "orders"]
+Kind = Literal[
+    "opening", "terms", "fell", "answer", "landed", "besieged", "streets", "turned", "retaken", "lull", "rejected", "orders"
+]
 MOST, MOST_MINOR, PAUSE = 6, 4, 3
 """The decisions in one fight, those after which only grave news asks again, and the least days between two."""
 MOST_AS_ALLY = 3
@@ -63,7 +66,12 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
     ):
         return None
     news = _news(fight, since, lost, side >= 0)
-    is_grave = news is not None and (news.kind in ("answer", "landed", "lull") or news.place == fight.theatre["objective"] >= 0)
+    if side >= 0 and given(game, serial, seat)[-1:] == ["talks"] and fight.is_front:
+        is_answered = fight.theatre["held_fire"] >> side & 1 and since == max(days_of_commands(game, serial, seat))
+        if is_answered and not fight.theatre["offer"] and news is None:
+            return TurningPoint("rejected")
+    is_major = news is not None and news.place in (fight.theatre["objective"], fight.places["worth"].argmax())
+    is_grave = news is not None and (news.kind in ("answer", "landed", "lull") or (is_major and news.place >= 0))
     return news if is_grave or decided < MOST_MINOR else None
 
 

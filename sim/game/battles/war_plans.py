@@ -20,7 +20,7 @@ from sim.theatre.front.plans import choose_rally
 from sim.theatre.front.staff import direct_troops
 from sim.theatre.turn import days_of
 from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
+from sim.vocab.calendar import NEVER, WEEK
 from sim.world.calendars import is_announced
 
 Kind = Literal["hold", "fall_back", "attack", "guard", "carry_on", "reserves", "offer", "accept", "forward", "rear", "home"]
@@ -71,6 +71,16 @@ class WarPlans:
             if len(plans) < MOST_PLANS and all(self._is_alternative(plan, other) for other in plans):
                 plans.append(plan)
         return tuple(plans)
+
+    @property
+    def has_choice(self) -> bool:
+        """Whether to ask. Once a plan for a front is chosen, news ask again only if a change of plan could win something."""
+        if len(self.plans) < 2 or not self.fight.is_front or self._has_posted_unit() or self._is_in_rear():
+            return len(self.plans) > 1
+        always = ("opening", "answer", "lull") if self.battle.is_party else ("landed", "fell")
+        if self._is_offered or (self.point.kind in (*always, "orders") and self.game.day + WEEK <= self.last_day):
+            return True
+        return any(self.outlook(plan).wins_more_than(self.outlook(self.standing), self.battle.side) for plan in self.plans)
 
     @property
     def standing(self) -> Plan:
@@ -195,8 +205,14 @@ class WarPlans:
         terms = Plan("accept" if self._is_offered else "offer", -1, self._commands(TAKEN_OVER, "talks"))
         if self._is_offered:
             yield from (first, terms, *others, reserves)
-        elif self.point.kind == "lull" or (fight.answer in ("refused", "unasked") and fight.lost and not fight.help):
+        elif self.point.kind in ("lull", "rejected") or (
+            fight.answer in ("refused", "unasked") and fight.lost and not fight.help
+        ):
             yield from (first, *others[:1], terms, reserves, *others[1:])
+        elif battle.is_front and others and self.point.kind == "opening" and fight.answer == "open":
+            yield from (first, *others)  # the reserves can wait for the council's answer
+        elif battle.is_front and self.point.kind in ("landed", "turned", "retaken"):
+            yield from (first, *others)
         else:
             yield from (first, *others[:1], reserves, terms, *others[1:])
 
@@ -218,10 +234,19 @@ class WarPlans:
         if not shifts and self._has_posted_unit():
             shifts.append(Plan("guard", self.line, self._tasks("guard", self.line)))
         yield from sorted(filter(self._is_legal, shifts), key=self._merit)[-1:]
-        behind = int(fight.places["behind"][self.line])
-        goal = behind if behind in fight.lost and self.line not in fight.lost else self.line
-        assaults = [battle.task("assault", row, self.line) for row, post in posts.items() if post == self.line]
-        yield Plan("attack", goal, (*forward, *assaults[: words.FREE_COMMANDS]) if assaults else ())
+        yield from self._best_attack(forward, posts)
+
+    def _best_attack(self, plan: tuple[Order, ...], posts: dict[int, int]) -> list[Plan]:
+        """Return the most promising attack on either axis, if any: by the units that are posted there, or with the others too."""
+        attacks, lost = [], self.fight.lost
+        for line in dict.fromkeys((self.line, self.flank)):
+            behind = int(self.fight.places["behind"][line])
+            goal = behind if behind in lost and line not in lost and self.battle.side == words.HOLDER else line
+            there = [row for row, post in posts.items() if post == line]
+            for rows in (there, [*there, *(row for row in posts if row not in there and goal in lost)]):
+                assaults = [self.battle.task("assault", row, line) for row in rows[: words.FREE_COMMANDS]]
+                attacks.append(Plan("attack", goal, (*plan, *assaults) if assaults else ()))
+        return sorted(filter(self._is_legal, attacks), key=self._merit, reverse=self.battle.side == words.HOLDER)[:1]
 
     def _staff_plans(self) -> Iterator[Plan]:
         yield Plan("carry_on", self.line, self._commands(HANDED_OVER, TAKEN_OVER))
@@ -243,7 +268,13 @@ class WarPlans:
         yield first
         rear = max(fight.towns, key=lambda at: (not self._is_theirs(at), at != self.line, fight.places["worth"][at]))
         rear = int(call(entry_of, battle.space.world, battle.slot, battle.side)) if battle.is_front else rear
-        attack = Plan("attack", first.place, self._tasks("assault", first.place) if battle.is_front else ())
-        may_lead = self.point.kind != "landed" and not self._is_in_rear() and self._is_legal(attack)
-        yield attack if may_lead and self._is_alternative(attack, first) else Plan("rear", rear, self._tasks("rest", rear))
+        may_lead = battle.is_front and self.point.kind != "landed" and not self._is_in_rear()
+        others = self._best_attack((), {one.row: first.place for one in self.own}) if may_lead else []
+        if battle.side == words.HOLDER and not self._is_in_rear():
+            towns = sorted({self.line, self.flank} - {first.place, *fight.lost})
+            others += filter(self._is_legal, (Plan("guard", town, self._tasks("guard", town)) for town in towns))
+        others = [one for one in others if self.outlook(one).wins_more_than(self.outlook(first), battle.side)]
+        yield from sorted(others, key=self._merit)[-1:]
+        if not others or self.point.kind == "landed":  # nobody goes home on landing while a town needs them
+            yield Plan("rear", rear, self._tasks("rest", rear))
         yield Plan("home", -1, self._commands("withdraw"))

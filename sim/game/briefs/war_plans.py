@@ -22,7 +22,7 @@ from sim.vocab.number_format import percent
 HEADLINES = translatable({
     "terms": "They offer a ceasefire", "fell": "{place} has fallen", "granted": "The allies are coming",
     "refused": "The council sends no troops", "landed": "Reinforcements have arrived", "besieged": "The battle for {place}",
-    "retaken": "{place} is retaken", "lull": "The front stands still",
+    "retaken": "{place} is retaken", "lull": "The front stands still", "rejected": "They reject your offer",
     "ally landed": "Your troops have arrived", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
     "alone": "Help comes without the council", "enemy alone": "Their allies are coming",
     "enemy landed": "Their allies have arrived", "enemy retaken": "You have lost {place}",
@@ -126,6 +126,8 @@ class PlanWords:
             template = translatable("Storm {place} now")
         elif plan.kind == "offer" and self.fight.theatre["aim"] not in (words.LAND, words.CLASH):
             template = translatable("Offer talks")
+        elif self._sues(plan):
+            template = translatable("Sue for peace")
         other = in_sentence(self.field.location_name(self.war.flank), self.language)
         return self._fill(template, plan.place, n=plan.orders[-1].value, other=other)
 
@@ -156,6 +158,10 @@ class PlanWords:
             )
             for plan, outlook, row in zip(plans, outlooks, rows, strict=True)
         }  # fmt: skip
+
+    def _sues(self, plan: Plan) -> bool:
+        is_for_land = self.fight.is_front and self.fight.theatre["aim"] == words.LAND
+        return bool(plan.kind == "offer" and is_for_land and self.fight.lost and not self.field.is_challenger)
 
     def _fill(self, template: str, place: int = -1, n: float = 0.0, other: str = "") -> str:
         name = in_sentence(self.field.location_name(place), self.language) if place >= 0 else ""
@@ -205,7 +211,7 @@ class PlanWords:
             )  # fmt: skip
         objective = int(fight.theatre["objective"])
         if fight.is_front and fight.places["kind"][objective] == words.CAPITAL and objective not in fight.lost:
-            if line in (objective, fight.places["behind"][objective]) and fight.sides["shown"][words.CHALLENGER] >= 0:
+            if outlook.falls[objective] >= NOTICED:
                 yield self._fill(translatable("If {place} falls, the war is over."), objective)
 
     def _keeps(self, outlook: PlanOutlook, place: int) -> float:
@@ -227,6 +233,8 @@ class PlanWords:
         if is_for_power and fight.is_front and self.war.line != fight.theatre["objective"]:
             stakes[fight.places["kind"] == words.CAPITAL] = -1.0  # the government's line has its fate
         first, *others = sorted(fight.towns, key=lambda place: -stakes[place])
+        aims = {plan.place for plan in self.war.plans if plan.kind in ("guard", "attack")}
+        others.sort(key=lambda place: place not in aims or np.ptp(keeps[:, place]) < NOTICED)  # an answer shows what it is for
         return [first, *(place for place in others[:1] if stakes[place] > 0.0)]
 
     def _fate(self, outlook: PlanOutlook, place: int) -> Effect:
@@ -241,8 +249,8 @@ class PlanWords:
 
     def _effects(self, plan: Plan, outlook: PlanOutlook, places: Sequence[int], is_for_power: bool) -> Iterator[Effect]:
         yield self._odds(STOPS, outlook.stops) if plan.kind in ("offer", "accept") else self._fate(outlook, places[0])
-        if len(places) > 1:
-            yield self._fate(outlook, places[1])
+        if len(places) > 1 or (plan.kind in ("offer", "accept") and self.fight.is_front and not is_for_power):
+            yield self._fate(outlook, places[-1])
         elif is_for_power:
             yield self._odds(STANDS, 1.0 - outlook.ousted)
         elif count := int((outlook.stays_lost[self.fight.towns] > 0.5).sum()):
@@ -284,6 +292,8 @@ class PlanWords:
 
     def _meaning(self, plan: Plan) -> str:
         meaning, days = translate(MEANINGS[plan.kind], self.language), self.war.order_days
+        if self._sues(plan):
+            meaning += " " + translate("The more they hold, the likelier they are to settle for it.", self.language)
         lasts = translate_plural("The order stands for {n} day.", "The order stands for {n} days.", days, self.language)
         is_posted = plan.kind == "guard" and self.fight.is_front and self.war.battle.is_party and not self.field.is_challenger
         if is_posted and self.fight.places["status"][plan.place] == words.CONTESTED:

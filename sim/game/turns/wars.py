@@ -14,6 +14,7 @@ from sim.game.view.wars import Wars
 from sim.orders.order import Order
 from sim.orders.troop_orders import side_of, theatre_of
 from sim.vocab import kinds
+from sim.vocab.calendar import WEEK
 
 SERIOUS = 0.3
 """The intensity from which a fight asks anything (a judgement). A skirmish is over before an answer could matter."""
@@ -39,7 +40,8 @@ def due_question(game: Game, fight: Turn, passed: Iterable[int]) -> Turn | None:
         return fight._replace(kind=RESERVES)
     is_early = len(days) > len(PAUSES) or (bool(days) and game.day < days[-1] + PAUSES[len(days) - 1])
     if not is_early and len(days) > 1 and seen.is_announced(serial):
-        is_early = not is_suing(game, serial, fight.seat) and not has_turned(game, serial, days[-1])
+        has_time = game.day + WEEK <= game.setting.calendar_plan["last_day"].item(0)  # or terms could change little
+        is_early = not has_time or (not is_suing(game, serial, fight.seat) and not has_turned(game, serial, days[-1]))
     if (is_early or awaits_vote(game, serial)) and not has_new_offer(game, fight, max(days, default=0)):
         return None
     return fight._replace(kind=TERMS) if len(seen.options(TERMS, serial)) > 1 else None

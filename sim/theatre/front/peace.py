@@ -1,10 +1,10 @@
 """How a war on a front ends. The peace follows the line: an invader gives back ground only if it has a reason to."""
 
 from sim.compiler import rule
-from sim.theatre.axes import fallen_places, has_lost_capital, is_engaged, main_line
+from sim.theatre.axes import fallen_places, has_lost_capital, is_engaged, main_line, worth_occupied
 from sim.theatre.entry_points import is_stranded
 from sim.theatre.front.combat import cover_against, share_at_front
-from sim.theatre.front.plans import strength_by
+from sim.theatre.front.plans import is_held_back, strength_by
 from sim.theatre.front.staff import CONFIDENT, has_halted
 from sim.theatre.front_setup import is_first_onslaught, is_gathering
 from sim.theatre.outcome import DRAW_TALKS, ended_by_others, ripe_for_talks
@@ -34,7 +34,7 @@ def is_reinforcing(world: WorldRows, theatre: int) -> bool:
         guest = world.formations[theatre, index]
         if guest.men > 0.0 and guest.guest == 1 and guest.may_assault == 1 and guest.side == words.HOLDER:
             is_landing = world.now[0].day <= guest.complete < NEVER or guest.en_route > 0.0
-            is_landing = is_landing and not is_stranded(world, theatre, guest)
+            is_landing = is_landing and not is_stranded(world, theatre, guest) and not is_held_back(guest)
             is_sent_up = guest.ordered == 0 and guest.task == words.GUARD and guest.arrives <= world.now[0].day
             if is_landing or (is_sent_up and not is_engaged(guest, world.theatre_places[theatre, guest.stood])):
                 return is_relieved(world, theatre)
@@ -109,11 +109,27 @@ def is_repulsed(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
 
 
 @rule
+def chance_of_settling(world: WorldRows, setting: SettingRows, theatre: int) -> float:
+    """Return the chance that an invader settles for the towns that it has taken, when the holder sues for peace.
+
+    It is the square of the share of the stake that it holds, so that a few border towns do not buy it off. An assumption. The
+    first days are too early for such talks, and a war for power cannot be divided.
+    """
+    contest = world.theatres[theatre]
+    if contest.offer != 1 << words.HOLDER or contest.aim != words.LAND or contest.turn < words.DAILY:
+        return 0.0
+    keeps_towns = fallen_places(world, theatre) != 0 and not cannot_hold(world, setting, theatre)
+    held = worth_occupied(world, theatre)
+    return held * held if keeps_towns and not is_border_village(world, theatre) else 0.0
+
+
+@rule
 def do_talks_succeed(world: WorldRows, setting: SettingRows, theatre: int, key: int) -> bool:
-    """Sample whether this turn's talks bring both sides to the table. An advancing invader comes only by its own offer."""
-    if is_advancing(world, theatre) and world.theatres[theatre].offer & 1 << words.CHALLENGER == 0:
-        return False
-    return float(uniform_for_key(key, DRAW_TALKS, 0)) < float(ripe_for_talks(world, setting, theatre, 1.0))
+    """Sample whether this turn's talks bring both sides to the table. An advancing invader comes only if either side offers."""
+    chance = chance_of_settling(world, setting, theatre)
+    if not is_advancing(world, theatre) or world.theatres[theatre].offer & 1 << words.CHALLENGER != 0:
+        chance = max(chance, float(ripe_for_talks(world, setting, theatre, 1.0)))
+    return float(uniform_for_key(key, DRAW_TALKS, 0)) < chance
 
 
 @rule

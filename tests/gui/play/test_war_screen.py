@@ -175,12 +175,26 @@ def test_a_loaded_war_asks_what_the_saved_one_does(invasion, tmp_path):
 
 def test_a_price_is_what_the_next_morning_lacks():
     table = Table.start("armenia-2021", "ARM", "one-brigade", 1, WINDOW_KINDS)
+    while not to_plan(table).move("plan:reserves"):
+        table.play("plan:hold")
     price, offices = to_plan(table).briefs[0].captions["plan:reserves"].price, []
     for move in ("plan:hold", "plan:reserves"):
         (other := table.clone()).play(move)
         other.schedule.pass_time(other.game.day + 1)
         offices.append(other.game.space.world.outcomes["office"][other.game.names.state("ARM")])
     assert f"Office \N{MINUS SIGN}{offices[0] - offices[1]:.0f} " in price
+
+
+def test_a_rejected_offer_of_peace_is_reported_and_may_be_repeated():
+    table, asked = Table.start("siberia-convoy", "SIB", "one-convoy", 1, WINDOW_KINDS), []
+    while not table.question.move("appeal:none"):
+        table.play(PASS)
+    table.play("appeal:none")
+    while (question := to_plan(table)) is not None:
+        move = next(filter(question.move, ("plan:offer", "plan:fall_back", "plan:hold")))
+        asked += [table.schedule.wars.plans(question.turn).point.kind, move]
+        table.play(move)
+    assert asked[asked.index("rejected") - 1] == asked[asked.index("rejected") + 1] == "plan:offer"
 
 
 def lost_war(invasion):
