@@ -34,6 +34,26 @@ def with_both_rules(stage: Stage, replay: Replay, is_by_ballot: bool, has_varian
     return stage._replace(card=card._replace(note=note), tally=tuple(tally), spots=spots)
 
 
+def is_same_war(original: Act, replayed: Act) -> bool:
+    """Return whether two acts show a war with the same end, and the same ground, forces and dead on the mornings of both."""
+    first, second = (
+        {
+            day.day: (day.outcome, day.dead, day.forces, day.places["gained"].tolist())
+            for beat in act.beats
+            for day in (beat.stage.war.days if beat.stage.war else ())
+        }
+        for act in (original, replayed)
+    )
+    return (
+        bool(first and second) and max(first) == max(second) and all(first[day] == second[day] for day in first.keys() & second)
+    )
+
+
+def with_same_war(comparison: Stage) -> Stage:
+    """Return a comparison that says why its war was not shown again."""
+    return comparison._replace(card=comparison.card._replace(title=translate("Nothing differs in the war")))
+
+
 def with_fronts(comparison: Stage, original: Act | None, replayed: Act) -> Stage:
     """Return a comparison on the map of the front, if there is one under both rules.
 

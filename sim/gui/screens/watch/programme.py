@@ -53,6 +53,8 @@ class Act(NamedTuple):
     beats: tuple[Beat, ...]
     is_by_ballot: bool = False
     follows_source: bool | None = None
+    is_repeat: bool = False
+    """Whether it is a replay whose war is left out, because nothing differs in it."""
 
 
 class Replay(NamedTuple):

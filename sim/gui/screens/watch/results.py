@@ -138,7 +138,7 @@ def difference_words(before: Episode, after: Episode | None) -> str:
     """Return what another voting rule changes in a crisis, or why it changes nothing."""
     if after is None:
         return translate("Under this rule the crisis does not break out.")
-    if before.granted != after.granted or troops_of(before) != troops_of(after):
+    if before.granted != after.granted or before.helpers != after.helpers:
         if before.outcome == after.outcome:
             return translate("The rule changes what help comes, but not the outcome.")
         if before.ending is not None and after.ending is not None:

@@ -24,7 +24,7 @@ from sim.gui.screens.scene.drawing import (
 from sim.gui.screens.scene.stage import Stage
 from sim.gui.screens.scene.war.race import draw_race
 from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, FIGHTING, OUTCOME, ROLL_CALL, Beat
-from sim.gui.screens.watch.comparisons import source_block, with_both_rules, with_fronts, with_samples
+from sim.gui.screens.watch.comparisons import is_same_war, source_block, with_both_rules, with_fronts, with_same_war, with_samples
 from sim.gui.screens.watch.programme import OPENING, Act, Programme, Replay
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_beats, draw_timeline
 from sim.gui.screens.watch.vote import with_dropped_objections
@@ -192,6 +192,17 @@ class WatchScreen:
             self.go_to(self.act, ROLL_CALL if replay.after is not None else OUTCOME)
             self.is_paused = False
 
+    def _present_act(self, palette: str) -> Act | None:
+        """Return the act once it is prepared. A replay leaves out a war that goes exactly as it did before."""
+        act = self.programme.act(self.history, self.act, palette)
+        if act is None or self.replay is None or self.replay[0].after is None:
+            return act
+        if (original := self.programme.act(*self.replay[1:], palette)) is None:
+            return None
+        if is_same_war(original, act):
+            return act._replace(beats=tuple(beat for beat in act.beats if beat.name != FIGHTING), is_repeat=True)
+        return act
+
     def _stage(self, act: Act, palette: str) -> Stage:
         """Return the present beat's stage, with the answer to a what-if or the word on how usual this history is."""
         beat = act.beats[self.beat]
@@ -200,6 +211,8 @@ class WatchScreen:
             return with_samples(stage, self.programme.samples(self.history, self.act))
         if self.replay is not None and beat.name == OUTCOME:
             comparison = with_both_rules(stage, self.replay[0], act.is_by_ballot, bool(self._variant()))
+            if act.is_repeat:
+                return with_same_war(comparison)
             return with_fronts(comparison, self.programme.act(*self.replay[1:], palette), act)
         if self.replay is not None and beat.name == ROLL_CALL and act.is_by_ballot:
             return with_dropped_objections(stage, self.replay[0].before, self.history.episodes[self.act], self.history.names)
@@ -227,7 +240,7 @@ class WatchScreen:
         if self.question == "replay":
             self._begin_replay()
         palette = ui.theme.palette_name
-        act = self.programme.act(self.history, self.act, palette)
+        act = self._present_act(palette)
         if act is not None:
             self._seek(act)
             self._stops = self.programme.stops(self.history) or self._stops
