@@ -52,8 +52,8 @@ class Tip:
     flag: str = ""
     total: tuple[str, str] | None = None
     """The label and value of a total row, drawn below a line."""
-    corner: tuple[float, float] | None = None
-    """Where its lower right corner goes, if it would hide something beside the pointer."""
+    dock: Box | None = None
+    """The room whose width and bottom it takes, if it would hide something beside the pointer."""
 
 
 Tell = Callable[[], Tip]
@@ -180,11 +180,11 @@ def tip_width(ui: Ui, tip: Tip) -> float:
 def draw_tip(ui: Ui, tips: TooltipStack, tip: OpenTooltip, depth: int) -> None:
     """Draw one tooltip. A pinned one accepts the pointer."""
     said = tips.said(ui, tip)
-    width = tip_width(ui, said)
+    width, has_hint = said.dock.w if said.dock else tip_width(ui, said), tip.pinned or said.dock is None
     screen = ui.screen.inset(4)
-    box = Box(tip.x, tip.y, width, tip_height(ui, said, width))
-    if said.corner is not None:
-        box = box._replace(x=said.corner[0] - box.w, y=said.corner[1] - box.h)
+    box = Box(tip.x, tip.y, width, tip_height(ui, said, width) - (0.0 if has_hint else ROW))
+    if said.dock is not None:
+        box = box._replace(x=said.dock.x, y=said.dock.bottom - box.h)
     elif box.bottom > screen.bottom:
         box = box._replace(y=min(tip.y - 24, tip.top - 6) - box.h)
     box = box.within(screen)
@@ -195,7 +195,8 @@ def draw_tip(ui: Ui, tips: TooltipStack, tip: OpenTooltip, depth: int) -> None:
     x, right, y = box.x + 12, box.right - 12, box.y + 9
     left = x + ui.flag(said.flag, x, y + 4, TEXT) + 7 if said.flag else x
     badge = ui.text(right, y + 3, said.badge, TEXT, c.third, align="right") if said.badge else 0.0
-    ui.text(left, y, said.title, 16, c.text, "bold", most=right - left - badge - 8)
+    most = right - left - badge - 8
+    ui.text(left, y, said.title, ui.fitting(said.title, 16, most, "bold", TEXT), c.text, "bold", most=most)
     y += 29
     for place, row in enumerate(said.rows):
         tip_row(ui, tips, row, Box(x, y, right - x, ROW), f"tip.{depth}.{place}", tip.pinned)
@@ -207,6 +208,8 @@ def draw_tip(ui: Ui, tips: TooltipStack, tip: OpenTooltip, depth: int) -> None:
         y += ROW + 6
     if said.note:
         y += ui.paragraph(Box(x, y + 3, right - x, 400), said.note, TEXT, c.second) + 6
+    if not has_hint:
+        return
     ui.line(x, box.bottom - 25, right, box.bottom - 25)
     pinned = ui.translate(PIN_WORDS[bool(tip.pinned), any(row.tip for row in said.rows)])
     wide = ui.text(x, box.bottom - 23, ui.hint("pin"), TEXT, c.second, "bold")

@@ -14,9 +14,12 @@ from sim.game.session import Game
 from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
 from sim.game.turns.table import Table
 from sim.game.watch.history import History
+from sim.game.watch.what_if import under_rule
 from sim.gui.kit.shapes import flag
 from sim.gui.screens.flow.watching import WatchExits
+from sim.gui.screens.scene.drawing import EDGE, TALLY
 from sim.gui.screens.scene.war.panels import ally_rows
+from sim.gui.screens.scene.war.race import milestones_of
 from sim.gui.screens.watch.beats import FIGHTING, OUTCOME
 from sim.gui.screens.watch.programme import beats_of
 from sim.gui.screens.watch.screen import WatchScreen
@@ -104,13 +107,53 @@ def test_an_ally_that_waits_for_its_formation_is_drawn_where_it_has_landed(windo
     assert stage.has("Here, in reserve") and stage.ui.place_of(f"war.unit.{today.waiting[0].row}")
 
 
-def test_the_tooltip_of_an_answer_leaves_its_map_in_view(window):
+def test_the_tooltip_of_an_answer_leaves_the_report_and_its_map_in_view(window):
     stage, screen = window()
     for tile in to_the_kind(stage, screen, PLAN).pages[0].tiles:
-        stage.hover(f"play.answer.{tile.id}", "to pin")
-        right = min(note.box.right for note in stage.ui.notes if note.text == tile.caption.figures[0][1])
-        kept = ("war.will.0", *(f"war.town.{town}" for town in screen.round.prompt.plans.fight.towns))
-        assert all(stage.ui.place_of(id).x > right for id in kept)
+        stage.hover(f"play.answer.{tile.id}", label := tile.caption.figures[-1][0])
+        row = next(note.box for note in stage.ui.notes if note.text == label)
+        assert row.x > stage.ui.screen.w - EDGE - TALLY and row.y > stage.ui.place_of("war.will.1").bottom
+
+
+@pytest.mark.parametrize(
+    ("scenario", "seat", "bookmark", "seed"), [("", "RUS", ADDED_CRISIS, 58), ("armenia-2021", "ARM", "one-brigade", 4)]
+)
+def test_each_preview_is_readable_and_its_days_are_to_one_scale(invasion, monkeypatch, scenario, seat, bookmark, seed):
+    skip_background_work(monkeypatch)
+    stage, screen = seated(Game.start(scenario or invasion, seed, {seat: "person"}, bookmark=bookmark))
+    for prompt in prompts(stage, screen):
+        page, scales = prompt.pages[0], []
+        for tile in page.tiles if prompt.plans else ():
+            stage.point(*stage.ui.place_of(f"play.answer.{tile.id}").centre, seconds=0.01)
+            assert_readable(stage)
+            war = page.previews[tile.id].war
+            days = [one.day for one in milestones_of(war, war.days[-1]) if one.day - one.is_expected <= war.last_day]
+            xs = [stage.ui.place_of(f"war.race.{index}").centre[0] for index in range(len(days))]
+            scales += [(x - xs[0]) / (day - days[0]) for day, x in zip(days, xs, strict=True) if day > days[0]]
+            stage.point(1, 1)
+        assert scales == pytest.approx(scales[:1] * len(scales))
+        screen.answer(page.tiles[0].id)
+    stage.app.close()
+
+
+def test_a_replay_skips_a_war_in_which_nothing_differs(invasion):
+    histories = (History(Setup(invasion, seed)) for seed in range(1, 30))
+    wars = (
+        (history, act, one) for history in histories for act, one in enumerate(history.episodes) if one.serial in history.added
+    )
+    history, act = next(
+        (history, act) for history, act, one in wars if one.helpers == under_rule(history, one, is_ballot=True)[1].helpers
+    )
+    stage = Stage(lambda app: WatchScreen(app, history, WatchExits(app)), (1280, 720), reduced_motion=True)
+    stage.app.top.go_to(act, OUTCOME)
+    stage.step()
+    stage.key("r")
+    stage.step()
+    stage.key("right")
+    stage.step()
+    assert stage.has("Nothing differs in the war")
+    assert_readable(stage)
+    stage.app.close()
 
 
 def test_the_dispatches_are_those_of_the_log_and_the_line_of_days_keeps_them(window):
@@ -123,7 +166,7 @@ def test_the_dispatches_are_those_of_the_log_and_the_line_of_days_keeps_them(win
             assert [one.day for one in wars[-1].dispatches if one.title.endswith("falls")] == falls
             assert [one.day for one in war.milestones if one.label.endswith("falls")] == falls
             assert war.last_day == wars[-1].last_day
-            starts.add(stage.ui.place_of("war.race.0"))
+            starts.add(stage.ui.place_of("war.race.0").centre[0])
         screen.answer(prompt.pages[0].tiles[0].id)
     assert falls and len(starts) == 1
     for war, day in ((one, morning) for one in wars for morning in one.days):

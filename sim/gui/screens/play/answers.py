@@ -11,13 +11,14 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import explain
+from sim.gui.screens.scene.drawing import EDGE, TALLY
 from sim.gui.screens.scene.text import LEAST_TEXT, draw_text, line_step, size_within, text_height
 
 PREFIX = "play.answer."
 MARGIN, INDENT, GAP, WIDEST = 14.0, 32.0, 12.0, 520.0
 MOST_EFFECTS = 3
-TIP_ABOVE = 86.0
-"""How far above the answers of a war their tooltips end. They keep to the left edge, clear of the map and the panels."""
+TIP_ABOVE = 40.0
+"""How far above the answers of a war their tooltips end. They keep to the right column, clear of the report and the map."""
 MOST_WORDS, MOST_EFFECT_WORDS = 156, 48
 """The words that a screen has room for beside those of a preview, and those for effects. The tooltips have the rest."""
 
@@ -55,6 +56,7 @@ def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str],
     wide, pressed = min(row.w, WIDEST * len(tiles)), ""
     boxes = row._replace(x=row.centre[0] - wide / 2, w=wide).columns(len(tiles), GAP) if tiles else ()
     captions = [tile.caption for tile in tiles]
+    dock = Box(row.right - TALLY - 4.0, 0.0, TALLY + EDGE, row.y - TIP_ABOVE) if used is None else None
     if used is not None:
         used += sum(count_words(f"{caption.title} {caption.price}") for caption in captions)
         captions = _within(captions, min(MOST_EFFECT_WORDS, MOST_WORDS - used))
@@ -64,7 +66,7 @@ def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str],
         ui.box(box, mix_colours(c.panel, c.gold, 0.12) if hit.hovered else c.panel, 10, c.gold if hit.hovered else c.edge, 1.4)
         _draw_caption(ui, captions[index], box.inset(MARGIN, 9.0), flag_of, is_tight=used is None)
         ui.focus_ring(id, box, 10)
-        explain(ui, id, box, partial(_tip_of, tile, index + 1, (0.0, row.y - TIP_ABOVE) if used is None else None))
+        explain(ui, id, box, partial(_tip_of, tile, index + 1, dock))
         if hit.clicked or ui.take(str(index + 1)) or (tile.id == PASS and ui.take("0")):
             pressed = tile.id
             ui.sounds.append("press")
@@ -83,13 +85,13 @@ def _within(captions: Sequence[Caption], words: int) -> list[Caption]:
     return [caption._replace(effects=caption.effects[:count]) for caption, count in zip(captions, kept, strict=True)]
 
 
-def _tip_of(tile: Tile, key: int, corner: tuple[float, float] | None) -> Tip:
-    """Return an answer's figures, with the effects for which its tile may have had no room. In a war, it has a `corner`."""
+def _tip_of(tile: Tile, key: int, dock: Box | None) -> Tip:
+    """Return an answer's figures, with the effects for which its tile may have had no room. In a war, it has a `dock`."""
     caption = tile.caption
     if not caption.figures:
-        return Tip(caption.title, str(key), note=f"{caption.note}\n{tile.details}".strip(), corner=corner)
-    note = " ".join((*(f"{effect.text}." for effect in caption.effects[1:] if corner is None), caption.note))
-    return Tip(caption.title, str(key), rows=[TipRow(*row) for row in caption.figures], note=note.strip(), corner=corner)
+        return Tip(caption.title, str(key), note=f"{caption.note}\n{tile.details}".strip(), dock=dock)
+    note = " ".join((*(f"{effect.text}." for effect in caption.effects[1:] if dock is None), caption.note))
+    return Tip(caption.title, str(key), rows=[TipRow(*row) for row in caption.figures], note=note.strip(), dock=dock)
 
 
 def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], str], is_tight: bool) -> None:

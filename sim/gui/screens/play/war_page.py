@@ -8,7 +8,7 @@ from sim.game.briefs.war_plans import FAR_OFF, PlanWords
 from sim.gui.i18n import translate
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Card, Stage
-from sim.gui.screens.scene.war.panels import tone_of
+from sim.gui.screens.scene.war.panels import IN_STRENGTH, tone_of
 from sim.gui.screens.scene.war.race import capture_milestones
 from sim.gui.screens.scene.war_records import Advance, March, Milestone, War
 from sim.gui.screens.scene.war_stage import war_stage
@@ -23,7 +23,8 @@ def turning_point_stage(chamber: Chamber, plans: WarPlans, card: Card, palette: 
     assert stage.war is not None
     units = {row: PlanWords(plans).unit_name(row) for row in sorted({plan.unit for plan in plans.unit_moves})}
     war = stage.war._replace(units=units, last_day=min(stage.war.last_day, plans.game.last_day))
-    return stage._replace(war=war._replace(milestones=(*_milestones(war, plans, plans.standing),)))
+    days = (one.day for plan in (plans.standing, *plans.plans) for one in _milestones(war, plans, plan))
+    return stage._replace(war=war._replace(milestones=(*_milestones(war, plans, plans.standing),), horizon=max(days, default=0)))
 
 
 def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[str, Stage]:
@@ -36,7 +37,7 @@ def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[
         for row, goal, task in plans.marches(plan) if plan.kind not in ("offer", "accept") else ():
             is_to_line = fight.is_front and task != words.REST and fight.places["status"][goal] != words.HELD
             marches.append(March(row, goal, is_to_line, _days_of_march(plans, row, goal, task) if fight.is_front else 0))
-        advances = (Advance(outlook.deepest, "text", translate("How far the attack would get")),)
+        advances = (Advance(outlook.deepest, tone_of(war, words.CHALLENGER), translate("Expected advance")),)
         shown = war._replace(marches=tuple(marches), advances=advances, milestones=(*_milestones(war, plans, plan),))
         previews[plan.id] = stage._replace(war=shown)
     return previews
@@ -59,9 +60,12 @@ def _milestones(war: War, plans: WarPlans, plan: Plan) -> Iterator[Milestone]:
     falling = [town for town in war.geography.towns if town.index not in today.lost and outlook.falls_in[town.index] < FAR_OFF]
     falling = [town for town in falling if outlook.falls[town.index] >= 0.5]  # within the days that the answers speak of
     falling.sort(key=lambda town: outlook.falls_in[town.index])
-    for town in dict.fromkeys((*falling[:1], *falling[-1:])):
+    reported = [town for town in falling if town.index == plans.line]  # the one that the staff speaks of
+    for town in [*dict.fromkeys((*reported, *falling[-1:], *falling[:1]))][:2]:
         label = translate("{place} falls?", place=town.name)
-        yield Milestone(today.day + outlook.falls_in[town.index], label, "swords", tone_of(war, words.CHALLENGER), True)
+        yield Milestone(today.day + 1 + outlook.falls_in[town.index], label, "swords", tone_of(war, words.CHALLENGER), True)
     if today.help and 0 < outlook.relieved_in < NEVER:
         label = translate("{force} in strength", force=war.relief)
-        yield Milestone(today.day + outlook.relieved_in, label, "shield", tone_of(war, words.HOLDER), True)
+        yield Milestone(
+            today.day + 1 + outlook.relieved_in, label, "shield", tone_of(war, words.HOLDER), True, translate(IN_STRENGTH)
+        )

@@ -12,8 +12,9 @@ from sim.gui.screens.scene.backdrop import Backdrop
 from sim.gui.screens.scene.panels import draw_card, draw_tally
 from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.scene.table import BUST, CURVE, MOST_SEATS, Table
+from sim.gui.screens.scene.war.marks import draw_legend
 from sim.gui.screens.scene.war.news import toll_words
-from sim.gui.screens.scene.war.panels import draw_legend, draw_panels
+from sim.gui.screens.scene.war.panels import draw_panels
 
 HEADER, EDGE, CARD, TALLY, SEATS = 56.0, 24.0, 372.0, 262.0, 142.0
 """The header's height, the margin, the widths of card and tally, and the height of the members' names, stances and reasons."""
@@ -131,7 +132,7 @@ class CouncilScene:
                 toll = toll_words(war.days[index])
                 shown = stage.card_before._replace(text=war.captions[index], note=toll, note_icon="heart-pulse")
             draw_card(ui, shown, card)
-            draw_legend(ui, () if is_passing else war.lines, EDGE, table.y - 6.0)
+            draw_legend(ui, war, war.days[index], () if is_passing else war.lines, EDGE, table.y - 6.0)
             if stage.tally and not is_passing:
                 draw_tally(ui, stage.tally, (), tally)
             else:

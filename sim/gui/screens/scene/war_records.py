@@ -65,13 +65,14 @@ class March(NamedTuple):
 
 
 class Milestone(NamedTuple):
-    """A day of the race. One that is only expected says so in its tooltip."""
+    """A day of the race. One that is only expected has the morning by which it will have happened."""
 
     day: int
     label: str
     icon: str
     tone: str
     is_expected: bool = False
+    note: str = ""
 
 
 class Party(NamedTuple):
@@ -96,6 +97,7 @@ class War(NamedTuple):
         pace: For each of the `days`, the seconds for which it stays.
         last_day: The day on which the game ends, or scores the fight.
         is_cut_short: Whether the game ends with these days, although the fight does not.
+        horizon: A day that the line of days must reach, so that all answers to a question share its scale.
         units: The names of the forces that can be pressed, by row.
         selected: The row of the one that waits for a town, or -1.
     """
@@ -118,6 +120,7 @@ class War(NamedTuple):
     pace: tuple[float, ...] = (1.0,)
     last_day: int = NEVER
     is_cut_short: bool = False
+    horizon: int = 0
 
     @property
     def is_closing(self) -> bool:

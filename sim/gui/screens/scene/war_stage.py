@@ -24,7 +24,7 @@ from sim.vocab import theatre as words
 from sim.world.calendars import is_announced
 from sim.world.crises.occupation import country_of
 
-NARROWEST_KM = 90.0
+NARROWEST_KM = 60.0
 """On a larger scale the atlas's borders would look coarse."""
 
 

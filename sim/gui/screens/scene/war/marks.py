@@ -216,13 +216,44 @@ class WarMarks:
 
     def _draw_relief(self, ui: Ui, war: War, day: FightDay, at: np.ndarray) -> None:
         first, tone = next(one for one in day.help if one.arrives == day.lands), getattr(ui.colours, tone_of(war, words.HOLDER))
-        text = translate_plural(
-            "{force} arrives in {n} day", "{force} arrives in {n} days", day.lands - day.day, force=war.relief
-        )
+        text = translate("{force} approaching", force=war.relief)
         box = self._room.beside("relief", at, (ui.text_width(text, 16, "bold") + 46.0, TAG), 4.0, np.zeros(2))
         ui.box(box, ui.colours.panel, 6, tone, 1.4)
         ui.icon(ROUTE_ICONS[first.route], box.x + 18.0, box.centre[1], 17, tone, centre=True)
         ui.text(box.x + 35.0, box.centre[1] - ui.line_height(16) / 2, text, 16, ui.colours.text, "bold")
+
+
+def draw_legend(ui: Ui, war: War, day: FightDay, advances: Sequence[Advance], x: float, bottom: float) -> None:
+    """Name the map's symbols in a row above `bottom`, and the other front lines above that."""
+    c, left = ui.colours, x
+    if day.is_front and day.places["gained"].any():
+        box, tone = _draw_key(ui, translate("Occupied"), left, bottom), getattr(c, tone_of(war, words.CHALLENGER))
+        ui.box(Box(left + 10.0, box.y + 6.0, 24.0, 14.0), (*tone[:3], 110), 3, tone, 1.5)
+        for stripe in (11.0, 17.0, 23.0):
+            ui.lines([(left + stripe, box.y + 19.0), (left + stripe + 10.0, box.y + 7.0)], tone, 1.5)
+        left = box.right + 4.0
+    if not day.is_front and words.CONTESTED in map(day.status_of, day.towns):
+        box = _draw_key(ui, translate(STATUSES[words.CONTESTED]), left, bottom)
+        ui.icon("swords", left + 22.0, box.centre[1], 16, c.bad, centre=True)
+        left = box.right + 4.0
+    if not day.is_front and not (group := war.sides[words.CHALLENGER]).flag:
+        box = _draw_key(ui, group.name, left, bottom)
+        draw_banner(ui, "", left + 10.0, box.centre[1], getattr(c, tone_of(war, words.CHALLENGER)))
+    if any(map(day.is_fortified, day.towns)):
+        box = _draw_key(ui, translate("Fortified"), left, bottom)
+        middle, left = (left + 22.0, box.centre[1]), box.right
+        ui.polygon([*map(_xy, 0.55 * BATTLEMENTS + middle)], c.text)
+        ui.circle(*middle, 7.5, NIGHT)
+    for line, advance in enumerate(reversed([one for one in advances if any(one.gained)]), left > x):
+        y = _draw_key(ui, advance.label, x, bottom - 30.0 * line).centre[1]
+        for dash in (10.0, 19.0, 28.0):
+            ui.line(x + dash, y, x + dash + 6.0, y, getattr(c, advance.tone), 2.5)
+
+
+def _draw_key(ui: Ui, label: str, x: float, bottom: float) -> Box:
+    ui.box(box := Box(x, bottom - 30.0, ui.text_width(label, 15) + 52.0, 26.0), ui.colours.panel, 6)
+    ui.text(x + 42.0, box.y + 3.0, label, 15, ui.colours.text)
+    return box
 
 
 def _xy(point: np.ndarray) -> tuple[float, float]:

@@ -1,6 +1,6 @@
-"""The panels beside a fight: who is coming, both sides' will and strength, and the legend of other front lines."""
+"""The panels beside a fight: who is coming, and both sides' will and strength."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from sim.charter.contributions import ANSWER_NO
 from sim.game.battles.balance import Balance
@@ -15,7 +15,7 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.kit.widgets import bar, explain
 from sim.gui.number_format import format_number
 from sim.gui.screens.scene.text import draw_text, text_height
-from sim.gui.screens.scene.war_records import Advance, War
+from sim.gui.screens.scene.war_records import War
 from sim.theatre.front.combat import BROKEN
 from sim.theatre.prospects import SPENT
 from sim.utils.messages import translatable
@@ -32,6 +32,7 @@ NOBODY = translatable({
     "unasked": "Nobody has been asked for troops.", "open": "The council has yet to vote.",
     "refused": "The council sends no troops.", "granted": "Troops are voted, but none have set out.",
 })  # fmt: skip
+IN_STRENGTH = translatable("The allies are there in strength once half of their troops stand at their posts.")
 CAUSES = translatable({"moved_by_ground": "Ground won and lost", "moved_by_losses": "Losses", "moved_by_allies": "Allies"})
 FACTORS = translatable({
     "numbers": "Numbers", "skill": "Training and rest", "will": "Will to fight", "terrain": "Terrain",
@@ -69,14 +70,16 @@ def help_words(war: War, day: FightDay, help: Help) -> tuple[str, str]:
             return translate("Too late"), "second"
         text = translate("From {day}", day=format_day(help.arrives, year=False))
     elif rounded(help.there) < rounded(help.troops):
-        is_dated = day.day < help.complete < NEVER and not help.caveat and day.outcome == words.RUNNING
-        text = translate("All here by {day}", day=format_day(help.complete, year=False)) if is_dated else translate("Arriving")
+        is_counted = help.there >= 1.0 and not help.caveat
+        text = translate("{n} in country so far", n=format_number(rounded(help.there))) if is_counted else translate("Arriving")
     elif (following := sum(one.following for one in _forces_of(day, help))) >= 0.02 * help.troops:
         return translate("{n} still marching up", n=format_number(rounded(following))), "good"
     elif day.is_front and help.caveat == GUARD_ONLY:
         return translate("Defence, fire support"), "gold"
     else:
-        text = translate("Here")
+        text = translate(
+            "Fighting" if day.outcome == words.RUNNING and any(one.is_engaged for one in _forces_of(day, help)) else "In country"
+        )
     return (f"{text}, {translate(CAVEATS[help.caveat])}", "gold") if help.caveat else (text, "good")
 
 
@@ -125,10 +128,20 @@ def _draw_help(ui: Ui, war: War, day: FightDay, room: Box) -> float:
         y += ROW
     draw_text(ui, Box(x, y, wide, room.h), note, 14.0, c.second)
     if rows and day.is_front:
-        guards = translate("Troops that only guard, such as those of a base, defend the line and support attacks by fire.")
         ui.hit("war.allies", box, focusable=False)
-        explain(ui, "war.allies", box, lambda: Tip(translate("Allies"), note=f"{meaning}\n{guards}".strip()))
+        explain(ui, "war.allies", box, lambda: _allies_tip(war, day, meaning))
     return box.bottom
+
+
+def _allies_tip(war: War, day: FightDay, meaning: str) -> Tip:
+    rows = [
+        TipRow(war.states[one.state].name, translate("All in country by {day}", day=format_day(one.complete, year=False)))
+        for one in day.help
+        if day.day < one.complete < NEVER and day.outcome == words.RUNNING
+    ]
+    dates = translate("The dates are for reaching the country. The march to the front follows.")
+    guards = translate("Troops that only guard, such as those of a base, defend the line and support attacks by fire.")
+    return Tip(translate("Allies"), rows=rows, note=f"{meaning}\n{dates} {translate(IN_STRENGTH)}\n{guards}".strip())
 
 
 def _draw_will(ui: Ui, war: War, day: FightDay, box: Box) -> None:
@@ -136,10 +149,9 @@ def _draw_will(ui: Ui, war: War, day: FightDay, box: Box) -> None:
     ui.text(x, box.y + 8.0, translate("Will to fight"), 15, c.second)
     for line, side in enumerate((war.side, 1 - war.side)):
         record, tone, y = day.sides[side], getattr(c, tone_of(war, side)), box.y + 41.0 + 23.0 * line
-        level, value = Box(x + 36.0, y - 4.5, box.w - 2 * MARGIN - 68.0, 9.0), f"{100.0 * record['will']:.0f}"
+        level, value = Box(x + 36.0, y - 4.5, box.w - 2 * MARGIN - 36.0, 9.0), f"{100.0 * record['will']:.0f}"
         draw_banner(ui, war.sides[side].flag, x, y, tone)
         bar(ui, level, float(record["will"]), tone)
-        ui.text(box.right - MARGIN, y - 10.0, value, 15, c.bad if record["will"] < SPENT else c.text, "bold", "right")
         if side == words.CHALLENGER or not day.is_front:
             ui.line(level.x + SPENT * level.w, y - 8.0, level.x + SPENT * level.w, y + 8.0, c.text)
         rows = [TipRow(translate(label), f"{round(100.0 * record[field]):+d}") for field, label in CAUSES.items()]
@@ -166,7 +178,9 @@ def _draw_balance(ui: Ui, war: War, balance: Balance, box: Box) -> None:
     )
     ui.text(box.x, box.y, title if ui.text_width(title, 15) <= box.w else translate("Strength in the main battle"), 15, c.second)
     own, other = map(balance.strength, sides)
-    ui.fill(level := box._replace(y=box.y + 25.0, h=11.0), c.danger)
+    ui.fill(level := Box(box.x + 36.0, box.y + 25.0, box.w - 72.0, 11.0), c.danger)
+    for side, x in zip(sides, (box.x, box.right - 24.0), strict=True):
+        draw_banner(ui, war.sides[side].flag, x, level.centre[1], getattr(c, tone_of(war, side)))
     ui.fill(level._replace(w=level.w * own / (own + other)), c.good)
     ui.line(level.centre[0], level.y - 3.0, level.centre[0], level.bottom + 3.0, c.text)
     x, tone, align = (box.x, c.good, "left") if own > other else (box.right, c.danger, "right")
@@ -183,13 +197,3 @@ def _draw_balance(ui: Ui, war: War, balance: Balance, box: Box) -> None:
 
     ui.hit("war.balance", box, focusable=False, state=f"{title}: {percent(round(own / (own + other), 2))}")
     explain(ui, "war.balance", box, tip)
-
-
-def draw_legend(ui: Ui, advances: Sequence[Advance], x: float, bottom: float) -> None:
-    """Name the other front lines, from `bottom` up."""
-    for line, advance in enumerate(reversed([one for one in advances if any(one.gained)]), 1):
-        box = Box(x, bottom - 30.0 * line, ui.text_width(advance.label, 15) + 52.0, 26.0)
-        ui.box(box, ui.colours.panel, 6)
-        for left in (10.0, 19.0, 28.0):
-            ui.line(box.x + left, box.centre[1], box.x + left + 6.0, box.centre[1], getattr(ui.colours, advance.tone), 2.5)
-        ui.text(box.x + 42.0, box.y + 3.0, advance.label, 15, ui.colours.text)

@@ -1,7 +1,6 @@
 """The race between an attacker and the relief, as a line of days."""
 
 from collections.abc import Iterable, Iterator
-from itertools import accumulate
 
 import numpy as np
 
@@ -17,13 +16,16 @@ from sim.gui.screens.scene.war_records import Milestone, War
 from sim.report.names import sentence_case
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
+from sim.vocab.calendar import NEVER, WEEK
 
-NODE, GAP, CLOCK = 9.0, 10.0, 176.0
+NODE, GAP, CLOCK = 9.0, 10.0, 140.0
 """The radius of a milestone, the room between two labels, and the width of the count of days."""
-MOST_LABELS = 5
-HALFWAY, FAR_OFF = 14.0, 366
-"""The day in the middle of a line without an end, and the days beyond which a game's end is not shown."""
+LANE, TODAY = 18.0, 32.0
+"""How far the milestones stand above and below the line, and the room at its ends for the mark of today."""
+MOST_LABELS = 3
+"""The labels beyond which a question names no past milestone but the outbreak."""
+AHEAD, FAR_OFF = 3, 366
+"""The least days that the line shows after today, and the days beyond which a game's end is not shown."""
 
 
 def captures_in(events: Iterable[np.record], serial: int) -> list[np.record]:
@@ -61,55 +63,66 @@ def milestones_of(war: War, day: FightDay) -> Iterator[Milestone]:
     yield from (one for one in war.milestones if one.is_expected or one.day < day.day)
 
 
-def share_of_line(days: float, span: int) -> float:
-    """Return where a day of a fight lies on a line of `span` days. The first days get the most room, and no day ever moves."""
-    days = min(max(0.0, days), span)
-    return days / (days + HALFWAY) * (span + HALFWAY) / span
-
-
 def draw_race(ui: Ui, war: War, progress: float, box: Box) -> None:
-    """Draw the milestones on a line that is gold up to today. Where labels lack room, the later ones get it."""
+    """Draw the days to scale, from the outbreak to the last milestone: the attack above the line, and the defence below it."""
     c, (day, following, share) = ui.colours, war.moment(progress)
-    opened, y, left, right = int(day.theatre["opened"]), box.centre[1] - 1.0, box.x + 2 * NODE, box.right - CLOCK - GAP
-    span, stops = max(1, war.last_day - opened), sorted(milestones_of(war, day), key=lambda one: (one.day, one.is_expected))
-    stops = [one for one in stops if one.day <= war.last_day]
-    days = (day.day + share * (following.day - day.day), *(one.day for one in stops))
-    now, *xs = (left + (right - left) * share_of_line(one - opened, span) for one in days)
-    xs = [*accumulate(xs, lambda last, x: min(right, max(x, last + NODE)))]
+    opened, today, room = int(day.theatre["opened"]), day.day + share * (following.day - day.day), box._replace(w=box.w - CLOCK)
+    stops = [one for one in milestones_of(war, day) if one.day - one.is_expected <= war.last_day]
+    end = max(today, min(war.last_day + 1, max(opened + WEEK, today + AHEAD, war.horizon, *(one.day for one in stops))))
+    y, left, right = box.centre[1], room.x + NODE, room.right - TODAY
+    step = (right - left) / max(1.0, end - opened)
+    now = left + step * (today - opened)
     ui.line(left, y, right, y, c.edge, 2.0)
+    for x in np.arange(left, right + 1.0, step).tolist() if step >= GAP / 2 else ():
+        ui.line(x, y - 3.0, x, y + 4.0, c.gold if x <= now else c.third)
     ui.line(left, y, now, y, c.gold, 3.0)
-    if span < FAR_OFF:
-        ui.line(right, y - NODE, right, y + NODE, c.text, 2.0)
-    ui.circle(now, y, 6.0, c.gold)
-    labels: list[Box] = []
-    for index, (stop, x) in reversed([*enumerate(zip(stops, xs, strict=True))]):
-        tone, node, wide = getattr(c, stop.tone), Box(x - NODE, y - NODE, 2 * NODE, 2 * NODE), ui.text_width(stop.label, 14) + GAP
-        ui.circle(x, y, NODE, c.bar)
-        ui.circle(x, y, NODE, c.gold if stop.day == day.day else tone, 1.5)
-        ui.icon(stop.icon, x, y, 11, tone, centre=True)
-        is_named = len(stops if stop.tone == "second" else labels) < MOST_LABELS  # towns and arrivals come first
-        rows = (y + NODE, box.y)[:: -1 if index % 2 else 1]
-        places = (Box(start, top, wide, 18.0) for start in (x - wide / 2, x + NODE - wide) for top in rows if is_named)
-        places = (one.within(box._replace(x=box.x - GAP, w=box.w - CLOCK + GAP)) for one in places)
-        if label := next((one for one in places if all(one.y != old.y or one.right <= old.x for old in labels)), None):
-            labels.append(label)
-            ui.text(label.centre[0], label.y, stop.label, 14, tone, align="middle")
-        tip = Tip(stop.label, format_day(stop.day), note=translate("The staff's estimate.") if stop.is_expected else "")
+    _draw_milestones(ui, war, day, [(one, left + step * (one.day - opened)) for one in stops], room)
+    text = translate("Today")
+    wide = ui.text_width(text, 14, "bold") + GAP
+    ui.box(mark := Box(now - wide / 2, y - NODE, wide, 2 * NODE), c.gold, 9)
+    ui.middle_text(mark, text, 14, c.dark, "bold")
+    _draw_clock(ui, war, day, box._replace(x=room.right, w=CLOCK), war.last_day - opened < FAR_OFF)
+
+
+def _draw_milestones(ui: Ui, war: War, day: FightDay, stops: list[tuple[Milestone, float]], room: Box) -> None:
+    """Draw milestones at their x, what is still to come first. One without room for its label is a dot on the line."""
+    y, taken = room.centre[1], list[Box]()
+    ranks = [(not one.is_expected, one.day < day.day, index > 0, one.tone == "second") for index, (one, _) in enumerate(stops)]
+    lanes = [
+        y - LANE if not index or one.tone == tone_of(war, words.CHALLENGER) else y + LANE for index, (one, _) in enumerate(stops)
+    ]
+    for index in sorted(range(len(stops)), key=ranks.__getitem__):
+        (stop, x), lane = stops[index], lanes[index]
+        tone, weight = getattr(ui.colours, stop.tone), "bold" if stop.day >= day.day else "regular"
+        wide, node = ui.text_width(stop.label, 14, weight) + 2 * NODE + GAP, Box(x - 4.0, y - 4.0, 8.0, 8.0)
+        is_named = not index or stop.day > day.day or len(war.days) > 1 or len(taken) < MOST_LABELS
+        places = [Box(start, lane - NODE, wide, 2 * NODE) for start in (x - NODE, x + NODE - wide) if is_named]
+        places = [one for one in places if room.x - 1.0 <= one.x and one.right <= room.right + CLOCK]
+        places = [one for one in places if not any(one.y == old.y and one.common(old).w for old in taken)]
+        others = [at for (_, at), level in zip(stops, lanes, strict=True) if level == lane]
+        ui.circle(x, y, 3.5, tone)
+        if places:
+            taken.append(label := min(places, key=lambda one: sum(one.x - NODE < at < one.right + NODE for at in others)))
+            node, is_right = label._replace(x=x - NODE, w=2 * NODE), label.centre[0] > x
+            ui.line(x, y, x, lane, tone, 2.0)
+            ui.circle(x, lane, NODE, tone)
+            ui.icon(stop.icon, x, lane, 12, ui.colours.dark, centre=True)
+            ui.text(node.right + 4.0 if is_right else label.x + GAP - 4.0, label.y, stop.label, 14, tone, weight)
+        tip = Tip(stop.label, format_day(stop.day))
+        if stop.is_expected:
+            note = translate("The staff's estimate.")
+            tip = Tip(stop.label, translate("By {day}", day=tip.badge), note=f"{note} {stop.note}".strip())
         ui.hit(id := f"war.race.{index}", node, focusable=False, state=f"{stop.label}: {tip.badge}")
         explain(ui, id, node, lambda tip=tip: tip)
-    _draw_clock(ui, war, day, box.right - CLOCK + GAP / 2, span < FAR_OFF)
 
 
-def _draw_clock(ui: Ui, war: War, day: FightDay, x: float, has_end: bool) -> None:
-    now, left = translate("Today, day {n}", n=day.day - int(day.theatre["opened"]) + 1), war.last_day - day.day
+def _draw_clock(ui: Ui, war: War, day: FightDay, box: Box, has_end: bool) -> None:
+    text, left = translate("Day {n}", n=day.day - int(day.theatre["opened"]) + 1), war.last_day - day.day
     if day.outcome != words.RUNNING:
-        now, has_end = translate("It is over"), False
+        text = translate("It is over")
     elif has_end:
-        now = (
-            translate_plural("{n} day left", "{n} days left", left)
-            if left > 0
-            else translate("Time is up" if left else "Last day")
-        )
-    ui.text(x, 7.0 if has_end else 16.0, now, 16, ui.colours.gold, "bold")
-    if has_end:
-        ui.text(x, 30.0, translate("Last day: {day}", day=format_day(war.last_day, year=False)), 14, ui.colours.second)
+        text = translate("Time is up" if left else "Last day")
+        text = translate_plural("{n} day left", "{n} days left", left) if left > 0 else text
+        ui.hit("war.clock", box, focusable=False)
+        explain(ui, "war.clock", box, lambda: Tip(translate("Last day: {day}", day=format_day(war.last_day, year=False))))
+    ui.middle_text(box, text, 15, ui.colours.text, "bold")

@@ -96,7 +96,8 @@ def _inks(colour: Colour, is_filled: bool, density: float) -> np.ndarray:
     """Return the premultiplied pixel for each level of distance from the line: between the stripes, and then on them."""
     depth = (np.arange(256) - 128) / LEVELS_A_PIXEL
     line = np.clip((2.0 if is_filled else 1.2) * density + 0.5 - np.abs(depth), 0.0, 1.0)
-    alphas = [np.maximum(line, fill * (depth > 0.0)) for fill in (0.36, 0.6)] if is_filled else [line, 0.25 * line]
+    layers = ((1.0, 0.36), (1.0, 0.6)) if is_filled else ((1.0, 0.12), (0.25, 0.12))
+    alphas = [np.maximum(ink * line, fill * (depth > 0.0)) for ink, fill in layers]
     return (np.concatenate(alphas)[:, None] * (*colour[::-1], 255)).astype(np.uint8).view(np.uint32).ravel()
 
 
