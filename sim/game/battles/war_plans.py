@@ -77,7 +77,7 @@ class WarPlans:
         """Whether to ask. Once a plan for a front is chosen, news ask again only if a change of plan could win something."""
         if len(self.plans) < 2 or not self.fight.is_front or self._has_posted_unit() or self._is_in_rear():
             return len(self.plans) > 1
-        always = ("opening", "answer", "lull") if self.battle.is_party else ("landed", "fell")
+        always = ("opening", "answer", "lull", "rejected") if self.battle.is_party else ("landed", "fell")
         if self._is_offered or (self.point.kind in (*always, "orders") and self.game.day + WEEK <= self.last_day):
             return True
         return any(self.outlook(plan).wins_more_than(self.outlook(self.standing), self.battle.side) for plan in self.plans)
