@@ -218,7 +218,9 @@ def _answer(world: World, serial: int) -> Answer:
         return "open"
     if has_asked and (len(motions) or (crises["appeal"] == kinds.APPEAL_ANSWERED).any()):
         return "refused"
-    return "open" if not len(motions) and call(is_before_council, world, serial) else "unasked"
+    rows = world.decisions[(world.decisions["serial"] > 0) & (world.decisions["subject"] == serial)]
+    has_asked |= np.isin(rows["option"][rows["kind"] == kinds.APPEAL], kinds.TROOPS).any()  # today's appeal has no motion yet
+    return "open" if has_asked and not len(motions) and call(is_before_council, world, serial) else "unasked"
 
 
 def _answered(world: World, slot: int, serial: int, answer: Answer) -> int:
