@@ -92,5 +92,5 @@ def _what_follows(scene: CrisisScene, is_adopted: bool) -> Block | None:
         heading = translate("From the council, {state} gets", state=scene.target)
     detail = ""
     if row is not None and row.verdict == kinds.OBJECTION and row.yes > row.no > 0:
-        detail = translate("The vote was {yes} to {no} in favour.", yes=int(row.yes), no=int(row.no))
+        detail = translate("The vetoed motion had {yes} votes to {no}.", yes=int(row.yes), no=int(row.no))
     return Block(heading, sentence_case(help), detail=detail)
