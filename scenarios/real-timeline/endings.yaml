@@ -55,4 +55,4 @@ endings:
     title: "An Alliance on Paper"
     games_from: 2024-01-01
     narrative: "The organisation continues to meet, but its guarantee of mutual defence is widely doubted."
-    text: "The summits meet and the exercises are held. Few expect troops to come when a member calls."
+    text: "The summits meet and the exercises are held. Whatever came of past appeals, few expect troops next time."

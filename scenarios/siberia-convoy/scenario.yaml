@@ -122,12 +122,12 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(SIB) >= 50 and granted(songhua-2013) >= "peacekeepers"'
-    text: "The council voted troops, and you have been spared the worst."
+    text: "The council voted troops, and the attack has fallen short."
     narrative: "The council voted troops for Siberia, and the attack fell short."
   own-hands:
     title: "With Our Own Hands"
     if: "security(SIB) >= 50"
-    text: "No ally sent troops, and yet you have been spared the worst."
+    text: "No ally sent troops, and yet the attack has fallen short."
     narrative: "No ally sent troops to Siberia, and yet the attack fell short."
   too-late:
     title: "Too Little, Too Late"

@@ -102,12 +102,12 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(KAZ) >= 50 and granted(northern-rising) >= "peacekeepers"'
-    text: "The council voted troops, and you have been spared the worst."
+    text: "The council voted troops, and the rising has fallen short."
     narrative: "The council voted troops for Kazakhstan, and the rising fell short."
   own-hands:
     title: "With Our Own Hands"
     if: "security(KAZ) >= 50"
-    text: "No ally sent troops, and yet you have been spared the worst."
+    text: "No ally sent troops, and yet the rising has fallen short."
     narrative: "No ally sent troops to Kazakhstan, and yet the rising fell short."
   too-late:
     title: "Too Little, Too Late"
