@@ -118,14 +118,14 @@ class Schedule:
         for cabinet in cabinets if CARD in self.ask else ():
             log = cabinet.card_log
             unanswered = [name for name in log.hand if name not in log.settled and cabinet.cards[name].is_by_itself]
-            for name in filter(None, (*unanswered, dealing.called(cabinet))):
+            for name in filter(None, (*unanswered, "" if self._main_war else dealing.called(cabinet))):
                 if not self.is_closed(turn := Turn(cabinet.state, CARD, name)):
                     yield turn
 
     def _decisions(self, due: list[OpenDecision]) -> Iterator[Turn]:
         for decision in due:
             turn, cabinet = turn_of(decision), self.game.cabinets.get(str(decision.state))
-            if turn.kind not in self.ask or self.is_closed(turn):
+            if turn.kind not in self.ask or self.is_closed(turn) or self._is_beside_main_war(decision):
                 continue
             if self.asks_relief(decision):
                 yield turn
@@ -142,6 +142,15 @@ class Schedule:
             elif cabinet is None or (self._is_put(turn) if turn.kind == VOTE else decision.kind not in cabinet.asked_on_cards()):
                 yield turn
 
+    @property
+    def _main_war(self) -> int:
+        """The serial of the only crisis that the window asks about in a what-if's shortest game, or 0."""
+        is_story = PLAN in self.ask and (self.game.setup.bookmark, self.game.setup.length) == (ADDED_CRISIS, HOUR)
+        return int(self.game.space.world.main_fight["crisis"].max(initial=0)) if is_story else 0
+
+    def _is_beside_main_war(self, decision: OpenDecision) -> bool:
+        return self._main_war > 0 and crisis_of(self.game, decision) not in (0, self._main_war)
+
     def asks_relief(self, decision: OpenDecision) -> bool:
         """Return whether a decision is put as the window's question on what to send to the main war."""
         is_open = {PLAN, DECISION} <= self.ask and not self.is_closed(turn_of(decision))
@@ -150,6 +159,8 @@ class Schedule:
     def _is_grave(self, decision: OpenDecision) -> bool:
         """Return whether a vote, or an offer, is more than routine. An offer is if the vote that it would buy is."""
         seat, deal = str(decision.state), self.game.deal(decision.subject) if decision.kind != VOTE else None
+        if self._is_beside_main_war(decision):
+            return False
         if deal is not None and deal.get not in ("yes", "no"):
             return True
         if deal is not None and is_routine_offer(self.game, seat, decision.subject):
@@ -285,6 +296,15 @@ class Schedule:
             return read_military_state(world), is_triggered and game.day
 
         return game.pass_time(until, stop_for, answers=not self.ask.isdisjoint((VOTE, DECISION)), watch=watch)
+
+
+def crisis_of(game: Game, decision: OpenDecision) -> int:
+    """Return the serial of the crisis that a decision is about, directly or through a motion, a force or an offer; or 0."""
+    world, subject = game.space.world, game.deal(decision.subject).subject if decision.kind == "deal" else decision.subject
+    if decision.kind in (VOTE, "contribute", "deal") and subject > 0:
+        return max(int(rows["crisis"][rows["serial"] == subject].max(initial=0)) for rows in (world.proposals, world.deployments))
+    is_consent = decision.kind == "consent" and decision.organisation is not None  # otherwise it is about a base
+    return subject if is_consent or decision.kind in ("appeal", "escalate", "own_help") else 0
 
 
 def is_story_over(game: Game) -> bool:
