@@ -84,6 +84,8 @@ def defence_lines(seen: Appeals) -> tuple[tuple[str, str], ...]:
         lines.append(("plane", translate("{men} men short: your brigade is abroad", language, men=_men(seen, with_brigade))))
     elif round(with_brigade, -1):
         lines.append(("tent", translate("Your worn brigade costs {men} defenders", language, men=_men(seen, with_brigade))))
+    if 0.0 < (present := round(seen.brigade_defenders(), -1)) < round(seen.position().brigade.fit, -1):
+        lines.append(("users", translate("Only {men} of your brigade serve here", language, men=_men(seen, present))))
     if round(unpaid, -1):
         lines.append(("hand-coins", translate("{men} unpaid men stay in barracks", language, men=_men(seen, unpaid))))
     for store in seen.game.indicators(str(seen.seat))[1:2]:
@@ -188,13 +190,14 @@ def _help_after(seen: Appeals, after: Position) -> Effect:
 
 
 def _figures(seen: Appeals, after: Position) -> tuple[tuple[str, str], ...]:
-    """Return the numbers that an answer changes, each at the `baseline` and after the answer."""
+    """Return the numbers that an answer changes, before and after it. Help starts from the `baseline`, as its arrows do."""
     language, positions = seen.game.names.language, (seen.baseline(), after)
+    brigades = seen.position().brigade, after.brigade
     rows = {
         translate("Chance of help for you", language): [percent(round(one.help, 2)) for one in positions],
         translate("Allied men, if help is voted", language): [_men(seen, round(one.allied_troops, -2)) for one in positions],
-        translate("Fit men in your brigade", language): [_men(seen, one.brigade.fit) for one in positions],
-        translate("Your defenders at home", language): [percent(round(1.0 - one.brigade.missing, 2)) for one in positions],
+        translate("Fit men in your brigade", language): [_men(seen, one.fit) for one in brigades],
+        translate("Your defenders at home", language): [percent(round(1.0 - one.missing, 2)) for one in brigades],
     }
     return tuple((label, " → ".join(dict.fromkeys(values))) for label, values in rows.items())
 

@@ -1,23 +1,28 @@
 """The question to an ally on what it sends to the game's main war."""
 
 from collections.abc import Iterable
+from datetime import date
 
 from sim.game.briefs.decisions import decision_brief
 from sim.game.briefs.goals import with_goals
-from sim.game.briefs.records import Brief, Caption, Effect, Way
+from sim.game.briefs.records import Brief, Caption, Effect, Reading, Way
 from sim.game.diplomacy.contingents import Contingent
 from sim.game.view.goal_effects import GoalEffects
 from sim.game.view.relief import Offer, Relief
 from sim.game.view.situation import format_money
 from sim.utils.dates import format_date
 from sim.utils.messages import Message, translatable
-from sim.utils.translation import translate, translate_message
+from sim.utils.translation import format_number, translate, translate_message
 
 DAY = Message("{d} {MMMM}", context="date")
 TITLES = translatable({
     "send:all": "Send all to fight", "send:guard_only": "Send all, only to defend", "send:part": "Send a quarter",
     "send:no_combat": "Send all, but not to fight", "contribute:no": "Send no troops", "own_help:no": "Send no troops",
 })  # fmt: skip
+ARRIVALS = translatable(
+    {3: "There within days", 7: "There within a week", 14: "There within two weeks", 30: "There within a month"}
+)
+"""How soon the last troops arrive, by the most days that this takes."""
 ICONS = {"send:guard_only": "shield", "send:no_combat": "shield", "send:part": "users"}
 NOTES = translatable({
     "send:all": "Your host will owe you a full favour.", "send:part": "Your host will owe you less.",
@@ -48,6 +53,8 @@ def relief_brief(relief: Relief, offers: Iterable[Offer]) -> Brief:
         note = translate("If you send any troops, you are at war with the invader.", language)
     if relief.may_be_covered:
         note = translate("The leading power may make up what you withhold, with troops of its own.", language)
+    whole = Reading(translate("If you send all", language), translate("{n:,.0f} troops", language, n=_carried(own)), "gold")
+    brief = brief._replace(readings=(whole,))
     return brief._replace(ask=translate("What do you send?", language), captions=captions, ways=(way,), note=brief.note or note)
 
 
@@ -58,7 +65,7 @@ def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
         refusal = request.captions[offer.id]
         return refusal._replace(effects=(*refusal.effects, ground))
     cost, upkeep = (format_money(one, 1.0, language) for one in (prospect.cost, relief.weekly_upkeep(sent.troops)))
-    price = translate("Costs {money} and about {n:,.0f} dead", language, money=cost, n=float(f"{prospect.dead:.2g}"))
+    price = translate("Costs money and about {n:,.0f} dead", language, n=float(f"{prospect.dead:.2g}"))
     journey = relief.fights.describe_journey(sent, lambda day: format_date(day, DAY, language))
     notes = [translate_message(journey, language), translate("Your army is less ready while they are away.", language)]
     if not relief.is_own:
@@ -67,14 +74,20 @@ def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
         notes += [translate("They hold the line, but never attack.", language)] if sent.caveat == "guard_only" else []
     elif not relief.game.space.world.theatres["against"][relief.slot]:
         notes.append(translate(NOTES[offer.id], language))
-    return Caption(
-        offer_title(relief, offer), ICONS.get(offer.id, "send"), (_arrival(sent, language), Effect(price, "bad"), ground),
-        figures=((translate("Upkeep a week", language), upkeep),), note=" ".join(notes),
+    figures = (
+        (translate("Troops", language), format_number(_carried(sent), language, 0)),
+        (translate("Cost", language), cost), (translate("Upkeep a week", language), upkeep),
     )  # fmt: skip
+    effects = _arrival(sent, relief.game.today, language), Effect(price, "bad"), ground
+    return Caption(offer_title(relief, offer), ICONS.get(offer.id, "send"), effects, figures=figures, note=" ".join(notes))
 
 
-def _arrival(sent: Contingent, language: str) -> Effect:
+def _carried(sent: Contingent) -> float:
+    return min(sent.troops, sent.carried or sent.troops)
+
+
+def _arrival(sent: Contingent, today: date, language: str) -> Effect:
     if sent.carried is not None and sent.carried <= 0.0:
         return Effect(translate("No transport is free for them", language), "danger")
-    troops, day = min(sent.troops, sent.carried or sent.troops), format_date(sent.complete, DAY, language)
-    return Effect(translate("{n:,.0f} troops by {day}", language, n=troops, day=day), "gold")
+    soon = (translate(text, language) for days, text in ARRIVALS.items() if (sent.complete - today).days <= days)
+    return Effect(next(soon, translate("They need over a month", language)), "gold")

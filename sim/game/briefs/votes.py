@@ -205,7 +205,17 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
             chances = help_before_and_after(council.sealed_world(), game.setting, names.state(seat), names.state(target), choice)
             effects.append(wording.help_change(*chances, language))
         effects += [memories.get(choice, slight)] if is_remembered else []
-        price = translate("About {n:,.0f} troops", language, n=float(f"{share:.2g}")) if choice == "yes" and share >= 1.0 else ""
         is_aside = choice == "absent" or (choice != "yes" and seat == (target if motion.crisis > 0 else motion.proposer))
-        caption = Caption(title, icon, tuple(effects), price, whom=seat if is_aside else "")
-        yield f"vote:{choice}", with_goals(caption, if_yes if choice == "yes" else [], names, after=1)
+        caption = Caption(title, icon, tuple(effects), whom=seat if is_aside else "")
+        if choice == "yes":
+            caption = _with_share(with_goals(caption, if_yes, names, after=1), share, language)
+        yield f"vote:{choice}", caption
+
+
+def _with_share(caption: Caption, troops: float, language: str) -> Caption:
+    """Return a yes with the troops that it commits if every member agrees."""
+    if troops < 1.0:
+        return caption
+    price = translate("{n:,.0f} troops or more", language, n=float(f"{troops:.2g}"))
+    note = translate("That is about your share if all vote yes. It may grow with each ally that stands aside.", language)
+    return caption._replace(price=price, note=f"{note} {caption.note}".strip())

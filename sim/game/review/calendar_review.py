@@ -34,6 +34,8 @@ class Expectation(NamedTuple):
 
     troops: float
     outcomes: Outcomes
+    at_appeal: Outcomes | None = None
+    """In a calendar of appeals, the later forecast that the player was shown for an appeal for troops."""
 
 
 class CalendarResult(NamedTuple):
@@ -123,19 +125,23 @@ def expectation_of(game: Game, seat: str) -> Expectation | None:
     morning = Calendar(past, seat)
     if morning.entry.appeals:  # as for `expected_when_idle`, so that the two compare
         outcomes = Appeals(past, seat).expected().result() if past.day == day else None
-        return None if outcomes is None else Expectation(chance, outcomes)
+        return None if outcomes is None else Expectation(chance, outcomes, _forecast_at_appeal(past, seat, game.day))
     stakes = morning.stakes().result() if past.day == day else None
     if stakes is None:
         return None
     expected, standing = stakes.expected(chance), morning.outcomes()
     outcomes = Outcomes(expected.security, max(0.0, standing.office - expected.office_lost), standing.independence)
-    for later in range(day + 1, min(game.day, day + 1 + APPEAL_DAYS)):
+    return Expectation(chance, _forecast_at_appeal(past, seat, game.day) or outcomes)
+
+
+def _forecast_at_appeal(past: Game, seat: str, end: int) -> Outcomes | None:
+    """Move a copy of a game from the morning of its crisis to any appeal before `end`, and return the forecast for troops."""
+    for later in range(past.day + 1, min(end, past.day + 1 + APPEAL_DAYS)):
         past.rewind(later)
         wars = Wars(past, seat)
         if (appeal := wars.appeal()) is not None:
-            outcomes = next(iter(wars.rehearse("appeal", appeal.subject).result().values())).outcomes or outcomes
-            break
-    return Expectation(chance, outcomes)
+            return next(iter(wars.rehearse("appeal", appeal.subject).result().values())).outcomes
+    return None
 
 
 class CalendarReview:

@@ -160,10 +160,20 @@ class Appeals(Calendar):
 
     def missing_defenders(self) -> tuple[float, float]:
         """Return the men that the brigade's tours and that back pay take from the `holders` of the seat's crisis, if given."""
+        paid, unpaid = self._holders()
+        return paid * self.position().brigade.missing, unpaid
+
+    def brigade_defenders(self) -> float:
+        """Return the brigade's men among those `holders`. It provides a share of them, whatever its own size."""
+        share = self.game.setting.calendar_plan["brigade_share"].item(0)
+        return 0.0 if self.position().brigade.host else self._holders()[0] * (share - self.position().brigade.missing)
+
+    def _holders(self) -> tuple[float, float]:
+        """Return the paid and the unpaid `holders` of the seat's crisis."""
         game, crisis = self.game, self.game.scenario.events[self.entry.crisis.event].crisis
         holders = (crisis.holders or 0.0) if crisis else 0.0
         paid = float(call(loyal_share, game.space.world, game.setting, game.names.state(self.seat)))
-        return holders * paid * self.position().brigade.missing, holders * (1.0 - paid)
+        return holders * paid, holders * (1.0 - paid)
 
     @cached_until_change
     def position(self) -> Position:

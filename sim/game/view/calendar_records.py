@@ -7,11 +7,6 @@ from typing import Literal, NamedTuple
 from sim.game.core.story_readings import Indicator
 from sim.orders.order import Order
 from sim.scenario.models.calendars import AskEntry, BillEntry
-from sim.script import goals
-from sim.vocab.calendars import FULL
-
-ENOUGH = FULL * goals.ENOUGH
-"""The points from which an outcome counts as won."""
 
 
 class Outcomes(NamedTuple):

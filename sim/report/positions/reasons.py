@@ -117,6 +117,8 @@ def _motive_words(motive: str, vote: np.record, is_for: bool, parties: Parties, 
         general = translate(
             "it expected {patron} to agree" if is_for else "it expected {patron} to refuse", language, patron=patron
         )
+    elif is_following and parties.patrons_choice not in (kinds.NO_CHOICE, kinds.YES, kinds.NO):
+        general = translate("it sees {patron} hold back", language, patron=patron)
     exact = _of_crisis(motive, vote, is_for, parties, language)
     exact = exact or _of_circumstances(motive, vote, is_for, parties.voter, names, language)
     return exact or _of_aggressor(motive, is_for, parties, names, language) or general

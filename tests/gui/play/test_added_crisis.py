@@ -1,9 +1,10 @@
 """A what-if is played as its own story, and no player starts a war without being told."""
 
 from datetime import date
+from pathlib import Path
 
 import pytest
-from gui.scene import blank_maps, seated, skip_background_work, to_the_question  # noqa: F401
+from gui.scene import assert_readable, blank_maps, prompts, seated, skip_background_work, to_the_question  # noqa: F401
 from gui.stage import Stage
 
 from sim.game.core.added_crisis import added_crisis, with_added_crisis
@@ -41,6 +42,24 @@ def test_the_authors_crisis_comes_first_under_its_own_title(tmp_path, monkeypatc
     assert answers[:3] == ["asked-appeal:defence", "plan:hold", "vote:yes"] and HAND not in kinds
     votes = [one for one in screen.game.rulings if one.target == "TJK" and one.instrument == "collective_defence"]
     assert screen.game.goals("TJK")[0].is_won and any(one.passed for one in votes)
+    stage.app.close()
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+@pytest.mark.parametrize(("seed", "answer"), [(1, "no"), (2, "no"), (3, "yes")])
+def test_an_ally_is_asked_readably_and_only_about_the_main_war(tmp_path, monkeypatch, seed, answer, language):
+    """Of the allies, one vetoes, some stand aside, or none does. Wagner's mutiny falls into the last of these wars."""
+    skip_background_work(monkeypatch)
+    file = tmp_path / "invasion.yaml"
+    file.write_text(Path(what_if(tmp_path, INVASION)).read_text("utf-8").replace("own:", "invasion:"), "utf-8")
+    stage, screen = seated(game := Game.start(str(file), seed, {"RUS": "person"}, bookmark=ADDED_CRISIS), language=language)
+    for prompt in prompts(stage, screen, lambda _: None):
+        first, (brief,) = prompt.pages[0].tiles[0].id, prompt.question.briefs
+        assert prompt.question.kind != "card" and brief.crisis in (0, *game.space.world.main_fight["crisis"])
+        if first == "send:all":
+            assert_readable(stage)
+            assert language == "ru" or ("stood aside" in brief.text) == (seed == 2)
+        screen.answer(f"asked-deal:{answer}" if "deal" in first else first)
     stage.app.close()
 
 

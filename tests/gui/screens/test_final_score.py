@@ -86,7 +86,7 @@ def test_the_ending_shows_outcomes_votes_and_pledges_beside_the_ministers_games(
     scores = [one.score(SEAT) for one in idle]
     assert len(set(scores)) == 3 and stage.note("ending.score.ministers").text == f"Without you: {fmean(scores):.0f}"
     assert stage.note("ending.score.yours").text == f"Your score: {game.score(SEAT):.0f}"
-    assert ending.review.expectation() == (pytest.approx(chance, abs=0.02), expected)
+    assert ending.review.expectation() == (pytest.approx(chance, abs=0.02), expected, None)
     assert stage.note("ending.score.expected").text.endswith(f": {expected.score:.0f}")
     tips = "\n".join(seat.tip.note.removeprefix(seat.reason) for seat in ending.stage.seats)
     called = {state for state in calendar.allies() if game.space.world.outcomes["has_spoken"][game.names.state(state)]}

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from sim.game.core.players import PERSON
 from sim.game.session import Game
-from sim.game.view.calendar_records import ENOUGH
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box, centred
@@ -141,8 +140,8 @@ class Briefing(Loading[Game]):
         c, aims = ui.colours, self.start.mark.seats[self.start.state].aims.values()
         first, *parts = (part.inset(16, 10) for part in box.columns(len(aims) + 1, GAP))
         ui.panel(box, 8)
-        words = translate("Your score is the mean of these three. Aim to keep each above {n}.", n=f"{ENOUGH:g}")
-        ui.paragraph(first, words, 18, c.gold, "medium")
+        words = translate("Your score is the mean of these three. Security below {n:.0f} also costs office.", n=self.start.safe)
+        ui.paragraph(first, words, size_within(ui, words, first.w, 3, 18, "medium"), c.gold, "medium")
         for aim, part in zip(aims, parts, strict=True):
             ui.text(part.x, part.y, localised_name(aim.title), 19, c.text, "bold", most=part.w)
             ui.paragraph(part._replace(y=part.y + 28), localised_name(aim.text), 16, c.second)

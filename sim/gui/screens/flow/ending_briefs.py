@@ -4,8 +4,10 @@ from sim.game.briefs.records import Brief, Reading, Stand, Tone
 from sim.game.core.bookmarks import HOUR
 from sim.game.core.goals import Goal
 from sim.game.review.calendar_review import AllyRecord, CalendarReview
+from sim.game.review.crisis_account import account_of
 from sim.game.review.epilogue import deadliest_war, remembered_deed, troops_arrived
 from sim.game.session import Game
+from sim.game.turns.schedule import is_story_over
 from sim.game.view.appeals import Appeals
 from sim.game.view.situation import describe_result, goal_text
 from sim.gui.date_format import format_month
@@ -117,6 +119,8 @@ def own_headline(game: Game, state: str) -> tuple[str, str]:
         headline = translate("Your war in {state}", state=other) if is_mine else translate("War with {state}", state=other)
         dead = translate("{n} people have died in it.", n=format_number(war.dead))
         return headline, f"{dead} {words}".strip()
+    if named is not None and named.name == "hold" and named.is_won and _is_attack_defeated(game):
+        return translate("The defenders prevail"), translate("No ground stays lost.")
     if named is not None and (title := named.headline if named.is_won else named.missed) is not None:
         return goal_text(game.names, named, title), words
     if ending is not None and ending.words:
@@ -124,6 +128,11 @@ def own_headline(game: Game, state: str) -> tuple[str, str]:
     if not game.is_over:
         return translate("The history so far"), words
     return translate("The history you made") if state else translate("This history"), words
+
+
+def _is_attack_defeated(game: Game) -> bool:
+    """Return whether a what-if's fight is over, and its defenders have all the ground."""
+    return is_story_over(game) and not game.space.world.main_fight["ground_lost"].any()
 
 
 def calendar_brief(game: Game, review: CalendarReview, settings: Settings) -> Brief:
@@ -139,6 +148,8 @@ def calendar_brief(game: Game, review: CalendarReview, settings: Settings) -> Br
     ending = game.named_ending
     words = [scenario_text(ending.text)] if ending is not None and ending.text else []
     if review.has_appeals:
+        if (account := account_of(game, review.seat)) and account.after and {*account.fates} <= {"held", "returned"}:
+            words.append(translate("No ground stays lost."))
         seen = Appeals(game, review.seat)
         words += [repayment_words(seen, review.allies), defence_words(seen)]
     if review.yours.has_fallen:

@@ -30,13 +30,14 @@ LUCK = translatable((
 
 
 class Step(NamedTuple):
-    """A score, with what it means, and what makes it differ from the step before."""
+    """A score, with what it means, what makes it differ from the step before, and a remark to show beside it."""
 
     id: str
     title: str
     score: float
     meaning: str
     cause: str = ""
+    remark: str = ""
 
 
 class Comparison(NamedTuple):
@@ -79,10 +80,12 @@ def compare_calendar(review: CalendarReview, is_wanted: Callable[[], bool]) -> C
     meaning = translate(
         "What you could expect before the last vote, when the chance of troops was {share}.", share=percent(expected.troops)
     )
-    if review.has_appeals:
+    remark = ""
+    if expected.at_appeal is not None and round(expected.at_appeal.score) != round(score):
+        remark = translate("{n:.0f} once the fight had begun", n=expected.at_appeal.score)
         meaning += " " + translate("The forecast at your appeal came later, and knew how the fight had begun.")
     title = translate("Expected before the fight" if review.has_appeals else "Expected as the crisis began")
-    steps.append(Step("expected", title, score, meaning, translate("by your diplomacy")))
+    steps.append(Step("expected", title, score, meaning, translate("by your diplomacy"), remark))
     skill = [_judged(DIPLOMACY, score - yardstick.score, max(MARGIN, 2 * error))] if yardstick is not None else []
     return Comparison((*steps,), " ".join((*skill, _judged(LUCK, review.yours.score - score))))
 
@@ -116,6 +119,7 @@ def draw_step(ui: Ui, box: Box, step: Step, before: Step | None) -> None:
     draw_text(ui, inner, step.title, ui.fitting(step.title, 16, inner.w, least=LEAST_TEXT), c.text)
     wide = ui.text(inner.x, inner.y + 22.0, f"{step.score:.0f}", 40, c.gold if is_own else c.text, "bold") + 12.0
     bar(ui, Box(inner.x, inner.bottom - 12.0, inner.w, 8.0), step.score / 100.0, c.gold if is_own else c.second)
+    beside = Box(inner.x + wide, inner.y + (26.0 if step.remark else 36.0), inner.w - wide, 44.0)
+    draw_text(ui, beside._replace(y=beside.y + 21.0), step.remark, LEAST_TEXT, c.second)
     if before is not None and (change := round(step.score) - round(before.score)):  # of the numbers that are shown
-        beside = Box(inner.x + wide, inner.y + 36.0, inner.w - wide, 44.0)
         draw_text(ui, beside, f"{signed(change, 0)} {step.cause}", 15, c.good if change > 0 else c.bad)

@@ -12,11 +12,13 @@ from sim.gui.place_names import localised_name
 from sim.scenario.merging.extends import Layer, translate_texts
 from sim.scenario.models.bookmarks import BookmarkEntry, SeatStart
 from sim.scenario.models.calendars import ActEntry, AnnouncedCrisis, RivalEntry
+from sim.scenario.models.common import Coded
 from sim.scenario.models.flags import FlagEntry, svg_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.catalogues import catalogues_of
 from sim.scenario.reader.discovery import MAIN_FILE, find, shipped
 from sim.scenario.reader.merged_source import read_scenario
+from sim.world.parameters import PARAMETERS
 
 CALENDAR = re.compile(rb"^calendar:", re.MULTILINE)
 TUTORIAL = "first-appeal"
@@ -28,6 +30,7 @@ CAMPAIGN_SEATS = {
 }  # fmt: skip
 """The bookmark and the state of each world's campaign. It lasts until the bookmark's `until`, which its own cards fill."""
 SECTIONS = ("title", "summary", "briefing", "bookmarks", "calendar", "endings", "states")
+SAFE = next(one.default for one in PARAMETERS if one.name == "calendar_safe")
 
 
 class WorldTitle(NamedTuple):
@@ -47,6 +50,7 @@ class FeaturedStart(NamedTuple):
         departures: What happened on record or in the source, and what the start invents.
         flag: The state's flag as SVG, if the scenario itself draws one, or "".
         warning: Its `war_warning`.
+        safe: The security below which its announced crisis costs office.
     """
 
     world: WorldTitle
@@ -61,6 +65,7 @@ class FeaturedStart(NamedTuple):
     campaign: str = ""
     flag: str = ""
     warning: str = ""
+    safe: float = SAFE
 
 
 def _read(id: str, sections: tuple[str, ...]) -> dict[str, Any]:
@@ -84,6 +89,14 @@ def _campaign_of(id: str) -> str:
     return _campaign_of(parent) if isinstance(parent, str) else ""
 
 
+def _safe_of(id: str) -> float:
+    """Return the `calendar_safe` that a shipped calendar sets, or inherits from another."""
+    data = _read(id, ("extends", "parameters"))
+    if (safe := data.get("parameters", {}).get("calendar_safe")) is not None:
+        return float(safe["value"] if isinstance(safe, dict) else safe)
+    return _safe_of(parent) if isinstance(parent := data.get("extends"), str) and _has_calendar(parent) else SAFE
+
+
 def _start_of(id: str) -> FeaturedStart | None:
     """Return a scenario's featured start, or None if its calendar has no appeals, or no bookmark of its own for its state."""
     data = _read(id, SECTIONS)
@@ -98,7 +111,7 @@ def _start_of(id: str) -> FeaturedStart | None:
                 BookmarkEntry.model_validate(mark), RivalEntry.model_validate(calendar.get("rival")),
                 AnnouncedCrisis.model_validate(calendar.get("crisis")), tuple(map(ActEntry.model_validate, calendar["acts"])),
                 tuple(data.get("endings", ())), data.get("briefing", ""), campaign,
-                svg_of(FlagEntry.model_validate(flag)) if flag else "",
+                svg_of(FlagEntry.model_validate(flag)) if flag else "", safe=_safe_of(id),
             )  # fmt: skip
     return None
 
@@ -146,6 +159,8 @@ def start_in(scenario: Scenario, bookmark: str, state: str, length: str = HOUR) 
     start = FeaturedStart(world, state, bookmark, mark, flag=svg_of(scenario.states[state].flag))
     if calendar is None or calendar.state != state or not any(act.appeal for act in calendar.acts):
         return start._replace(warning=war_warning(scenario, state, mark.day, last_day(scenario, mark, length)))
+    safe = scenario.parameters.get("calendar_safe", SAFE)
+    start = start._replace(safe=safe.value if isinstance(safe, Coded) else safe)
     return start._replace(rival=calendar.rival, crisis=calendar.crisis, acts=tuple(calendar.acts), departures=scenario.briefing)
 
 
