@@ -68,7 +68,7 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
     news = _news(fight, since, lost, side >= 0)
     if side >= 0 and given(game, serial, seat)[-1:] == ["talks"] and fight.is_front:
         is_answered = fight.theatre["held_fire"] >> side & 1 and since == max(days_of_commands(game, serial, seat))
-        if is_answered and not fight.theatre["offer"] and news is None:
+        if is_answered and not fight.theatre["offer"] and (news is None or news.kind in ("besieged", "streets", "lull")):
             return TurningPoint("rejected")
     is_major = news is not None and news.place in (fight.theatre["objective"], fight.places["worth"].argmax())
     is_grave = news is not None and (news.kind in ("answer", "landed", "lull") or (is_major and news.place >= 0))

@@ -32,14 +32,27 @@ class Dispatch(NamedTuple):
 def dispatches_of(days: Sequence[FightDay], towns: Mapping[int, str], states: Sequence[str], language: str) -> list[Dispatch]:
     """Return the news of some mornings in order. Minor news is not repeated."""
     news: list[Dispatch] = []
-    for before, after in pairwise(day for day in days if day.outcome == RUNNING):
-        fresh = [*_of_armies(before, after, towns, language)] if after.is_front else []
-        fresh += [*_of_allies(before, after, states, language), *_of_towns(before, after, towns, language)]
+    for before, after in pairwise(days):
+        if after.outcome == RUNNING:
+            fresh = [*_of_armies(before, after, towns, language)] if after.is_front else []
+            fresh += [*_of_allies(before, after, states, language), *_of_towns(before, after, towns, language)]
+        else:
+            fresh = [*_of_last_day(before, after, towns, language)]
         for one in sorted(fresh, key=lambda one: (one.day or after.day - 1, one.is_major)):
             one = one._replace(title=sentence_case(one.title), detail=sentence_case(one.detail), morning=after.day)
             if one.is_major or all(one.title != old.title for old in news):
                 news.append(one if one.day else one._replace(day=after.day - 1, is_exact=after.day == before.day + 1))
     return news
+
+
+def _of_last_day(before: FightDay, end: FightDay, towns: Mapping[int, str], language: str) -> Iterator[Dispatch]:
+    """Yield the towns that changed hands as a fight ended, by force or by its terms."""
+    for index in sorted(before.lost ^ end.lost):
+        place = in_sentence(towns[index], language)
+        if index in end.lost:
+            yield Dispatch(translate("{place} falls", language, place=place), "", CHALLENGER, True)
+        elif end.status_of(index) == HELD:
+            yield Dispatch(translate("{place} is clear of attackers", language, place=place), "", HOLDER, True)
 
 
 def _of_towns(before: FightDay, after: FightDay, towns: Mapping[int, str], language: str) -> Iterator[Dispatch]:
