@@ -12,7 +12,7 @@ from sim.game.battles.battle import Battle
 from sim.game.core.setup import GameStart, Setup
 from sim.game.session import Game
 from sim.orders.order import Order
-from sim.theatre.front.peace import chance_of_settling
+from sim.theatre.front.peace import chance_of_settling, terms_of_peace
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
@@ -177,3 +177,15 @@ def test_an_invader_that_is_sued_for_peace_settles_the_sooner_the_more_it_holds(
             world.theatres["turn"][0], world.theatres["offer"][0] = turn, offer
             chances.append(call(chance_of_settling, world, run.setting, 0))
     assert not any(chances[::3] + chances[1::3]) and 0 == chances[2] < chances[5] < chances[8] < 1
+
+
+def test_an_invader_whose_main_force_advances_gives_nothing_back():
+    run = first_morning(start_with(arena("war", {"places": with_status(border="lost", middle="contested")})))
+    world, terms = run.space.world, []
+    set_odds(world, 0, 0.1)
+    list(run.live(OPENED + 1))
+    world.theatres["regained_on"][0] = world.now["day"][0]
+    for advance in (-1.0, 1.0):
+        world.theatre_places["advance"][0] = advance
+        terms.append(call(terms_of_peace, world, run.setting, 0))
+    assert terms == [words.SETTLED, words.FROZEN_LINE]

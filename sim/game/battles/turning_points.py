@@ -119,7 +119,8 @@ def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> 
             return TurningPoint("streets", index)
     if lost - fight.lost:
         return TurningPoint("retaken", most_valuable(lost - fight.lost))
-    if fight.is_front and fight.places["advance"].sum() <= -NOTICED_KM and fight.day >= since + WEEK:
+    advances = fight.places["advance"]
+    if fight.is_front and advances.max() <= 0.0 and advances.sum() <= -NOTICED_KM and fight.day >= since + WEEK:
         return TurningPoint("turned")
     if fight.is_front:
         return TurningPoint("lull") if since < fight.theatre["moved_on"] + WEEK <= fight.day else None

@@ -228,9 +228,11 @@ class WarPlans:
             yield Plan("fall_back", rally, self._commands("fall_back"))
         posts = {row: place for row, place, _ in self.marches(Plan("hold", self.line, forward))}
         shifts = []
-        for town in sorted({self.flank, self.line} - fight.lost):  # the smallest unit of the other axis leaves it
-            for row in [row for row, post in posts.items() if post != town][-1:]:
-                shifts.append(Plan("guard", town, (*forward, battle.task("guard", row, town))))
+        for town in sorted({self.flank, self.line} - fight.lost):
+            away = [one for one in self.own if posts[one.row] != town]  # a new plan would cancel the orders of those sent before
+            sent, smallest = [one.row for one in away if one.goal == town], [one.row for one in away if one.goal != town][-1:]
+            for rows in filter(None, ([*sent, *smallest][: words.FREE_COMMANDS], sent)):
+                shifts.append(Plan("guard", town, (*forward, *(battle.task("guard", row, town) for row in rows))))
         if not shifts and self._has_posted_unit():
             shifts.append(Plan("guard", self.line, self._tasks("guard", self.line)))
         yield from sorted(filter(self._is_legal, shifts), key=self._merit)[-1:]

@@ -158,7 +158,7 @@ def _request(game: Game, decision: OpenDecision, brief: Brief) -> Brief:
     votes = (vote.ruling for vote in reversed(game.branch.rulings[: game.seen_rulings]))
     verdicts = (row.verdict for row in votes if row.crisis == crisis and row.instrument in kinds.TROOPS)
     if next(verdicts, None) == kinds.ADOPTED_LIMITED:
-        text += " " + translate("Some members stood aside, so fewer share the burden.", language)
+        text += " " + translate("Not all members take part, so fewer share the burden.", language)
     bound = "" if "no" in decision.options else translate("The charter binds you to send them.", language)
     return brief._replace(
         kicker=translate("Deployment", language), title=wording.crisis_title(game.space, names, crisis) or brief.title, text=text,

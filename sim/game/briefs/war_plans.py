@@ -39,7 +39,7 @@ MEANINGS = translatable({
     "hold": "The army meets them on the line, and attacks when the odds allow.",
     "fall_back": "A rearguard delays them, while the others fortify the town.",
     "attack": "Your troops attack all out, whatever the odds: they gain ground faster, with up to twice the daily losses.",
-    "guard": "Your troops defend this place, and make no attack.",
+    "guard": "The units that you post there defend it, and make no attack.",
     "carry_on": "The staff guards what is threatened, and attacks when the odds allow.",
     "reserves": "They join at once. You can call them up only once.",
     "offer": "Your troops make no attack until the talks are over. A refusal also encourages the enemy.",
@@ -117,10 +117,10 @@ class PlanWords:
         elif plan.kind == "guard" and plan.unit < 0 and self.fight.is_front:
             row = int(plan.orders[-1].value) // words.PACKED
             is_there = any((one.row, one.goal) == (row, plan.place) for one in self.war.own)
-            template = translatable("Keep the troops at {place}") if is_there else translatable("Shift troops to {place}")
+            template = translatable("Keep guarding {place}") if is_there else translatable("Shift troops to {place}")
         elif plan.kind == "reserves" and plan.orders[0].option in words.PLANS:
             template = CALL_UPS[plan.orders[0].option]
-        elif plan.kind == "forward" and any(one.is_engaged for one in self.war.own):
+        elif plan.kind == "forward" and any(one.is_engaged and one.sector == plan.place for one in self.war.own):
             template = translatable("Stay in the fight")
         elif plan.kind == "attack" and is_lost and not self.field.is_challenger:
             template = translatable("Storm {place} now")
@@ -198,7 +198,7 @@ class PlanWords:
         counts = rounded(sum(one.men for one in fight.forces) - attackers), rounded(attackers)
         own, enemy = counts[::-1] if self.field.is_challenger else counts
         if self.war.point.kind != "answer" or not fight.help:
-            yield translate("Your side has {own:,.0f} against {enemy:,.0f}.", language, own=own, enemy=enemy)
+            yield translate("Your side fields {own:,.0f} against {enemy:,.0f}.", language, own=own, enemy=enemy)
         if fight.is_front and line not in fight.lost and outlook.falls_in[line] < FAR_OFF:
             yield translate_plural(
                 "{place} can hold for about {n} day.", "{place} can hold for about {n} days.", outlook.falls_in[line] + 1,
@@ -239,6 +239,8 @@ class PlanWords:
 
     def _fate(self, outlook: PlanOutlook, place: int) -> Effect:
         odds = self._odds(RETURNS if place in self.fight.lost else HOLDS, self._keeps(outlook, place), place)
+        if self.fight.is_front and place not in self.fight.lost and outlook.falls[place] - outlook.stays_lost[place] > 0.5:
+            return Effect(self._fill(translatable("{place} probably falls, for a time"), place), odds.tone)
         if not self.fight.is_front or place in self.fight.lost or (days := outlook.falls_in[place] + 1) > FAR_OFF:
             return odds
         name = sentence_case(self.field.location_name(place))
@@ -287,7 +289,7 @@ class PlanWords:
         points = zip(PRICES, (*self.war.price(plan), self.war.battle.price(counted)), strict=True)
         prices = [translate(template, self.language, n=n) for template, n in points if n >= 0.5]
         if plan.kind == "offer":
-            prices.append(translate("If refused, will \N{MINUS SIGN}{n:.0f}", self.language, n=100 * REFUSED_OFFER))
+            prices.append(translate("Will \N{MINUS SIGN}{n:.0f} if refused", self.language, n=100 * REFUSED_OFFER))
         return " · ".join(prices)
 
     def _meaning(self, plan: Plan) -> str:

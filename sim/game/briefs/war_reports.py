@@ -21,7 +21,7 @@ CLEAR = 1.15
 ADVANTAGES = translatable({
     "numbers": "they have more troops", "skill": "they are better trained or rested", "will": "the other side's will is failing",
     "terrain": "the terrain favours them", "fortification": "they are fortified", "distance": "the attackers are overstretched",
-    "guards": "many against them only guard",
+    "guards": "many of their enemies do not join the attack",
 })  # fmt: skip
 
 
@@ -98,6 +98,8 @@ def cause_words(day: FightDay, index: int, winner: int, language: str) -> str:
 
 def balance_words(balance: Balance, language: str) -> str:
     """Return which side is the stronger at the main battle, and why."""
+    if balance.strength(balance.stronger) < CLEAR * balance.strength(1 - balance.stronger):
+        return translate("The two sides are about evenly matched.", language)
     cause = translate(ADVANTAGES[balance.cause], language)
     if balance.stronger == words.HOLDER != balance.attacker:
         return translate("The defenders are stronger while they defend: {cause}.", language, cause=cause)
@@ -113,7 +115,7 @@ def battle_words(day: FightDay, names: Mapping[int, str], language: str) -> str:
     if (balance := day.balance) is None:
         return ""
     place, (n, m) = in_sentence(names[day.town_near(balance.place)], language), map(rounded, balance.men)
-    numbers = translate("Near {place}, {n:,.0f} defenders face {m:,.0f}.", language, place=place, n=n, m=m)
+    numbers = translate("Near {place}, {n:,.0f} defenders faced {m:,.0f}.", language, place=place, n=n, m=m)
     return f"{numbers} {balance_words(balance, language)}"
 
 
@@ -128,7 +130,7 @@ def _standstill(day: FightDay, names: Mapping[int, str], language: str) -> str:
         return translate("The line hardly moved while talks were tried.", language)
     if day.balance and day.balance.stronger == words.HOLDER and day.balance.men[0] < day.balance.men[1]:
         return battle_words(day, names, language)
-    return translate("The line hardly moved: neither side has the odds to break through.", language)
+    return translate("The line has stopped: neither side has the odds to break through.", language)
 
 
 def end_words(last: FightDay, names: Mapping[int, str], language: str) -> str:

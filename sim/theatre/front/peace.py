@@ -58,10 +58,13 @@ def fights_on(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
 
 @rule
 def cannot_hold(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
-    """Return True if the invader is being pushed back by a force that can expect to drive it out."""
-    if world.now[0].day - world.theatres[theatre].regained_on >= WEEK:
-        return False
+    """Return True if the invader is being pushed back by a force that can expect to drive it out.
+
+    A setback on its flank is not enough while its main force advances.
+    """
     main = main_line(world, theatre)
+    if world.now[0].day - world.theatres[theatre].regained_on >= WEEK or world.theatre_places[theatre, main].advance > 0.0:
+        return False
     invader = strength_by(world, setting, theatre, words.CHALLENGER, 0) * share_at_front(world, theatre, main)
     cover = cover_against(world.theatre_places[theatre, main], words.HOLDER)
     return strength_by(world, setting, theatre, words.HOLDER, 0) > CONFIDENT * cover * invader

@@ -240,6 +240,21 @@ def test_a_rejected_offer_of_peace_is_reported_and_may_be_repeated():
     assert asked[asked.index("rejected") - 1] == asked[asked.index("rejected") + 1] == "plan:offer"
 
 
+def test_a_second_shift_to_a_town_takes_nobody_out_of_it():
+    table, repeats = Table.start("armenia-2021", "ARM", "one-brigade", 3, WINDOW_KINDS), []
+    while not to_plan(table).move("plan:guard"):
+        table.play("plan:hold")
+    while (question := to_plan(table)) is not None and question.move("plan:guard"):
+        war = table.schedule.wars.plans(question.turn)
+        shift = next(plan for plan in war.plans if plan.kind == "guard")
+        if repeats:
+            after = {row for row, goal, _ in war.marches(shift) if goal == shift.place}
+            assert {one.row for one in war.own if one.goal == shift.place} <= after
+        repeats.append(shift.place)
+        table.play("plan:guard")
+    assert len(repeats) > len({*repeats})
+
+
 def lost_war(invasion):
     for history in (History(Setup(invasion, seed)) for seed in range(1, 30)):
         act, episode = next((act, one) for act, one in enumerate(history.episodes) if one.serial in history.added)

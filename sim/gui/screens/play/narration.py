@@ -372,7 +372,7 @@ def _with_shifts(beat: Beat, shifts: Sequence[Shift]) -> Beat:
 
 def answer_block(title: str) -> Block:
     """Return the reminder of the player's last answer."""
-    return Block(translate("Your answer"), title, "gold")
+    return Block(translate("Your last answer"), title, "gold")
 
 
 def roll_call_of(story: Story, vote: Ruling, palette: str) -> Beat:

@@ -38,7 +38,7 @@ STATUSES = {"lost": theatre.LOST, "given_up": theatre.LOST, "contested": theatre
 """The fates of a place other than being held at the end."""
 TERMS = translatable({
     "accepted": "The enemy accepted your offer of terms.", "refused": "The enemy did not accept your offer of terms.",
-    "withdrawn": "You offered terms, and withdrew them before they were accepted.",
+    "withdrawn": "Your offer of terms came to nothing, and you fought on.",
 })  # fmt: skip
 
 

@@ -237,6 +237,8 @@ def ending_of(history: History, palette: str) -> Beat:
     has_unseen = bool({one.serial for one in asked} - {one.serial for one in history.episodes})
     count = translate("{came} of {n} times", came=came, n=len(asked))
     detail = translate("This includes crises that had no scene.") if has_unseen else ""
+    if any(episode.helpers and episode.granted not in kinds.TROOPS for episode in asked):
+        detail = " ".join((translate("This counts help that came without the council."), detail)).strip()
     tally = (Block(translate("When troops were wanted, they were sent"), count, detail=detail),)
     stage = Stage(card, chamber.alliance_map(palette), chamber.seats(chamber.members, {}), tally if asked else ())
     if gone := _gone(history, chamber):

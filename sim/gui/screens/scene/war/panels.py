@@ -36,7 +36,7 @@ IN_STRENGTH = translatable("The allies are there in strength once half of their 
 CAUSES = translatable({"moved_by_ground": "Ground won and lost", "moved_by_losses": "Losses", "moved_by_allies": "Allies"})
 FACTORS = translatable({
     "numbers": "Numbers", "skill": "Training and rest", "will": "Will to fight", "terrain": "Terrain",
-    "fortification": "Fortifications", "distance": "Distance", "guards": "Guards only give fire",
+    "fortification": "Fortifications", "distance": "Distance", "guards": "Troops that do not attack",
 })  # fmt: skip
 
 
@@ -174,7 +174,8 @@ def _draw_balance(ui: Ui, war: War, day: FightDay, balance: Balance, box: Box) -
     """Draw both sides' strength as the two parts of one bar, and name the stronger one's main advantage."""
     c, sides, cause = ui.colours, (war.side, 1 - war.side), translate(FACTORS[balance.cause])
     title = translate(
-        "Strength near {place}", place=next(one.called for one in war.geography.towns if one.index == day.town_near(balance.place))
+        "Strength near {place}",
+        place=next(one.called for one in war.geography.towns if one.index == day.town_near(balance.place)),
     )
     ui.text(box.x, box.y, title if ui.text_width(title, 15) <= box.w else translate("Strength in the main battle"), 15, c.second)
     own, other = map(balance.strength, sides)
