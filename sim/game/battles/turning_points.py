@@ -11,12 +11,13 @@ from sim.orders.troop_orders import commands_of, side_of, theatre_of
 from sim.theatre.axes import TOWN_KM
 from sim.vocab import kinds
 from sim.vocab import theatre as words
-from sim.vocab.calendar import WEEK
+from sim.vocab.calendar import NEVER, WEEK
 from sim.world.crises.appeals import is_before_council
 
 Kind = Literal[
-    "opening", "terms", "fell", "answer", "landed", "besieged", "streets", "turned", "retaken", "lull", "rejected", "orders"
-]
+    "opening", "terms", "fell", "answer", "landed", "relieved", "besieged", "streets", "turned", "retaken", "lull", "rejected",
+    "orders",
+]  # fmt: skip
 MOST, MOST_MINOR, PAUSE = 6, 4, 3
 """The decisions in one fight, those after which only grave news asks again, and the least days between two."""
 MOST_AS_ALLY = 3
@@ -71,7 +72,7 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
         if is_answered and not fight.theatre["offer"] and (news is None or news.kind in ("besieged", "streets", "lull")):
             return TurningPoint("rejected")
     is_major = news is not None and news.place in (fight.theatre["objective"], fight.places["worth"].argmax())
-    is_grave = news is not None and (news.kind in ("answer", "landed", "lull") or (is_major and news.place >= 0))
+    is_grave = news is not None and (news.kind in ("answer", "landed", "relieved", "lull") or (is_major and news.place >= 0))
     return news if is_grave or decided < MOST_MINOR else None
 
 
@@ -100,6 +101,15 @@ def _given_up(fight: FightDay) -> set[int]:
     return {town for town in fight.towns if is_ordered and worth[town] < 0.5 * worth[rally]}
 
 
+def _relieved_on(fight: FightDay) -> int:
+    """Return the day on which the contingents that are complete make up most of the help, or `NEVER`."""
+    sent, there = sum(one.troops for one in fight.help), 0.0
+    for one in sorted(fight.help, key=lambda one: one.complete):
+        if (there := there + one.troops) > 0.5 * sent:
+            return one.complete
+    return NEVER
+
+
 def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> TurningPoint | None:
     def most_valuable(places: frozenset[int]) -> int:
         return max(places, key=lambda index: fight.places["worth"][index])
@@ -111,6 +121,8 @@ def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> 
         return TurningPoint("fell", most_valuable(fallen))
     if is_party and since < fight.lands <= fight.day:
         return TurningPoint("landed")
+    if fight.is_front and since < _relieved_on(fight) <= fight.day:
+        return TurningPoint("relieved")
     for index in towns if fight.is_front else ():
         km, gained = fight.km_to_town(index), fight.places["advance"][index]
         if index not in fight.lost and -gained < km <= 0.0:

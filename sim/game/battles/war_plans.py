@@ -42,6 +42,10 @@ class Plan(NamedTuple):
         return f"plan:{self.kind}" if self.unit < 0 else f"unit:{self.unit}:{self.place}"
 
 
+UNCHANGED = Plan("carry_on", -1, ())
+"""No new order: the earlier ones stand, and the staff does the rest. It is what happens if the seat is not asked."""
+
+
 class WarPlans:
     """What one seat can decide in a fight today.
 
@@ -74,19 +78,21 @@ class WarPlans:
 
     @property
     def has_choice(self) -> bool:
-        """Whether to ask. Once a plan for a front is chosen, news ask again only if a change of plan could win something."""
-        if len(self.plans) < 2 or not self.fight.is_front or self._has_posted_unit() or self._is_in_rear():
+        """Whether to ask. Once a plan for a front is chosen, news ask again only if a new order could win something."""
+        if len(self.plans) < 2 or not self.fight.is_front:
             return len(self.plans) > 1
         always = ("opening", "answer", "lull", "rejected") if self.battle.is_party else ("landed", "fell")
         if self._is_offered or (self.point.kind in (*always, "orders") and self.game.day + WEEK <= self.last_day):
             return True
-        return any(self.outlook(plan).wins_more_than(self.outlook(self.standing), self.battle.side) for plan in self.plans)
+        return any(self.outlook(plan).wins_more_than(self.outlook(UNCHANGED), self.battle.side) for plan in self.plans)
 
-    @property
-    def standing(self) -> Plan:
-        """The answer that continues an ordered retreat, or else the first."""
-        is_retreat = self.fight.theatre["plan"] == words.FALL_BACK
-        return next((plan for plan in self.plans if is_retreat and plan.kind == "fall_back"), self.plans[0])
+    def renews(self, plan: Plan) -> bool:
+        """Return whether a plan gives tasks to units, and each of those has its task already by the seat's order."""
+        units = self.battle.space.world.formations[self.battle.slot]
+        rows = (one.row for one in self.own if units["ordered"][one.row] > 0)
+        running = [self.battle.task(words.FORMATION_TASKS[units["task"][row]], row, int(units["place"][row])) for row in rows]
+        tasks = [order for order in plan.orders if order.option in words.FORMATION_TASKS]
+        return bool(tasks) and all(order in running for order in tasks)
 
     @cached_property
     def unit_moves(self) -> tuple[Plan, ...]:
@@ -159,7 +165,7 @@ class WarPlans:
         return plan.kind == "fall_back" and (is_close or bool(self.fight.theatre["plan"] == words.FALL_BACK))
 
     def _has_posted_unit(self) -> bool:
-        """Return whether a unit guards a front by order. The seat must then be asked, or it could never release it."""
+        """Return whether a unit guards a front by order. Every question must then offer to keep it there."""
         units = self.battle.space.world.formations[self.battle.slot, [one.row for one in self.own]]
         return self.fight.is_front and bool(((units["ordered"] > 0) & (units["task"] == words.GUARD)).any())
 
@@ -211,7 +217,7 @@ class WarPlans:
             yield from (first, *others[:1], terms, reserves, *others[1:])
         elif battle.is_front and others and self.point.kind == "opening" and fight.answer == "open":
             yield from (first, *others)  # the reserves can wait for the council's answer
-        elif battle.is_front and self.point.kind in ("landed", "turned", "retaken"):
+        elif battle.is_front and self.point.kind in ("landed", "relieved", "turned", "retaken"):
             yield from (first, *others)
         else:
             yield from (first, *others[:1], reserves, terms, *others[1:])

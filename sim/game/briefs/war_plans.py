@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 
 from sim.game.battles.plan_outlook import FEW_DEATHS, NOTICED, PlanOutlook
-from sim.game.battles.war_plans import Plan, WarPlans
+from sim.game.battles.war_plans import UNCHANGED, Plan, WarPlans
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.war_reports import in_sentence, rounded
@@ -27,6 +27,7 @@ HEADLINES = translatable({
     "alone": "Help comes without the council", "enemy alone": "Their allies are coming",
     "enemy landed": "Their allies have arrived", "enemy retaken": "You have lost {place}",
     "streets": "Street fighting in {place}", "turned": "The enemy is giving ground", "enemy turned": "You are losing ground",
+    "relieved": "Most allies have arrived", "enemy relieved": "Their allies have arrived",
 })  # fmt: skip
 TITLES = translatable({
     "hold": "Hold {place}", "fall_back": "Fall back on {place}", "attack": "Attack at {place}", "guard": "Guard {place}",
@@ -97,9 +98,14 @@ class PlanWords:
 
     def brief(self) -> Brief:
         """Return the question."""
-        war = self.war
-        kicker, text = translate("The General Staff", self.language), " ".join(self._race(war.outlook(war.standing)))
+        war, kicker, text = self.war, translate("The General Staff", self.language), self.report(UNCHANGED)
         return Brief(kicker, self._headline(), text, self._ask(), self.captions(war.plans), crisis=war.battle.serial)
+
+    def report(self, plan: Plan) -> str:
+        """Return what the staff expects under a plan. News of help give the two armies only if nothing else can be said."""
+        race = [*self._race(self.war.outlook(plan))]
+        is_help_news = self.war.point.kind == "answer" and self.fight.help
+        return " ".join(race if race and is_help_news else (self._armies(), *race))
 
     def title(self, plan: Plan) -> str:
         """Return the title of an answer."""
@@ -111,7 +117,8 @@ class PlanWords:
         elif plan.kind == "hold" and any((one.kind, one.place) == ("fall_back", plan.place) for one in self.war.plans):
             template = translatable("Meet them before {place}")
         elif plan.kind == "hold" and self.war.outlook(plan).falls[plan.place] > wording.BANDS[-1]:
-            template = translatable("Delay them at {place}")
+            is_ahead = self.fight.town_near(plan.place) != plan.place
+            template = translatable("Delay them before {place}") if is_ahead else translatable("Delay them at {place}")
         elif plan.kind == "fall_back" and plan.place == self.war.line:
             template = translatable("Dig in at {place}")
         elif plan.kind == "guard" and plan.unit < 0 and self.fight.is_front:
@@ -122,6 +129,10 @@ class PlanWords:
             template = CALL_UPS[plan.orders[0].option]
         elif plan.kind == "forward" and any(one.is_engaged and one.sector == plan.place for one in self.war.own):
             template = translatable("Stay in the fight")
+        elif plan.kind == "forward" and self.fight.is_front and self.fight.places["status"][plan.place] != words.HELD:
+            return self._fill(translatable("Join the line near {place}"), self.fight.town_near(plan.place))
+        elif plan.kind == "attack" and self.war.renews(plan):
+            template = translatable("Keep attacking at {place}")
         elif plan.kind == "attack" and is_lost and not self.field.is_challenger:
             template = translatable("Storm {place} now")
         elif plan.kind == "offer" and self.fight.theatre["aim"] not in (words.LAND, words.CLASH):
@@ -183,22 +194,22 @@ class PlanWords:
             return translate("Do you stop here?", self.language)
         if not war.battle.is_party:
             return translate("What do your troops do?", self.language)
-        outlooks = [war.outlook(plan) for plan in war.plans]
-        is_race = not self.field.is_challenger and self.fight.help and 0 < outlooks[0].relieved_in < NEVER
+        outlooks, now = [war.outlook(plan) for plan in war.plans], war.outlook(UNCHANGED)
+        is_race = not self.field.is_challenger and self.fight.help and 0 < now.relieved_in < NEVER
         for place in (war.line, *self._places_to_name(outlooks, False)) if is_race else ():
-            falls = np.mean([one.falls[place] for one in outlooks])
-            if place not in self.fight.lost and wording.BANDS[0] < falls < wording.BANDS[-1]:
+            is_in_danger = now.falls[place] > wording.BANDS[0] and not now.relieved_in < now.falls_in[place] < NEVER
+            if place not in self.fight.lost and is_in_danger and min(one.falls[place] for one in outlooks) < wording.BANDS[-1]:
                 return self._fill(translatable("Can {place} hold until help comes?"), place)
         return translate("Where do you make your stand?" if "fall_back" in kinds else "What are your orders?", self.language)
 
-    def _race(self, outlook: PlanOutlook) -> Iterator[str]:
-        """Yield what the staff expects under the standing plan."""
-        fight, line, language = self.fight, self.war.line, self.language
-        attackers = sum(one.men for one in fight.forces if one.side == words.CHALLENGER)
-        counts = rounded(sum(one.men for one in fight.forces) - attackers), rounded(attackers)
+    def _armies(self) -> str:
+        attackers = sum(one.men for one in self.fight.forces if one.side == words.CHALLENGER)
+        counts = rounded(sum(one.men for one in self.fight.forces) - attackers), rounded(attackers)
         own, enemy = counts[::-1] if self.field.is_challenger else counts
-        if self.war.point.kind != "answer" or not fight.help:
-            yield translate("Your side fields {own:,.0f} against {enemy:,.0f}.", language, own=own, enemy=enemy)
+        return translate("Your side has about {own:,.0f} against {enemy:,.0f}.", self.language, own=own, enemy=enemy)
+
+    def _race(self, outlook: PlanOutlook) -> Iterator[str]:
+        fight, line, language = self.fight, self.war.line, self.language
         if fight.is_front and line not in fight.lost and outlook.falls_in[line] < FAR_OFF:
             yield translate_plural(
                 "{place} can hold for about {n} day.", "{place} can hold for about {n} days.", outlook.falls_in[line] + 1,

@@ -113,6 +113,13 @@ class WarDecisions:
         return read_fight(earlier.space.world, slot, int(turn.subject)).lost if slot >= 0 else self._lost(turn)
 
 
+def is_worth_asking(war: WarPlans) -> bool:
+    """Return whether a turning point leaves a choice, between answers whose effects or prices do not all read alike."""
+    if not war.has_choice or not war.fight.is_front or war.point.kind == "orders":
+        return war.has_choice
+    return len({(one.effects, one.price) for one in PlanWords(war).captions(war.plans).values()}) > 1
+
+
 def plan_moves(war: WarPlans, of_units: bool = False) -> Iterator[Move]:
     """Yield the answers at a turning point, or else the orders to single units. Either ends the turn."""
 

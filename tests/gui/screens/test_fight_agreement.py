@@ -50,7 +50,7 @@ def test_both_show_the_same_strengths(open_window):
     screen.beat = len(screen.round.beats)
     stage.until(lambda: stage.ui.place_of("play.unit") is not None, 60)
     own, enemy = sum(unit["men"] for unit in fight["units"]), sum(place["enemy"] for place in fight["places"])
-    assert f"Your side fields {rounded(own):,.0f} against {rounded(enemy):,.0f}." in " ".join(stage.ui.texts())
+    assert f"Your side has about {rounded(own):,.0f} against {rounded(enemy):,.0f}." in " ".join(stage.ui.texts())
     stage.key("u")
     stage.until(lambda: any(target.id.startswith("play.answer.unit:") for target in stage.ui.seen), 60)
 

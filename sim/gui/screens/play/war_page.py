@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from sim.compiler import call
-from sim.game.battles.war_plans import Plan, WarPlans
+from sim.game.battles.war_plans import UNCHANGED, Plan, WarPlans
 from sim.game.briefs.war_plans import FAR_OFF, PlanWords
 from sim.gui.i18n import translate
 from sim.gui.screens.scene.chamber import Chamber
@@ -18,18 +18,18 @@ from sim.vocab.calendar import NEVER
 
 
 def turning_point_stage(chamber: Chamber, plans: WarPlans, card: Card, palette: str) -> Stage:
-    """Return today's fight, with the race as it is expected under the standing plan."""
+    """Return today's fight, with the race as it is expected without new orders."""
     stage = war_stage(chamber, plans.battle.serial, card, palette, plans.battle.side)
     assert stage.war is not None
     units = {row: PlanWords(plans).unit_name(row) for row in sorted({plan.unit for plan in plans.unit_moves})}
     war = stage.war._replace(units=units, last_day=min(stage.war.last_day, plans.game.last_day))
-    days = (one.day for plan in (plans.standing, *plans.plans) for one in _milestones(war, plans, plan))
-    return stage._replace(war=war._replace(milestones=(*_milestones(war, plans, plans.standing),), horizon=max(days, default=0)))
+    days = (one.day for plan in (UNCHANGED, *plans.plans) for one in _milestones(war, plans, plan))
+    return stage._replace(war=war._replace(milestones=(*_milestones(war, plans, UNCHANGED),), horizon=max(days, default=0)))
 
 
 def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[str, Stage]:
-    """Return the stage of each answer by its id: its marches, its race, and how far the attacker is expected to get."""
-    war, previews = stage.war, {}
+    """Return the stage of each answer by its id: its marches, race and report, and how far the attacker is expected to get."""
+    war, wording, previews = stage.war, PlanWords(plans), {}
     assert war is not None
     for plan in answers:
         outlook, fight = plans.outlook(plan), plans.fight
@@ -39,7 +39,7 @@ def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[
             marches.append(March(row, goal, is_to_line, _days_of_march(plans, row, goal, task) if fight.is_front else 0))
         advances = (Advance(outlook.deepest, tone_of(war, words.CHALLENGER), translate("Expected advance")),)
         shown = war._replace(marches=tuple(marches), advances=advances, milestones=(*_milestones(war, plans, plan),))
-        previews[plan.id] = stage._replace(war=shown)
+        previews[plan.id] = stage._replace(war=shown, card=stage.card._replace(text=wording.report(plan)))
     return previews
 
 
