@@ -65,14 +65,15 @@ def help_words(war: War, day: FightDay, help: Help) -> tuple[str, str]:
         return translate("Has left the fight"), "second"
     if rounded(help.there) >= rounded(help.troops) and any(one.owner == help.state for one in day.waiting):
         return translate("Here, in reserve"), "gold"
+    deployed, following = troops_landed(day, help)
     if help.arrives > day.day:
         if day.outcome != words.RUNNING:
             return translate("Too late"), "second"
         text = translate("From {day}", day=format_day(help.arrives, year=False))
     elif rounded(help.there) < rounded(help.troops):
-        is_counted = help.there >= 1.0 and not help.caveat
-        text = translate("{n} in country so far", n=format_number(rounded(help.there))) if is_counted else translate("Arriving")
-    elif (following := sum(one.following for one in _forces_of(day, help))) >= 0.02 * help.troops:
+        is_counted = deployed >= 1.0 and not help.caveat
+        text = translate("{n} deployed so far", n=format_number(rounded(deployed))) if is_counted else translate("Arriving")
+    elif following >= 0.02 * help.troops:
         return translate("{n} still marching up", n=format_number(rounded(following))), "good"
     elif day.is_front and help.caveat == GUARD_ONLY:
         return translate("Defence, fire support"), "gold"
@@ -85,6 +86,15 @@ def help_words(war: War, day: FightDay, help: Help) -> tuple[str, str]:
 
 def _forces_of(day: FightDay, help: Help) -> list[Force]:
     return [one for one in day.forces if one.is_guest and one.owner == help.state and not one.is_stationed]
+
+
+def troops_landed(day: FightDay, help: Help) -> tuple[float, float]:
+    """Return a state's troops that the map counts, and those that still march up to them. A shared formation counts in part."""
+    forces, share = [*_forces_of(day, help), *(one for one in day.waiting if one.owner == help.state)], 1.0
+    if not forces:
+        forces = [one for one in day.forces if one.is_guest and one.owner < 0 and not one.is_stationed]
+        share = help.there / max(1.0, sum(one.there for one in day.help if not _forces_of(day, one)))
+    return share * sum(one.men for one in forces), share * sum(one.following for one in forces)
 
 
 def ally_rows(war: War, day: FightDay) -> Iterator[tuple[str, str, float, str, str]]:
@@ -140,6 +150,7 @@ def _allies_tip(war: War, day: FightDay, meaning: str) -> Tip:
         if day.day < one.complete < NEVER and day.outcome == words.RUNNING
     ]
     dates = translate("The dates are for reaching the country. The march to the front follows.")
+    dates += " " + translate("The map counts only troops that have caught up with their unit.")
     guards = translate("Troops that only guard, such as those of a base, defend the line and support attacks by fire.")
     return Tip(translate("Allies"), rows=rows, note=f"{meaning}\n{dates} {translate(IN_STRENGTH)}\n{guards}".strip())
 
