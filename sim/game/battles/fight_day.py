@@ -128,7 +128,7 @@ class FightDay(NamedTuple):
     def town_near(self, index: int) -> int:
         """Return the town after which the battle in a sector is named: its own, or the one at its other end if that is nearer."""
         sector = self.places[index]
-        return int(sector["behind"]) if sector["behind"] >= 0 and sector["gained"] < 0.5 else index
+        return int(sector["behind"]) if self.is_front and sector["behind"] >= 0 and sector["gained"] < 0.5 else index
 
     def km_to_town(self, index: int) -> float:
         """Return how far the line in a sector is from the outskirts of its town. It is negative inside them."""

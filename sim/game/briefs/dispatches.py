@@ -106,7 +106,7 @@ def _of_armies(before: FightDay, after: FightDay, towns: Mapping[int, str], lang
     elif before.sides["shown"][CHALLENGER] < 0 <= after.sides["shown"][CHALLENGER] and after.places["advance"].max() > 0.0:
         yield Dispatch(translate("The attackers advance", language), "", CHALLENGER)
     if after.places["advance"].min() < 0.0 <= before.places["advance"].min():
-        place = in_sentence(towns[int(after.places["advance"].argmin())], language)
+        place = in_sentence(towns[after.town_near(int(after.places["advance"].argmin()))], language)
         detail = translate("They regain ground near {place}.", language, place=place)
         yield Dispatch(translate("The defenders strike back", language), detail, HOLDER)
 

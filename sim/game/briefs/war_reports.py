@@ -64,6 +64,7 @@ def course_words(days: Sequence[FightDay], names: Mapping[int, str], language: s
         return translate("The attackers took {place}: {cause}.", language, place=name, cause=cause)
     if place in first.lost - last.lost and last.is_front:
         return translate("The defenders retook {place}: {cause}.", language, place=name, cause=cause)
+    name = in_sentence(names[last.town_near(place)], language)
     if winner == words.CHALLENGER:
         return translate("The attackers gained ground near {place}: {cause}.", language, place=name, cause=cause)
     return translate("The defenders regained ground near {place}: {cause}.", language, place=name, cause=cause)
@@ -115,7 +116,7 @@ def battle_words(day: FightDay, names: Mapping[int, str], language: str) -> str:
     if (balance := day.balance) is None:
         return ""
     place, (n, m) = in_sentence(names[day.town_near(balance.place)], language), map(rounded, balance.men)
-    numbers = translate("Near {place}, {n:,.0f} defenders faced {m:,.0f}.", language, place=place, n=n, m=m)
+    numbers = translate("On the line near {place}, {n:,.0f} defenders faced {m:,.0f}.", language, place=place, n=n, m=m)
     return f"{numbers} {balance_words(balance, language)}"
 
 

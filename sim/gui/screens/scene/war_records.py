@@ -14,6 +14,8 @@ from sim.vocab.theatre import RUNNING
 
 VISIBLE = 0.02
 """The least share of a sector by which an advance must differ from the front to get a line of its own."""
+MOVE_SECONDS = 0.3
+"""The time in which the map moves to the next morning. Until then it stands still, so that it agrees with texts and panels."""
 
 
 class Town(NamedTuple):
@@ -130,7 +132,9 @@ class War(NamedTuple):
     def position(self, progress: float) -> float:
         """Return how many of the `days` have passed at a share of the stage's time."""
         starts = np.cumsum((0.0, *self.pace))
-        return min(len(self.days) - 1.0, float(np.interp(progress * starts[-1], starts, np.arange(len(starts)))))
+        index, share = divmod(float(np.interp(progress * starts[-1], starts, np.arange(len(starts)))), 1.0)
+        seconds = self.pace[min(int(index), len(self.pace) - 1)]
+        return min(len(self.days) - 1.0, index + max(0.0, 1.0 - (1.0 - share) * max(1.0, seconds / MOVE_SECONDS)))
 
     @property
     def lines(self) -> tuple[Advance, ...]:

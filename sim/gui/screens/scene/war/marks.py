@@ -85,7 +85,7 @@ class WarMarks:
         self._room.begin(self._fixed)
         if before.is_front:
             self._draw_front(ui, war, gained, war.lines if before is after else ())
-            self._draw_thrusts(ui, war, after if after.outcome == words.RUNNING else before, gained)
+            self._draw_thrusts(ui, war, after if share and after.outcome == words.RUNNING else before, gained)
         else:
             self._draw_target(ui, war, before)
         for town in () if before.is_front else war.geography.towns:  # its mark may have been moved aside
@@ -320,11 +320,13 @@ def _towns_between(behind: np.ndarray, first: int, last: int) -> list[int]:
 
 
 def _groups(war: War, forces: Sequence[Force], stands: dict[int, np.ndarray]) -> list[list[Force]]:
-    """Return the forces that share a tag. A player's units and a base's troops are never merged with those of other allies."""
+    """Return the forces that share a tag. A player's units and a base's troops are never merged with those of other allies.
+
+    Nor are those on a line merged with any behind it, so that the tags add up to the numbers that are reported of a battle.
+    """
     groups: list[list[Force]] = []
-    keys = {
-        one.row: (one.side, one.is_stationed, None if one.is_guest and one.row not in war.units else one.owner) for one in forces
-    }
+    owners = {one.row: None if one.is_guest and one.row not in war.units else one.owner for one in forces}
+    keys = {one.row: (one.side, one.is_stationed, owners[one.row], one.sector if one.is_engaged else -1) for one in forces}
     for force in forces:
         alike = (group for group in groups if keys[group[0].row] == keys[force.row])
         near = next((group for group in alike if np.hypot(*(stands[group[0].row] - stands[force.row])) < TOGETHER), None)
