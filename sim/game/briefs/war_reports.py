@@ -97,9 +97,14 @@ def cause_words(day: FightDay, index: int, winner: int, language: str) -> str:
     return translate("the other side's will was failing" if will >= skill else "they were better trained or rested", language)
 
 
+def is_even(balance: Balance) -> bool:
+    """Return whether neither side is clearly the stronger at the main battle."""
+    return balance.strength(balance.stronger) < CLEAR * balance.strength(1 - balance.stronger)
+
+
 def balance_words(balance: Balance, language: str) -> str:
     """Return which side is the stronger at the main battle, and why."""
-    if balance.strength(balance.stronger) < CLEAR * balance.strength(1 - balance.stronger):
+    if is_even(balance):
         return translate("The two sides are about evenly matched.", language)
     cause = translate(ADVANTAGES[balance.cause], language)
     if balance.stronger == words.HOLDER != balance.attacker:

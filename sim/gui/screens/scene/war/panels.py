@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from sim.charter.contributions import ANSWER_NO
 from sim.game.battles.balance import Balance
 from sim.game.battles.fight_day import FightDay, Force, Help
-from sim.game.briefs.war_reports import balance_words, rounded
+from sim.game.briefs.war_reports import balance_words, is_even, rounded
 from sim.gui.date_format import format_day
 from sim.gui.i18n import chosen, translate
 from sim.gui.kit.boxes import Box
@@ -195,8 +195,11 @@ def _draw_balance(ui: Ui, war: War, day: FightDay, balance: Balance, box: Box) -
         draw_banner(ui, war.sides[side].flag, x, level.centre[1], getattr(c, tone_of(war, side)))
     ui.fill(level._replace(w=level.w * own / (own + other)), c.good)
     ui.line(level.centre[0], level.y - 3.0, level.centre[0], level.bottom + 3.0, c.text)
-    x, tone, align = (box.x, c.good, "left") if own > other else (box.right, c.danger, "right")
-    ui.text(x, box.y + 40.0, translate("Edge: {cause}", cause=cause.lower()), 14, tone, align=align, most=box.w)
+    if is_even(balance):
+        ui.text(box.centre[0], box.y + 40.0, translate("Evenly matched"), 14, c.second, align="middle", most=box.w)
+    else:
+        x, tone, align = (box.x, c.good, "left") if own > other else (box.right, c.danger, "right")
+        ui.text(x, box.y + 40.0, translate("Edge: {cause}", cause=cause.lower()), 14, tone, align=align, most=box.w)
 
     def tip() -> Tip:
         rows = [TipRow(translate("Troops"), " : ".join(format_number(rounded(balance.men[side])) for side in sides))]
