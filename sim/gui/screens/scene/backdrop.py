@@ -77,7 +77,7 @@ class Backdrop:
     def __init__(self) -> None:
         self._worker = Worker("scene map")
         self._pictures: dict[Wanted, render.Picture] = {}
-        self._war: tuple[object, WarMarks] | None = None
+        self._war: tuple[object, Camera, WarMarks] | None = None
         self.pressed = ""
         """The id of the town or the unit that was pressed in the last frame, or ""."""
         self._shown: pygame.Surface | None = None
@@ -117,7 +117,7 @@ class Backdrop:
         progress: float,
         is_patient: bool,
     ) -> bool:
-        """Draw a stage's map, and return whether it was ready. Until then, the previous map stays, without marks.
+        """Draw a stage's map, and return whether it was ready. Until then, the previous map stays, with only a fight's marks.
 
         Args:
             boxes_of: Returns the box of a stage's map, and the part of it that nothing covers.
@@ -148,10 +148,14 @@ class Backdrop:
             if picture is not None and is_ready and (war := stage.war) is not None:
                 key, is_front = (picture.surface, war.geography, ui.theme.text_factor), war.days[0].is_front
                 if self._war is None or self._war[0] != key:
-                    self._war = key, WarMarks(ui, war.geography, is_front, picture, stage.map.kind, box, free)
-                self.pressed = self._war[1].draw(ui, war, progress)
+                    self._war = key, wanted[0][1], WarMarks(ui, war.geography, is_front, picture, stage.map.kind, box, free)
+                self.pressed = self._war[2].draw(ui, war, progress)
             elif is_ready:
                 _draw_marks(ui, stage, partial(_on_screen, ui, box, wanted[0][1]), free, progress)
+            elif stage.war is not None and self._war is not None:
+                _, camera, marks = self._war
+                if camera == self._camera and marks.box == box and marks.roads.geography.has_towns_of(stage.war.geography):
+                    marks.draw(ui, stage.war, progress)
         return is_ready
 
 

@@ -43,6 +43,10 @@ class Geography(NamedTuple):
     names: tuple[str, str] = ("", "")
     """What the map calls those two."""
 
+    def has_towns_of(self, other: "Geography") -> bool:
+        """Return whether another is that of the same fight, whose borders may have changed since."""
+        return [town[:4] for town in self.towns] == [town[:4] for town in other.towns]
+
 
 class Advance(NamedTuple):
     """A front line other than today's, as the share of each sector that the challenger holds."""
