@@ -55,7 +55,7 @@ def war_stage(chamber: Chamber, serial: int, card: Card, palette: str, side: int
         _relief_name(chamber, serial), tuple(map(chamber.capital_of, range(len(states)))),
         dict(refusals(chamber.space, chamber.setting, serial)),
     )  # fmt: skip
-    if call(is_announced, world, chamber.setting, serial):
+    if world.states["played"].any() and call(is_announced, world, chamber.setting, serial):
         war = war._replace(last_day=int(chamber.setting.calendar_plan["last_day"][0]))
     subject = (*view.subject, *(town.entry for town in towns if town.entry))
     return Stage(card, view._replace(subject=subject, narrowest=NARROWEST_KM, margin=(90.0, 56.0)), (), war=war)

@@ -91,13 +91,13 @@ def _draw_milestones(ui: Ui, war: War, day: FightDay, stops: list[tuple[Mileston
     lanes = [
         y - LANE if not index or one.tone == tone_of(war, words.CHALLENGER) else y + LANE for index, (one, _) in enumerate(stops)
     ]
-    for index in sorted(range(len(stops)), key=ranks.__getitem__):
+    for index in sorted(range(len(stops)), key=lambda index: (ranks[index], -stops[index][1] * stops[index][0].is_expected)):
         (stop, x), lane = stops[index], lanes[index]
         tone, weight = getattr(ui.colours, stop.tone), "bold" if stop.day >= day.day else "regular"
         wide, node = ui.text_width(stop.label, 14, weight) + 2 * NODE + GAP, Box(x - 4.0, y - 4.0, 8.0, 8.0)
         is_named = not index or stop.day > day.day or len(war.days) > 1 or len(taken) < MOST_LABELS
         places = [Box(start, lane - NODE, wide, 2 * NODE) for start in (x - NODE, x + NODE - wide) if is_named]
-        places = [one for one in places if room.x - 1.0 <= one.x and one.right <= room.right + CLOCK]
+        places = [one for one in places if room.x - 1.0 <= one.x and one.right <= room.right]
         places = [one for one in places if not any(one.y == old.y and one.common(old).w for old in taken)]
         others = [at for (_, at), level in zip(stops, lanes, strict=True) if level == lane]
         ui.circle(x, y, 3.5, tone)
@@ -122,7 +122,10 @@ def _draw_clock(ui: Ui, war: War, day: FightDay, box: Box, has_end: bool) -> Non
         text = translate("It is over")
     elif has_end:
         text = translate("Time is up" if left else "Last day")
-        text = translate_plural("{n} day left", "{n} days left", left) if left > 0 else text
+        text = translate_plural("{n} day", "{n} days", left) if left > 0 else text
         ui.hit("war.clock", box, focusable=False)
         explain(ui, "war.clock", box, lambda: Tip(translate("Last day: {day}", day=format_day(war.last_day, year=False))))
+        if left >= 0:
+            box = box._replace(y=box.centre[1] - 20.0, h=20.0)
+            ui.middle_text(box._replace(y=box.bottom), translate("until the game ends" if left else "of the game"), 14, ui.colours.second)
     ui.middle_text(box, text, 15, ui.colours.text, "bold")
