@@ -27,6 +27,7 @@ class Dispatch(NamedTuple):
     day: int = 0
     morning: int = 0
     is_exact: bool = True
+    is_arrival: bool = False
 
 
 def dispatches_of(days: Sequence[FightDay], towns: Mapping[int, str], states: Sequence[str], language: str) -> list[Dispatch]:
@@ -45,6 +46,16 @@ def dispatches_of(days: Sequence[FightDay], towns: Mapping[int, str], states: Se
     return news
 
 
+def recap_of(news: Sequence[Dispatch]) -> list[Dispatch]:
+    """Return the major news of a fight in order, with all arrivals of allies joined in the last one."""
+    recap, arrivals = [one for one in news if one.is_major], [one for one in news if one.is_arrival]
+    if len(arrivals) > 1:
+        senders = ", ".join(one.detail for one in arrivals)
+        recap[recap.index(arrivals[-1])] = arrivals[-1]._replace(detail=senders, is_exact=False)
+        recap = [one for one in recap if one not in arrivals]
+    return recap
+
+
 def _of_last_day(before: FightDay, end: FightDay, towns: Mapping[int, str], language: str) -> Iterator[Dispatch]:
     """Yield the towns that changed hands as a fight ended, by force or by its terms."""
     for index in sorted(before.lost ^ end.lost):
@@ -59,10 +70,10 @@ def _of_towns(before: FightDay, after: FightDay, towns: Mapping[int, str], langu
     for index in after.towns:
         place = in_sentence(towns[index], language)
         if index in after.lost - before.lost:
-            why = translate("To the attackers: {cause}.", language, cause=cause_words(after, index, CHALLENGER, language))
+            why = translate("The attackers took it: {cause}.", language, cause=cause_words(after, index, CHALLENGER, language))
             yield Dispatch(translate("{place} falls", language, place=place), why, CHALLENGER, True)
         elif index in before.lost - after.lost and (after.is_front or after.status_of(index) == HELD):
-            why = translate("By the defenders: {cause}.", language, cause=cause_words(after, index, HOLDER, language))
+            why = translate("The defenders freed it: {cause}.", language, cause=cause_words(after, index, HOLDER, language))
             yield Dispatch(translate("{place} is retaken", language, place=place), why, HOLDER, True)
         elif after.is_front and index not in after.lost and after.share_held(index) <= 0.5 < before.share_held(index):
             yield Dispatch(translate("Half of {place} is lost", language, place=place), "", CHALLENGER)
@@ -80,7 +91,7 @@ def _of_allies(before: FightDay, after: FightDay, states: Sequence[str], languag
     side, landed = int(after.theatre["against"]), [one for one in after.help if before.day < one.arrives <= after.day]
     for day in {one.arrives for one in landed}:
         senders = ", ".join(states[one.state] for one in landed if one.arrives == day)
-        yield Dispatch(translate("Allied troops arrive", language), senders, side, True, day)
+        yield Dispatch(translate("Allied troops arrive", language), senders, side, True, day, is_arrival=True)
     engaged = {one.row for one in before.forces if one.is_engaged}
     for one in (one for one in after.forces if one.is_guest and one.is_engaged and one.row not in engaged):
         name = states[one.owner] if one.owner >= 0 else translate("Allies", language)

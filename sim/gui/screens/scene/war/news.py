@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from sim.game.battles.fight_day import FightDay
-from sim.game.briefs.dispatches import Dispatch
+from sim.game.briefs.dispatches import Dispatch, recap_of
 from sim.game.briefs.war_reports import rounded
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
@@ -47,12 +47,12 @@ def draw_dispatches(ui: Ui, war: War, progress: float, cells: Sequence[Box]) -> 
     """Draw the latest news of a moment, one in each cell. A fight's end recalls only its major news."""
     c, today = ui.colours, war.moment(progress)[0].day
     is_end = progress >= 1.0 and war.is_closing
-    known = [one for one in war.dispatches if one.morning <= today and (one.is_major or not is_end)][-len(cells) :]
+    known = [one for one in (recap_of(war.dispatches) if is_end else war.dispatches) if one.morning <= today][-len(cells) :]
     for one, cell in zip(known, cells, strict=False):
         tone, box = getattr(c, tone_of(war, one.side)), cell.inset(14.0, 8.0)
         ui.box(cell, c.panel, 10, tone if one.morning == known[-1].morning else c.edge, 1.4)
         ui.text(box.x, box.y, date_words(one), 14, c.second)
         size, y = size_within(ui, one.title, box.w, 1, 20.0, "bold", least=15.0), box.y + 20.0
         y += draw_text(ui, box._replace(y=y), one.title, size, tone, "bold")
-        if not is_end or len(one.detail.split()) <= BRIEF:
+        if not is_end or one.is_arrival or len(one.detail.split()) <= BRIEF:
             draw_text(ui, box._replace(y=y, h=cell.bottom - y), one.detail, 14.0, c.text)
