@@ -97,25 +97,24 @@ def _tip_of(tile: Tile, key: int, dock: Box | None) -> Tip:
 def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], str], is_tight: bool) -> None:
     """Draw the title with the price beside or below it, and as many whole effects as fit; `is_tight` sets them closer."""
     c, line = ui.colours, box._replace(x=box.x + INDENT, w=box.w - INDENT)
-    size = size_within(ui, caption.title, line.w, 1, 21.0, "bold", least=17.0)
+    size = size_within(ui, caption.title, line.w, 1, 21.0, "bold", least=15.0 if is_tight and caption.price else 17.0)
     size = size_within(ui, caption.title, line.w, 2, size, "bold")
     ui.icon(caption.icon, box.x, box.y + 2.0, 21, c.gold)
     y = box.y + draw_text(ui, line, caption.title, size, c.text, "bold") + 5.0
+    effects = [(effect.text, effect.tone, "regular") for effect in caption.effects]
     if ui.text_width(caption.title, size, "bold") + ui.text_width(caption.price, 16, "bold") + 16.0 <= line.w:
         ui.text(
             line.right, box.y + 0.5 * (size - 16.0) + 1.0, caption.price, 16, c.gold, "bold", "right"
         ) if caption.price else None
-    elif is_tight and caption.price:  # on the tile's lower edge, so that the effects keep their room
-        wide = min(box.w, ui.text_width(caption.price, 14, "bold") + 16.0)
-        ui.box(badge := Box(box.right - wide, box.bottom + 0.5, wide, 19.0), c.panel, 6, c.edge)
-        ui.text(badge.centre[0], badge.y, caption.price, 14, c.gold, "bold", "middle", most=wide)
+    elif is_tight and caption.price:
+        effects.insert(0, (caption.price, "gold", "bold"))
     else:
         y += draw_text(ui, line._replace(y=y - 3.0, h=box.bottom - y + 3.0), caption.price, 15, c.gold, "bold")
-    y -= 6.0 * (is_tight and y > box.y + 40.0)
-    step = min(22.0, (box.bottom + 5.0 - y) / MOST_EFFECTS)
-    for effect in caption.effects if is_tight else ():
-        size = ui.fitting(effect.text, 16.0 if step > 20.0 else 14.0, line.w + 8.0, least=14.0)
-        ui.text(line.x, y, effect.text, size, getattr(c, effect.tone), most=line.w + 8.0)
+    y -= 6.0 * (is_tight and (y > box.y + 40.0 or len(effects) > MOST_EFFECTS))
+    step = min(22.0, (box.bottom + 5.0 - y) / max(MOST_EFFECTS, len(effects)))
+    for text, tone, weight in effects if is_tight else ():
+        size = ui.fitting(text, 16.0 if step > 20.0 else 14.0, line.w + 8.0, weight, least=14.0)
+        ui.text(line.x, y, text, size, getattr(c, tone), weight, most=line.w + 8.0)
         y += step
     for effect in () if is_tight else caption.effects:
         size = size_within(ui, effect.text, line.w, 1, 16.0, least=15.0)
