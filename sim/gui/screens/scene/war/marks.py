@@ -79,8 +79,8 @@ class WarMarks:
         c, towns, (before, after, share) = ui.colours, self._towns, war.moment(progress)
         gained = before.places["gained"] + share * (after.places["gained"] - before.places["gained"])
         forces = (*before.forces, *(one for one in before.waiting if one.sector in towns))
-        later = {one.row: self.roads.position(one) for one in after.forces}
-        stands = {one.row: self.roads.position(one) for one in forces}
+        later = {one.row: self.roads.position(one, after.places["gained"]) for one in after.forces}
+        stands = {one.row: self.roads.position(one, before.places["gained"]) for one in forces}
         stands = {row: self.corner + at + share * (later.get(row, at) - at) for row, at in stands.items()}
         self._room.begin(self._fixed)
         if before.is_front:
@@ -199,7 +199,8 @@ class WarMarks:
         first, tone = group[0], getattr(ui.colours, tone_of(war, group[0].side))
         toward = self.roads.heading(first.sector) * (-26.0 if first.side == words.CHALLENGER else 26.0)
         wide = ui.text_width(_count(group), 16, "bold") + 18.0 + FLAG * len(_flags_of(war, day, group))
-        box = self._room.beside(first.row, at, (wide, TAG), RADIUS + 7.0, toward)
+        others = sorted(self._towns.values(), key=lambda town: np.hypot(*(town - at)))[1:]
+        box = self._room.beside(first.row, at, (wide, TAG), RADIUS + 7.0, toward, others)
         ui.lines([at.tolist(), Box(*_xy(at), 0.0, 0.0).within(box).centre], tone, 1.5)
         ui.circle(*_xy(at), 4.0, tone)
         return box
@@ -304,7 +305,9 @@ def _draw_force(ui: Ui, war: War, day: FightDay, group: list[Force], box: Box) -
     figures = [TipRow(parties[one.owner].name, _count([one])) for one in group if len(parties) > 1]
     if not figures and first.skill:
         figures = [TipRow(translate("Worth of a soldier, against a regular"), percent(round(first.skill, 2)))]
-    explain(ui, id, box, lambda: Tip(name, count, rows=figures, note=translate("Press to move a unit.") if rows else ""))
+    notes = [translate("It is changing roads, and does not fight on the way.")] if all(one.crossed for one in group) else []
+    notes += [translate("Press to move a unit.")] if rows else []
+    explain(ui, id, box, lambda: Tip(name, count, rows=figures, note=" ".join(notes)))
     return f"{UNIT}{next((row for row in rows if row > war.selected), rows[0])}" if rows and hit.clicked else ""
 
 

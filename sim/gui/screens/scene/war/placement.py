@@ -1,6 +1,6 @@
 """Find room on the map of a fight for the names of towns and countries, and for the tags of forces."""
 
-from collections.abc import Hashable
+from collections.abc import Hashable, Sequence
 from itertools import product
 
 import numpy as np
@@ -13,6 +13,8 @@ GAPS, WAYS = np.repeat([0.0, 14.0, 32.0, 54.0, 80.0], len(DIRECTIONS)), np.tile(
 HEADINGS = WAYS / np.hypot(*WAYS.T)[:, None]
 ON_ROAD, ON_ARROW, MOVED = 14.0, 40.0, 16.0
 """What it costs a box to cover a road or an arrow, and to change its side, in pixels of distance from its point."""
+MISLEADING = 60.0
+"""What it costs a box to be nearer to another town than to its own point."""
 ASIDE = 100.0
 """How far the name of a country keeps from roads and towns if it can, to leave room for the tags."""
 
@@ -38,8 +40,13 @@ class Placement:
         """Note an arrow by some points along it."""
         self.arrows = np.concatenate([self.arrows, squares(points, wide)])
 
-    def beside(self, key: Hashable, at: np.ndarray, size: tuple[float, float], gap: float, toward: np.ndarray) -> Box:
-        """Return and reserve a box near a point, if possible `toward` a direction and on the side that its `key` last had."""
+    def beside(
+        self, key: Hashable, at: np.ndarray, size: tuple[float, float], gap: float, toward: np.ndarray, others: Sequence[np.ndarray] = ()
+    ) -> Box:
+        """Return and reserve a box near a point, if possible `toward` a direction and on the side that its `key` last had.
+
+        It avoids being nearer to one of some `others`, to which it would seem to belong.
+        """
         half, free = np.array(size) / 2, self.free
         corners = at + (WAYS - 1.0) * half + HEADINGS * (gap + GAPS)[:, None]
         corners = np.minimum(np.maximum(corners, free[:2]), (free.right - size[0], free.bottom - size[1]))
@@ -52,6 +59,9 @@ class Placement:
         covered = area[:, taken:].sum(axis=1)
         cost = covered + COVERED * (covered > 0.0) + GAPS + 6.0 * np.abs(WAYS[:, 1]) - HEADINGS @ toward
         cost += ON_ROAD * area[:, :roads].any(axis=1) + ON_ARROW * area[:, roads:taken].any(axis=1)
+        if others:
+            apart = np.hypot(*np.maximum(0.0, np.abs((corners + half)[:, None] - np.array([at, *others])) - half).T)
+            cost += MISLEADING * (apart.argmin(axis=0) > 0)
         if key in self._chosen:
             cost[self._chosen[key]] -= MOVED
         best = self._chosen[key] = int(cost.argmin())

@@ -9,10 +9,12 @@ import pygame
 from sim.game.battles.fight_day import Force
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.theme import Colour
+from sim.gui.map.arcs import point_along
 from sim.gui.map.marker_data import Place
 from sim.gui.map.marker_layout import separate_markers
 from sim.gui.map.render import NOWHERE, Picture
 from sim.gui.screens.scene.war_records import Geography
+from sim.vocab.theatre import CHALLENGER
 
 SHORTEST_ROAD, CLEARANCE = 30.0, 17.0
 """The least length of a road from the border, and how far the line keeps from the centre of a town, in logical pixels."""
@@ -56,10 +58,20 @@ class Roads:
         """Return the direction in which a sector's road leads inland."""
         return unit(self.towns[sector] - self.starts[sector])
 
-    def position(self, force: Force) -> np.ndarray:
-        """Return where a force stands."""
+    def position(self, force: Force, gained: np.ndarray) -> np.ndarray:
+        """Return where a force stands. The model times a change of axis but has no route, so an invader's is by its own rear."""
         here = self.point(force.sector, force.along)
-        return here + force.crossed * (self.towns[force.goal] - here)
+        if force.side != CHALLENGER or not force.crossed:
+            return here + force.crossed * (self.towns[force.goal] - here)
+        back, forth = self._way_out(force.sector), self._way_out(force.goal)
+        turns = [*(index for index in back if index not in forth), *(index for index in forth[::-1] if index not in back)]
+        way = [here, *(self.starts[index] for index in turns), self.point(force.goal, gained[force.goal])]
+        return np.array(point_along(np.array(way), force.crossed))
+
+    def _way_out(self, sector: int) -> list[int]:
+        """Return the sectors from one to the border."""
+        behind = next(town.behind for town in self.geography.towns if town.index == sector)
+        return [sector, *(self._way_out(behind) if behind in self.towns else ())]
 
     def depth_field(self, gained: Sequence[float], x: np.ndarray, y: np.ndarray) -> np.ndarray:
         """Return how far points lie inside the occupied ground. The model knows only the roads, so its width is a convention."""
