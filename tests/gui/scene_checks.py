@@ -12,6 +12,7 @@ import numpy as np
 
 from sim.gui.map.territory_styles import membership
 from sim.gui.screens.scene.chamber import TARGET
+from sim.gui.screens.scene.war.panels import troops_landed
 from sim.gui.screens.watch.beats import BETWEEN_STATES, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.vocab import deeds, kinds
 from sim.vocab.theatre import LOST, RUNNING
@@ -154,6 +155,9 @@ def fight_contradictions(story, fight, serial):
                 yield f"{when}: force {one.row} is drawn, and is not there"
         if any(not one.there <= one.troops <= sent["troops"][:, one.state].sum() + 1.0 for one in fight.help):
             yield f"{when}: help is shown that was not sent"
+        drawn = sum(one.men for one in (*fight.forces, *fight.waiting) if one.is_guest and not one.is_stationed)
+        if sum(troops_landed(fight, one)[0] for one in fight.help) > drawn + 1.0:
+            yield f"{when}: the panel counts more allies than the map"
         if fight.lost != {place for place in fight.towns if world.theatre_places["status"][slot, place] == LOST}:
             yield f"{when}: other places are lost"
         if (fight.sides["will"] != world.theatre_sides["will"][slot]).any():

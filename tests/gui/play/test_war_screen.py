@@ -9,6 +9,8 @@ from gui.stage import Stage
 
 from sim.charter.contributions import ANSWER_NO, ANSWER_YES
 from sim.game.battles.fight_day import Help
+from sim.game.briefs.dispatches import Dispatch, recap_of
+from sim.game.briefs.war_reports import battle_words, rounded
 from sim.game.core.setup import Setup
 from sim.game.session import Game
 from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
@@ -17,8 +19,10 @@ from sim.game.watch.history import History
 from sim.game.watch.what_if import under_rule
 from sim.gui.kit.shapes import flag
 from sim.gui.screens.flow.watching import WatchExits
+from sim.gui.screens.scene.backdrop import Backdrop
 from sim.gui.screens.scene.drawing import EDGE, TALLY
-from sim.gui.screens.scene.war.panels import ally_rows
+from sim.gui.screens.scene.war.marks import _groups
+from sim.gui.screens.scene.war.panels import ally_rows, help_words
 from sim.gui.screens.scene.war.race import milestones_of
 from sim.gui.screens.watch.beats import FIGHTING, OUTCOME
 from sim.gui.screens.watch.programme import beats_of
@@ -80,6 +84,9 @@ def test_every_turning_point_shows_the_run_as_it_stands(window, seat, seed, lang
             assert {*page.stage.war.refusals} == {one.state for one in today.help if one.answer == ANSWER_NO}
             assert language == "en" or not re.search("[A-Za-z]{2}", " ".join(stage.ui.texts()))
             assert page.stage.card.note or not asked
+            if language == "en":
+                is_even = "evenly" in battle_words(today, dict.fromkeys(today.towns, ""), language)
+                assert stage.has("until the game ends") and stage.has("Evenly matched") == is_even
             asked += 1
         screen.answer(page.tiles[0].id)
     assert 1 <= asked <= 7
@@ -126,6 +133,10 @@ def test_each_preview_is_readable_and_its_days_are_to_one_scale(invasion, monkey
         for tile in page.tiles if prompt.plans else ():
             stage.point(*stage.ui.place_of(f"play.answer.{tile.id}").centre, seconds=0.01)
             assert_readable(stage)
+            box, clock = stage.ui.place_of(f"play.answer.{tile.id}"), stage.ui.place_of("war.clock")
+            texts = [note.box for note in stage.ui.notes if note.kind == "text"]
+            assert all(one.within(box) == one for one in texts if one.common(box).w and one.common(box).h)
+            assert sum(bool(one.common(clock).w and one.common(clock).h) for one in texts) == 2
             war = page.previews[tile.id].war
             days = [one.day for one in milestones_of(war, war.days[-1]) if one.day - one.is_expected <= war.last_day]
             xs = [stage.ui.place_of(f"war.race.{index}").centre[0] for index in range(len(days))]
@@ -172,9 +183,35 @@ def test_the_dispatches_are_those_of_the_log_and_the_line_of_days_keeps_them(win
     for war, day in ((one, morning) for one in wars for morning in one.days):
         assert sum(day.killed) == pytest.approx(day.theatre["dead"], rel=1e-3)
         assert sum(one.men for one in day.forces if one.is_guest) <= 1.02 * sum(row[2] for row in ally_rows(war, day))
+        for help in (one for one in day.help if "so far" in help_words(war, day, one)[0]):
+            own = [one.men for one in day.forces if one.owner == help.state and not one.is_stationed]
+            assert not own or help_words(war, day, help)[0].startswith(f"{rounded(sum(own)):,.0f} ")
+        tags = _groups(war, day.forces, {one.row: np.zeros(2) for one in day.forces})
+        assert all(len({one.is_engaged for one in tag}) == 1 for tag in tags)
         if day.balance:
             there = [one for one in day.forces if one.is_engaged and one.sector == day.balance.place]
             assert sum(day.balance.men) == pytest.approx(sum(one.men for one in there), rel=0.05)
+
+
+def test_the_map_stays_on_the_morning_that_is_being_read(window):
+    war = to_the_kind(*window(), PLAN).pages[0].stage.war
+    war = war._replace(days=war.days * 2, pace=(3.0, 3.0))
+    assert [war.position(seconds / 6.0) for seconds in (0.0, 2.5, 2.85, 3.0, 6.0)] == pytest.approx([0.0, 0.0, 0.5, 1.0, 1.0])
+
+
+def test_the_marks_stay_while_the_next_map_of_a_fight_is_rendered(window, monkeypatch):
+    stage, screen = window()
+    to_the_kind(stage, screen, PLAN)
+    monkeypatch.setattr(Backdrop, "_fetch", lambda backdrop, *_: backdrop._pictures.clear())
+    stage.step()
+    assert stage.ui.place_of("war.town.0") and stage.ui.place_of("war.unit.0")
+
+
+def test_a_recap_has_one_card_for_all_arrivals():
+    fall = Dispatch("Goris falls", "", words.CHALLENGER, True, 1)
+    arrivals = [Dispatch("Arrival", name, words.HOLDER, True, day, is_arrival=True) for day, name in ((2, "A"), (3, "B"))]
+    assert recap_of([fall, *arrivals]) == [fall, arrivals[1]._replace(detail="A, B", is_exact=False)]
+    assert recap_of([fall, arrivals[0]]) == [fall, arrivals[0]]
 
 
 def test_a_game_that_ends_during_its_war_closes_on_the_front(window):
