@@ -41,7 +41,13 @@ class Placement:
         self.arrows = np.concatenate([self.arrows, squares(points, wide)])
 
     def beside(
-        self, key: Hashable, at: np.ndarray, size: tuple[float, float], gap: float, toward: np.ndarray, others: Sequence[np.ndarray] = ()
+        self,
+        key: Hashable,
+        at: np.ndarray,
+        size: tuple[float, float],
+        gap: float,
+        toward: np.ndarray,
+        others: Sequence[np.ndarray] = (),
     ) -> Box:
         """Return and reserve a box near a point, if possible `toward` a direction and on the side that its `key` last had.
 

@@ -22,6 +22,8 @@ NODE, GAP, CLOCK = 9.0, 10.0, 140.0
 """The radius of a milestone, the room between two labels, and the width of the count of days."""
 LANE, TODAY = 18.0, 32.0
 """How far the milestones stand above and below the line, and the room at its ends for the mark of today."""
+LAST_LABEL = 150.0
+"""The room after the line for the label of the last milestone that is expected."""
 MOST_LABELS = 3
 """The labels beyond which a question names no past milestone but the outbreak."""
 AHEAD, FAR_OFF = 3, 366
@@ -69,7 +71,7 @@ def draw_race(ui: Ui, war: War, progress: float, box: Box) -> None:
     opened, today, room = int(day.theatre["opened"]), day.day + share * (following.day - day.day), box._replace(w=box.w - CLOCK)
     stops = [one for one in milestones_of(war, day) if one.day - one.is_expected <= war.last_day]
     end = max(today, min(war.last_day + 1, max(opened + WEEK, today + AHEAD, war.horizon, *(one.day for one in stops))))
-    y, left, right = box.centre[1], room.x + NODE, room.right - TODAY
+    y, left, right = box.centre[1], room.x + NODE, room.right - (LAST_LABEL if war.horizon else TODAY)
     step = (right - left) / max(1.0, end - opened)
     now = left + step * (today - opened)
     ui.line(left, y, right, y, c.edge, 2.0)
@@ -91,7 +93,7 @@ def _draw_milestones(ui: Ui, war: War, day: FightDay, stops: list[tuple[Mileston
     lanes = [
         y - LANE if not index or one.tone == tone_of(war, words.CHALLENGER) else y + LANE for index, (one, _) in enumerate(stops)
     ]
-    for index in sorted(range(len(stops)), key=lambda index: (ranks[index], -stops[index][1] * stops[index][0].is_expected)):
+    for index in sorted(range(len(stops)), key=ranks.__getitem__):
         (stop, x), lane = stops[index], lanes[index]
         tone, weight = getattr(ui.colours, stop.tone), "bold" if stop.day >= day.day else "regular"
         wide, node = ui.text_width(stop.label, 14, weight) + 2 * NODE + GAP, Box(x - 4.0, y - 4.0, 8.0, 8.0)
@@ -127,5 +129,7 @@ def _draw_clock(ui: Ui, war: War, day: FightDay, box: Box, has_end: bool) -> Non
         explain(ui, "war.clock", box, lambda: Tip(translate("Last day: {day}", day=format_day(war.last_day, year=False))))
         if left >= 0:
             box = box._replace(y=box.centre[1] - 20.0, h=20.0)
-            ui.middle_text(box._replace(y=box.bottom), translate("until the game ends" if left else "of the game"), 14, ui.colours.second)
+            ui.middle_text(
+                box._replace(y=box.bottom), translate("until the game ends" if left else "of the game"), 14, ui.colours.second
+            )
     ui.middle_text(box, text, 15, ui.colours.text, "bold")
