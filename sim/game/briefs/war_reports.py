@@ -64,6 +64,7 @@ def course_words(days: Sequence[FightDay], names: Mapping[int, str], language: s
         return translate("The attackers took {place}: {cause}.", language, place=name, cause=cause)
     if place in first.lost - last.lost and last.is_front:
         return translate("The defenders retook {place}: {cause}.", language, place=name, cause=cause)
+    name = in_sentence(names[last.town_near(place)], language)
     if winner == words.CHALLENGER:
         return translate("The attackers gained ground near {place}: {cause}.", language, place=name, cause=cause)
     return translate("The defenders regained ground near {place}: {cause}.", language, place=name, cause=cause)
@@ -96,9 +97,14 @@ def cause_words(day: FightDay, index: int, winner: int, language: str) -> str:
     return translate("the other side's will was failing" if will >= skill else "they were better trained or rested", language)
 
 
+def is_even(balance: Balance) -> bool:
+    """Return whether neither side is clearly the stronger at the main battle."""
+    return balance.strength(balance.stronger) < CLEAR * balance.strength(1 - balance.stronger)
+
+
 def balance_words(balance: Balance, language: str) -> str:
     """Return which side is the stronger at the main battle, and why."""
-    if balance.strength(balance.stronger) < CLEAR * balance.strength(1 - balance.stronger):
+    if is_even(balance):
         return translate("The two sides are about evenly matched.", language)
     cause = translate(ADVANTAGES[balance.cause], language)
     if balance.stronger == words.HOLDER != balance.attacker:
@@ -115,7 +121,7 @@ def battle_words(day: FightDay, names: Mapping[int, str], language: str) -> str:
     if (balance := day.balance) is None:
         return ""
     place, (n, m) = in_sentence(names[day.town_near(balance.place)], language), map(rounded, balance.men)
-    numbers = translate("Near {place}, {n:,.0f} defenders faced {m:,.0f}.", language, place=place, n=n, m=m)
+    numbers = translate("On the line near {place}, {n:,.0f} defenders faced {m:,.0f}.", language, place=place, n=n, m=m)
     return f"{numbers} {balance_words(balance, language)}"
 
 
