@@ -60,13 +60,18 @@ def describe_cause(names: Names, cause: Cause) -> Message:
 
 
 def round_causes(causes: Sequence[Cause], total: int) -> list[tuple[Cause, int]]:
-    """Pair causes with integer points that add up to `total`, giving what is left to the largest remainders."""
-    points = [math.floor(cause.by) for cause in causes]
-    order = sorted(range(len(causes)), key=lambda index: points[index] - causes[index].by)
+    """Pair causes with integer points that add up to `total`."""
+    return list(zip(causes, round_to_total([cause.by for cause in causes], total), strict=True))
+
+
+def round_to_total(parts: Sequence[float], total: int) -> list[int]:
+    """Round the parts of a `total` so that they add up to it, giving what is left to the largest remainders."""
+    points = [math.floor(part) for part in parts]
+    order = sorted(range(len(parts)), key=lambda index: points[index] - parts[index])
     lacking = total - sum(points)
     for index in order[:lacking] if lacking >= 0 else order[lacking:]:
         points[index] += 1 if lacking > 0 else -1
-    return list(zip(causes, points, strict=True))
+    return points
 
 
 def describe_changes(changes: tuple[float, float, float], influence: int = 0) -> Message:

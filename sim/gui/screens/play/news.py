@@ -16,6 +16,7 @@ from sim.game.session import Game
 from sim.game.view.battlefield import end_title
 from sim.game.view.calendar import Calendar, Consequence
 from sim.game.view.cards import past_card_text
+from sim.game.view.meters import round_to_total
 from sim.game.view.situation import describe_condition, describe_result, goal_text, localise
 from sim.gui.i18n import translate
 from sim.gui.screens.common.battle_result_text import story_words
@@ -28,6 +29,7 @@ from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.summits.schedule import cost_of_defeat
 from sim.utils.messages import translatable
 from sim.vocab import theatre
+from sim.vocab.calendars import FULL
 from sim.vocab.cards import ASKED, LEFT
 
 MOST_RESULTS, MOST_GOALS = 2, 4
@@ -168,8 +170,9 @@ def _loss_lines(losses: Iterable[tuple[str, float]]) -> str:
 def _security_reading(calendar: Calendar, account: CrisisAccount) -> Reading:
     ground = translate("for ground lost or contested" if "contested" in account.fates else "for lost ground")
     causes = ground, translate("for your own dead"), translate("for earlier fights"), translate("for ground lost for a time")
-    losses = zip(causes, account.loss, strict=True)
-    return Reading(translate("Security"), f"{calendar.outcomes().security:.0f}", "gold", _loss_lines(losses))
+    security = round(calendar.outcomes().security)
+    losses = zip(causes, round_to_total(account.loss, round(FULL) - security), strict=True)
+    return Reading(translate("Security"), f"{security}", "gold", _loss_lines(losses))
 
 
 def _office_reading(calendar: Calendar, before: float) -> Reading:
