@@ -96,7 +96,7 @@ endings:
   they-came:
     title: "This Time They Came"
     if: 'security(KGZ) >= 50 and granted(batken_2000) >= "peacekeepers"'
-    text: "The council voted troops, and the raid fell short."
+    text: "The council voted troops, and the worst was averted."
     narrative: "The council voted troops for Kyrgyzstan, which withstood the raid."
   too-late:
     title: "Too Little, Too Late"

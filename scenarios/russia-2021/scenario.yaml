@@ -55,10 +55,10 @@ bookmarks:
         goals:
           security:
             title: "Security"
-            text: "How little land and life the attack costs."
+            text: "How little land the attack costs."
             score: "security(RUS) / 100"
             at: 2022-12-31
-            won: "The attack has fallen short of Valuyki."
+            won: "Kyiv has not got all that it came for."
             lost: "The war has come home."
           office:
             title: "Office"
@@ -79,22 +79,22 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(RUS) >= 50 and granted(valuyki_2022) >= "peacekeepers"'
-    text: "The council voted troops, and the attack has fallen short."
-    narrative: "The council voted troops for Russia, and the attack fell short."
+    text: "The council voted troops, and the worst was averted."
+    narrative: "The council voted troops for Russia, and the worst was averted."
   own-hands:
     title: "With Our Own Hands"
     if: "security(RUS) >= 50"
-    text: "No ally sent troops, and yet the attack has fallen short."
-    narrative: "No ally sent troops to Russia, and yet the attack fell short."
+    text: "No ally sent troops, yet the worst was averted."
+    narrative: "No ally sent troops to Russia, yet the worst was averted."
   too-late:
     title: "Too Little, Too Late"
     if: 'granted(valuyki_2022) >= "peacekeepers"'
-    text: "The council voted troops, and they did not save the border towns."
-    narrative: "The council voted troops for Russia, but they failed to save the border towns."
+    text: "The council voted troops, but the border towns paid dearly."
+    narrative: "The council voted troops for Russia, but the border towns paid dearly."
   alone:
     title: "Nobody Came"
-    text: "No ally sent troops, and you could not save the border towns alone."
-    narrative: "No ally sent troops, and Russia could not save the border towns alone."
+    text: "No ally sent troops, and the border towns paid dearly."
+    narrative: "No ally sent troops to Russia, and the border towns paid dearly."
 
 measures:
   troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(valuyki_2022) >= "peacekeepers"'}

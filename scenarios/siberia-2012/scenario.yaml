@@ -96,7 +96,7 @@ bookmarks:
         goals:
           security:
             title: "Security"
-            text: "How little of Manchuria, and of its army, the war costs."
+            text: "How little of Manchuria the war costs."
             score: "security(SIB) / 100"
             at: 2014-02-28
             won: "The Emperor has not got the province that he came for."

@@ -122,22 +122,22 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(SIB) >= 50 and granted(songhua-2013) >= "peacekeepers"'
-    text: "The council voted troops, and the attack has fallen short."
-    narrative: "The council voted troops for Siberia, and the attack fell short."
+    text: "The council voted troops, and the worst was averted."
+    narrative: "The council voted troops for Siberia, and the worst was averted."
   own-hands:
     title: "With Our Own Hands"
     if: "security(SIB) >= 50"
-    text: "No ally sent troops, and yet the attack has fallen short."
-    narrative: "No ally sent troops to Siberia, and yet the attack fell short."
+    text: "No ally sent troops, yet the worst was averted."
+    narrative: "No ally sent troops to Siberia, yet the worst was averted."
   too-late:
     title: "Too Little, Too Late"
     if: 'granted(songhua-2013) >= "peacekeepers"'
-    text: "The council voted troops, and they did not save Manchuria."
-    narrative: "The council voted troops for Siberia, but they failed to save Manchuria."
+    text: "The council voted troops, but Manchuria paid dearly."
+    narrative: "The council voted troops for Siberia, but Manchuria paid dearly."
   alone:
     title: "Nobody Came"
-    text: "No ally sent troops, and you could not save Manchuria alone."
-    narrative: "No ally sent troops, and Siberia could not save Manchuria alone."
+    text: "No ally sent troops, and Manchuria paid dearly."
+    narrative: "No ally sent troops to Siberia, and Manchuria paid dearly."
 
 measures:
   troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(songhua-2013) >= "peacekeepers"'}

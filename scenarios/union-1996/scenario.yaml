@@ -102,22 +102,22 @@ endings:
   they-came:
     title: "They Came"
     if: 'security(KAZ) >= 50 and granted(northern-rising) >= "peacekeepers"'
-    text: "The council voted troops, and the rising has fallen short."
-    narrative: "The council voted troops for Kazakhstan, and the rising fell short."
+    text: "The council voted troops, and the worst was averted."
+    narrative: "The council voted troops for Kazakhstan, and the worst was averted."
   own-hands:
     title: "With Our Own Hands"
     if: "security(KAZ) >= 50"
-    text: "No ally sent troops, and yet the rising has fallen short."
-    narrative: "No ally sent troops to Kazakhstan, and yet the rising fell short."
+    text: "No ally sent troops, yet the worst was averted."
+    narrative: "No ally sent troops to Kazakhstan, yet the worst was averted."
   too-late:
     title: "Too Little, Too Late"
     if: 'granted(northern-rising) >= "peacekeepers"'
-    text: "The council voted troops, and they did not save the north."
-    narrative: "The council voted troops for Kazakhstan, but they failed to save the north."
+    text: "The council voted troops, but the north paid dearly."
+    narrative: "The council voted troops for Kazakhstan, but the north paid dearly."
   alone:
     title: "Nobody Came"
-    text: "No ally sent troops, and you could not save the north alone."
-    narrative: "No ally sent troops, and Kazakhstan could not save the north alone."
+    text: "No ally sent troops, and the north paid dearly."
+    narrative: "No ally sent troops to Kazakhstan, and the north paid dearly."
 
 measures:
   troops_granted: {title: "The council grants troops", unit: share, expression: 'granted(northern-rising) >= "peacekeepers"'}

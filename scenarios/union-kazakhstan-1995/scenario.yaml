@@ -131,7 +131,7 @@ endings:
     narrative: "Kazakhstan held out against the rising, in a Union whose presidency would now rotate."
     if: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50 and variable(presidency-clause) == 2"
     text: >-
-      The rising fell short, and the Union's presidency will go round. One day a Kazakh will have to decide whether to send
+      The worst was averted, and the Union's presidency will go round. One day a Kazakh will have to decide whether to send
       troops somewhere.
   two-pipes:
     title: "Two Pipes"
@@ -139,12 +139,12 @@ endings:
     if: >-
       security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50 and fired(chinese-advance) and not
       pledge_kept(north-pipe)
-    text: "The rising fell short, and there is a line of pegs across the steppe towards China. Next time you may not need to ask."
+    text: "The worst was averted, and there is a line of pegs across the steppe towards China. Next time you may not need to ask."
   the-long-border:
     title: "The Long Border"
     narrative: "Kazakhstan held out against the rising without signing away its independence."
     if: "security(KAZ) >= 50 and office(KAZ) >= 50 and independence(KAZ) >= 50"
-    text: "The rising fell short, and you are your own master. You still have a very long border, and the same neighbour."
+    text: "The worst was averted, and you are your own master. You still have a very long border, and the same neighbour."
   first-secretary:
     title: "First Secretary"
     narrative: "Kazakhstan held out against the rising, at the price of much of its independence."

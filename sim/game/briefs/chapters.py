@@ -85,7 +85,7 @@ def defence_lines(seen: Appeals) -> tuple[tuple[str, str], ...]:
     elif round(with_brigade, -1):
         lines.append(("tent", translate("Your worn brigade costs {men} defenders", language, men=_men(seen, with_brigade))))
     if 0.0 < (present := round(seen.brigade_defenders(), -1)) < round(seen.position().brigade.fit, -1):
-        lines.append(("users", translate("Only {men} of your brigade serve here", language, men=_men(seen, present))))
+        lines.append(("users", translate("Your brigade provides {men} of the defenders", language, men=_men(seen, present))))
     if round(unpaid, -1):
         lines.append(("hand-coins", translate("{men} unpaid men stay in barracks", language, men=_men(seen, unpaid))))
     for store in seen.game.indicators(str(seen.seat))[1:2]:

@@ -1,5 +1,6 @@
 """How the fight in a calendar's announced crisis ended, and how that makes the security figure."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from sim.compiler import call
@@ -7,11 +8,13 @@ from sim.game.battles.battle_summary import Aftermath, aftermath, closed_row, en
 from sim.game.core.standing_orders import given
 from sim.game.readings import read_theatre
 from sim.game.session import Game
+from sim.game.storage.copies import copy_of
 from sim.game.view.calendar import Calendar
 from sim.orders.troop_orders import theatre_of
 from sim.report.theatres import TheatreView
 from sim.theatre.setbacks import lose_security, shares_power
 from sim.vocab import calendars
+from sim.vocab.theatre import GOVERNMENT_FALLEN
 
 
 class SecurityLoss(NamedTuple):
@@ -61,6 +64,24 @@ def account_of(game: Game, seat: str) -> CrisisAccount | None:
         read_theatre(game, world, slot, crisis), after, fates,
         _terms(given(game, crisis, seat), after), _loss(game, seat, slot, calendar.outcomes().security, has_fought_before),
     )  # fmt: skip
+
+
+def lost_places(seen: TheatreView, fates: Sequence[str]) -> list[str]:
+    """Return the names of the locations that a fight's holder is left without."""
+    return [place.name for place, fate in zip(seen.places, fates, strict=True) if fate in ("lost", "given_up")]
+
+
+def lost_in_main_fight(game: Game) -> list[str]:
+    """Return the `lost_places` of a what-if's fight; none if it goes on or has toppled a government."""
+    crisis = int(game.space.world.main_fight["crisis"].max(initial=0))
+    end = next((row for row in reversed(ended_fights(game, 0)) if row["subject"] == crisis), None)
+    if end is None or end["detail"] == GOVERNMENT_FALLEN:
+        return []
+    if closed_row(game.space, end) < 0:  # a later fight has reused its row
+        game = copy_of(game)
+        game.rewind(int(end["day"]) + 1)
+    world, slot = game.space.world, closed_row(game.space, end)
+    return lost_places(read_theatre(game, world, slot, crisis), fates_of(world, slot)) if slot >= 0 else []
 
 
 def _terms(commands: list[str], after: Aftermath | None) -> str:

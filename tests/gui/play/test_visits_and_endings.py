@@ -40,7 +40,7 @@ def test_visits_show_both_sides_and_the_ending_follows_the_game(case):
     review, seen = CalendarReview(game, case.seat), Appeals(game, case.seat)
     text, senders = calendar_brief(game, review, Settings()).text, {ally.state for ally in review.allies if ally.has_sent}
     assert ("got troops" in text) == bool(senders)
-    assert ("missed the fight" if host else f"{missing:,.0f} defenders" if missing else "whole brigade") in text
+    assert ("missed the fight" if host else f"{missing:,.0f} defenders" if missing else "home and rested") in text
     for appeal in seen.appeals():
         if senders and "You sent troops" in text:
             is_named = states_words(game.names, game.names.state(appeal.host)) in repayment_words(seen, review.allies)

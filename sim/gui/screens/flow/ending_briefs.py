@@ -4,7 +4,7 @@ from sim.game.briefs.records import Brief, Reading, Stand, Tone
 from sim.game.core.bookmarks import HOUR
 from sim.game.core.goals import Goal
 from sim.game.review.calendar_review import AllyRecord, CalendarReview
-from sim.game.review.crisis_account import account_of
+from sim.game.review.crisis_account import CrisisAccount, account_of, lost_in_main_fight, lost_places
 from sim.game.review.epilogue import deadliest_war, remembered_deed, troops_arrived
 from sim.game.session import Game
 from sim.game.turns.schedule import is_story_over
@@ -121,6 +121,8 @@ def own_headline(game: Game, state: str) -> tuple[str, str]:
         return headline, f"{dead} {words}".strip()
     if named is not None and named.name == "hold" and named.is_won and _is_attack_defeated(game):
         return translate("The defenders prevail"), translate("No ground stays lost.")
+    if has_own_story and (places := ", ".join(lost_in_main_fight(game))):
+        words = f"{words} {translate('The attackers keep {places}.', places=places)}".strip()
     if named is not None and (title := named.headline if named.is_won else named.missed) is not None:
         return goal_text(game.names, named, title), words
     if ending is not None and ending.words:
@@ -148,8 +150,8 @@ def calendar_brief(game: Game, review: CalendarReview, settings: Settings) -> Br
     ending = game.named_ending
     words = [scenario_text(ending.text)] if ending is not None and ending.text else []
     if review.has_appeals:
-        if (account := account_of(game, review.seat)) and account.after and {*account.fates} <= {"held", "returned"}:
-            words.append(translate("No ground stays lost."))
+        if account := account_of(game, review.seat):
+            words.append(_ground_words(account))
         seen = Appeals(game, review.seat)
         words += [repayment_words(seen, review.allies), defence_words(seen)]
     if review.yours.has_fallen:
@@ -158,8 +160,20 @@ def calendar_brief(game: Game, review: CalendarReview, settings: Settings) -> Br
     stands = {ally.state: _stand_of(ally) for ally in review.allies}
     tells_of_grant = ending is not None and ending.text and "granted(" in str(endings[ending.name].condition)
     note = "" if tells_of_grant and review.force is not None and review.force.passed else _council_words(review)
-    brief = Brief(translate("The ending"), title, " ".join(words), "", {}, note, stands, (*readings,))
+    brief = Brief(translate("The ending"), title, " ".join(filter(None, words)), "", {}, note, stands, (*readings,))
     return brief._replace(picture="blocks" if all(goal.is_won for goal in review.yours.goals) else "night")
+
+
+def _ground_words(account: CrisisAccount) -> str:
+    """Name the places that a calendar's fight leaves lost, or say that it leaves none."""
+    after = account.after
+    if after is not None and {*account.fates} <= {"held", "returned"}:
+        return translate("No ground stays lost.")
+    if after is not None and after.end == "government_fallen":
+        return ""
+    if places := ", ".join(lost_places(account.seen, account.fates if after is None else after.fates)):
+        return translate("The attackers hold {places}." if after is None else "The attackers keep {places}.", places=places)
+    return translate("No town stays lost.") if after is not None and after.is_front else ""
 
 
 def _council_words(review: CalendarReview) -> str:

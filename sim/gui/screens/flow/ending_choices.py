@@ -50,4 +50,4 @@ def defence_words(seen: Appeals) -> str:
         )
     if missing := round(sum(seen.missing_defenders()), -1):
         return translate("Your brigade's tours left you {men} defenders short.", men=format_number(missing))
-    return translate("Your brigade was at home, but worn." if brigade.fit < brigade.full else "Your whole brigade was at home.")
+    return translate("Your brigade was at home, but worn." if brigade.fit < brigade.full else "Your brigade was home and rested.")
