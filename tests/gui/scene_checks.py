@@ -10,6 +10,7 @@ from itertools import pairwise
 
 import numpy as np
 
+from sim.game.briefs.war_reports import rounded
 from sim.gui.map.territory_styles import membership
 from sim.gui.screens.scene.chamber import TARGET
 from sim.gui.screens.watch.beats import BETWEEN_STATES, DEPLOYMENT, OUTCOME, ROLL_CALL
@@ -17,7 +18,7 @@ from sim.vocab import deeds, kinds
 from sim.vocab.theatre import LOST, RUNNING
 
 SENDS, SENT = ("Sends troops", "Comes on its own"), ("Came", "Came on its own", "Sent troops")
-CITED = {"Voted yes": ("Yes",), "Voted no": ("No",), "Stood aside": ("Abstains", "Stays away")}
+CITED = {"Voted yes": ("Yes",), "Voted no": ("No",), "Stood aside": ("Abstains",), "Stayed away": ("Stays away",)}
 ALLIED = (TARGET.key, membership()["member"].key)
 
 
@@ -80,6 +81,7 @@ def one_force_has_one_size(story, beats):
     for beat, episode, before in with_episodes(story, beats, OUTCOME):
         for sent in [one for one in before if (one.name, one.crisis) == (DEPLOYMENT, beat.crisis)][-1:]:
             first, last = troops_in(sent.stage.tally), troops_in(beat.stage.tally[:1])
+            first = rounded(first) if beat.stage.tally[0].result.startswith("About") else first
             orders = [one for one in (*episode.forces, episode.patron_sent) if one is not None]
             may_grow = "Waits for ships" in labels(sent).values() or any(one["day"] > sent.last_day for one in orders)
             if last and first != last and not (may_grow and first < last):

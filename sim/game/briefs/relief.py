@@ -13,6 +13,7 @@ from sim.game.view.situation import format_money
 from sim.utils.dates import format_date
 from sim.utils.messages import Message, translatable
 from sim.utils.translation import format_number, translate, translate_message
+from sim.vocab.theatre import HOLDER
 
 DAY = Message("{d} {MMMM}", context="date")
 TITLES = translatable({
@@ -47,7 +48,8 @@ def relief_brief(relief: Relief, offers: Iterable[Offer]) -> Brief:
         for offer in offers
     }
     own, language = relief.contingent(), game.names.language
-    way = Way(translate("Your troops", language), "send", "gold", own.state, "" if own.route == "in_country" else own.state)
+    host = game.names.states[game.space.world.theatre_sides["state"][relief.slot, HOLDER]]
+    way = Way(translate("Your troops", language), "send", "gold", own.state, host if own.route == "in_country" else own.state)
     note = translate("The forecasts assume that you send no more. Your dead include any troops already based there.", language)
     if relief.is_own:
         note = translate("If you send any troops, you are at war with the invader.", language)

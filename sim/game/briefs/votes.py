@@ -216,6 +216,7 @@ def _with_share(caption: Caption, troops: float, language: str) -> Caption:
     """Return a yes with the troops that it commits if every member agrees."""
     if troops < 1.0:
         return caption
-    price = translate("{n:,.0f} troops or more", language, n=float(f"{troops:.2g}"))
+    step = 10 ** max(0, len(str(round(troops))) - 2)  # two digits, rounded down, as it is a lower bound
+    price = translate("{n:,.0f} troops or more", language, n=round(troops) // step * step)
     note = translate("That is about your share if all vote yes. It may grow with each ally that stands aside.", language)
     return caption._replace(price=price, note=f"{note} {caption.note}".strip())

@@ -1,5 +1,6 @@
 """A what-if is played as its own story, and no player starts a war without being told."""
 
+import re
 from datetime import date
 from pathlib import Path
 
@@ -7,13 +8,16 @@ import pytest
 from gui.scene import assert_readable, blank_maps, prompts, seated, skip_background_work, to_the_question  # noqa: F401
 from gui.stage import Stage
 
+from sim.game.battles.battle_summary import closed_row, ended_fights
 from sim.game.core.added_crisis import added_crisis, with_added_crisis
 from sim.game.core.setup import Setup
+from sim.game.review.crisis_account import lost_in_main_fight
 from sim.game.session import Game
 from sim.game.turns.questions import HAND, PASS
 from sim.game.turns.table import Table
 from sim.game.watch.history import History
 from sim.gui.screens.flow.briefing import Briefing
+from sim.gui.screens.flow.ending_briefs import campaign_brief
 from sim.gui.screens.flow.featured_starts import start_in
 from sim.gui.screens.flow.watching import WatchExits
 from sim.scenario.load import load
@@ -53,12 +57,17 @@ def test_an_ally_is_asked_readably_and_only_about_the_main_war(tmp_path, monkeyp
     file = tmp_path / "invasion.yaml"
     file.write_text(Path(what_if(tmp_path, INVASION)).read_text("utf-8").replace("own:", "invasion:"), "utf-8")
     stage, screen = seated(game := Game.start(str(file), seed, {"RUS": "person"}, bookmark=ADDED_CRISIS), language=language)
+    least = 0
     for prompt in prompts(stage, screen, lambda _: None):
         first, (brief,) = prompt.pages[0].tiles[0].id, prompt.question.briefs
         assert prompt.question.kind != "card" and brief.crisis in (0, *game.space.world.main_fight["crisis"])
+        if first == "vote:yes" and (price := brief.captions[first].price):
+            least = int(re.sub(r"\D", "", price))
         if first == "send:all":
+            assert least <= int(re.sub(r"\D", "", brief.readings[0].result))
+            assert language == "ru" or brief.ways[0].origin == ("TJK" if "from a base" in brief.captions[first].note else "RUS")
             assert_readable(stage)
-            assert language == "ru" or ("stood aside" in brief.text) == (seed == 2)
+            assert language == "ru" or ("Not all members" in brief.text) == (seed == 2)
         screen.answer(f"asked-deal:{answer}" if "deal" in first else first)
     stage.app.close()
 
@@ -95,3 +104,13 @@ def test_a_seat_with_wars_on_record_is_told_before_it_is_taken():
     assert not start_in(history.scenario, "six-signatures", "RUS").warning
     assert not start_in(history.scenario, "bloody-january", "ARM").warning
     stage.app.close()
+
+
+def test_the_ending_names_the_towns_that_stay_lost(tmp_path):
+    file = what_if(tmp_path, INVASION.replace("20000", "40000"))
+    game = Table.start(file, "RUS", ADDED_CRISIS, 1).play_out(lambda _: PASS).game
+    lost = lost_in_main_fight(game)
+    assert "Panj" in lost and f"The attackers keep {', '.join(lost)}." in campaign_brief(game, "RUS").text
+    end = next(row for row in ended_fights(game, 0) if row["subject"] in game.space.world.main_fight["crisis"])
+    game.space.world.theatres["opened"][closed_row(game.space, end)] = 0  # as if another fight had taken its row
+    assert lost_in_main_fight(game) == lost

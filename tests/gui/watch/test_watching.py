@@ -11,6 +11,7 @@ from gui.stage import Stage
 from theatre.arena import state, write_world
 
 from sim import lab
+from sim.game.briefs.war_reports import rounded
 from sim.game.core.setup import Setup
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
@@ -289,7 +290,8 @@ def test_a_patrons_own_troops_are_shown_apart_from_the_councils(is_unasked, tmp_
         )
     assert own[:2] == ("Russia on its own", f"{episode.own_help.troops:,.0f} troops")
     assert len(beats[DEPLOYMENT].journeys) == len(episode.helpers)
-    assert f"{sum(round(one.troops) for one in episode.helpers):,} troops" in beats[OUTCOME].tally[0][1]
+    total = sum(round(one.troops) for one in episode.helpers)
+    assert f"{rounded(total) if episode.contingents else total:,.0f} troops" in beats[OUTCOME].tally[0][1]
     for name in each_beat(stage, screen):
         assert_readable(stage)
         if name == OUTCOME:

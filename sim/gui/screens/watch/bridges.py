@@ -235,7 +235,7 @@ def ending_of(history: History, palette: str) -> Beat:
     title, text = (_verdict(came, len(asked)), "") if ending is None else map(localised_name, (ending.title, ending.text))
     card = Card("night", translate("The ending"), title, text, tone="gold")
     has_unseen = bool({one.serial for one in asked} - {one.serial for one in history.episodes})
-    count = translate("{came} of {n} times", came=came, n=len(asked))
+    count = translate("{n} of {all}", n=came, all=len(asked))
     detail = translate("This includes crises that had no scene.") if has_unseen else ""
     if any(episode.helpers and episode.granted not in kinds.TROOPS for episode in asked):
         detail = " ".join((translate("This counts help that came without the council."), detail)).strip()

@@ -80,7 +80,7 @@ def _deeds(scene: CrisisScene) -> dict[str, tuple[Stance, str]]:
         kinds.YES: Stance(translate("Voted yes"), "check", "second"),
         kinds.NO: Stance(translate("Voted no"), "x", "danger"),
         kinds.ABSTAIN: Stance(translate("Stood aside"), "minus", "second"),
-        kinds.ABSENT: Stance(translate("Stood aside"), "minus", "second"),
+        kinds.ABSENT: Stance(translate("Stayed away"), "door-open", "second"),
     }
     vote = scene.episode.roll_call if scene.episode.answer != "no appeal" else None
     choices = [] if vote is None else vote.votes["choice"].tolist()

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from sim.game.briefs import wording
+from sim.game.briefs.war_reports import rounded
 from sim.game.watch.episodes import ADOPTED, MUSTER, Answer, Episode, is_about_troops
 from sim.gui.i18n import chosen, translate
 from sim.gui.screens.scene.stage import Block, Stance
@@ -69,8 +70,8 @@ def measure_words(measure: int) -> str:
 
 def dead_words(dead: float) -> str:
     """Return a simulated death toll, as roughly as it is known; "" if that rounds to none."""
-    rounded = float(f"{dead:.2g}") if dead >= 100.0 else round(dead, -1)
-    return translate("About {n:,.0f} dead", n=rounded) if rounded else ""
+    toll = float(f"{dead:.2g}") if dead >= 100.0 else round(dead, -1)
+    return translate("About {n:,.0f} dead", n=toll) if toll else ""
 
 
 def _help_words(measure: int, has_appealed: bool) -> str:
@@ -92,7 +93,7 @@ def result_of(episode: Episode, heading: str) -> Block:
     """Return what came to the target's help, and how the crisis ended."""
     own = 0 if episode.own_help is None else round(episode.own_help.troops)
     if episode.contingents:
-        help = translate("{n:,.0f} troops sent", n=troops_of(episode) + own)
+        help = translate("About {n:,.0f} troops sent", n=rounded(troops_of(episode) + own))
     elif own:
         help = translate("{n:,.0f} troops of its patron", n=own)
     elif episode.granted in kinds.TROOPS:
