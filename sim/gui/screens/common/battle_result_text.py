@@ -99,7 +99,7 @@ def _line_words(after: Aftermath) -> str:
         for wanted in ("lost", "contested")
     )
     told = [translate("The attackers keep {places}.", places=lost)] if lost else []
-    return " ".join(told + ([translate("The defenders keep {places}, next to the front.", places=split)] if split else []))
+    return " ".join(told + ([translate("The front stops near {places}.", places=split)] if split else []))
 
 
 def end_words(after: Aftermath) -> str:

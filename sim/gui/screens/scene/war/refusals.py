@@ -10,6 +10,7 @@ from sim.gui.i18n import translate
 from sim.judgement.contribution import adopting_ruling, contribution_utility, is_unable
 from sim.report.positions.reasons import LEAST_MOTIVE
 from sim.utils.messages import translatable
+from sim.vocab import kinds
 from sim.vocab.questions import MOTIVES
 from sim.world.buffer import StateBuffer
 from sim.world.layout import Setting
@@ -33,7 +34,9 @@ def refusals(space: StateBuffer, setting: Setting, serial: int) -> Iterator[tupl
     for force, state in np.argwhere(has_refused).tolist():
         if world.contingents["probability"][force, state] == 0.0 and call(is_unable, world, force, state):  # then as now
             yield state, translate("has its own war" if call(fights_at_home, world, state) else "boycotts")
-        elif call(adopting_ruling, world, force) >= 0:
+        elif (ruling := call(adopting_ruling, world, force)) >= 0 and world.ruling_votes["choice"][ruling, state] == kinds.NO:
+            yield state, translate("voted no")
+        elif ruling >= 0:
             world.inquiry["current"], world.motives["weight"] = 1, 0.0  # the rule then records its terms
             call(contribution_utility, world, setting, force, state)
             weight, motive = min((world.motives["weight"][0, MOTIVES.index(name)], name) for name in REASONS)
