@@ -64,6 +64,7 @@ def command(
     options = RunOptions(runs, seed, crises.value, uncertainty(uncertain), series, recorded_until(since, as_recorded))
     from sim.cli.batch_screen import Screen
     from sim.experiments.batches import plan, run_batch, run_partition
+    from sim.experiments.parents import compare_batch_with_parent
 
     screen, way = Screen(quiet), ExecutionOptions(jobs or usable_cores(), chunk, fresh, cluster=cluster, shard=shard)
     batches = {}
@@ -78,6 +79,8 @@ def command(
             run_partition(batch, out, out, screen, way)
             return DONE
         summaries = [run_batch(batch.start, batch.request, out, screen, way)]
+        if not as_json:
+            compare_batch_with_parent(scenarios[0], batch, out, summaries[0], screen, agents)
     else:
         from sim.experiments.comparisons import finish_comparison, run_batches
 

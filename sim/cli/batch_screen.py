@@ -117,7 +117,7 @@ class Screen(Display):
         if as_json or self._quiet:
             return
         if compared is None:
-            print_batch(summaries[0], page, source)
+            print_batch(out, summaries[0], page, source)
         else:
             print_comparison(out, compared.comparison, compared.consequences, page)
         for summary in summaries:

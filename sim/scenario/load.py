@@ -30,6 +30,7 @@ from sim.scenario.merging.extends import (
     translate_texts,
 )
 from sim.scenario.merging.hidden_events import has_hidden_events
+from sim.scenario.merging.neighbours import entry_override
 from sim.scenario.merging.override import overridden
 from sim.scenario.merging.reference_owner import mark_free_history, settle_reference
 from sim.scenario.merging.removals import blamed_on_removals
@@ -327,8 +328,7 @@ def _load_unchanged(
 
     It is the first of `parents` that is a whole living scenario and no mere fragment, or else `loaded` with the overrides `kept`.
     """
-    # The neighbours belong to the unchanged history. Any override of theirs brings them in, and this one changes no run.
-    named = tuple(f"states.{code}.playable=false" for code in loaded.written.neighbours)
+    named = tuple(map(entry_override, loaded.written.neighbours))  # they belong to the unchanged history
     for file in (layer.file for layer in parents if layer.file is not None):
         parent = examine(file, (*named, *more), is_played=False).loaded
         if (

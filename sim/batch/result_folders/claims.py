@@ -1,7 +1,7 @@
 """Keep a folder to one kind of results, and never leave a report beside results that it does not describe.
 
-Only the page that a command wrote unasked is deleted with its results. Whatever else is in the way
-moves to a subfolder of `earlier-results`.
+Only what a command derived unasked, its page and its comparison with the parent, is deleted with its results. Whatever else is
+in the way moves to a subfolder of `earlier-results`.
 """
 
 import itertools
@@ -12,7 +12,7 @@ from pathlib import Path
 
 from sim.batch.errors import BatchError
 from sim.batch.files import write_error_message
-from sim.batch.layout import EARLIER, REPORT, REQUEST, SHARDS
+from sim.batch.layout import AGAINST_PARENT, EARLIER, REPORT, REQUEST, SHARDS
 from sim.batch.lock import Lock
 from sim.batch.result_folders.kinds import BATCH, COMPARISON, KINDS, ResultKind, compared_batches
 from sim.batch.result_folders.own_page import is_own_page
@@ -90,6 +90,8 @@ def set_aside_derived(folder: Path) -> None:
     _set_aside_parent(folder)
     if is_own_page(folder / REPORT):
         (folder / REPORT).unlink()
+    if _has_parent_runs(folder):
+        (folder / AGAINST_PARENT).unlink()
     if names := derived_files(folder):
         paths = (folder / EARLIER / f"reports-{number}" for number in itertools.count(1))
         target = next(path for path in paths if not path.exists())
@@ -135,7 +137,13 @@ def derived_files(folder: Path) -> list[str]:
     """Return the relative paths of a folder's report and exports. A `report.html` of another program is not among them."""
     report = folder / REPORT
     names = [REPORT] if report.is_file() and b"article4 " in report.read_bytes() else []
+    names += [AGAINST_PARENT] * _has_parent_runs(folder)
     return names + [*_recorded_exports(folder), *([EXPORTS] if (folder / EXPORTS).is_file() else [])]
+
+
+def _has_parent_runs(folder: Path) -> bool:
+    file = folder / AGAINST_PARENT
+    return file.is_file() and b'"explanation"' in file.read_bytes()
 
 
 def _recorded_exports(folder: Path) -> list[str]:

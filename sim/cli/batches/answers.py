@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from sim.batch.answers.batch import batch_answer
 from sim.batch.answers.parts import Answer
 from sim.batch.compare import STORIES_DATA
 from sim.batch.errors import BatchError
@@ -18,6 +17,7 @@ from sim.cli.layout.answers import AS_ASCII, HEIGHT, WIDTH, answer_lines
 from sim.cli.layout.wrapping import wrap
 from sim.cli.output import TableOutput, page_width, print_notice, show_line
 from sim.scenario.errors import ScenarioError
+from sim.study.batch_answer import answer_of
 from sim.study.commands import compare_command
 from sim.study.pages.batch import batch_page
 from sim.utils.atomic_files import write_atomically
@@ -57,10 +57,11 @@ def _page(folder: Path, summary: Data | None, source: str) -> str:
     return page(folder)
 
 
-def print_batch(summary: Data, page: Path | None, source: str = "") -> None:
+def print_batch(folder: Path, summary: Data, page: Path | None, source: str = "") -> None:
     """Print a batch's answer on one screen. For the arguments, see `write_page`."""
-    answer = batch_answer(summary)
-    comparison = [f"For what it causes: {compare_command(answer.parent, source)}"] if answer.parent and source else []
+    answer = answer_of(folder, summary)
+    purpose = "For the causes" if answer.changes else "For what it causes"
+    comparison = [f"{purpose}: {compare_command(answer.parent, source)}"] if answer.parent and source else []
     _print_answer(answer, comparison + _pointer(page))
 
 

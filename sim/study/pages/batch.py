@@ -13,6 +13,7 @@ from sim.batch.render import blocks, classes_of, dated_appeals, headline
 from sim.presentation.charts import Point, time_series_chart
 from sim.presentation.numbers import percentage
 from sim.scenario.reader.discovery import MAIN_FILE
+from sim.study.batch_answer import answer_of
 from sim.study.commands import AGAIN, command_of, compare_command, stored_batch, watch_command
 from sim.study.headline import crisis_label, target_label
 from sim.study.pages.answer import Flags, banner, membership, paragraph, pictures, text
@@ -50,13 +51,14 @@ def batch_page(
         more: Further sections.
         commands: The commands behind those.
     """
-    answer, flags = batch_answer(summary), Flags([summary])
+    answer, own, flags = answer_of(folder, summary), batch_answer(summary), Flags([summary])
     asked, world = stored_batch(folder, card, source)
     watched = (folder / SCENARIO_COPY / MAIN_FILE).as_posix() if card["overrides"] else source or world
     shown = [one for one in answer.examples if one.is_grave or watched in (source, card["scenario"]["id"])]
     runs = [(one.text, line) for one in shown if (line := watch_command(card, watched, one.seed))]
     comparison = [("To see what the change causes", compare_command(answer.parent, source or world))] * bool(answer.parent)
     parts = [pictures(answer, flags), "" if answer.members or answer.ends else membership(summary), next_steps(comparison + runs)]
+    parts += [folded("The scenario on its own", banner(own, "h2") + pictures(own, flags))] * (answer != own)
     parts += [*more, *batch_details(summary), reproduction([command_of(asked, AGAIN, world), *commands], [card])]
     return document(summary["scenario"]["title"], parts, banner(answer), flags.style() + font_style())
 
