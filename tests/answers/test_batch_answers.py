@@ -88,9 +88,7 @@ def test_a_title_stays_text_and_leaves_room_for_the_answer(title, crises, capsys
 def test_a_change_without_a_crisis_is_described_and_its_comparison_runs(capsys):
     leaves = {"at": "2000-11-01", "do": [{"leave": {"organisation": "COMPACT", "state": "COS"}}]}
     printed = screen(capsys, "batch", write(extends="tutorial", events={"x": leaves}), "--runs", 6)
-    assert (
-        assert_true_of_the_tables(OUT).sentence.startswith("Costerra ends as a member") and "Changed: Costerra leaves" in printed
-    )
+    assert assert_true_of_the_tables(OUT).changed.startswith("Changed: Costerra leaves") and "Changed: Costerra leaves" in printed
     assert main([*re.search(r"article4 (compare \S+ \S+)", printed)[1].split(), "--runs", "2", "--quiet"]) == 0
 
 
