@@ -24,6 +24,7 @@ from sim.study.sensitivity import Influence
 from sim.study.survival import Stay, membership_survival
 from sim.study.sweep import POINTS, RUNS
 from sim.study.sweep_findings import SweepFindings
+from sim.utils.countries.state_lookup import state_id
 
 INTERVAL = dict.fromkeys(("value", "low", "high"), pl.Float64)
 NAMED = dict.fromkeys(("world", "outcome"), pl.String)
@@ -93,7 +94,7 @@ class Results:
         """Estimate how long memberships last (Kaplan-Meier).
 
         Args:
-            state: A state id, or None to pool all states.
+            state: A state's id or name, or None to pool all states.
 
         Returns:
             One row per year since joining: `years`, `at_risk`, `left`, and the surviving `share` with its 95 % interval (`low`,
@@ -103,6 +104,8 @@ class Results:
             FileNotFoundError: The batch was run without `series=True`.
             ValueError: The state is unknown.
         """
+        if state is not None:
+            state = state_id(state, {code: [name] for code, name in self.summary["names"]["states"].items()})
         return pl.DataFrame(membership_survival(self._table("series"), state), schema=Stay._fields, orient="row")
 
     @cached_property

@@ -275,7 +275,9 @@ def _examined(
     faults += translate_texts(written, layers) + expand_shorthand(written)
     faults += _published_land(written, layers)
     applied: list[tuple[str, KeyPath]] = []
-    faults += overridden(written, overrides, applied) + drop_retired_parameters(written)
+    of_files = len(written.warnings)
+    faults += overridden(written, overrides, applied)
+    faults += [*written.warnings[of_files:], *drop_retired_parameters(written)]
     faults += find_misread_values(written, [written] if overrides else [])
     faults += expand_what_if(written, [layer.written for layer in layers])
     if not written.is_saved:

@@ -7,10 +7,11 @@ from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.merging.neighbours import waiting_states
 from sim.scenario.merging.state_mentions import STATE_KEYS
-from sim.scenario.merging.state_names import names_of, real_state
+from sim.scenario.merging.state_names import names_of
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.pydantic_errors import dotted
 from sim.utils.countries.known_states import known_states
+from sim.utils.countries.state_lookup import real_state
 
 NO_STATE = re.compile(r'there is no (?:actor or )?state(?: or [a-z ]+)? "([^"]+)"')
 MOST_LISTED = 40
