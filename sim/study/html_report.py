@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from sim.batch.answers.batch import batch_answer
+from sim.batch.answers.parts import Answer
 from sim.batch.compare import COMPARISON_DATA, STORIES_DATA
 from sim.batch.errors import BatchError
 from sim.batch.layout import SCENARIO_COPY
@@ -88,7 +89,12 @@ def notebook_html(folder: Path) -> str:
     if summary is None:
         raise BatchError(NOTHING.format(folder))
     answer, flags = batch_answer(summary), Flags([summary])
-    content = document(answer.question, [pictures(answer, flags), batch_details(summary)[0]], banner(answer), flags.style())
+    return notebook_frame(answer, flags, batch_details(summary)[0])
+
+
+def notebook_frame(answer: Answer, flags: Flags, details: str = "") -> str:
+    """Return an answer as HTML for a notebook: its sentence, and a frame with its pictures and further `details`."""
+    content = document(answer.question, [pictures(answer, flags), details], banner(answer), flags.style())
     frame = f'<iframe sandbox title="The answer" width="100%" height="720" style="border:0" srcdoc="{escape(content)}"></iframe>'
     return f"<p><b>{escape(answer.question)}.</b> {escape(answer.sentence)}</p>{frame}"  # some viewers drop frames
 
