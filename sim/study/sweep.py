@@ -214,11 +214,10 @@ class Sweep:
         missing = [piece for piece in reversed(pieces) if not self._path(piece).exists()]
         wanted = len(worlds) * len(points) * self._plan.runs
         done = wanted - sum((piece.end - piece.first) * self._plan.runs for piece in missing)
-        threads = jobs if workers is None else workers.places + 1
-        with ThreadPoolExecutor(threads) as pool:
+        with ThreadPoolExecutor(max(1, len(missing))) as pool:  # it starts a thread only when none is idle
             under_way: dict[Future[None], Piece] = {}
             while (missing or under_way) and go_on(done, wanted):
-                while missing and len(under_way) < threads:
+                while missing and len(under_way) < (jobs if workers is None else workers.places + 1):
                     piece = missing.pop()
                     under_way[pool.submit(self._simulate, piece, workers)] = piece
                 for finished in wait(under_way, timeout=0.2, return_when=FIRST_COMPLETED).done:
