@@ -14,6 +14,7 @@ from sim.batch.metadata_reader import check_format, damaged, is_request
 from sim.batch.request import differences, without_display_text
 from sim.batch.result_folders.claims import claim_folder
 from sim.batch.result_folders.kinds import BATCH
+from sim.utils.command_lines import quote_word
 
 SHARE = re.compile(r"shard-([0-9]+)-of-([0-9]+)")
 
@@ -24,9 +25,8 @@ def find_partitions(folder: Path) -> list[Path]:
         raise BatchError(f"{folder} is not a folder")
     found = [(int(match[1]), path) for path in folder.iterdir() if (match := SHARE.fullmatch(path.name))]
     if not found:
-        raise BatchError(
-            f"{folder} holds no partitions of a batch: article4 batch --shard 1/16 --out {folder} writes the first of 16"
-        )
+        command = f"article4 batch --shard 1/16 --out {quote_word(folder)}"
+        raise BatchError(f"{folder} holds no partitions of a batch: {command} writes the first of 16")
     return [path for _, path in sorted(found)]
 
 

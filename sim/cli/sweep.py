@@ -1,7 +1,6 @@
 """`article4 sweep`: run scenarios over a range of parameter values and report which parameters matter."""
 
 import enum
-import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -14,6 +13,7 @@ from sim.cli.compare import print_outcomes
 from sim.cli.options import AgentsOption, ClusterOption, Crises, ListOutcomesOption, SetOption, ShardOption
 from sim.cli.output import TableOutput, print_notice, write_json
 from sim.experiments.options import ExecutionOptions, usable_cores
+from sim.utils.command_lines import quote_word
 
 if TYPE_CHECKING:
     from sim.study.sweep_findings import SweepFindings
@@ -117,4 +117,4 @@ def print_sweep(findings: "SweepFindings") -> None:
     for caution in findings.cautions:
         paper.line(f"Caution: {caution}")
     print_notice(f"{folder / 'runs.parquet'} has every run, {folder / 'points.parquet'} the points")
-    print_notice(f"For a report with charts, run: article4 report {shlex.quote(str(folder))}")
+    print_notice(f"For a report with charts, run: article4 report {quote_word(folder)}")

@@ -21,6 +21,7 @@ from sim.scenario.errors import ScenarioError
 from sim.study.commands import compare_command
 from sim.study.pages.batch import batch_page
 from sim.utils.atomic_files import write_atomically
+from sim.utils.command_lines import quote_word
 
 Data = dict[str, Any]
 
@@ -44,7 +45,7 @@ def write_page(folder: Path, summary: Data | None = None, source: str = "") -> P
         cause = "another file has that name"
     except (OSError, BatchError, ScenarioError) as error:
         cause = getattr(error, "strerror", None) or str(error)
-    remedy = f"for a page, run: article4 report {folder} --out FILE"
+    remedy = f"for a page, run: article4 report {quote_word(folder)} --out FILE"
     print_notice(f"warning: {target} was not written: {cause}. The results are complete; {remedy}")
     return None
 
@@ -57,10 +58,11 @@ def _page(folder: Path, summary: Data | None, source: str) -> str:
     return page(folder)
 
 
-def print_batch(summary: Data, page: Path | None, source: str = "") -> None:
-    """Print a batch's answer on one screen. For the arguments, see `write_page`."""
+def print_batch(summary: Data, page: Path | None, source: str = "", card: Data | None = None) -> None:
+    """Print a batch's answer on one screen. `card` is its run metadata; for the other arguments, see `write_page`."""
     answer = batch_answer(summary)
-    comparison = [f"For what it causes: {compare_command(answer.parent, source)}"] if answer.parent and source else []
+    command = compare_command(answer.parent, source, card) if answer.parent and source and card else ""
+    comparison = [f"For what it causes: {command}"] if command else []
     _print_answer(answer, comparison + _pointer(page))
 
 
