@@ -12,6 +12,7 @@ from sim.batch.files import write_error_message
 from sim.batch.layout import REQUEST, SHARDS
 from sim.batch.metadata_reader import check_format, damaged, is_request
 from sim.batch.request import differences, without_display_text
+from sim.batch.request_differences import plain_differences
 from sim.batch.result_folders.claims import claim_folder
 from sim.batch.result_folders.kinds import BATCH
 from sim.utils.command_lines import quote_word
@@ -65,7 +66,7 @@ def merge_stored(shares: Sequence[Path], target: Path) -> dict[str, Any]:
     if not is_request(request):
         raise damaged(shares[0] / SHARDS / REQUEST)
     for share in shares[1:]:
-        if lines := [*differences(without_display_text(read_partition_request(share)), without_display_text(request))]:
+        if lines := plain_differences(read_partition_request(share), request):
             raise BatchError(
                 f"{share} and {shares[0]} belong to different requests and cannot be merged:\n  " + "\n  ".join(lines)
             )

@@ -62,7 +62,9 @@ def command(
     crises: Annotated[
         Crises, typer.Option(help="Use documented crises, randomly generated ones (drawn), or both.")
     ] = Crises.scripted,
-    out: Annotated[Path, typer.Option(help="Folder for the results.")] = Path("sweep"),
+    out: Annotated[
+        Path | None, typer.Option(help="Folder for the results. Default: sweep, where earlier results are moved aside.")
+    ] = None,
     jobs: Annotated[
         int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
     ] = 0,
@@ -79,6 +81,7 @@ def command(
     command resumes an interrupted sweep. The folder receives runs.parquet (one row per run), points.parquet and sweep.json.
     """
     from sim.cli.batch_screen import Screen
+    from sim.experiments.default_folders import make_room_for_sweep
     from sim.experiments.sweeps import SweepRequest, plan_sweep, run_sweep, sweep_outcomes
     from sim.study.sweep_results import as_values
 
@@ -100,7 +103,10 @@ def command(
         agents=agents,
     )
     screen, way = Screen(quiet), ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
-    findings = run_sweep(plan_sweep(request, screen), out, screen, way)
+    planned, folder = plan_sweep(request, screen), out or Path("sweep")
+    if way.makes_room(out):
+        make_room_for_sweep(folder, planned.plan, screen)
+    findings = run_sweep(planned, folder, screen, way)
     if findings is not None and as_json:
         write_json(as_values(findings.influences, findings.differences) | {"cautions": findings.cautions}, indent=2)
     elif findings is not None and not quiet:

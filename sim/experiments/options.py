@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime
+from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from sim.batch.limits import LARGEST_SEED, MOST_RUNS
@@ -41,6 +42,10 @@ class ExecutionOptions(NamedTuple):
     """The address of a Dask scheduler, which is contacted once the request has been validated."""
     shard: str | None = None
     """The only partition to simulate, such as `3/16`."""
+
+    def makes_room(self, out: Path | None) -> bool:
+        """Return whether other results are moved aside, given the option `--out`. Partitions share their folder on purpose."""
+        return out is None and not self.fresh and self.shard is None
 
 
 @dataclass(frozen=True)
