@@ -57,11 +57,16 @@ def compare_batch_with_parent(
 
 
 def _parent_of(world: str, name: str, batch: PlannedBatch) -> Start:
-    """Return the parent with a batch's options, period and neighbours. Raises ScenarioError, or BatchError if it cannot fit."""
+    """Return the parent with a batch's options, period and neighbours. Overrides are part of the change, so it has none.
+
+    Raises:
+        ScenarioError: It cannot be loaded.
+        BatchError: It cannot cover the batch's period.
+    """
     request, last = batch.request, batch.start.scenario.span.last
     parent = str(find_beside(name, find(world)) or name)
-    more, own = aligning_overrides([(parent, request.overrides), (world, request.overrides)])
-    loaded = load_for_runs(parent, [*request.overrides, *more])
+    more, own = aligning_overrides([(parent, ()), (world, request.overrides)])
+    loaded = load_for_runs(parent, more)
     start = build_at_start(loaded, crises=request.crises, uncertain=request.uncertain)
     if own or start.scenario.first_day != batch.start.scenario.first_day or start.scenario.span.last < last:
         raise BatchError("it covers other years")

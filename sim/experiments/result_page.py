@@ -13,6 +13,7 @@ from sim.batch.result_folders.own_page import is_own_page, sealed
 from sim.scenario.errors import ScenarioError
 from sim.study.pages.batch import batch_page
 from sim.utils.atomic_files import write_atomically
+from sim.utils.command_lines import quote_word
 
 Data = dict[str, Any]
 
@@ -37,7 +38,7 @@ def write_result_page(folder: Path, warn: Callable[[str], None], summary: Data |
         cause = "another file has that name"
     except (OSError, BatchError, ScenarioError) as error:
         cause = getattr(error, "strerror", None) or str(error)
-    remedy = f"for a page, run: article4 report {folder} --out FILE"
+    remedy = f"for a page, run: article4 report {quote_word(folder)} --out FILE"
     warn(f"warning: {target} was not written: {cause}. The results are complete; {remedy}")
     return None
 

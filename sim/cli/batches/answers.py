@@ -7,7 +7,7 @@ from typing import Any
 
 from sim.batch.answers.parts import Answer
 from sim.batch.compare import STORIES_DATA
-from sim.batch.metadata_reader import read_json
+from sim.batch.metadata_reader import read_json, read_run_metadata
 from sim.cli.layout.answers import AS_ASCII, HEIGHT, WIDTH, answer_lines
 from sim.cli.layout.wrapping import wrap
 from sim.cli.output import TableOutput, page_width, print_notice, show_line
@@ -25,9 +25,9 @@ def write_page(folder: Path, summary: Data | None = None, source: str = "") -> P
 
 def print_batch(folder: Path, summary: Data, page: Path | None, source: str = "") -> None:
     """Print a batch's answer on one screen. For the arguments, see `write_page`."""
-    answer = answer_of(folder, summary)
+    answer, card = answer_of(folder, summary), read_run_metadata(folder)
     purpose = "For the causes" if answer.changes else "For what it causes"
-    comparison = [f"{purpose}: {compare_command(answer.parent, source)}"] if answer.parent and source else []
+    comparison = [f"{purpose}: {compare_command(answer.parent, source, card)}"] if answer.parent and source and card else []
     _print_answer(answer, comparison + _pointer(page))
 
 
