@@ -108,6 +108,14 @@ def pytest_xdist_make_scheduler(config, log):
     return LoadFileScheduling(config, log)
 
 
+@pytest.fixture(scope="module", autouse=True)
+def english_afterwards():
+    """The window's language is global, so a file that ends in Russian would pass it on to the next one."""
+    yield
+    if (module := sys.modules.get("sim.gui.i18n")) is not None:
+        module.choose("en")
+
+
 @pytest.fixture(scope="session", autouse=True)
 def few_rollouts_for_stakes():
     """Hundreds of tests show a vote, whose stakes would take up to a second each. Those of the forecast itself ask for more."""

@@ -177,6 +177,8 @@ def test_an_invader_that_is_sued_for_peace_settles_the_sooner_the_more_it_holds(
             world.theatres["turn"][0], world.theatres["offer"][0] = turn, offer
             chances.append(call(chance_of_settling, world, run.setting, 0))
     assert not any(chances[::3] + chances[1::3]) and 0 == chances[2] < chances[5] < chances[8] < 1
+    world.theatre_sides["state"][0, words.CHALLENGER] = -1
+    assert call(chance_of_settling, world, run.setting, 0) == 0
 
 
 def test_an_invader_whose_main_force_advances_gives_nothing_back():

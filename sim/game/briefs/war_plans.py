@@ -172,7 +172,8 @@ class PlanWords:
 
     def _sues(self, plan: Plan) -> bool:
         is_for_land = self.fight.is_front and self.fight.theatre["aim"] == words.LAND
-        return bool(plan.kind == "offer" and is_for_land and self.fight.lost and not self.field.is_challenger)
+        is_with_state = self.fight.sides["state"][words.CHALLENGER] >= 0
+        return bool(plan.kind == "offer" and is_for_land and is_with_state and self.fight.lost and not self.field.is_challenger)
 
     def _fill(self, template: str, place: int = -1, n: float = 0.0, other: str = "") -> str:
         name = in_sentence(self.field.location_name(place), self.language) if place >= 0 else ""

@@ -116,10 +116,12 @@ def chance_of_settling(world: WorldRows, setting: SettingRows, theatre: int) -> 
     """Return the chance that an invader settles for the towns that it has taken, when the holder sues for peace.
 
     It is the square of the share of the stake that it holds, so that a few border towns do not buy it off. An assumption. The
-    first days are too early for such talks, and a war for power cannot be divided.
+    first days are too early for such talks, a war for power cannot be divided, and only a state can be bargained with over land.
     """
     contest = world.theatres[theatre]
     if contest.offer != 1 << words.HOLDER or contest.aim != words.LAND or contest.turn < words.DAILY:
+        return 0.0
+    if world.theatre_sides[theatre, words.CHALLENGER].state < 0:
         return 0.0
     keeps_towns = fallen_places(world, theatre) != 0 and not cannot_hold(world, setting, theatre)
     held = worth_occupied(world, theatre)
