@@ -13,8 +13,8 @@ from answer_checks import assert_true_of_the_tables, page_text, screen
 
 from sim.cli import main
 from sim.cli.batches import answers
-from sim.experiments import result_page
 from sim.cli.scenarios import FEATURED
+from sim.experiments import result_page
 from sim.game.core.setup import Setup
 from sim.game.watch.history import History
 from sim.scenario.reader.discovery import shipped
