@@ -11,6 +11,7 @@ from sim.batch.result_folders.claims import derived_files
 from sim.batch.result_folders.kinds import HINDCAST
 from sim.batch.result_folders.own_page import is_own_page, sealed
 from sim.scenario.errors import ScenarioError
+from sim.study.batch_answer import answer_of
 from sim.study.pages.batch import batch_page
 from sim.utils.atomic_files import write_atomically
 from sim.utils.command_lines import quote_word
@@ -45,7 +46,7 @@ def write_result_page(folder: Path, warn: Callable[[str], None], summary: Data |
 
 def _page(folder: Path, summary: Data | None, source: str) -> str:
     if summary is not None and not (folder / HINDCAST).exists():
-        return batch_page(folder, summary, read_run_metadata(folder) or {}, source)
+        return batch_page(folder, summary, answer_of(folder, summary), read_run_metadata(folder) or {}, source)
     from sim.study.html_report import page  # deferred: a batch needs neither comparisons nor sweeps
 
     return page(folder)

@@ -17,6 +17,7 @@ from sim.hindcast.page import panels_of
 from sim.presentation.reliability_plot import drawing
 from sim.presentation.tables import Block
 from sim.scenario.reader.discovery import MAIN_FILE
+from sim.study.batch_answer import answer_of
 from sim.study.commands import AGAIN, comparison_commands, stored_batch, stored_sweep_command, watch_command, worlds_in
 from sim.study.comparison.answer import comparison_answers, summaries_of
 from sim.study.comparison.explanation import read_explanation
@@ -48,7 +49,7 @@ def page(folder: Path) -> str:
         return _comparison_page(folder, comparison, forecasts, asked)
     summary, card = read_summary(folder), read_run_metadata(folder)
     if summary is not None and card is not None:
-        return batch_page(folder, summary, card, more=forecasts, commands=asked)
+        return batch_page(folder, summary, answer_of(folder, summary), card, more=forecasts, commands=asked)
     if tried is None:
         raise BatchError(NOTHING.format(folder))
     return document("The simulation against the historical record", [*forecasts, reproduction(asked, [])])

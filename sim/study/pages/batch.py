@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from sim.batch.answers.batch import batch_answer
+from sim.batch.answers.parts import Answer
 from sim.batch.council.findings import has_findings
 from sim.batch.intervals import share
 from sim.batch.layout import SCENARIO_COPY
@@ -14,7 +15,6 @@ from sim.presentation.charts import Point, time_series_chart
 from sim.presentation.numbers import percentage
 from sim.scenario.origin_note import MARK
 from sim.scenario.reader.discovery import MAIN_FILE
-from sim.study.batch_answer import answer_of
 from sim.study.commands import AGAIN, command_of, compare_command, stored_batch, watch_command
 from sim.study.headline import crisis_label, target_label
 from sim.study.pages.answer import Flags, banner, membership, paragraph, pictures, text
@@ -37,6 +37,7 @@ FEW_RUNS = 30
 def batch_page(
     folder: Path,
     summary: dict[str, Any],
+    answer: Answer,
     card: Mapping[str, Any],
     source: str = "",
     more: Sequence[str] = (),
@@ -47,12 +48,13 @@ def batch_page(
     Args:
         folder: Its folder.
         summary: Its summary.
+        answer: The answer that leads the page. If it is not the summary's own, that one follows.
         card: Its run metadata.
         source: The scenario as the user named it, if that is known to be the one that was simulated.
         more: Further sections.
         commands: The commands behind those.
     """
-    answer, own, flags = answer_of(folder, summary), batch_answer(summary), Flags([summary])
+    own, flags = batch_answer(summary), Flags([summary])
     asked, world = stored_batch(folder, card, source)
     watched = (folder / SCENARIO_COPY / MAIN_FILE).as_posix() if card["overrides"] else world
     shown = [one for one in answer.examples if one.is_grave or watched == card["scenario"]["id"] or _names_own_crises(folder)]
