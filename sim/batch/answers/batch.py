@@ -124,7 +124,7 @@ def _about_invented_world(answer: Answer, summary: Data) -> Answer:
     rest = " and ".join(f"as “{one['meaning']}” in {percentage(one['value'])} %" for one in others)
     sentence = f"This world ends as “{first['meaning']}” {words.in_runs(first['value'])}, {rest}."
     closing = [findings.ending_text(summary, with_ending=False), *answer.closing[1:]]
-    return answer._replace(sentence=sentence, facts=[answer.sentence], closing=closing)
+    return answer._replace(sentence=sentence, facts=[answer.sentence], closing=closing, measures=findings.measure_texts(summary))
 
 
 def _council_figures(summary: Data) -> Iterator[Figure]:
