@@ -32,6 +32,7 @@ from sim.experiments.display import Unwatched as Unwatched
 from sim.experiments.hindcasts import run_hindcast
 from sim.experiments.options import ExecutionOptions, RunOptions, Texts, as_date, as_texts, uncertainty, usable_cores
 from sim.experiments.reports import write_report
+from sim.experiments.result_page import write_result_page
 from sim.experiments.results import Comparison, Results, Swept, comparison_of, swept_of
 from sim.experiments.sweeps import SweepRequest, plan_sweep, run_sweep
 from sim.hindcast.questions import questions_of, read_occasions, record_of
@@ -160,7 +161,10 @@ def batch(
         batches.run_partition(planned, folder, folder, Display(), way)
         return None
     batches.run_batch(*planned, folder, Display(), way)
-    return Results(folder, owner)
+    results = Results(folder, owner)
+    if out is not None:  # nobody opens the page of a temporary folder
+        write_result_page(folder, Display().warn, results.summary, os.fspath(world))
+    return results
 
 
 @protecting_inputs()
@@ -216,7 +220,11 @@ def compare(
     request = ComparisonRequest(worlds, changes, options, seeds_parted, factorial, agents, as_texts(outcomes))
     folder, owner = _folder(out, shard)
     result = run_comparison(request, folder, Display(), _execution(jobs, fresh, cluster, shard))
-    return None if result is None else comparison_of(result, owner)
+    if result is None:
+        return None
+    if out is not None:
+        write_result_page(folder, Display().warn)
+    return comparison_of(result, owner)
 
 
 @protecting_inputs()
@@ -281,6 +289,8 @@ def merge(folder: World, *, out: World | None = None, world: World | None = None
     """
     target = Path(out or folder)
     merged = partitions.merge(Path(folder), target, None if world is None else os.fspath(world), Display())
+    if isinstance(merged, dict | ComparisonResult):
+        write_result_page(target, Display().warn, merged if isinstance(merged, dict) else None)
     if isinstance(merged, dict):
         return Results(target)
     return comparison_of(merged) if isinstance(merged, ComparisonResult) else swept_of(merged)

@@ -57,3 +57,6 @@ woman: [женщина, девушка, девочка, мать, мама, ба
 
 # Words that show, after a name at the beginning of an event's title, that the title is a heading rather than a sentence
 not a verb: [в, на, и, после]
+
+# Names of the Union, in a world that preserves it
+Soviet Union: [СССР, Советский Союз, Союз Суверенных Государств]

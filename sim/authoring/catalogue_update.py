@@ -26,6 +26,7 @@ from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.reader.text_places import TextPlace
 from sim.scenario.reader.zip_archive import is_packed
 from sim.utils.atomic_files import rewrite_file
+from sim.utils.command_lines import quote_word
 from sim.utils.po_editor import PoEditor, set_translation
 from sim.utils.po_files import Key
 from sim.utils.text_layout import decode, encode_like, with_unix_line_ends
@@ -87,7 +88,7 @@ def update_scenario_catalogue(scenario: str, language: str, move: bool = False, 
         raise _refusal("not-a-world", f"{scenario} is a packed scenario, which cannot be changed in place", "unzip it first")
     written, layers = read_with_parents(main)
     if move and read(main).data.get("format") in OLD_FORMATS:
-        raise _refusal("unknown-format", f"{main} has an earlier format", f"run `article4 upgrade {scenario}` first")
+        raise _refusal("unknown-format", f"{main} has an earlier format", f"run `article4 upgrade {quote_word(scenario)}` first")
     texts = []
     for place in find_texts(written.data):
         document, inside = written.inside(place.path)

@@ -12,8 +12,10 @@ from sim.batch.files import write_error_message
 from sim.batch.layout import REQUEST, SHARDS
 from sim.batch.metadata_reader import check_format, damaged, is_request
 from sim.batch.request import differences, without_display_text
+from sim.batch.request_differences import plain_differences
 from sim.batch.result_folders.claims import claim_folder
 from sim.batch.result_folders.kinds import BATCH
+from sim.utils.command_lines import quote_word
 
 SHARE = re.compile(r"shard-([0-9]+)-of-([0-9]+)")
 
@@ -24,9 +26,8 @@ def find_partitions(folder: Path) -> list[Path]:
         raise BatchError(f"{folder} is not a folder")
     found = [(int(match[1]), path) for path in folder.iterdir() if (match := SHARE.fullmatch(path.name))]
     if not found:
-        raise BatchError(
-            f"{folder} holds no partitions of a batch: article4 batch --shard 1/16 --out {folder} writes the first of 16"
-        )
+        command = f"article4 batch --shard 1/16 --out {quote_word(folder)}"
+        raise BatchError(f"{folder} holds no partitions of a batch: {command} writes the first of 16")
     return [path for _, path in sorted(found)]
 
 
@@ -65,7 +66,7 @@ def merge_stored(shares: Sequence[Path], target: Path) -> dict[str, Any]:
     if not is_request(request):
         raise damaged(shares[0] / SHARDS / REQUEST)
     for share in shares[1:]:
-        if lines := [*differences(without_display_text(read_partition_request(share)), without_display_text(request))]:
+        if lines := plain_differences(read_partition_request(share), request):
             raise BatchError(
                 f"{share} and {shares[0]} belong to different requests and cannot be merged:\n  " + "\n  ".join(lines)
             )

@@ -1,7 +1,8 @@
 """Connect to a Dask cluster, check its workers' versions and use it to simulate a batch."""
 
+import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import Any
 
 from sim.batch.errors import BatchError
@@ -9,6 +10,8 @@ from sim.batch.remote import identity, version_mismatch
 
 TO_CONNECT = 15
 """Connection timeout in seconds."""
+RECOUNT = 0.5
+"""Seconds between counts of the workers' threads."""
 RETRIES = 0
 """How often Dask repeats a chunk that raised an exception. Runs are deterministic, so it would only fail again.
 
@@ -36,6 +39,12 @@ class Cluster:
         self.losses: tuple[type[Exception], ...] = (KilledWorker,)
         self.places = sum(client.nthreads().values())
         self.executor = client.get_executor(pure=False, retries=RETRIES)
+
+    def follow_size(self, closed: threading.Event) -> None:
+        """Keep `places` at the cluster's present number of threads until `closed` is set. A job queue delivers workers late."""
+        while not closed.wait(RECOUNT):
+            with suppress(Exception):  # Dask has many errors for a lost scheduler, which `still_there` reports
+                self.places = sum(self._client.nthreads().values())
 
     def still_there(self) -> None:
         """Raise BatchError when the scheduler is gone or has no worker left."""
@@ -65,7 +74,12 @@ def cluster_at(address: str) -> Iterator[Cluster]:
         raise BatchError(
             f"no cluster answers at {address} ({error}); a Dask scheduler prints its address when it starts"
         ) from None
+    closed = threading.Event()
     try:
-        yield Cluster(client, address)
+        cluster = Cluster(client, address)
+        # In a thread, because a scheduler that does not answer must not delay the progress display or Ctrl-C.
+        threading.Thread(target=cluster.follow_size, args=(closed,), daemon=True).start()
+        yield cluster
     finally:
+        closed.set()
         client.close(timeout=5)

@@ -3,7 +3,7 @@
 import json
 import math
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -40,6 +40,15 @@ class DerivedOutcomes(NamedTuple):
     """The `name`, `meaning`, `unit`, `given` and `column` of each."""
     values: Mapping[str, pl.DataFrame]
     """Their columns for each batch that has them, in the order of its runs."""
+
+
+class RunTable(NamedTuple):
+    """One scenario's runs. Of the `summary`, only the entries that name its statistics, measures and endings are read."""
+
+    name: str
+    columns: Sequence[str]
+    read: Callable[[str], pl.Series]
+    summary: Mapping[str, Any]
 
 
 def compare_folders(
@@ -116,23 +125,28 @@ def _keep_earlier(out: Path, comparison: Mapping[str, Any]) -> None:
 
 
 def _against(first: Path, second: Path, names: tuple[str, str], derived: DerivedOutcomes) -> dict[str, Any]:
-    """Return one scenario's differences from the baseline, over the seeds that failed in neither."""
-    both = [read_table(file, ["seed", "faulted"]) for file in (first, second)]
-    if not both[0]["seed"].equals(both[1]["seed"]):
+    """Return `compare_runs` for two stored tables."""
+    if not read_column(first, "seed").equals(read_column(second, "seed")):
         raise BatchError(f"{first} and {second} do not hold the same seeds")
-    sound = ~(both[0]["faulted"] | both[1]["faulted"])
     # Names and units come from the stored summary: today's list of statistics may be another one.
     summary = read_summary(first.parent)
     if summary is None:
         raise damaged(first.parent / FINDINGS)
-    columns = [set(column_names(file)) for file in (first, second)]
-    seeds = both[0]["seed"] if "parameters" in sampled_inputs(summary) else None
+    sides = zip(names, (first, second), (summary, read_summary(second.parent) or {}), strict=True)
+    before, after = (RunTable(name, column_names(file), partial(read_column, file), own) for name, file, own in sides)
+    return compare_runs(before, after, derived)
+
+
+def compare_runs(first: RunTable, second: RunTable, derived: DerivedOutcomes) -> dict[str, Any]:
+    """Return a scenario's item of `others` in `comparison.json`, over the seeds that failed in neither table."""
+    names, summary, second_summary = (first.name, second.name), first.summary, second.summary
+    columns, sound = [{*first.columns}, {*second.columns}], ~(first.read("faulted") | second.read("faulted"))
+    seeds = first.read("seed") if "parameters" in sampled_inputs(summary) else None
     compared = partial(_paired, sound=sound, seeds=seeds)
 
     def paired(column: str, sort: str, given: str | None = None) -> dict[str, Any]:
-        return compared(read_column(first, column), read_column(second, column), sort=sort, given=given)
+        return compared(first.read(column), second.read(column), sort=sort, given=given)
 
-    second_summary = read_summary(second.parent) or {}
     conditions = {
         one["name"]: one["given"] for one in (*second_summary.get("measures", ()), *summary["measures"]) if "given" in one
     }
@@ -141,7 +155,7 @@ def _against(first: Path, second: Path, names: tuple[str, str], derived: Derived
         for entry in summary["statistics"]
         if entry["name"] in columns[1]
     ]
-    states = [column for column in column_names(first) if column.startswith(MEMBER) and column in columns[1]]
+    states = [column for column in first.columns if column.startswith(MEMBER) and column in columns[1]]
     members = [{"state": column.removeprefix(MEMBER), **paired(column, sort="share")} for column in states]
     measures = [
         {

@@ -24,7 +24,8 @@ from sim.batch.files import file_digest, write_error_message
 from sim.batch.layout import CARD, FILES, FINDINGS, LABELS, REQUEST, SHARDS, SUMMARY, YEARS
 from sim.batch.lock import Lock
 from sim.batch.parquet import read_table
-from sim.batch.request import FORMAT, Request, differences, fingerprint, json_text, without_display_text
+from sim.batch.request import FORMAT, Request, fingerprint, json_text, without_display_text
+from sim.batch.request_differences import plain_differences
 from sim.batch.result_folders.claims import claim_folder
 from sim.batch.result_folders.kinds import BATCH
 from sim.batch.scenario_copy import remove_results, write_copy
@@ -67,6 +68,16 @@ class Folder:
             return _read_json(self.path / FINDINGS)
         except OSError as error:
             raise BatchError(f"cannot read {error.filename}: {error.strerror}") from None
+
+    def holds_other_request(self) -> bool:
+        """Return whether the folder holds a different request, other than the same command under other rules."""
+        try:
+            before = self._request_there()
+        except OSError as error:
+            raise BatchError(f"cannot read {error.filename}: {error.strerror}") from None
+        if before is None or without_display_text(before) == without_display_text(self.asked):
+            return False
+        return not is_outdated(before, self.asked)
 
     def open(self, replace: bool) -> None:
         """Lock the folder, claim it for this request and find the finished runs.
@@ -158,9 +169,7 @@ class Folder:
             later = f"results of format {before['format']}, of a later version of Article 4"
             told = f"{self.path} holds {later}; this one reads format {FORMAT}"
         else:
-            told = f"{self.path} holds the results of a different request:\n" + "\n".join(
-                f"  {line}" for line in differences(without_display_text(before), without_display_text(self.asked))
-            )
+            told = "\n  ".join([f"{self.path} holds the results of a different request:", *plain_differences(before, self.asked)])
         return f"{told}\nchoose another folder (--out), or replace its contents (--fresh)"
 
     # ------------------------------------------------------------------ finished runs
@@ -202,10 +211,8 @@ class Folder:
             if there is None:
                 raise BatchError(f"{other} holds no partition of a batch: article4 batch --shard writes one")
             if without_display_text(there) != without_display_text(self.asked):
-                told = "\n".join(
-                    f"  {line}" for line in differences(without_display_text(there), without_display_text(self.asked))
-                )
-                raise BatchError(f"{other} holds runs of a different request:\n{told}")
+                lines = plain_differences(there, self.asked)
+                raise BatchError("\n  ".join([f"{other} holds runs of a different request:", *lines]))
             for shard in shards.find_shards(other / SHARDS):
                 missing = any(first <= shard.first and shard.last <= last for first, last in self.gaps())
                 if missing and shard.is_whole(self.mark, self.tables, self._request.seeds(shard.first, shard.last)):

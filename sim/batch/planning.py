@@ -1,13 +1,19 @@
 """Build a batch request from a loaded scenario, for both the command line and `sim.lab`."""
 
+from typing import Any
+
 from sim.batch.council.variants import describe_variant
-from sim.batch.request import Request
+from sim.batch.request import FORMAT, Request
 from sim.batch.scenario_copy import flat_scenario
 from sim.history.late_start import build_at_start
 from sim.scenario.build import Start
 from sim.scenario.load import LoadedScenario
+from sim.scenario.origin_note import read_origin_note, with_origin_note
 from sim.scenario.own_entries import own_entries
 from sim.scenario.reader.discovery import MAIN_FILE
+
+VARIANT = f"variant-{FORMAT}"
+"""The part of a copy's note that goes into the summary. Its name has the format, because another one has other keys."""
 
 
 def plan_batch(
@@ -16,6 +22,8 @@ def plan_batch(
     """Return the initial state and the request. Raises ValueError for invalid seeds or modes."""
     start = build_at_start(loaded, crises=crises, uncertain=uncertain)
     title = loaded.scenario.title.get("en") or next(iter(loaded.scenario.title.values()))
+    own, variant = own_entries(loaded), describe_variant(loaded) or _noted_variant(loaded)
+    note = {"own": own, VARIANT: variant}
     request = Request(
         scenario=loaded.scenario.id,
         title=title,
@@ -27,8 +35,13 @@ def plan_batch(
         first_seed=seed,
         runs=runs,
         series=series,
-        scenario_files={MAIN_FILE: flat_scenario(loaded)},
-        own=own_entries(loaded),
-        variant=describe_variant(loaded),
+        scenario_files={MAIN_FILE: with_origin_note(flat_scenario(loaded), note)},
+        own=own,
+        variant=variant,
     )
     return start, request
+
+
+def _noted_variant(loaded: LoadedScenario) -> dict[str, Any]:
+    """Return what the original of a stored copy changes. Overrides may undo that, so there is nothing with them."""
+    return {} if loaded.overrides else read_origin_note(loaded, VARIANT)

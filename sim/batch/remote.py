@@ -47,7 +47,7 @@ class Workers(Protocol):
 
     executor: Executor
     places: int
-    """The number of runs that can be simulated in parallel."""
+    """The number of runs that can be simulated in parallel. It changes as workers join and leave."""
     losses: tuple[type[Exception], ...]
     """The exceptions raised when a chunk is abandoned after losing its worker too often."""
 

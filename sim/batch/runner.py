@@ -150,6 +150,8 @@ class Batch:
         began = time.monotonic()
         crew.begin()
         while crew.is_busy():
+            if self._workers is not None:
+                crew.grow(self._workers.places + 1, places[0])
             crew.wait(TICK)
             self._watch.progress(before + crew.simulated, wanted)
             if self._watch.wants_stop():

@@ -67,6 +67,11 @@ class ChunkQueue:
                 self._left[-1][0] = end + 1
             return first, end
 
+    def add_lane(self) -> None:
+        """Share the remaining runs with one more worker."""
+        with self._lock:
+            self._lanes += 1
+
     def note(self, cost: Cost) -> None:
         """Record the timing of a chunk."""
         with self._lock:
@@ -135,6 +140,15 @@ class WorkerPool:
         """Start all threads."""
         for thread in self._threads:
             thread.start()
+
+    def grow(self, size: int, worker: Worker) -> None:
+        """Start further threads until there are `size`. They all use `worker`, which must therefore be thread-safe."""
+        for number in range(len(self._threads), size):
+            with self._counted:
+                self._not_yet_kept.append(0)
+            self._work.add_lane()
+            self._threads.append(threading.Thread(target=self._live, args=(number, worker), daemon=True))
+            self._threads[-1].start()
 
     def stop(self) -> None:
         """Ask every thread to finish its current run, save its results and exit."""

@@ -21,7 +21,8 @@ def rules_digest() -> str:
     """
     digest = hashlib.sha256()
     names = (path.relative_to(PACKAGE).as_posix() for ending in ("py", "yaml") for path in PACKAGE.rglob(f"*.{ending}"))
-    for name in sorted(name for name in names if name.partition("/")[0] not in UNUSED):
+    visible = (name for name in names if "/." not in f"/{name}")  # editors leave copies in `.ipynb_checkpoints`
+    for name in sorted(name for name in visible if name.partition("/")[0] not in UNUSED):
         digest.update(name.encode() + b"\0" + (PACKAGE / name).read_bytes().replace(b"\r\n", b"\n") + b"\0")
     return digest.hexdigest()
 

@@ -32,7 +32,12 @@ def command(
     jobs: Annotated[
         int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
     ] = 0,
-    out: Annotated[Path, typer.Option(help="Output folder; with several scenarios, each gets a subfolder.")] = Path("out"),
+    out: Annotated[
+        Path | None,
+        typer.Option(
+            help="Output folder; several scenarios get subfolders. Default: out, where earlier results are moved aside."
+        ),
+    ] = None,
     overrides: Annotated[
         list[str] | None, typer.Option("--set", metavar="PATH=VALUE", help="Override a value in every scenario. Repeatable.")
     ] = None,
@@ -64,6 +69,8 @@ def command(
     options = RunOptions(runs, seed, crises.value, uncertainty(uncertain), series, recorded_until(since, as_recorded))
     from sim.cli.batch_screen import Screen
     from sim.experiments.batches import plan, run_batch, run_partition
+    from sim.experiments.default_folders import make_room_for_batch, make_room_for_comparison
+    from sim.experiments.parents import compare_batch_with_parent
 
     screen, way = Screen(quiet), ExecutionOptions(jobs or usable_cores(), chunk, fresh, cluster=cluster, shard=shard)
     batches = {}
@@ -71,16 +78,22 @@ def command(
         batch = plan(scenario, overrides or (), options, screen, agents)
         if batches.setdefault(batch.request.scenario, batch) is not batch:
             raise OptionError(f"two scenarios have the id {batch.request.scenario}", "SCENARIOS...")
-    comparison = None
+    comparison, makes_room, out = None, way.makes_room(out), out or Path("out")
     if len(batches) == 1:
         [batch] = batches.values()
         if shard is not None:
             run_partition(batch, out, out, screen, way)
             return DONE
+        if makes_room:
+            make_room_for_batch(out, batch.request, screen)
         summaries = [run_batch(batch.start, batch.request, out, screen, way)]
+        if not as_json:
+            compare_batch_with_parent(scenarios[0], batch, out, summaries[0], screen, agents)
     else:
         from sim.experiments.comparisons import finish_comparison, run_batches
 
+        if makes_room:
+            make_room_for_comparison(out, {name: batch.request for name, batch in batches.items()}, screen)
         summaries = run_batches(batches, out, 0, False, screen, way)
         if summaries is None:
             return DONE

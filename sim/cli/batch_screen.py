@@ -1,6 +1,5 @@
 """Display of a batch's progress (standard error) and results (standard output)."""
 
-import shlex
 import sys
 import time
 from collections.abc import Callable, Iterator
@@ -20,6 +19,7 @@ from sim.cli.output import TableOutput, console, print_notice, show_progress, wr
 from sim.engine.compiling import NOTICE
 from sim.experiments.display import Display
 from sim.presentation.tables import Block
+from sim.utils.command_lines import quote_word
 
 if TYPE_CHECKING:
     from sim.experiments.comparisons import ComparisonResult
@@ -59,7 +59,7 @@ class Screen(Display):
 
     def partition_saved(self, path: Path, content: str, out: Path) -> None:
         """Say what a partition holds and how to merge it."""
-        self.note(f"{path}: {content}; when all partitions are finished, run: article4 merge {shlex.quote(str(out))}")
+        self.note(f"{path}: {content}; when all partitions are finished, run: article4 merge {quote_word(out)}")
 
     def compile(self) -> None:
         """Compile the model if it was edited, showing progress."""
@@ -117,7 +117,7 @@ class Screen(Display):
         if as_json or self._quiet:
             return
         if compared is None:
-            print_batch(summaries[0], page, source)
+            print_batch(out, summaries[0], page, source)
         else:
             print_comparison(out, compared.comparison, compared.consequences, page)
         for summary in summaries:

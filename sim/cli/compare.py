@@ -66,7 +66,12 @@ def command(
     crises: Annotated[
         Crises, typer.Option(help="Use documented crises, randomly generated ones (drawn), or both.")
     ] = Crises.scripted,
-    out: Annotated[Path, typer.Option(help="Output folder, with one subfolder per scenario.")] = Path("compared"),
+    out: Annotated[
+        Path | None,
+        typer.Option(
+            help="Output folder, with one subfolder per scenario. Default: compared, where earlier results are moved aside."
+        ),
+    ] = None,
     jobs: Annotated[
         int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
     ] = 0,
@@ -109,7 +114,8 @@ def command(
         print_outcomes(comparisons.list_outcomes(request, Screen(quiet)), as_json)
         return DONE
     way = ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
-    result = comparisons.run_comparison(request, out, Screen(quiet), way)
+    makes_room, out = way.makes_room(out), out or Path("compared")
+    result = comparisons.run_comparison(request, out, Screen(quiet), way, makes_room=makes_room)
     if result is None:
         return DONE
     page = write_page(out)

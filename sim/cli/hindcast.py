@@ -1,6 +1,5 @@
 """`article4 hindcast`: score forecasts of documented crises against the historical record."""
 
-import shlex
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from pathlib import Path
@@ -25,6 +24,7 @@ from sim.cli.options import (
 )
 from sim.cli.output import TableOutput, print_notice, show_progress, write_json
 from sim.experiments.options import ExecutionOptions, OptionError
+from sim.utils.command_lines import command_line, quote_word
 from sim.utils.input_files import require_not_input
 
 if TYPE_CHECKING:
@@ -139,7 +139,7 @@ def command(
         named = [word for agent in agents or () for word in ("--agents", agent)]
         said = _command([scenario, "--runs", str(runs), "--seed", str(seed), *named], options, as_recorded, overrides or ())
         save_hindcast(report, said, told, tables, panels)
-        print_notice(f"{report}: `article4 report {shlex.quote(str(report))}` shows the forecasts")
+        print_notice(f"{report}: `article4 report {quote_word(report)}` shows the forecasts")
     print_results(tables, values, as_json, out, forecasts)
     return DONE
 
@@ -155,7 +155,7 @@ def _command(begins: list[str], options: Mapping[str, Any], as_recorded: bool, o
     said = ["article4", "hindcast", *begins]
     said += [part for name, value in options.items() if value is not None for part in (name, str(value))]
     said += ["--as-recorded"] if as_recorded else []
-    return shlex.join([*said, *(part for override in overrides for part in ("--set", override))])
+    return command_line([*said, *(part for override in overrides for part in ("--set", override))])
 
 
 def print_results(

@@ -5,7 +5,6 @@ results for programs (`write_json`, `write_text`). The last is always UTF-8 when
 """
 
 import os
-import shlex
 import sys
 from collections.abc import Container, Iterable, Sequence
 from contextlib import suppress
@@ -14,6 +13,7 @@ from typing import TYPE_CHECKING, Any, TextIO
 import typer
 
 from sim.cli.layout.wrapping import columns, refill, wrap, wrap_message
+from sim.utils.command_lines import quote_word
 from sim.utils.escaping import as_json, for_terminal, single_line
 
 if TYPE_CHECKING:
@@ -75,7 +75,7 @@ def show_prose(text: str) -> None:
 
 def show_command(label: str, words: Sequence[str]) -> None:
     """Print a command to copy. On a terminal, a long one gets lines of its own, continued as a POSIX shell continues them."""
-    quoted, width = [_escaped_line(shlex.quote(word)) for word in words], page_width()
+    quoted, width = [_escaped_line(quote_word(word)) for word in words], page_width()
     text = " ".join([f"{label}:", *quoted])
     if is_terminal(sys.stdout) and columns(text) > width:
         lines = [" "]

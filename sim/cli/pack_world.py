@@ -1,6 +1,5 @@
 """`article4 pack SCENARIO`: pack a scenario into one file for sharing."""
 
-import shlex
 from pathlib import Path
 from typing import Annotated
 
@@ -8,6 +7,7 @@ import typer
 
 from sim.cli.common import DONE
 from sim.cli.output import print_notice
+from sim.utils.command_lines import quote_word
 
 
 def command(
@@ -19,5 +19,5 @@ def command(
 
     packed = pack_world(world, out)
     count = "one file" if len(packed.files) == 1 else f"{len(packed.files)} files"
-    print_notice(f"{packed.file}: {packed.title}, {count}; `article4 play {shlex.quote(str(packed.file))}` opens it")
+    print_notice(f"{packed.file}: {packed.title}, {count}; `article4 play {quote_word(packed.file)}` opens it")
     return DONE

@@ -1,7 +1,6 @@
 """`article4 sweep`: run scenarios over a range of parameter values and report which parameters matter."""
 
 import enum
-import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -14,6 +13,7 @@ from sim.cli.compare import print_outcomes
 from sim.cli.options import AgentsOption, ClusterOption, Crises, ListOutcomesOption, SetOption, ShardOption
 from sim.cli.output import TableOutput, print_notice, write_json
 from sim.experiments.options import ExecutionOptions, usable_cores
+from sim.utils.command_lines import quote_word
 
 if TYPE_CHECKING:
     from sim.study.sweep_findings import SweepFindings
@@ -62,7 +62,9 @@ def command(
     crises: Annotated[
         Crises, typer.Option(help="Use documented crises, randomly generated ones (drawn), or both.")
     ] = Crises.scripted,
-    out: Annotated[Path, typer.Option(help="Folder for the results.")] = Path("sweep"),
+    out: Annotated[
+        Path | None, typer.Option(help="Folder for the results. Default: sweep, where earlier results are moved aside.")
+    ] = None,
     jobs: Annotated[
         int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
     ] = 0,
@@ -79,6 +81,7 @@ def command(
     command resumes an interrupted sweep. The folder receives runs.parquet (one row per run), points.parquet and sweep.json.
     """
     from sim.cli.batch_screen import Screen
+    from sim.experiments.default_folders import make_room_for_sweep
     from sim.experiments.sweeps import SweepRequest, plan_sweep, run_sweep, sweep_outcomes
     from sim.study.sweep_results import as_values
 
@@ -100,7 +103,10 @@ def command(
         agents=agents,
     )
     screen, way = Screen(quiet), ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
-    findings = run_sweep(plan_sweep(request, screen), out, screen, way)
+    planned, folder = plan_sweep(request, screen), out or Path("sweep")
+    if way.makes_room(out):
+        make_room_for_sweep(folder, planned.plan, screen)
+    findings = run_sweep(planned, folder, screen, way)
     if findings is not None and as_json:
         write_json(as_values(findings.influences, findings.differences) | {"cautions": findings.cautions}, indent=2)
     elif findings is not None and not quiet:
@@ -117,4 +123,4 @@ def print_sweep(findings: "SweepFindings") -> None:
     for caution in findings.cautions:
         paper.line(f"Caution: {caution}")
     print_notice(f"{folder / 'runs.parquet'} has every run, {folder / 'points.parquet'} the points")
-    print_notice(f"For a report with charts, run: article4 report {shlex.quote(str(folder))}")
+    print_notice(f"For a report with charts, run: article4 report {quote_word(folder)}")

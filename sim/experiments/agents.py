@@ -16,7 +16,8 @@ if TYPE_CHECKING:
 REST = "*"
 SIDE = re.compile(r"([A-J])(?::(.+))?", re.DOTALL)
 """The letter of one scenario of a comparison, and what follows it."""
-FOR_STATES = re.compile(r"([\w*]+(?:\s*,\s*[\w*]+)*)=(.+)", re.DOTALL)
+FOR_STATES = re.compile(r"([\w*][^=:/\\]*)=(.+)", re.DOTALL)
+"""Ids or names of states with commas between them, and their class. What has a colon or a slash is part of a path."""
 
 
 class Entry(NamedTuple):
@@ -28,7 +29,7 @@ class Entry(NamedTuple):
 
 
 Agents = type | str | Sequence[type | str | Entry] | Mapping[str, type | str] | None
-"""One class or `[IDS=]FILE.py:CLASS`, several of them, or a mapping from state ids to classes."""
+"""One class or `[IDS=]FILE.py:CLASS`, several of them, or a mapping from ids or names of states to classes."""
 
 
 def entries_of(agents: Agents, with_sides: bool = False) -> list[Entry]:
@@ -61,13 +62,17 @@ def with_agents(start: "Start", agents: Agents) -> "tuple[Start, tuple[Record, .
 
     Raises:
         UserCodeError: A class cannot be loaded, is not a subclass of `State`, or is given for an unknown state.
-        OptionError: A state is given two classes.
+        OptionError: A state is given two classes, or a name has two meanings.
     """
     classes: dict[str, Any] = {}
     for entry in entries_of(agents):
         own = _loaded(entry.own)
-        if classes.setdefault(entry.state, own) is not own:
-            whom = "all states" if entry.state == REST else entry.state
+        try:
+            state = REST if entry.state == REST else start.names.state_id(entry.state)
+        except ValueError as error:
+            raise OptionError(str(error), "--agents") from None
+        if classes.setdefault(state, own) is not own:
+            whom = "all states" if state == REST else state
             raise OptionError(f"two classes are given for {whom}; name their states, as in KAZ,KGZ=FILE.py:CLASS", "--agents")
     if not classes:
         return start, ()

@@ -10,12 +10,13 @@ from sim.batch.compare import STORIES_DATA, STORIES_TABLES, compare_folders
 from sim.batch.layout import CARD
 from sim.batch.render import rules_warning
 from sim.batch.request import FORMAT, json_text
-from sim.batch.result_folders.claims import claim_folder, replacing_results
+from sim.batch.result_folders.claims import claim_folder, locked, replacing_results
 from sim.batch.result_folders.kinds import COMPARISON, note_results_as_input
 from sim.experiments.agents import Agents, entries_of
 from sim.experiments.batches import PlannedBatch, connected, plan, run_batch, run_partition
+from sim.experiments.default_folders import make_room_for_comparison, make_room_for_folders
 from sim.experiments.display import Display
-from sim.experiments.options import ExecutionOptions, OptionError, RunOptions, check_range
+from sim.experiments.options import ExecutionOptions, OptionError, RunOptions, check_range, with_state_ids
 from sim.experiments.periods import aligning_overrides, period_warning
 from sim.presentation.tables import Block, as_markdown
 from sim.scenario.start import Start
@@ -103,8 +104,12 @@ class ComparisonResult(NamedTuple):
     """The contents of `consequences.json`."""
 
 
-def run_comparison(request: ComparisonRequest, out: Path, display: Display, way: ExecutionOptions) -> ComparisonResult | None:
+def run_comparison(
+    request: ComparisonRequest, out: Path, display: Display, way: ExecutionOptions, *, makes_room: bool = False
+) -> ComparisonResult | None:
     """Simulate what is missing and write the comparison into `out`. Return None if only a partition was asked for.
+
+    With `makes_room`, the finished results of a different request are first moved aside.
 
     Raises:
         OptionError: The options contradict each other, or an outcome is unknown.
@@ -119,11 +124,16 @@ def run_comparison(request: ComparisonRequest, out: Path, display: Display, way:
             raise OptionError(f"{folder} holds finished results, to which {options} do not apply", "SCENARIO...")
         for folder in finished.values():
             note_results_as_input(folder)
+        if makes_room:
+            make_room_for_folders(out, finished, display)
         claim_folder(out, COMPARISON, way.fresh)
         return finish_comparison(out, finished, {}, range(0), request.factorial, display, question)
     batches = _planned(request, display)
-    starts, question = {name: batch.start for name, batch in batches.items()}, question or _authors_question(batches.values())
+    starts = {name: batch.start for name, batch in batches.items()}
+    question = with_state_ids(question, starts.values()) or _authors_question(batches.values())
     _check_question(question, [*starts.values()], *_outcomes_of_scenarios([*starts.values()]))
+    if makes_room:
+        make_room_for_comparison(out, {name: batch.request for name, batch in batches.items()}, display)
     if run_batches(batches, out, request.partings, request.factorial, display, way, question) is None:
         return None
     seeds = range(request.options.seed, request.options.seed + min(request.options.runs, request.partings))
@@ -243,6 +253,7 @@ def finish_comparison(
     """
     first, *others = folders
     batches = ComparedBatches(folders, starts)
+    question = with_state_ids(question, batches.scenarios.values())
     _check_question(question, [*batches.scenarios.values()], batches.outcomes, batches.stored_outcomes)
     if batches.without_crises and (name := next((name for name in question if batches.outcomes[name].kind == CRISES), None)):
         old = folders[batches.without_crises[0]]
@@ -253,7 +264,7 @@ def finish_comparison(
         display.count(done, len(seeds), "seeds compared day by day")
         return True
 
-    with replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
+    with locked(out), replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
         comparison = compare_folders(out, folders, derived, question)
         for warning in filter(None, (*(rules_warning(comparison, name) for name in folders), period_warning(folders))):
             display.warn(f"warning: {warning}")

@@ -2,9 +2,10 @@
 
 import os
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date, datetime
+from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from sim.batch.limits import LARGEST_SEED, MOST_RUNS
@@ -13,6 +14,7 @@ if TYPE_CHECKING:
     from sim.batch.remote import Workers
     from sim.scenario.build import Start
 
+OUTCOME_OF_STATE = re.compile(r"(member_|attacks_on_|attacks_by_)(.+)")
 Texts = str | Iterable[str]
 """One text or several."""
 CRISES = ("scripted", "drawn", "both")
@@ -41,6 +43,10 @@ class ExecutionOptions(NamedTuple):
     """The address of a Dask scheduler, which is contacted once the request has been validated."""
     shard: str | None = None
     """The only partition to simulate, such as `3/16`."""
+
+    def makes_room(self, out: Path | None) -> bool:
+        """Return whether other results are moved aside, given the option `--out`. Partitions share their folder on purpose."""
+        return out is None and not self.fresh and self.shard is None
 
 
 @dataclass(frozen=True)
@@ -137,3 +143,23 @@ def share_of(runs: int, shard: str, what: str = "run") -> tuple[int, int]:
 def partition_name(shard: str) -> str:
     """Return the folder name of a valid partition: `shard-3-of-16` for 3/16."""
     return f"shard-{shard.replace('/', '-of-')}"
+
+
+def with_state_ids(outcomes: Iterable[str], starts: "Collection[Start]") -> tuple[str, ...]:
+    """Return outcomes with ids for names of states, as `member_ARM` for `member_Armenia`. Raises OptionError for two meanings."""
+
+    def with_id(outcome: str) -> str:
+        if (named := OUTCOME_OF_STATE.fullmatch(outcome)) is None:
+            return outcome
+        if any(outcome in one.scenario.measures or outcome in one.scenario.events for one in starts):
+            return outcome
+        prefix, word = named.groups()
+        if any(one.names.knows("states", word) for one in starts):
+            return outcome
+        ids = (one.names.state_id(word.replace("_", " ")) for one in starts)
+        return prefix + next((code for code in ids if any(one.names.knows("states", code) for one in starts)), word)
+
+    try:
+        return tuple(dict.fromkeys(map(with_id, outcomes)))
+    except ValueError as error:
+        raise OptionError(str(error), "--outcome") from None

@@ -14,7 +14,8 @@ from sim.batch.folder import Folder
 from sim.batch.layout import LABELS, SCENARIO_COPY, SHARDS
 from sim.batch.metadata_reader import damaged, read_json
 from sim.batch.parquet import scan_table
-from sim.batch.request import differences, installation
+from sim.batch.request import installation
+from sim.batch.request_differences import plain_differences
 from sim.batch.result_folders.claims import claim_folder
 from sim.batch.result_folders.kinds import BATCH, COMPARISON, SWEEP
 from sim.experiments import comparisons
@@ -104,7 +105,7 @@ def _common(files: Sequence[Path]) -> dict[str, Any]:
     for file, content in zip(files, (first, *others), strict=True):
         if content is None:
             raise BatchError(f"{file.parent} holds no readable partition: run its command again")
-        if lines := [*differences(content, first)][:8]:
+        if lines := plain_differences(content, first or {}):
             heading = f"{file.parent} and {files[0].parent} belong to different requests and cannot be merged:"
             raise BatchError("\n  ".join([heading, *lines]))
     return first or {}

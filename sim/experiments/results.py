@@ -11,6 +11,7 @@ from typing import Any
 import polars as pl
 
 from sim.batch.answers.batch import batch_answer
+from sim.batch.answers.parts import Answer
 from sim.batch.compare import MEMBER
 from sim.batch.earlier_results import no_deals
 from sim.batch.errors import BatchError
@@ -18,12 +19,15 @@ from sim.batch.measures import ENDING
 from sim.batch.metadata_reader import read_run_metadata, read_summary
 from sim.batch.parquet import column_names, read_table
 from sim.experiments.comparisons import ComparisonResult
+from sim.study.comparison.answer import comparison_answers
 from sim.study.comparison.findings import chain_name
-from sim.study.html_report import notebook_html
+from sim.study.html_report import notebook_frame, notebook_html
+from sim.study.pages.answer import Flags
 from sim.study.sensitivity import Influence
 from sim.study.survival import Stay, membership_survival
 from sim.study.sweep import POINTS, RUNS
 from sim.study.sweep_findings import SweepFindings
+from sim.utils.countries.state_lookup import state_id
 
 INTERVAL = dict.fromkeys(("value", "low", "high"), pl.Float64)
 NAMED = dict.fromkeys(("world", "outcome"), pl.String)
@@ -93,7 +97,7 @@ class Results:
         """Estimate how long memberships last (Kaplan-Meier).
 
         Args:
-            state: A state id, or None to pool all states.
+            state: A state's id or name, or None to pool all states.
 
         Returns:
             One row per year since joining: `years`, `at_risk`, `left`, and the surviving `share` with its 95 % interval (`low`,
@@ -103,6 +107,8 @@ class Results:
             FileNotFoundError: The batch was run without `series=True`.
             ValueError: The state is unknown.
         """
+        if state is not None:
+            state = state_id(state, {code: [name] for code, name in self.summary["names"]["states"].items()})
         return pl.DataFrame(membership_survival(self._table("series"), state), schema=Stay._fields, orient="row")
 
     @cached_property
@@ -150,6 +156,26 @@ class Comparison:
     it. `path` is empty if none was found, and null if none was looked for. The `category` of a war on another day is `moved`.
     """
 
+    @cached_property
+    def _answers(self) -> list[Answer]:
+        """The answer for each scenario but the baseline. There is none for a comparison that was put together by hand."""
+        source: ComparisonResult | None = vars(self).get("_source")
+        if source is None:
+            return []
+        return comparison_answers(source.comparison, source.consequences, self._summaries)
+
+    @cached_property
+    def _summaries(self) -> dict[str, dict[str, Any]]:
+        """The summaries of the batches whose folders are still there."""
+        return {name: summary for name, results in self.results.items() if (summary := read_summary(results.folder))}
+
+    def __repr__(self) -> str:
+        return "\n".join(f"{one.question}: {one.sentence}" for one in self._answers) or f"Comparison({', '.join(self.results)})"
+
+    def _repr_html_(self) -> str | None:
+        flags = Flags(self._summaries.values())
+        return "".join(notebook_frame(answer, flags) for answer in self._answers) or None
+
 
 @dataclass(frozen=True)
 class Swept:
@@ -195,13 +221,15 @@ def comparison_of(result: ComparisonResult, owner: Any = None) -> Comparison:
         for one in result.effects
         for kind, effect in (("first", one.first), ("second", one.second), ("interaction", one.interaction))
     ]
-    return Comparison(
+    comparison = Comparison(
         {name: Results(folder, owner) for name, folder in result.folders.items()},
         pl.DataFrame(differences, infer_schema_length=None),
         _frame(partings, {"world": pl.String, "seed": pl.UInt64, "date": pl.Date, "event": pl.String, "in_first": pl.Boolean}),
         _frame(effects, dict.fromkeys(("outcome", "unit", "effect"), pl.String) | INTERVAL),
         _events(result.consequences),
     )
+    vars(comparison)["_source"] = result  # no field, because the fields are public
+    return comparison
 
 
 def _events(explanation: Mapping[str, Any]) -> pl.DataFrame:

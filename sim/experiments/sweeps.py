@@ -1,7 +1,7 @@
 """A sweep from request to result folder."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -23,6 +23,7 @@ from sim.experiments.options import (
     day_within,
     partition_name,
     share_of,
+    with_state_ids,
 )
 from sim.history.late_start import build_at_start
 from sim.scenario.build import Start
@@ -95,6 +96,8 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
         texts[name] = flat_scenario(one)
     last = _last_day([*starts.values()], request.until)
     known = _outcomes([*starts.values()], last)
+    if not known.keys() >= {*request.outcomes}:
+        request = replace(request, outcomes=with_state_ids(request.outcomes, starts.values()))
     for name in (name for name in request.outcomes if name not in known):
         if name in _outcomes([*starts.values()], None):
             raise OptionError(f"{name} is measured after {request.until}: give a later --until", "--outcome")

@@ -81,6 +81,7 @@ class GameReadings(Bargaining, GameRecord):
 
     def leader_name(self, state: str) -> Mapping[str, str] | None:
         """Return the name of a state's present leader by language, as the chronicle has it, or None if it has none."""
+        state = self.names.state_id(state)
         return self._present_narrator().leaders.current[self.names.state(state)]
 
     def secretary_name(self, organisation: str) -> Mapping[str, str] | None:
@@ -130,6 +131,7 @@ class GameReadings(Bargaining, GameRecord):
 
     def waiting(self, state: str | None = None) -> list[OpenDecision]:
         """Return the open decisions of one state, or of all human-controlled states, by deadline."""
+        state = state and self.names.state_id(state)
         states = self.seats.people if state is None else (state,)
         decisions = [one for who in states for one in self.decisions_of(who)]
         return sorted(decisions, key=lambda decision: (decision.deadline, decision.serial))
@@ -149,11 +151,13 @@ class GameReadings(Bargaining, GameRecord):
 
     def meters(self, state: str) -> Meters:
         """Return a state's Threat, Home and Trust today, each from 0 to 100 (`sim.living.meters`)."""
+        state = self.names.state_id(state)
         saved = self._saved_standing(state)
         return (saved and saved.meters) or self.measure_meters(state)
 
     def meter_causes(self, state: str) -> list[Cause]:
         """Return what makes up a state's meters today. The causes of each meter add up to its reading."""
+        state = self.names.state_id(state)
         explanations, saved = explain_meters(self.space, self.setting, self.names, state), self._saved_standing(state)
         if saved is not None and saved.meters and saved.meters != tuple(one.reading for one in explanations):
             return [Cause(one.level, UNEXPLAINED, "", points) for one, points in zip(explanations, saved.meters, strict=True)]
@@ -161,6 +165,7 @@ class GameReadings(Bargaining, GameRecord):
 
     def trust_ledger(self, state: str) -> TrustLedger:
         """Return how each ally would vote on troops if the state were attacked, and why."""
+        state = self.names.state_id(state)
         return trust_ledger(self.space, self.setting, self.names, state)
 
     def motions(self) -> list[int]:
@@ -173,10 +178,12 @@ class GameReadings(Bargaining, GameRecord):
 
         With `seat`, the ballots of the other players are sealed.
         """
+        seat = seat and self.names.state_id(seat)
         return motion_view.read(self.seen_by(seat), self.setting, self.names, serial, self.aims(serial, seat))
 
     def levers(self, serial: int, state: str) -> list[Lever]:
         """Return a state's ways to influence an open motion, with cost and gain. Raises ValueError for an unknown serial."""
+        state = self.names.state_id(state)
         return levers(self.seen_by(state), self.setting, self.names, serial, state, self.aims(serial, state))
 
     def movers(self, serial: int) -> list[Mover]:
@@ -185,6 +192,7 @@ class GameReadings(Bargaining, GameRecord):
 
     def actions(self, state: str) -> list[Action]:
         """Return every initiative of a state today, with its cost and, if it is unavailable, the reason."""
+        state = self.names.state_id(state)
         return actions(self.space, self.setting, self.names, state)
 
     def theatre(self, crisis: int) -> TheatreView | None:
@@ -204,10 +212,12 @@ class GameReadings(Bargaining, GameRecord):
 
     def agenda(self, state: str) -> list[Matter]:
         """Return a state's matters for this month with their choices, most important first."""
+        state = self.names.state_id(state)
         return agenda(self.space, self.setting, self.names, self.snapshot, state)
 
     def clauses(self, state: str, organisation: str | None = None) -> list[AmendableClause]:
         """Return the charter clauses that a state could amend. `organisation` defaults to the one in focus."""
+        state = self.names.state_id(state)
         whose = organisation or self.names.organisations[self.snapshot.focus]
         return clauses(self.space, self.setting, self.names, state, whose)
 
@@ -224,6 +234,7 @@ class GameReadings(Bargaining, GameRecord):
 
     def indicators(self, state: str = "", world: World | None = None) -> tuple[Indicator, ...]:
         """Return the scenario's `indicators` for a state's player, or for a spectator, today or in another world state."""
+        state = self.names.state_id(state)
         if state not in self._indicators:
             self._indicators[state] = IndicatorReader(self.beginning.start, state)
         return self._indicators[state].read(self.space.world if world is None else world)
@@ -236,7 +247,7 @@ class GameReadings(Bargaining, GameRecord):
     def money_for(self, order: Order) -> float:
         """Return an order's cost to the treasury, in million USD."""
         if order.kind == "pay" and order.whom is not None:
-            return price_of_reward(self.space, self.setting, self.names.state(order.whom), order.value)
+            return price_of_reward(self.space, self.setting, self.names.state(self.names.state_id(order.whom)), order.value)
         return order.value if order.kind == "budget" else 0.0
 
     def contingents(self, force: int) -> list[Contingent]:
@@ -245,6 +256,7 @@ class GameReadings(Bargaining, GameRecord):
 
     def contingent_moves(self, force: int, state: str) -> list[Arrangement]:
         """Return the changes of unit, caveat and lift that a state could make to a force that is being raised."""
+        state = self.names.state_id(state)
         return contingent_moves(self, force, state)
 
     def reading_place(self, state: str, objective: str) -> int:

@@ -77,7 +77,7 @@ class Game(GameReadings):
         Args:
             scenario: A scenario id, folder or file.
             seed: The random seed.
-            governors: Who controls each state, by state id (`sim.game.core.players`).
+            governors: Who controls each state, by id or name (`sim.game.core.players`).
             crises: `"scripted"`, `"drawn"` (randomly generated) or `"both"`.
             uncertain: Sample coded quantities from their ranges.
             overrides: Scenario overrides as `path=value`.
@@ -119,6 +119,7 @@ class Game(GameReadings):
 
     def aims(self, serial: int, seat: str | None = None) -> Aims:
         """Return how the AI states' goals determine their votes on an open motion. With `seat`, other ballots are sealed."""
+        seat = seat and self.names.state_id(seat)
         undecided = self.undecided
         key = ("aims", serial, seat, bool(undecided))
         return self.cached(key, lambda: aims_on(Rehearsal(self, self.seen_by(seat)), undecided, serial))
@@ -130,10 +131,12 @@ class Game(GameReadings):
 
     def fight_forecast(self, crisis: int, state: str | None = None) -> FightForecast | None:
         """Return how a crisis's fight is expected to end as things stand, or None if it has no theatre (`Foresight.fight`)."""
+        state = state and self.names.state_id(state)
         return self.foresight.fight(crisis, state)
 
     def fight_stakes(self, motion: int, state: str | None = None) -> tuple[FightForecast, FightForecast] | None:
         """Return the forecasts of a motion's fight if it is (blocked, passed), or None if there is no such fight."""
+        state = state and self.names.state_id(state)
         return self.foresight.fight_stakes(motion, state)
 
     def ends(self, crisis: int, state: str | None = None) -> dict[str, float]:

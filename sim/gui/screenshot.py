@@ -27,7 +27,7 @@ from sim.gui.screens.play.motion import StillScreen
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.screen import WatchScreen
-from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in, card_game, date_in, game_of
+from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in, card_game, date_in, game_of, with_seat_id
 from sim.gui.screenshot_subjects import DIALOGS, PANELS, open_place
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
@@ -264,6 +264,7 @@ def render_screen(wanted: ScreenshotRequest) -> App:
     if name and name not in SHOTS:
         raise ValueError(f"there is no panel {name!r}; there are {', '.join(SHOTS)}")
     require_language(wanted.language)
+    wanted = with_seat_id(wanted)
     settings = Settings(
         palette=wanted.palette, scale=wanted.scale, reduced_motion=True, tooltip_delay=0.0, language=wanted.language,  # type: ignore[arg-type]
     )  # fmt: skip

@@ -46,6 +46,14 @@ def load_save(save: Path, scenario: str) -> Game:
     return game
 
 
+def with_seat_id(wanted: ScreenshotRequest) -> ScreenshotRequest:
+    """Return a request with the id of its seat, which may be given by name. Raises ValueError if the name has two meanings."""
+    if not wanted.seat:
+        return wanted
+    source = load_save(wanted.save, wanted.scenario) if wanted.save else start_of(wanted.scenario, (), "scripted", False)
+    return wanted._replace(seat=source.names.state_id(wanted.seat))
+
+
 def game_of(wanted: ScreenshotRequest) -> Game:
     """Return the game on the requested day. Raises ValueError for another scenario's save, SaveError for an unusable one."""
     if wanted.save is None:

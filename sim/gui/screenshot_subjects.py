@@ -24,6 +24,7 @@ MOST_LISTED = 10
 def open_place(screen: GameScreen, name: str, about: str) -> None:
     """Open a panel, a dialog or a scene. Raises ValueError if `about` names a subject that does not exist."""
     view = screen.view
+    about = view.game.names.state_id(about) if name in ("state", "handover") else about
     check_subject(view, name, about)
     subject = _usual_subject(view, name) if not about or name == "count" else int(about) if name in NUMBERED else about
     if name in PANELS:

@@ -5,7 +5,6 @@ language features (options, measures, hooks) are therefore covered automatically
 """
 
 import re
-import shlex
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -26,6 +25,7 @@ from sim.scenario.reader.discovery import MAIN_FILE, scenario_folder
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.pydantic_errors import dotted
+from sim.utils.command_lines import command_line
 
 OWN = ("flag", "variable")
 """The types of value that an author defines and that only the scenario reads or writes."""
@@ -136,7 +136,7 @@ class LintContext:
     def command(self, name: str, event: str, seed: int) -> str:
         """Return the command line of `name` that examines an event in the same run as the check did."""
         overrides = [word for override in self.overrides for word in ("--set", override)]
-        return shlex.join(["article4", name, self.named, event, "--seed", str(seed), *overrides])
+        return command_line(["article4", name, self.named, event, "--seed", str(seed), *overrides])
 
     @cached_property
     def names(self) -> Names:

@@ -12,8 +12,8 @@ from sim.mesa.observation import Observation, observe
 from sim.mesa.old_charter import OLD_FIELDS
 from sim.mesa.records import Crisis, Motion, crisis_from_row, motion_from_row
 from sim.orders.dispatch import OpenDecision, open_decisions
-from sim.orders.edits import Refusal
-from sim.orders.order_log import Desk, NameLookup, OrderRefused
+from sim.orders.edits import EDITABLE, Refusal
+from sim.orders.order_log import Desk, NameLookup, OrderRefused, row_names
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
 from sim.world.buffer import StateBuffer
@@ -73,7 +73,7 @@ class WorldAccess(Model):
             decision: A decision from `open_decisions`, or the one passed to a policy.
             option: One of `decision.options`.
             value: The amount, for options that take one; see `order`.
-            whom: The id of the ally, for a pledge or a telephone call.
+            whom: The id or name of the ally, for a pledge or a telephone call.
 
         Raises:
             OrderRefused: The option is not available, or the order is refused.
@@ -102,12 +102,12 @@ class WorldAccess(Model):
         """Answer a decision or take an initiative today, on behalf of a state.
 
         Args:
-            state: The id of the acting state.
+            state: The id or name of the acting state.
             kind: A name from `kinds.DECISION_KINDS`.
             subject: The serial of the crisis, motion or deployment, or the number of the clause to amend.
             option: The name of an option of that kind.
             value: Troops, influence points, million USD, strength, burden or a clause's new value, depending on `kind`.
-            whom: The id of the other state, if any.
+            whom: The id or name of the other state, if any.
             organisation: The id of the organisation, if any.
             by: Who chose, as a name from `kinds.DECIDERS`.
 
@@ -115,6 +115,7 @@ class WorldAccess(Model):
             None if the order is accepted, otherwise the refusal with its reason.
         """
         self._take()  # an order may need room in the ring buffers
+        state, whom = self.names.state_id(state), whom and self.names.state_id(whom)
         arguments = (state, kind, subject, option, value, whom, organisation, by)
         if kind in ("offer", "demand") and (refusal := self._before_offer(arguments)):
             return refusal
@@ -138,6 +139,8 @@ class WorldAccess(Model):
             setattr(self.organisation(row[0]).charter, field, value)
             return
         self._take()
+        if table in EDITABLE and len(row) == len(sorts := row_names(self.names, table)):
+            row = tuple(self.names.state_id(word) if one.sort == "states" else word for one, word in zip(sorts, row, strict=True))
         refusal = self._desk.edit(table, row, field, value)
         self._take()
         if refusal is not None:
@@ -164,11 +167,12 @@ class WorldAccess(Model):
             return self.focus
         if not isinstance(named, str):
             return named
-        names = self.names.states if table == "states" else self.names.organisations
-        return self.at(table, NameLookup(table, names).of(named))
+        if table == "states":
+            return self.at(table, NameLookup(table, self.names.states).of(self.names.state_id(named)))
+        return self.at(table, NameLookup(table, self.names.organisations).of(named))
 
     def state(self, code: str) -> State:
-        """Return the state with the id `code`, such as `"KGZ"`.
+        """Return the state with the id or name `code`, such as `"KGZ"` or `"Kyrgyzstan"`.
 
         Raises:
             ValueError: The id is unknown.

@@ -104,13 +104,13 @@ class AllianceModel(WorldAccess, ParameterAttributes):
             scenario: A scenario id or path, the result of `start_of`, or a `Run` to continue with its own seed. Mesa's
                 `Scenario` object is read as further keywords: `rng`, parameters and `scenario`.
             rng: The seed; see `seed_of`.
-            policies: A policy for each state that has one, by state id.
+            policies: A policy for each state that has one, by id or name.
             crises: `"scripted"`, `"drawn"` (randomly generated) or `"both"`.
             uncertain: Sample coded quantities from their ranges.
             until: The last day to simulate, as a date or ISO text. Defaults to the end of the scenario.
             collect: Record the reporters in `datacollector` at the start and after every step.
             on_event: Called with each event.
-            state_class: A subclass of `State` for all states, or one by state id, with `"*"` for the rest.
+            state_class: A subclass of `State` for all states, or one by id or name, with `"*"` for the rest.
             model_reporters: Reporters in addition to `REPORTERS`, as Mesa's `DataCollector` takes them.
             agent_reporters: Likewise, for each agent. Organisations are agents too, and report None for what they lack.
             **parameters: Model parameters, such as `vote_habit=0.8`. `seed` is accepted as another name for `rng`.
@@ -149,6 +149,8 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         self._last_day = last_day_of(until, self._run)
         self.policies = policies or {}
         self._sit_down()
+        if isinstance(state_class, Mapping):
+            state_class = self.names.by_state_id(state_class)
         classes = classes_by_index(state_class, self.names.states)
         self._state_at = [own.unregistered(self, index) for index, own in enumerate(classes)]
         self._organisation_at = [Organisation.unregistered(self, index) for index in range(len(self.names.organisations))]
@@ -180,7 +182,7 @@ class AllianceModel(WorldAccess, ParameterAttributes):
     @policies.setter
     def policies(self, policies: Mapping[str, Policy]) -> None:
         states = NameLookup("states", self.names.states)
-        self._policies = {states.of(code): policy for code, policy in policies.items()}
+        self._policies = {states.of(code): policy for code, policy in self.names.by_state_id(policies).items()}
 
     @cached_property
     def grid(self) -> ContinuousSpace:

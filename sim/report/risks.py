@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from sim.report.history_phrases import OF_LIVING_HISTORY
+from sim.report.names import state_in_sentence
 from sim.scenario.models.name_index import Names
 from sim.script.opcodes import BY_DATE
 from sim.vocab import history, kinds
@@ -13,6 +14,19 @@ from sim.world.layout import Setting
 
 DETAILS = (kinds.E_ATTACK_MOTIVE, kinds.E_HELP_EXPECTED, kinds.E_RISK_CAUSE, kinds.E_REFERENCE_ADJUSTED)
 """The kinds of rows that follow a weighed risk."""
+RISK_PHRASES = {
+    "none": "an event in {state}",
+    "force": "a use of force by {state} against {target}",
+    "clash": "a deadly attack by {state} on {target}",
+    "war": "a war by {state} against {target}",
+    "fall": "a bid to remove the leader of {state}",
+    "rising": "an armed rising in {state}",
+    "coup": "a coup attempt in {state}",
+    "succession": "a regular change of leader in {state}",
+    "death": "the death or grave illness of the leader of {state}",
+    "settlement": "a settlement between {state} and {target}",
+}
+"""Each of `history.RISKS` in words. A `fall` opens a crisis, which the leader may survive."""
 
 
 class WeighedRisk(NamedTuple):
@@ -88,14 +102,16 @@ def weighed_risks(rows: np.ndarray, setting: Setting, names: Names) -> list[Weig
     return result
 
 
-def describe_risk(weighed: WeighedRisk) -> list[str]:
+def describe_risk(weighed: WeighedRisk, names: Names) -> list[str]:
     """Return a heading, then an attack's motives and belief in the target's allies, or the cause of a crisis at home."""
-    what = weighed.risk + (f" by {weighed.state} against {weighed.target}" if weighed.target else f" in {weighed.state}")
+    then = names.on(weighed.day.toordinal())
+    state, target = (code and state_in_sentence(then, then.state(code), "en") for code in (weighed.state, weighed.target))
+    what = RISK_PHRASES[weighed.risk].format(state=state, target=target or "another state")
     chance = f"yearly chance {100 * weighed.chance:.2g} %"
     if weighed.reference is not None:
         chance += f", against {100 * weighed.reference:.2g} % in recorded history"
-    outcome = "happened" if weighed.happened else "did not happen"
-    lines = [f"{weighed.day}  {weighed.event or 'generated'}: {what} - {outcome} ({chance})"]
+    outcome = "took place" if weighed.happened else "did not take place"
+    lines = [f"{weighed.day}  {weighed.event or 'generated'}: {what} {outcome} ({chance})"]
     if weighed.recorded_day is not None:
         lines.append(f"   moved from {weighed.recorded_day}, its date in recorded history")
     if weighed.came_on is not None:
@@ -105,5 +121,5 @@ def describe_risk(weighed: WeighedRisk) -> list[str]:
     if weighed.motives:
         lines.append("   motives (logits): " + ", ".join(f"{name} {value:+.2f}" for name, value in weighed.motives.items()))
     if weighed.belief_in_help is not None:
-        lines.append(f"   {weighed.state} expected allies to send troops with a chance of {100 * weighed.belief_in_help:.0f} %")
+        lines.append(f"   {state} expected allies to send troops with a chance of {100 * weighed.belief_in_help:.0f} %")
     return lines

@@ -9,10 +9,10 @@ from sim.engine.run import Ruling
 from sim.report.claims import Claim, case_name, motive_name
 from sim.report.motions import describe_motion
 from sim.report.names import date_text, display_name
-from sim.report.positions.motives import AIMS
+from sim.report.positions.motives import AIMS, MOTIVES
 from sim.report.positions.reasons import Parties, reason_for
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message
+from sim.utils.messages import Message, translatable
 from sim.utils.translation import translate
 from sim.vocab import kinds
 
@@ -53,6 +53,12 @@ def flip_of(terms: tuple[tuple[str, float], ...], utility: float) -> str:
         return Message("no single motive decides")
     name, value = same_way[0]
     return Message("even odds with {} at {:+z.2f} instead of {:+.2f}", name, value - utility, value)
+
+
+def in_plain_words(vote: VoteReason) -> VoteReason:
+    """Return a vote with its motives as the window labels them. Their names are keys in JSON, and so cannot change."""
+    terms = tuple((MOTIVES[name].label if name in MOTIVES else name, value) for name, value in vote.terms)
+    return vote._replace(terms=terms, flip=vote.flip if vote.chosen_by == "agent" else flip_of(terms, vote.utility))
 
 
 def reasons(ruling: Ruling, names: Names) -> list[VoteReason]:
@@ -123,6 +129,8 @@ def article_of(ruling: Ruling, names: Names) -> str:
 
 def verdict_words(verdict: str, is_ruling: bool) -> str:
     """Name one of `kinds.VERDICTS`. The claim of a ruling is upheld or rejected."""
+    if not is_ruling and verdict == "adopted_limited":
+        return translatable("adopted by willing members")
     if not is_ruling or verdict == "withdrawn":
         return display_name(verdict)
     return {"adopted": "upheld", "none": "lapsed"}.get(verdict, f"rejected: {display_name(verdict)}")

@@ -30,6 +30,7 @@ from sim.scenario.merging.extends import (
     translate_texts,
 )
 from sim.scenario.merging.hidden_events import has_hidden_events
+from sim.scenario.merging.neighbours import entry_override
 from sim.scenario.merging.override import overridden
 from sim.scenario.merging.reference_owner import mark_free_history, settle_reference
 from sim.scenario.merging.removals import blamed_on_removals
@@ -275,7 +276,9 @@ def _examined(
     faults += translate_texts(written, layers) + expand_shorthand(written)
     faults += _published_land(written, layers)
     applied: list[tuple[str, KeyPath]] = []
-    faults += overridden(written, overrides, applied) + drop_retired_parameters(written)
+    of_files = len(written.warnings)
+    faults += overridden(written, overrides, applied)
+    faults += [*written.warnings[of_files:], *drop_retired_parameters(written)]
     faults += find_misread_values(written, [written] if overrides else [])
     faults += expand_what_if(written, [layer.written for layer in layers])
     if not written.is_saved:
@@ -327,8 +330,7 @@ def _load_unchanged(
 
     It is the first of `parents` that is a whole living scenario and no mere fragment, or else `loaded` with the overrides `kept`.
     """
-    # The neighbours belong to the unchanged history. Any override of theirs brings them in, and this one changes no run.
-    named = tuple(f"states.{code}.playable=false" for code in loaded.written.neighbours)
+    named = tuple(map(entry_override, loaded.written.neighbours))  # they belong to the unchanged history
     for file in (layer.file for layer in parents if layer.file is not None):
         parent = examine(file, (*named, *more), is_played=False).loaded
         if (

@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from sim.scenario.load import LoadedScenario
 from sim.scenario.models.effects import bodies
+from sim.scenario.origin_note import read_origin_note
 
 OPENS_CRISIS = ("crisis", "war")
 """The keys of the effects that open a crisis."""
@@ -12,7 +13,8 @@ OPENS_CRISIS = ("crisis", "war")
 def own_entries(loaded: LoadedScenario) -> dict[str, list[str]]:
     """Return the crises and measures that overrides or a variant's own files write. A variant inherits events.
 
-    A variant without a crisis of its own is about that of the nearest variant which it extends.
+    A variant without a crisis of its own is about that of the nearest variant which it extends. The copy of a variant in a
+    result folder has the entries of its original.
     """
     found = (_written_in(loaded, files) for files in loaded.written.variants)
     own = next(found, None) or _written_in(loaded, ())
@@ -27,7 +29,8 @@ def _written_in(loaded: LoadedScenario, files: Collection[str]) -> dict[str, lis
         if event.crisis is not None or any(type(body).key in OPENS_CRISIS for body in bodies(event.do))
     ]
     entries = {"events": crises, "measures": [*scenario.measures]}
-    own = written_paths(loaded, files, entries)
+    own, noted = written_paths(loaded, files, entries), read_origin_note(loaded, "own")
+    own |= {(section, name) for section in entries if isinstance(ids := noted.get(section), list) for name in map(str, ids)}
     sections = {section: [name for name in names if (section, name) in own] for section, names in entries.items()}
     return {section: names for section, names in sections.items() if names}
 

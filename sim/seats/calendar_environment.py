@@ -52,8 +52,9 @@ class SummitsEnv(Env):
         """
         if render_mode not in (None, *self.metadata["render_modes"]):
             raise ValueError(f'render_mode must be None or "ansi", not {render_mode!r}')
-        self.world, self.seat, self.bookmark, self.options, self.render_mode = world, seat, bookmark, options, render_mode
         self.table = Table.start(world, seat, bookmark, 1, (DECISION,), **options)
+        seat = self.table.game.names.state_id(seat)
+        self.world, self.seat, self.bookmark, self.options, self.render_mode = world, seat, bookmark, options, render_mode
         entry = self.table.game.scenario.calendar
         if entry is None or entry.state != seat:
             raise ValueError(f"{seat} follows no calendar in {world}; choose a featured start, or use article4_v0")

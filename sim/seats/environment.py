@@ -2,6 +2,7 @@
 
 import operator
 from collections.abc import Collection, Iterable
+from contextlib import suppress
 from copy import copy, deepcopy
 from pathlib import Path
 from typing import Any
@@ -10,8 +11,10 @@ import numpy as np
 from gymnasium import logger, spaces
 from pettingzoo import AECEnv
 
+from sim.game.core.setup import start_of
 from sim.game.turns.questions import KINDS, IllegalMove, Move
 from sim.game.turns.table import Table
+from sim.scenario.errors import ScenarioError
 from sim.seats import features
 from sim.seats.pages import FEWEST_SLOTS, TURN_PAGE, slots_of
 
@@ -45,11 +48,11 @@ class Article4Env(AECEnv):
         render_mode: str | None = None,
         **options: Any,
     ) -> None:
-        """Define the game. It is loaded by `reset`.
+        """Define the game. It is started by `reset`.
 
         Args:
             world: A scenario's id, folder or file.
-            seats: The states that agents govern.
+            seats: The states that agents govern, by id or name. The agents are called by the ids.
             bookmark: Where the game starts; "first-day" exists in every scenario.
             ask: The kinds of question to put. Ministers and commanders answer the others.
             initiatives: Whether further pages offer the moves that are open at any time, such as tabling a motion.
@@ -71,6 +74,10 @@ class Article4Env(AECEnv):
         if unknown := sorted(set(ask) - set(KINDS)):
             raise ValueError(f"there is no kind of question {unknown[0]!r}; the kinds are {', '.join(KINDS)}")
         self.world, self.bookmark, self.ask, self.options = world, bookmark, tuple(ask), options
+        with suppress(ScenarioError, ValueError):  # `reset` reports these, and finds the scenario in the cache
+            overrides, crises = tuple(options.get("overrides", ())), options.get("crises", "scripted")
+            names = start_of(str(world), overrides, crises, options.get("uncertain", False)).names
+            self.possible_agents = [*dict.fromkeys(map(names.state_id, self.possible_agents))]
         self.has_initiatives, self.slots, self.render_mode = initiatives, slots, render_mode
         self.action_spaces = {seat: spaces.Discrete(slots) for seat in self.possible_agents}
         self.observation_spaces = {

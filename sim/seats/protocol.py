@@ -217,6 +217,10 @@ class SeatServer:
         """Return the user's options, completed by the client's. Raises SeatError if they conflict or name no seat."""
         options = self.options
         given: dict[str, Any] = {"seats": tuple(request.seats or ()) or None, "bookmark": request.bookmark, "seed": request.seed}
+        if request.seats and options.seats and options.names != "masked" and given["seats"] != options.seats:
+            state_id = start_of(options.world, (), "scripted", False).names.state_id
+            if [*map(state_id, request.seats)] == [*map(state_id, options.seats)]:
+                given["seats"] = options.seats
         for name, value in given.items():
             is_hidden = options.names == "masked" and name != "seed"  # accepting a right guess would reveal it
             is_fixed = getattr(options, name) not in (None, (), value)

@@ -242,6 +242,7 @@ class SeatSession:
             SeatError: The text is empty or too long, `to` is not another player, or the game has too many messages.
         """
         who, language, length = self._seat(seat), self.language, len(text.strip())
+        to = to and self._id_for(to)
         others = {self._id(one): one for one in self.game.seats.people if one != who}
         if to is not None and to not in others:
             players = translate(
@@ -272,10 +273,17 @@ class SeatSession:
         people, question = self.game.seats.people, self.table.advance()
         if seat is None:
             return people[0] if question is None else question.seat
-        if seat not in self.seats:
+        if (seat := self._id_for(seat)) not in self.seats:
             seats = ", ".join(self.seats)
             raise SeatError(translate("there is no seat {id}; the seats are {seats}", self.language, id=quote(seat), seats=seats))
         return people[self.seats.index(seat)]
+
+    def _id_for(self, word: str) -> str:
+        """Return the id for a seat's name, or else the word. A masked game takes no names: a right guess would unmask it."""
+        try:
+            return self.game.names.state_id(word) if self.mask is None else word
+        except ValueError as error:
+            raise SeatError(str(error)) from None
 
     def _id(self, id: str) -> str:
         return id if self.mask is None else self.mask.move_id(id)

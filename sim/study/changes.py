@@ -8,6 +8,7 @@ from pydantic_core import to_jsonable_python
 
 from sim.presentation.numbers import humanise
 from sim.report.event_labels import label_untitled_event
+from sim.scenario.merging.crisis_defaults import derived_keys
 from sim.scenario.merging.state_mentions import mentions_in
 from sim.scenario.merging.voting import AMENDMENT
 from sim.scenario.models.effects import bodies
@@ -64,9 +65,8 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     changes += [Change(f"Cancelled: {_event_title(second, name)}", f"events.{name}") for name in cancelled if name in old_events]
     changes += [_whole_event("Removed", first, name, old_events[name]) for name in old_events if name not in new_events]
     for name in filter(new_events.__contains__, old_events):
-        for path, old, new in _differences(old_events[name], new_events[name], (first.events[name], second.events[name])):
-            text = f"Changed: {_event_title(second, name)} ({_from_to('.'.join(path) + ':', old, new)})"
-            changes.append(Change(text, ".".join(("events", name, *path))))
+        if edits := [*_differences(old_events[name], new_events[name], (first.events[name], second.events[name]))]:
+            changes.append(_edited_event(first, second, name, edits))
     changes += of_states
     for side, other in ((before, after), (after, before)):
         for name in KNOWN_PARAMETERS.keys() & other.get("parameters", {}).keys():
@@ -76,6 +76,29 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     if has_other_reference:  # thousands of computed numbers, which nobody wrote
         changes.append(Change("Living history is conditioned on another reference", "reference"))
     return changes
+
+
+def _edited_event(first: Scenario, second: Scenario, name: str, edits: list[tuple[tuple[str, ...], Any, Any]]) -> Change:
+    """Return all edits of an event as one change, without the values of its crisis that merely follow from the others."""
+    if len(edits) > 1 and first.events[name].crisis and second.events[name].crisis:
+        sections = {"span": True, "start": True, "states": True, "actors": True, "disputes": True, "events": {name}}
+        dumps = (one.model_dump(mode="json", by_alias=True, exclude_unset=True, include=sections) for one in (first, second))
+        derived = set.intersection(*(derived_keys(dump, ("events", name, "crisis")) for dump in dumps))
+        edits = [edit for edit in edits if edit[0][0] != "crisis" or edit[0][-1] not in derived] or edits
+    texts = (_edit_words(first, second, name, *edit) for edit in edits)
+    place = ".".join(("events", name, *(edits[0][0] if len(edits) == 1 else ())))
+    return Change(f"Changed: {_event_title(first, name)} ({', '.join(texts)})", place)
+
+
+def _edit_words(first: Scenario, second: Scenario, name: str, path: tuple[str, ...], old: Any, new: Any) -> str:
+    crisis = second.events[name].crisis
+    if path == ("crisis", "men") and crisis and all(isinstance(one, int | float) for one in (old, new)):
+        return f"{new:,.0f} {'protesters' if crisis.kind == 'unrest' else 'attackers'} instead of {old:,.0f}"
+    if path in (("crisis", "by"), ("crisis", "target")) and old in first.states and new in second.states:
+        return f"{path[1]} {english(second.states[new].name)} instead of {english(first.states[old].name)}"
+    if path == ("at",) and None not in (old, new):
+        return f"on {new} instead of {old}"
+    return _from_to(".".join(path) + ":", old, new)
 
 
 def _agree(first: Any, second: Any) -> bool:

@@ -1,7 +1,6 @@
 """The commands that reproduce stored results, derived from what their folders record."""
 
 import os
-import shlex
 from collections.abc import Mapping, Sequence
 from datetime import date
 from itertools import takewhile
@@ -16,13 +15,17 @@ from sim.batch.request import sampled_inputs, seed_span
 from sim.batch.scenario_copy import flat_scenario
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
+from sim.scenario.origin_note import without_origin_note
 from sim.scenario.reader.discovery import MAIN_FILE, find, find_beside, find_shipped
+from sim.utils.command_lines import command_line
 
 Card = Mapping[str, Any]
 LETTERS = "ABCDEFGHIJ"
 """The letters of a comparison's scenarios, as in `--set B:PATH=VALUE`."""
 PARTINGS, MOST_PARTINGS = 100, 100_000
 """The default and the largest number of seeds that are searched for a divergence."""
+USUAL_SEEDS = {"first": 1, "runs": 1000}
+"""The defaults of `--seed` and `--runs`."""
 AGAIN = "reproduced"
 """The output folder in printed commands. The default ones may hold the original."""
 
@@ -60,11 +63,24 @@ def watch_command(card: Card, world: str, seed: int) -> str:
     return _line(["watch", _argument(world), "--seed", str(seed)], "") if is_alike else ""
 
 
-def compare_command(parent: str, world: str) -> str:
-    """Return the command that compares a variant with its parent, which it names as seen from its own file."""
-    main = Path(world) / MAIN_FILE if Path(world).is_dir() else Path(world)
+def compare_command(parent: str, world: str, card: Card, source: str = "") -> str:
+    """Return the command that compares the batch of a variant with its parent.
+
+    Args:
+        parent: The parent, as the variant's file names it.
+        world: The id or path of the variant, or of its stored copy.
+        card: The batch's run metadata, with the overrides that `world` still needs.
+        source: The variant's own file, if `world` is a copy.
+    """
+    named = Path(source or world)
+    main = named / MAIN_FILE if named.is_dir() else named
     beside = find_beside(parent, main) if main.is_file() else None
-    return _line(["compare", _argument(beside.as_posix() if beside else parent), _argument(world)], "")
+    words = ["compare", _argument(beside.as_posix() if beside else parent), _argument(world)]
+    runs, seed, usual = seed_span(card["seeds"]), card["seeds"]["first"], USUAL_SEEDS
+    words += ["--runs", str(max(2, runs))] * (runs != usual["runs"]) + ["--seed", str(seed)] * (seed != usual["first"])
+    # Overrides are part of the change, and may name an event or a state that the parent lacks.
+    words += _repeated("--set", [f"B:{text}" for text in card["overrides"]])
+    return _line([*words, *_repeated("--agents", agent_options(card)), *_modes(card)], "")
 
 
 def comparison_commands(folder: Path, comparison: Card, cards: Mapping[str, Card], worlds: Mapping[str, str]) -> list[str]:
@@ -159,7 +175,7 @@ def _needs_copy(copy: Path, name: str, overrides: Sequence[str]) -> bool:
         return False
     shipped = find_shipped(name)
     try:
-        return shipped is None or flat_scenario(load(shipped, overrides)) != copy.read_bytes()
+        return shipped is None or flat_scenario(load(shipped, overrides)) != without_origin_note(copy.read_bytes())
     except ScenarioError:
         return True
 
@@ -185,4 +201,4 @@ def _argument(path: str) -> str:
 
 
 def _line(words: Sequence[str], folder: str) -> str:
-    return shlex.join(["article4", *words, *(["--out", folder] if folder else [])])
+    return command_line(["article4", *words, *(["--out", folder] if folder else [])])

@@ -1,6 +1,6 @@
 """Outcomes that are counted from a batch's table of crises: attacks, and what became of each scripted crisis."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 import polars as pl
@@ -71,9 +71,32 @@ PATTERNS = (
 def crisis_outcomes(starts: Sequence[Start], until: int | None = None) -> dict[str, CrisisOutcome]:
     """Return, by name, the outcomes of the states and scripted crises that any of the scenarios has by the day `until`."""
     outcomes: dict[str, CrisisOutcome] = {}
-    for one in (*COUNTS, *(one for start in starts for one in (*_of_states(start), *_of_events(start, until)))):
+    shared = shared_titles(starts)
+    for one in (*COUNTS, *(one for start in starts for one in (*_of_states(start), *_of_events(start, until, shared)))):
         outcomes.setdefault(one.name, one)
     return outcomes
+
+
+def shared_titles(starts: Sequence[Start]) -> dict[str, str]:
+    """Return a title that fits every scenario, for each event to which they give different titles, years or targets."""
+    titles = {}
+    for name in {name for start in starts[1:] for name in start.scenario.events}:
+        entries = [(start, start.scenario.events[name]) for start in starts if name in start.scenario.events]
+        if all(entry == entries[0][1] for _, entry in entries[1:]):
+            continue
+        labels = [*dict.fromkeys(_dated_title(start, name) for start, _ in entries)]
+        if len(labels) == len(starts) == 2:
+            titles[name] = f"{labels[0]} or, after the change, {labels[1]}"
+        elif len(labels) > 1:
+            titles[name] = f"The event “{name}”"
+        elif len({entry.crisis and entry.crisis.target for _, entry in entries}) > 1:
+            titles[name] = labels[0]
+    return titles
+
+
+def _dated_title(start: Start, event: str) -> str:
+    day = start.scenario.events[event].at
+    return common_title(start, event) + (f" ({day.year})" if day else "")
 
 
 def _of_states(start: Start) -> Iterator[CrisisOutcome]:
@@ -83,14 +106,14 @@ def _of_states(start: Start) -> Iterator[CrisisOutcome]:
             yield CrisisOutcome(f"attacks_{word}_{state}", f"attacks {word} {title}", "count", count, is_listed=False)
 
 
-def _of_events(start: Start, until: int | None) -> Iterator[CrisisOutcome]:
+def _of_events(start: Start, until: int | None, shared: Mapping[str, str]) -> Iterator[CrisisOutcome]:
     if start.space.world.now["crises_mode"][0] == kinds.DRAWN:
         return
     for name, effects in zip(start.names.events, effects_of(start.scenario, start.names), strict=True):
         day = start.scenario.events[name].at if "crisis" in effects else None
         if "crisis" not in effects or (day is not None and until is not None and day.toordinal() > until):
             continue
-        title = common_title(start, name) + (f" ({day.year})" if day else "")
+        title = shared.get(name) or _dated_title(start, name)
         is_own = pl.col("event") == name
         yield CrisisOutcome(name, title, "share", is_own.any())
         for word, aspect in ASPECTS.items():

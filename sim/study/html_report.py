@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from sim.batch.answers.batch import batch_answer
+from sim.batch.answers.parts import Answer
 from sim.batch.compare import COMPARISON_DATA, STORIES_DATA
 from sim.batch.errors import BatchError
 from sim.batch.layout import SCENARIO_COPY
@@ -16,6 +17,7 @@ from sim.hindcast.page import panels_of
 from sim.presentation.reliability_plot import drawing
 from sim.presentation.tables import Block
 from sim.scenario.reader.discovery import MAIN_FILE
+from sim.study.batch_answer import answer_of
 from sim.study.commands import AGAIN, comparison_commands, stored_batch, stored_sweep_command, watch_command, worlds_in
 from sim.study.comparison.answer import comparison_answers, summaries_of
 from sim.study.comparison.explanation import read_explanation
@@ -47,7 +49,7 @@ def page(folder: Path) -> str:
         return _comparison_page(folder, comparison, forecasts, asked)
     summary, card = read_summary(folder), read_run_metadata(folder)
     if summary is not None and card is not None:
-        return batch_page(folder, summary, card, more=forecasts, commands=asked)
+        return batch_page(folder, summary, answer_of(folder, summary), card, more=forecasts, commands=asked)
     if tried is None:
         raise BatchError(NOTHING.format(folder))
     return document("The simulation against the historical record", [*forecasts, reproduction(asked, [])])
@@ -88,7 +90,12 @@ def notebook_html(folder: Path) -> str:
     if summary is None:
         raise BatchError(NOTHING.format(folder))
     answer, flags = batch_answer(summary), Flags([summary])
-    content = document(answer.question, [pictures(answer, flags), batch_details(summary)[0]], banner(answer), flags.style())
+    return notebook_frame(answer, flags, batch_details(summary)[0])
+
+
+def notebook_frame(answer: Answer, flags: Flags, details: str = "") -> str:
+    """Return an answer as HTML for a notebook: its sentence, and a frame with its pictures and further `details`."""
+    content = document(answer.question, [pictures(answer, flags), details], banner(answer), flags.style())
     frame = f'<iframe sandbox title="The answer" width="100%" height="720" style="border:0" srcdoc="{escape(content)}"></iframe>'
     return f"<p><b>{escape(answer.question)}.</b> {escape(answer.sentence)}</p>{frame}"  # some viewers drop frames
 

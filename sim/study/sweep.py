@@ -28,9 +28,10 @@ from sim.batch.layout import SCENARIO_COPY
 from sim.batch.metadata_reader import check_format
 from sim.batch.parquet import scan_table
 from sim.batch.remote import Workers, call_remotely, identity
-from sim.batch.request import FORMAT, differences, json_text
+from sim.batch.request import FORMAT, json_text
+from sim.batch.request_differences import plain_differences
 from sim.batch.result_folders.claims import claim_folder, derived_files, move_to_earlier_results
-from sim.batch.result_folders.kinds import SWEEP
+from sim.batch.result_folders.kinds import SWEEP, SWEEP_FINDINGS
 from sim.batch.scenario_copy import remove_results, write_copy
 from sim.compiler.sources import rules_digest
 from sim.scenario.build import Start
@@ -44,7 +45,7 @@ from sim.world.rng import SCHEME
 PIECE = 64
 """Runs per chunk: a fraction of a second of work, so that an interruption loses little."""
 CARD, RUNS, POINTS, PIECES = "sweep.json", "runs.parquet", "points.parquet", ".pieces"
-SWEPT = "findings.json"
+SWEPT = SWEEP_FINDINGS
 """The file that holds a sweep's analysis."""
 OPTIONS = "sweep-options.json"
 """The file with the options that do not affect the runs, and the titles of the outcomes."""
@@ -122,6 +123,12 @@ def _is_outdated(before: Mapping[str, Any], now: Mapping[str, Any]) -> bool:
         return False
 
 
+def holds_other_sweep(folder: Path, plan: SweepPlan) -> bool:
+    """Return whether a folder holds a different sweep, other than the same command under other rules."""
+    before, card = SWEEP.read_marker(folder), json.loads(json_text(plan.card()))
+    return before is not None and before != card and not _is_outdated(before, card)
+
+
 Beginning = Callable[[], Start]
 """Returns the initial state of a scenario."""
 
@@ -155,7 +162,7 @@ class Sweep:
         elif before is not None and before != json.loads(json_text(card)):
             if not replace:
                 check_format(before, self._folder)
-                lines = "".join(f"\n  {line}" for line in list(differences(before, card))[:8])
+                lines = "".join(f"\n  {line}" for line in plain_differences(before, json.loads(json_text(card))))
                 remedy = "choose another folder (--out), or replace it (--fresh)"
                 raise BatchError(f"{self._folder} holds another sweep{':' * bool(lines)}{lines}\n{remedy}")
             pieces = [f"{PIECES}/{piece.name}" for piece in (self._folder / PIECES).glob("*.parquet")]
@@ -214,11 +221,10 @@ class Sweep:
         missing = [piece for piece in reversed(pieces) if not self._path(piece).exists()]
         wanted = len(worlds) * len(points) * self._plan.runs
         done = wanted - sum((piece.end - piece.first) * self._plan.runs for piece in missing)
-        threads = jobs if workers is None else workers.places + 1
-        with ThreadPoolExecutor(threads) as pool:
+        with ThreadPoolExecutor(max(1, len(missing))) as pool:  # it starts a thread only when none is idle
             under_way: dict[Future[None], Piece] = {}
             while (missing or under_way) and go_on(done, wanted):
-                while missing and len(under_way) < threads:
+                while missing and len(under_way) < (jobs if workers is None else workers.places + 1):
                     piece = missing.pop()
                     under_way[pool.submit(self._simulate, piece, workers)] = piece
                 for finished in wait(under_way, timeout=0.2, return_when=FIRST_COMPLETED).done:

@@ -23,7 +23,8 @@ ADVERBS = {None: (0.9, 1.0), "usually": (0.5, 0.9), "often": (0.3, 0.5), "someti
 ADVERB = "(?:(usually|often|sometimes|seldom) )?"
 SHARE = r"in (no|every|[\d.]+)(?: % of)? (?:run|case)"
 FATES = {
-    "keeps its land|survives": ("held", "settled"),
+    "keeps its land": ("held", "settled"),
+    "survives": ("held", "settled", "running", "frozen_line", "territory_lost"),
     "loses land": ("frozen_line", "territory_lost"),
     "falls|is undone": ("government_fallen",),
     "coup stands": ("held",),
@@ -66,18 +67,14 @@ def assert_true_of_the_tables(folder):
     appeals = tables[0].filter("appealed", organisation=summary["focus"])
     helped = (appeals["troops_arrived"] | appeals["own_help_arrived"]).sum()
     for words, count in (("ask for help", len(appeals)), ("get troops", helped)):
-        for number in re.findall(rf"{words} (once|twice|[\d.]+)", answer.sentence.removesuffix(".")):
+        for number in re.findall(rf"{words} (once|twice|[\d.]+)", " ".join([answer.sentence, *answer.facts]).removesuffix(".")):
             assert float({"once": 1, "twice": 2}.get(number, number)) == pytest.approx(count / len(runs), abs=0.051, rel=0.051)
     assert "never get" not in answer.sentence or not helped
     assert "No state asks" not in answer.sentence or appeals.is_empty()
     for words, column in (("is invoked", "defence_invoked"), ("is deployed", "rapid_force_served")):
         assert_share(answer.figures_text, words, (runs[column] > 0).mean())
-    told = " ".join([answer.sentence, *answer.facts])
-    for state, name in summary["names"]["states"].items():
-        if f"{name} ends as a member" in told:
-            assert_share(told, f"{name} ends as a member of [^,]*?", runs[f"member_{state}"].mean())
-    for event, title in summary["names"]["events"].items():
-        assert_share(told, rf"“{re.escape(title)}” \(\d+\) happens", tables[0].filter(event=event)["seed"].n_unique() / len(runs))
+    for ending in summary.get("endings", ()):
+        assert_share(answer.sentence, f"ends as “{re.escape(ending['meaning'])}”", runs[f"ending_{ending['name']}"].mean())
     for course in summary["crisis_courses"]:
         assert_crisis(CrisisWords(summary, course), *tables)
     assert_fronts(folder, summary, answer, tables[0])

@@ -14,9 +14,11 @@ from answer_checks import assert_true_of_the_tables, page_text, screen
 from sim.cli import main
 from sim.cli.batches import answers
 from sim.cli.scenarios import FEATURED
+from sim.experiments import result_page
 from sim.game.core.setup import Setup
 from sim.game.watch.history import History
 from sim.scenario.reader.discovery import shipped
+from sim.study.batch_answer import answer_of
 
 OUT = Path("out")
 WAR = {"at": "2001-05-01", "crisis": {"kind": "aggression", "target": "VAL", "by": "ESK", "men": 9000}}
@@ -52,7 +54,8 @@ def alliance_of(count, events):
 @pytest.mark.parametrize("scenario", shipped())
 def test_the_answer_of_a_shipped_scenario_is_true(scenario, capsys):
     printed = screen(capsys, "batch", scenario, "--runs", 12)
-    assert assert_true_of_the_tables(OUT).sentence in printed
+    own, shown = assert_true_of_the_tables(OUT), answer_of(OUT, json.loads((OUT / "summary.json").read_bytes()))
+    assert shown.sentence in printed and (shown != own) == bool(own.parent)  # a variant is answered against its parent
     assert not set(json.loads((OUT / "summary.json").read_bytes())["names"]["states"]) & set(re.findall(r"\w+", printed))
 
 
@@ -88,9 +91,7 @@ def test_a_title_stays_text_and_leaves_room_for_the_answer(title, crises, capsys
 def test_a_change_without_a_crisis_is_described_and_its_comparison_runs(capsys):
     leaves = {"at": "2000-11-01", "do": [{"leave": {"organisation": "COMPACT", "state": "COS"}}]}
     printed = screen(capsys, "batch", write(extends="tutorial", events={"x": leaves}), "--runs", 6)
-    assert (
-        assert_true_of_the_tables(OUT).sentence.startswith("Costerra ends as a member") and "Changed: Costerra leaves" in printed
-    )
+    assert assert_true_of_the_tables(OUT).changed.startswith("Changed: Costerra leaves") and "Changed: Costerra leaves" in printed
     assert main([*re.search(r"article4 (compare \S+ \S+)", printed)[1].split(), "--runs", "2", "--quiet"]) == 0
 
 
@@ -140,7 +141,7 @@ def test_a_page_that_cannot_be_written_costs_only_a_warning(obstacle, capsys, mo
     elif obstacle == "folder":
         (OUT / "report.html").mkdir()
     else:
-        monkeypatch.setattr(answers, "write_atomically", fail)
+        monkeypatch.setattr(result_page, "write_atomically", fail)
     assert main(["batch", "tutorial", "--runs", "2"]) == 0
     printed = capsys.readouterr()
     assert "report.html was not written" in printed.err and "report.html" not in printed.out and (OUT / "card.json").is_file()
@@ -158,7 +159,7 @@ def test_merged_partitions_answer_the_authors_question(capsys):
 def test_a_terminal_without_unicode_gets_plain_bars(capsys, monkeypatch):
     screen(capsys, "batch", write(extends="tutorial", events={"war": WAR}), "--runs", 4)
     monkeypatch.setattr(sys, "stdout", stream := io.TextIOWrapper(io.BytesIO(), "cp1252"))
-    answers.print_batch(json.loads((OUT / "summary.json").read_bytes()), None)
+    answers.print_batch(OUT, json.loads((OUT / "summary.json").read_bytes()), None)
     assert re.search(r"Appeal +[#.]{10}", stream.buffer.getvalue().decode("ascii"))
 
 

@@ -68,7 +68,7 @@ def test_a_share_of_another_request_is_refused(shares, tmp_path, capsys):
     shutil.rmtree(here / "shard-3-of-3")
     assert share(3, here, "--seed", "50") == 0
     assert run_command_line(["merge", str(here), "--world", str(SIX), "--quiet"]) == 1
-    assert "shard-3-of-3 holds runs of a different request:\n  seeds.first: 50 there, 1 now" in capsys.readouterr().err
+    assert "shard-3-of-3 holds runs of a different request:\n  --seed: 50 there, 1 now" in capsys.readouterr().err
 
 
 def test_a_folder_without_shares_and_a_share_that_does_not_exist(tmp_path, capsys):

@@ -107,7 +107,7 @@ def test_another_request_in_the_folder_exits_with_1_unless_replaced(tmp_path):
     assert command("batch", MINIMAL, "--out", tmp_path, "--runs", 2).returncode == 0
     told = command("batch", MINIMAL, "--out", tmp_path, "--runs", 2, "--set", "states.ALF.stability=0.4")
     assert told.returncode == 1
-    assert 'overrides: [] there, ["states.ALF.stability=0.4"] now' in told.stderr
+    assert "--set: none there, states.ALF.stability=0.4 now" in told.stderr
     told = command("batch", MINIMAL, "--out", tmp_path, "--runs", 2, "--set", "states.ALF.stability=0.4", "--fresh")
     assert told.returncode == 0
     card = json.loads((tmp_path / "card.json").read_text(encoding="utf-8"))

@@ -166,7 +166,7 @@ def test_another_request_is_refused_with_what_differs(tmp_path):
     with pytest.raises(BatchError) as refused:
         other.open(replace=False)
     text = str(refused.value)
-    assert "seeds.first: 1 there, 9 now" in text and "seeds.runs: 2 there, 3 now" in text
+    assert "--seed: 1 there, 9 now" in text and "--runs: 2 there, 3 now" in text
     assert "--out" in text and "--fresh" in text
     assert {name: digest for name, digest in digests(tmp_path).items() if not name.startswith(SHARDS)} == before
 

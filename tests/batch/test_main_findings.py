@@ -151,7 +151,7 @@ def test_an_override_makes_a_crisis_ones_own(tmp_path):
 def test_an_invented_world_has_a_source(tmp_path, scenario, texts):
     printed = screen_of(tmp_path, scenario, "--runs", RUNS)
     assert_one_screen(printed)
-    assert all(text in " ".join(printed.split()) for text in (*texts, "source story: ")) and "on record" not in printed
+    assert all(text in " ".join(printed.split()) for text in (*texts, "in the story: ")) and "on record" not in printed
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,8 @@ import pytest
 from sim.cli.app import run_command_line
 from sim.scenario.load import load
 from sim.scenario.merging.resolve import resolve
+from sim.scenario.own_entries import own_entries
+from sim.study.commands import compare_command
 
 pytestmark = pytest.mark.extended
 
@@ -156,3 +158,32 @@ def test_the_hint_of_a_check_examines_the_same_run(capsys):
     assert f"article4 explain 'my world.yaml' riots --seed 1 {override}" in hints
     for hint in hints:
         run(hint)
+
+
+RAID = "events:\n  raid: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 21345}}\n"
+
+
+def write_what_if(change):
+    Path("my if.yaml").write_text(f"format: 6\nextends: real-timeline\nstart: 2023-03-01\n{change}", encoding="utf-8")
+
+
+def test_the_commands_on_a_what_ifs_page_outlast_an_edit_and_give_its_answer():
+    write_what_if(RAID)
+    run("batch 'my if.yaml' --runs 4 --jobs 1")
+    write_what_if(RAID.replace("raid", "other"))
+    page = html.unescape(Path("out/report.html").read_text(encoding="utf-8"))
+    watched = load(shlex.split(re.search(r"article4 watch [^<]*", page)[0])[2])
+    assert own_entries(watched) == {"events": ["raid"]}
+    run(re.search(r"article4 batch [^<\n]*", page)[0])
+    assert Path("reproduced/summary.json").read_bytes() == Path("out/summary.json").read_bytes()
+    copy = Path("out/scenario-used/scenario.yaml")
+    copy.write_bytes(copy.read_bytes().replace(b"21345", b"90000"))
+    assert own_entries(load(copy)) == {}, "an edit may have made the note untrue"
+
+
+def test_the_suggested_comparison_has_the_options_of_the_batch():
+    card = {"seeds": {"first": 7, "runs": 40}, "overrides": ["voting=ballot"], "crises": "both", "uncertain": ["coding"]}
+    options = "--runs 40 --seed 7 --set B:voting=ballot --crises both --uncertain coding --series"
+    assert compare_command("tutorial", "mine.yaml", card | {"series": True}) == f"article4 compare tutorial mine.yaml {options}"
+    usual = {"seeds": {"first": 1, "runs": 1000}, "overrides": [], "crises": "scripted", "uncertain": [], "series": False}
+    assert compare_command("tutorial", "mine.yaml", usual) == "article4 compare tutorial mine.yaml"

@@ -89,7 +89,7 @@ def test_the_motives_of_an_attack_are_explained():
     risk = risk_of("", "crimea_2014")
     assert (risk.state, risk.target, risk.risk) == ("RUS", "UKR", "war")
     assert risk.motives["estrangement"] > 2 and risk.motives["opening"] > 0 and "deterrence" not in risk.motives
-    assert "war by RUS against UKR" in describe_risk(risk)[0]
+    assert "a war by Russia against Ukraine" in describe_risk(risk, load("real-timeline").names)[0]
 
 
 @pytest.mark.extended

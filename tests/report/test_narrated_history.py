@@ -230,7 +230,7 @@ def test_a_war_that_is_averted_and_returns_is_no_contradiction():
     ]
     on_its_date, later = weighed_risks(table(*rows), start.setting, start.names)
     assert (on_its_date.happened, on_its_date.came_on, later.happened) == (False, date(2021, 11, 1), True)
-    assert "moved from 2020-09-27" in describe_risk(later)[1] and json.dumps(on_its_date.as_values())
+    assert "moved from 2020-09-27" in describe_risk(later, start.names)[1] and json.dumps(on_its_date.as_values())
 
 
 @pytest.mark.parametrize(

@@ -150,7 +150,7 @@ def test_larger_differences_do_not_crowd_out_the_mission():
     other = {"scenario": "b", "runs": 400, "statistics": statistics, "measures": [], "members": []}
     explanation = {"others": {"b": {}}, "titles": {"scenarios": {}, "statistics": {}}}
     results = Findings({"first": "a"}, explanation, other).main_results()
-    assert len(results) == 3 and results[-1].text.startswith("Granted force: from 1.00 to 1.02")
+    assert len(results) == 1 and results[0].text.startswith("Granted force: from 1.00 to 1.02")
 
 
 def test_a_sweep_counts_a_crisis_and_says_how_many_runs_meet_a_condition(worlds, compared, tmp_path):

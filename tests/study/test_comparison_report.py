@@ -134,7 +134,7 @@ def test_changes_name_values_before_and_after_and_ignore_texts():
     overrides = ("states.BET.stability=0.9", "events.riots.at=2000-11-15", "parameters.vote_habit=0.9", "events.raid.note=x")
     changes = {one.path: one.text for one in scenario_changes(load(MINIMAL).scenario, load(MINIMAL, overrides).scenario)}
     assert changes.pop("states.BET.stability") == "Beta: stability from 0.5 to 0.9"
-    assert changes.pop("events.riots.at") == "Changed: Beta: unrest (at: from 2000-10-01 to 2000-11-15)"
+    assert changes.pop("events.riots.at") == "Changed: Beta: unrest (on 2000-11-15 instead of 2000-10-01)"
     assert re.fullmatch(r"Parameter vote_habit \(.+\) from [\d.]+ to 0.9", changes.pop("parameters.vote_habit"))
     assert not changes
 
@@ -178,7 +178,7 @@ def test_a_stored_comparison_without_paths_opens_and_claims_none(compared, tmp_p
     assert in_order(
         page(file.parent).partition("Events before and after")[2],
         "Differences whose path was not traced",
-        "Beta leaves the Pact, 2000",
+        "Beta leaves the Pact",
     )
 
 

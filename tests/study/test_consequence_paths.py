@@ -104,7 +104,7 @@ def test_a_sequel_of_a_moved_war_is_not_said_to_be_averted():
 
 
 def test_an_exit_names_the_decline_of_the_leading_power():
-    steps = path(COLLAPSE, ("membership", "KAZ", "CSTO", "leaves", "1995"), 1)
+    steps = path(COLLAPSE, ("membership", "KAZ", "CSTO", "leaves"), 1)
     assert re.fullmatch(r"Added \(1998-09-01\).* of Russia: .* > Membership motive of Kazakhstan: the decline of Russia.*", steps)
 
 
@@ -146,7 +146,7 @@ def test_a_path_needs_most_of_the_examined_pairs():
         ("karabakh-settled-1997", ("event", "karabakh_2020"), 0, r"Added .*peace.* > Motive of Azerbaijan .*: stakes -\d.*"),
         ("karabakh-settled-1997", ("event", "karabakh_2023"), 0, r".* > Does not happen: War .* > Its condition outcome.*"),
         ("no-maidan-2014", ("event", "poroshenko_2014"), 0, r"Cancelled: .* > Ukraine leaves .*has not fallen > .*on_course.*"),
-        ("nato-georgia-armenia", ("membership", "GEO", "NATO", "joins", "2005"), 1, r"Added .*NATO asks Georgia to join"),
+        ("nato-georgia-armenia", ("membership", "GEO", "NATO", "joins"), 1, r"Added .*NATO asks Georgia to join"),
         ("ballot-2010", ("help", "CSTO", "troops", "event", "kyrgyz_june_2010"), 1, r"Added .*ballot.* > .*peacekeepers.*"),
     ],
 )

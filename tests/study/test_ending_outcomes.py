@@ -77,7 +77,7 @@ def test_a_sweep_can_be_limited_to_one_ending(world):
 def test_compare_reports_how_a_forced_choice_moves_the_endings(world, tmp_path, capsys):
     changes = ["--set", STAYS, "--set", "A:choices.fork=west", "--set", "B:choices.fork=east"]
     assert main(["compare", str(world), str(world), *changes, "--runs", "20", "--jobs", "1", "--out", str(tmp_path / "out")]) == 0
-    assert "Ending: Eastward: in every run instead of none." in capsys.readouterr().out
+    assert "The ending “Eastward” comes in every run instead of none." in capsys.readouterr().out
     (other,) = json.loads((tmp_path / "out" / "comparison.json").read_text(encoding="utf-8"))["others"]
     assert {entry["name"]: entry["value"] for entry in other["endings"]} == {"alone": 0, "east": 1, "west": -1}
     assert "ending: Westward" in (tmp_path / "out" / "comparison.md").read_text(encoding="utf-8")

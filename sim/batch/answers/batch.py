@@ -1,7 +1,6 @@
 """Build a batch's answer from its summary. The question is a world, a crisis that an author has added, or another change."""
 
 from collections.abc import Iterator, Sequence
-from datetime import date
 
 from sim.batch.agent_records import agent_options
 from sim.batch.answers import words
@@ -9,20 +8,17 @@ from sim.batch.answers.crisis import CrisisWords
 from sim.batch.answers.front import front_of
 from sim.batch.answers.parts import Answer, Figure
 from sim.batch.council import findings
-from sim.batch.council.findings import OFTEN, Data
+from sim.batch.council.findings import Data
 from sim.batch.intervals import share
 from sim.batch.request import sampled_inputs
 from sim.presentation.numbers import percentage
 from sim.presentation.tables import Block
-from sim.report.names import sentence_case
-from sim.report.phrases import with_article
 
 CRISES = {"drawn": "generated crises", "both": "with generated crises too"}
 SAMPLED = {"coding": "coded quantities sampled", "parameters": "decision weights sampled"}
 OLD_COUNTS = ("appeals", "granted_force")
 MOST_CHANGES = 2
-MISSED = 0.8
-"""The share of runs below which a variant's answer says how often a recorded war still comes."""
+MOST_ENDINGS = 3
 
 
 def batch_answer(summary: Data) -> Answer:
@@ -38,9 +34,7 @@ def batch_answer(summary: Data) -> Answer:
     crises = [CrisisWords(summary, course) for course in summary["crisis_courses"]]
     own = [one for one in crises if one.course["event"] in summary.get("own", {}).get("events", ())]
     caveats = [*filter(None, (findings.missing_text(summary), findings.nuclear_text(summary)))]
-    answer = answer._replace(
-        measures=findings.measure_texts(summary, with_inherited=not own and "variant" not in summary), closing=caveats
-    )
+    answer = answer._replace(measures=findings.measure_texts(summary, with_inherited=False), closing=caveats)
     if fronts := [*map(front_of, own)]:
         answer = answer._replace(advance=fronts[0].sentence if fronts[0] else "", fronts=[*filter(None, fronts)])
     if len(own) == 1:
@@ -48,7 +42,13 @@ def batch_answer(summary: Data) -> Answer:
     answer = _about_world(answer, summary, crises)
     if own:
         return answer._replace(sentence=f"{words.short_title(own[0].title)}. {own[0].sentence()}")
-    return _about_change(answer, summary) if summary.get("variant", {}).get("changes") else answer
+    if variant := summary.get("variant", {}):  # without its parent's runs, a batch cannot say what a change causes
+        return (
+            answer._replace(changed=changed_sentence(variant["changes"]), parent=variant["parent"])
+            if variant["changes"]
+            else answer
+        )
+    return _about_invented_world(answer, summary)
 
 
 def _question(title: str, summary: Data) -> str:
@@ -115,6 +115,18 @@ def _about_world(answer: Answer, summary: Data, crises: Sequence[CrisisWords]) -
     )
 
 
+def _about_invented_world(answer: Answer, summary: Data) -> Answer:
+    """Lead with the endings of a world whose record is a story, since they say what becomes of its premise."""
+    endings = sorted((one for one in summary.get("endings", ()) if one["value"]), key=lambda one: -one["value"])
+    if len(endings) < 2 or not summary["record"] or findings.is_historical(summary):
+        return answer
+    first, *others = endings[:MOST_ENDINGS]
+    rest = " and ".join(f"as “{one['meaning']}” in {percentage(one['value'])} %" for one in others)
+    sentence = f"This world ends as “{first['meaning']}” {words.in_runs(first['value'])}, {rest}."
+    closing = [findings.ending_text(summary, with_ending=False), *answer.closing[1:]]
+    return answer._replace(sentence=sentence, facts=[answer.sentence], closing=closing, measures=findings.measure_texts(summary))
+
+
 def _council_figures(summary: Data) -> Iterator[Figure]:
     runs, counts = findings.completed_runs(summary), findings.defence_counts(summary)
     article = findings.article_name(summary)
@@ -126,42 +138,10 @@ def _council_figures(summary: Data) -> Iterator[Figure]:
     return (Figure(f"{percentage(count / runs)} %", captions[name]) for name, count in counts.items())
 
 
-def _about_change(answer: Answer, summary: Data) -> Answer:
-    """Describe the changed thing itself. Without the parent's runs, a batch cannot say what the change causes."""
-    variant = summary["variant"]
-    sentence, *facts = [*_missed_wars(summary), *_fortunes(summary)] or [answer.sentence]
-    changed = changed_sentence(variant["changes"])
-    closing = answer.closing[1:]  # the last day of the whole alliance is not about the change
-    return answer._replace(
-        sentence=sentence, facts=facts, closing=closing, changed=changed, parent=variant["parent"], figures=[], figures_text=""
-    )
-
-
 def changed_sentence(changes: Sequence[str]) -> str:
     """Return the first few of some changes as one sentence."""
     rest = [f"and {len(changes) - MOST_CHANGES:,} more"] if changes[MOST_CHANGES:] else []
     return f"Changed: {'; '.join([*changes[:MOST_CHANGES], *rest]).removesuffix('.')}."
-
-
-def _missed_wars(summary: Data) -> Iterator[str]:
-    """Yield a sentence on the recorded war that comes least often after the change, if it is often missed."""
-    runs, wars = findings.completed_runs(summary), summary["variant"]["wars"]
-    totals = {war: max((one["runs"] for one in summary["crisis_totals"] if one["event"] == war), default=0) for war in wars}
-    for war in sorted((war for war in wars if totals[war] < MISSED * runs), key=lambda war: round(totals[war] / runs, 1))[:1]:
-        yield f"“{summary['names']['events'][war]}” ({wars[war][:4]}) happens {words.in_runs(totals[war] / runs)}."
-
-
-def _fortunes(summary: Data) -> Iterator[str]:
-    """Yield for each state that a variant names whether it stays in the alliance, and whether it is attacked."""
-    runs, members = findings.completed_runs(summary), {one["state"] for one in summary["membership"]}
-    members |= {*summary["variant"]["members"]}
-    year = date.fromisoformat(summary["variant"]["since"]).year
-    alliance = [*summary["councils"][summary["focus"]]["names"].values()][-1]
-    for state, counts in summary["variant"]["fortunes"].items():
-        clauses = [f"ends as a member of {alliance} {words.in_runs(counts['member'] / runs)}"] if state in members else []
-        if clauses or counts["attacked"] >= OFTEN * runs:
-            clauses.append(f"is attacked from {year} on {words.in_runs(counts['attacked'] / runs)}")
-            yield sentence_case(f"{with_article(summary['names']['states'][state])} {', and '.join(clauses)}.")
 
 
 def own_crisis_block(summary: Data) -> Block:

@@ -16,6 +16,8 @@ from sim.report.positions.reasons import usual_reason
 
 DIVIDED = 0.25
 """The share of other ballots from which their reason is given in place of that for a state's usual yes."""
+SEATED = 0.5
+"""The share of the votes in which a state must take part to be shown among the members."""
 ALWAYS = 0.99
 """The share of runs from which an answer does not say how often a crisis happens."""
 BALLOT_WORDS = {"yes": ("yes", "good"), "abstain": ("abstains", "nothing"), "no": ("no", "bad")}
@@ -76,7 +78,7 @@ class CrisisWords:
             members=self.members(),
             help=self.help(),
             end=next(iter(ends), ""),
-            recorded=recorded and f"{findings.record_label(self.summary, 'source story')}: {words.HELP.get(recorded, recorded)}",
+            recorded=recorded and f"{findings.record_label(self.summary, 'story')}: {words.HELP.get(recorded, recorded)}",
         )
 
     def help(self) -> list[Share]:
@@ -158,6 +160,7 @@ class CrisisWords:
         # A motion that is nearly always dropped reaches a vote only in untypical runs, whose votes would mislead.
         states = {state for state, count in held.items() if count >= OFTEN * max(self.course["appeals"], *held.values())}
         states |= {state for state, sent in senders.items() if sent["count"] >= OFTEN * self.total}
+        states -= {state for state in states - senders.keys() if held[state] < SEATED * max(held.values())}
         members = [self._member(state) for state in sorted(states - {self.course["target"]})]
 
         def rank(one: Member) -> tuple[bool, float, float]:
@@ -190,10 +193,14 @@ class CrisisWords:
             is_war = self.course["kind"] in words.ATTACKS
             safe = f"{self.target} keeps its land" if is_war else f"the government of {self.target} survives"
             fates = {
-                safe: counts["held"] + counts["settled"],
+                safe: counts["held"] + counts["settled"] if is_war else counts.total() - counts["government_fallen"],
                 f"{self.target} loses land": sum(map(counts.__getitem__, LOSSES[:2])),
             }
             fates[f"the government of {self.target} falls"] = counts["government_fallen"]
+            if not is_war and 2 * fates[f"{self.target} loses land"] > fates[safe]:  # its survival would hide the defeat
+                del fates[safe]
+        if 2 * counts["running"] > counts.total():
+            return "the fighting outlasts the run", counts["running"]
         fates["the fighting outlasts the run"] = counts["running"]
         return max(fates.items(), key=lambda item: item[1]) if counts else None
 

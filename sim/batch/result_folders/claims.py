@@ -1,23 +1,26 @@
 """Keep a folder to one kind of results, and never leave a report beside results that it does not describe.
 
-Only the page that a command wrote unasked is deleted with its results. Whatever else is in the way
-moves to a subfolder of `earlier-results`.
+Only what a command derived unasked, its page and its comparison with the parent, is deleted with its results. Whatever else is
+in the way moves to a subfolder of `earlier-results`.
 """
 
 import itertools
 import json
-from collections.abc import Generator, Iterable, Sequence
+from collections.abc import Container, Generator, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from sim.batch.errors import BatchError
 from sim.batch.files import write_error_message
-from sim.batch.layout import EARLIER, REPORT, REQUEST, SHARDS
+from sim.batch.layout import AGAINST_PARENT, CARD, EARLIER, REPORT, REQUEST, SHARDS
 from sim.batch.lock import Lock
-from sim.batch.result_folders.kinds import BATCH, COMPARISON, KINDS, ResultKind, compared_batches
+from sim.batch.request import FORMAT
+from sim.batch.result_folders.kinds import BATCH, COMPARISON, HINDCAST, KINDS, SWEEP, SWEEP_FINDINGS, ResultKind, compared_batches
 from sim.batch.result_folders.own_page import is_own_page
+from sim.batch.result_folders.relocation import correct_paths
+from sim.utils.archives import is_litter
 from sim.utils.atomic_files import write_atomically
-from sim.utils.input_files import require_not_input
+from sim.utils.input_files import OutputIsInputError, require_not_input
 from sim.utils.input_warnings import warn_about_input
 
 EXPORTS = ".exports.json"
@@ -62,13 +65,78 @@ def set_aside_results(folder: Path, kinds: Sequence[ResultKind], more: Sequence[
     if BATCH in kinds and (folder / SHARDS).is_dir():
         Lock(folder / SHARDS / "lock").release()
     batches = compared_batches(folder) if COMPARISON in kinds else []
-    names = [f"{batch}/{name}" for batch in batches for name in (*derived_files(folder / batch), *BATCH.names_in(folder / batch))]
-    names += [*derived_files(folder), *more, *(name for kind in kinds for name in kind.names_in(folder))]
-    target = move_to_earlier_results(folder, names)
+    target = move_to_earlier_results(folder, _result_names(folder, kinds, more))
     for batch in batches:
         with suppress(OSError):  # it also holds something else
             (folder / batch).rmdir()
     return target
+
+
+def _result_names(folder: Path, kinds: Sequence[ResultKind], more: Sequence[str] = ()) -> list[str]:
+    """Return the relative paths of a folder's results, of what was derived from them, and `more`. The markers come last."""
+    batches = compared_batches(folder) if COMPARISON in kinds else []
+    names = [f"{batch}/{name}" for batch in batches for name in (*derived_files(folder / batch), *BATCH.names_in(folder / batch))]
+    return [*names, *derived_files(folder), *more, *(name for kind in kinds for name in kind.names_in(folder))]
+
+
+def reason_to_stay(folder: Path, kinds: Sequence[ResultKind]) -> str:
+    """Return why the results of some kinds in a folder must not be moved unasked, as a clause; "" if they may be.
+
+    Raises:
+        BatchError: Another command is writing there.
+        OSError: The folder cannot be read.
+    """
+    for kind in kinds:
+        stored = (kind.read_marker(folder) or {}).get("format")
+        if isinstance(stored, int) and stored > FORMAT:
+            return "a later version of Article 4 wrote them"
+    names = _result_names(folder, kinds)
+    inner = (path for name in names for path in (folder / name).rglob(SHARDS))
+    under_way = [path for path in (folder / SHARDS, *folder.glob(f"*/{SHARDS}"), *inner) if path.is_dir()]
+    for shards in under_way:
+        Lock(shards / "lock").release()
+    is_unfinished = any((shards / REQUEST).exists() and not (shards.parent / CARD).exists() for shards in under_way)
+    if is_unfinished or (SWEEP in kinds and not (folder / SWEEP_FINDINGS).exists()):
+        return "they are unfinished; their own command resumes them"
+    try:
+        for name in names:
+            require_not_input(folder / name)
+    except OutputIsInputError as error:
+        return f"this command reads {error.filename}"
+    other = next(_other_files(folder, {folder / name for name in names}), None)
+    return "" if other is None else f"{other} is not one of them"
+
+
+def _other_files(folder: Path, results: Container[Path]) -> Iterator[Path]:
+    """Yield the files below a folder that the user has put there."""
+    for path in sorted(folder.iterdir()):
+        if path in results or path.name in (EARLIER, HINDCAST) or path.name.startswith(".") or is_litter(path.name):
+            continue
+        yield from _other_files(path, results) if path.is_dir() and not path.is_symlink() else [path]
+
+
+@contextmanager
+def locked(folder: Path) -> Generator[None]:
+    """Hold a batch's lock on a folder that has no batch of its own, so that no other command moves or replaces its results.
+
+    Raises:
+        BatchError: Another command holds the lock, or the folder cannot be written.
+    """
+    existed = folder.exists()
+    try:
+        (folder / SHARDS).mkdir(parents=True, exist_ok=True)
+        lock = Lock(folder / SHARDS / "lock")
+    except OSError as error:
+        raise write_error_message(folder, error) from None
+    try:
+        yield
+    finally:
+        lock.release()
+        with suppress(OSError):
+            (folder / SHARDS / "lock").unlink()
+            (folder / SHARDS).rmdir()
+            if not existed:
+                folder.rmdir()  # fails unless the command wrote nothing
 
 
 def move_to_earlier_results(folder: Path, names: Sequence[str]) -> Path:
@@ -82,6 +150,7 @@ def move_to_earlier_results(folder: Path, names: Sequence[str]) -> Path:
     _set_aside_parent(folder)
     target = new_subfolder(folder, names)
     move_files(folder, target, names)
+    correct_paths(folder, target)
     return target
 
 
@@ -90,6 +159,8 @@ def set_aside_derived(folder: Path) -> None:
     _set_aside_parent(folder)
     if is_own_page(folder / REPORT):
         (folder / REPORT).unlink()
+    if _has_parent_runs(folder):
+        (folder / AGAINST_PARENT).unlink()
     if names := derived_files(folder):
         paths = (folder / EARLIER / f"reports-{number}" for number in itertools.count(1))
         target = next(path for path in paths if not path.exists())
@@ -135,7 +206,13 @@ def derived_files(folder: Path) -> list[str]:
     """Return the relative paths of a folder's report and exports. A `report.html` of another program is not among them."""
     report = folder / REPORT
     names = [REPORT] if report.is_file() and b"article4 " in report.read_bytes() else []
+    names += [AGAINST_PARENT] * _has_parent_runs(folder)
     return names + [*_recorded_exports(folder), *([EXPORTS] if (folder / EXPORTS).is_file() else [])]
+
+
+def _has_parent_runs(folder: Path) -> bool:
+    file = folder / AGAINST_PARENT
+    return file.is_file() and b'"explanation"' in file.read_bytes()
 
 
 def _recorded_exports(folder: Path) -> list[str]:

@@ -9,6 +9,8 @@ from sim.utils.input_files import note_input
 
 HINDCAST = "hindcast.json"
 """It may join a batch, a comparison or a sweep, and does not depend on them."""
+SWEEP_FINDINGS = "findings.json"
+"""The last file that a sweep writes."""
 
 
 class ResultKind(NamedTuple):
@@ -46,7 +48,7 @@ SWEEP = ResultKind(
     "a sweep",
     "sweep.json",
     "factors",
-    ("runs.parquet", "points.parquet", "findings.json", "sweep-options.json", SCENARIO_COPY, ".pieces"),
+    ("runs.parquet", "points.parquet", SWEEP_FINDINGS, "sweep-options.json", SCENARIO_COPY, ".pieces"),
 )
 BENCHMARK = ResultKind("a benchmark", "benchmark.json", "suite", ("games.jsonl", "summary.json", "saves"))
 CALIBRATION = ResultKind(

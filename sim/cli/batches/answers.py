@@ -5,62 +5,29 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from sim.batch.answers.batch import batch_answer
 from sim.batch.answers.parts import Answer
 from sim.batch.compare import STORIES_DATA
-from sim.batch.errors import BatchError
-from sim.batch.layout import REPORT
 from sim.batch.metadata_reader import read_json, read_run_metadata
-from sim.batch.result_folders.claims import derived_files
-from sim.batch.result_folders.kinds import HINDCAST
-from sim.batch.result_folders.own_page import is_own_page, sealed
 from sim.cli.layout.answers import AS_ASCII, HEIGHT, WIDTH, answer_lines
 from sim.cli.layout.wrapping import wrap
 from sim.cli.output import TableOutput, page_width, print_notice, show_line
-from sim.scenario.errors import ScenarioError
+from sim.experiments.result_page import write_result_page
+from sim.study.batch_answer import answer_of
 from sim.study.commands import compare_command
-from sim.study.pages.batch import batch_page
-from sim.utils.atomic_files import write_atomically
 
 Data = dict[str, Any]
 
 
 def write_page(folder: Path, summary: Data | None = None, source: str = "") -> Path | None:
-    """Write a result folder's page and return its path, or warn and return None. A page of `article4 report` is kept.
-
-    Args:
-        folder: The folder of a finished batch or comparison.
-        summary: The summary, if it is a batch.
-        source: That batch's scenario as the user named it, if known.
-    """
-    target = folder / REPORT
-    try:
-        if not (target.exists() or target.is_symlink()) or is_own_page(target):
-            content = sealed(_page(folder, summary, source).encode())
-            if not target.exists() or target.read_bytes() != content:  # repeating a complete batch touches no file
-                write_atomically(target, content)
-        if REPORT in derived_files(folder):
-            return target
-        cause = "another file has that name"
-    except (OSError, BatchError, ScenarioError) as error:
-        cause = getattr(error, "strerror", None) or str(error)
-    remedy = f"for a page, run: article4 report {folder} --out FILE"
-    print_notice(f"warning: {target} was not written: {cause}. The results are complete; {remedy}")
-    return None
+    """Write a result folder's page and return its path, or print a warning and return None. See `write_result_page`."""
+    return write_result_page(folder, print_notice, summary, source)
 
 
-def _page(folder: Path, summary: Data | None, source: str) -> str:
-    if summary is not None and not (folder / HINDCAST).exists():
-        return batch_page(folder, summary, read_run_metadata(folder) or {}, source)
-    from sim.study.html_report import page  # deferred: a batch needs neither comparisons nor sweeps
-
-    return page(folder)
-
-
-def print_batch(summary: Data, page: Path | None, source: str = "") -> None:
+def print_batch(folder: Path, summary: Data, page: Path | None, source: str = "") -> None:
     """Print a batch's answer on one screen. For the arguments, see `write_page`."""
-    answer = batch_answer(summary)
-    comparison = [f"For what it causes: {compare_command(answer.parent, source)}"] if answer.parent and source else []
+    answer, card = answer_of(folder, summary), read_run_metadata(folder)
+    purpose = "For the causes" if answer.changes else "For what it causes"
+    comparison = [f"{purpose}: {compare_command(answer.parent, source, card)}"] if answer.parent and source and card else []
     _print_answer(answer, comparison + _pointer(page))
 
 

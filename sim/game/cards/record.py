@@ -68,6 +68,7 @@ class GameRecord(GamePosition):
         Raises:
             ValueError: The order contains an unknown name.
         """
+        order = self._with_ids(order)
         if order.state in self.ledger_builders and self.is_out(order.state) and not self.is_over:
             return Refusal(None, "you have lost office")
         return self._log(lambda order_log: give_order(order_log, order))
@@ -101,7 +102,12 @@ class GameRecord(GamePosition):
 
     def try_order(self, order: Order) -> Refusal | None:
         """Return the refusal that an order would get today, or None, without changing anything."""
-        return give_order(Desk(self.space.fork(), self.setting, self.names, Orders()), order)
+        return give_order(Desk(self.space.fork(), self.setting, self.names, Orders()), self._with_ids(order))
+
+    def _with_ids(self, order: Order) -> Order:
+        """Return an order with ids for the names of states, since the log must hold ids."""
+        state, whom = self.names.state_id(order.state), order.whom and self.names.state_id(order.whom)
+        return order if (state, whom) == (order.state, order.whom) else order._replace(state=state, whom=whom)
 
     @final
     def branch_here(self, name: str | None = None) -> GameBranch:
@@ -144,10 +150,12 @@ class GameRecord(GamePosition):
 
     def in_office(self, state: str) -> bool:
         """Return whether a player governs today: the state exists, and the seat has not been lost."""
+        state = self.names.state_id(state)
         return bool(self.space.world.states["present"].item(self.names.state(state))) and not self.is_out(state)
 
     def is_out(self, state: str) -> bool:
         """Return whether a player's seat is lost: the state has ended or, with cards, the government has fallen."""
+        state = self.names.state_id(state)
         if state in self.ledger_builders and self.cached(("fall", state), self.ledger_builders[state].find_fall) is not None:
             return True
         return self.can_end and bool(self.space.world.states["ended"].item(self.names.state(state)))
@@ -157,6 +165,7 @@ class GameRecord(GamePosition):
 
         A player who is out of the game has lost those that were still open, even if the others play on and they come true.
         """
+        state = self.names.state_id(state)
         return self.cached(("goals", state), lambda: self._read_goals(state))
 
     def _read_goals(self, state: str) -> tuple[Goal, ...]:
@@ -171,6 +180,7 @@ class GameRecord(GamePosition):
 
     def score(self, state: str) -> float:
         """Return the weighted share of a state's goals that are won, from 0 to 100. An open goal counts if it holds today."""
+        state = self.names.state_id(state)
         saved = self._saved_standing(state)
         return score_of(self.goals(state)) if saved is None else saved.score
 

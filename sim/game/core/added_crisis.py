@@ -112,7 +112,7 @@ def added_crisis_overrides(loaded: LoadedScenario, players: Iterable[str]) -> tu
     """Return the override that adds `ADDED_CRISIS` with seats for some players; none if there is no such crisis."""
     if (crisis := added_crisis(loaded)) is None:
         return ()
-    states = [state for state in players if state in loaded.scenario.states] or [crisis.target]
+    states = [state for state in map(loaded.names.state_id, players) if state in loaded.scenario.states] or [crisis.target]
     return (f"bookmarks.{ADDED_CRISIS}={json.dumps(_Writer(loaded, crisis).bookmark(states), ensure_ascii=False)}",)
 
 

@@ -90,12 +90,12 @@ class GameStart:
         """
         if not 0 <= setup.seed < 2**64:
             raise ValueError(f"the seed must be between 0 and 2**64 - 1, not {setup.seed}")
-        self.setup = setup
         if start is None and setup.world:
             loaded = load_saved(decoded(setup.world, setup.scenario), setup.scenario)
             start = build_at_start(loaded, crises=setup.crises, uncertain=setup.uncertain)
         self.start = start or start_of(setup.scenario, _overrides_of(setup), setup.crises, setup.uncertain)
-        self.seats = Seats(self.names.states, setup.governors)
+        self.setup = replace(setup, governors=self.start.names.by_state_id(setup.governors))
+        self.seats = Seats(self.names.states, self.setup.governors)
         self.begun = begun
         if setup.bookmark and begun is None:
             digest = self.start.digest

@@ -32,24 +32,29 @@ class Bargaining(GamePosition):
 
     def wants(self, state: str, motion: int | None = None) -> list[Want]:
         """Return a state's one or two strongest wants, in general or on a motion."""
+        state = self.names.state_id(state)
         return deal_view.wants(self.space, self.setting, self.names, state, motion)
 
     def offers(self, motion: int, state: str, whom: str | None = None, side: str = "yes") -> list[Offer]:
         """Return what a state can offer one voter, or each, for a "yes" or a "no". The best offer comes first."""
+        state, whom = self.names.state_id(state), whom and self.names.state_id(whom)
         if side not in SIDES:
             raise ValueError(f"an offer buys a yes or a no, not {side!r}")
         return self._desk(state).on_motion(motion, SIDES[side], whom, self.aims(motion, state))
 
     def demands(self, motion: int, state: str) -> list[Offer]:
         """Return what a state can ask for its own vote, likeliest first."""
+        state = self.names.state_id(state)
         return self._desk(state).demands(motion, self.aims(motion, state))
 
     def membership_offers(self, state: str, whom: str) -> list[Offer]:
         """Return what a state can offer a member to stay or to leave, or an outsider to apply."""
+        state, whom = self.names.state_id(state), self.names.state_id(whom)
         return self._desk(state).on_membership(whom)
 
     def offers_for(self, state: str, whom: str, request: str, subject: int = 0) -> list[Offer]:
         """Return what a state can offer for "troops" (`subject`: a force's serial), "support", "base_open" or "base_closed"."""
+        state, whom = self.names.state_id(state), self.names.state_id(whom)
         known = [terms.TERMS[term] for term in terms.REQUESTS if term not in SIDES.values()]
         if request not in known:
             raise ValueError(f"an offer can ask for {', '.join(known)}, not for {request!r}")
@@ -57,6 +62,7 @@ class Bargaining(GamePosition):
 
     def deals(self, state: str | None = None) -> list[Deal]:
         """Return the unfinished and the latest finished offers and deals of one state or of all, oldest first."""
+        state = state and self.names.state_id(state)
         return deal_view.deals_of(self.space, self.names, state)
 
     def deal(self, number: int) -> Deal:
@@ -68,10 +74,12 @@ class Bargaining(GamePosition):
 
     def promises_on(self, motion: int, state: str) -> list[Promise]:
         """Return the promises that bind a state's vote on a motion."""
+        state = self.names.state_id(state)
         return deal_view.promises_on(self.space, self.names, motion, state)
 
     def proposals(self, state: str) -> list[Action]:
         """Return the motions that a state can table in the focus organisation or on a declared clause, with their costs."""
+        state = self.names.state_id(state)
         world, names, catalogue = self.space.world, self.names, OrderCatalogue(self.space, self.setting, self.names, state)
         focus, index = int(world.now["focus"][0]), names.state(state)
         procedure = world.procedures[focus, kinds.USE_OF_FORCE]

@@ -11,6 +11,7 @@ from sim.scenario.reader.catalogues import context_of
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.text_places import TextPlace
 from sim.scenario.reader.zip_archive import is_packed
+from sim.utils.command_lines import quote_word
 
 MOST = 0.5
 """Minimum share of texts in a language for the scenario to count as translated into it."""
@@ -35,7 +36,7 @@ def unused_entries(view: LintContext) -> None:
                 cause, remedy = f"this text is not at {context}", "correct its msgctxt"
             else:
                 continue
-            remedy += f", or run `article4 translate {catalogue.language} {view.named}`"
+            remedy += f", or run `article4 translate {catalogue.language} {quote_word(view.named)}`"
             faults.append(catalogue.warning("stale-translation", line, english, cause, remedy))
         view.findings += [Finding(fault, CERTAIN) for fault in faults]
 
@@ -53,7 +54,7 @@ def missing_translations(view: LintContext) -> None:
             lacking = [place.path for place in part if _is_missing(view, place, language, language in catalogued)]
             if lacking and count >= MOST * (count + len(lacking)):
                 message = f"this text has no `{language}`, and most texts have it"
-                hint = f"`article4 translate {language} {view.named}` adds it to the catalogue"
+                hint = f"`article4 translate {language} {quote_word(view.named)}` adds it to the catalogue"
                 if is_packed(Path(view.named)):
                     hint = f"unzip the scenario; `article4 translate {language} FOLDER` then adds it to the catalogue"
                 _tell(view, "missing-translation", lacking, message, hint if language in catalogued else None, LIKELY)

@@ -6,6 +6,7 @@ A save's scenario is not treated so: it keeps the fixed defaults of `CrisisEffec
 from contextlib import suppress
 from datetime import date
 from math import log10
+from typing import Any
 
 from sim.scenario.merging.incomplete_crises import BETWEEN_STATES, incomplete_crises
 from sim.scenario.merging.removals import mapping_entries
@@ -50,6 +51,19 @@ def derive_crisis_defaults(written: MergedSource) -> None:
             omitted = {key: one for key, one in _values_for(written, path).items() if key not in given}
             written.value(path[:-1])[path[-1]] = given | {key: value for key, (value, _) in omitted.items()}
             written.derived |= {(*path, key): reason for key, (_, reason) in omitted.items()}
+
+
+def derived_keys(data: dict[str, Any], path: KeyPath) -> set[str]:
+    """Return the keys of a complete crisis or war, at a path in a scenario's data, that it could omit without any change."""
+    written = MergedSource(data)
+    given = written.value(path)
+    with suppress(ValueError):
+        written.value(path[:-1])[path[-1]] = {key: value for key, value in given.items() if key != "delimited"}
+        try:
+            return {key for key, (value, _) in _values_for(written, path).items() if given.get(key, value) == value}
+        finally:
+            written.value(path[:-1])[path[-1]] = given
+    return set()
 
 
 def _values_for(written: MergedSource, path: KeyPath) -> dict[str, Derived]:

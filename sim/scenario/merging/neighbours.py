@@ -21,6 +21,11 @@ def waiting_states(base: MergedSource) -> dict[str, Any]:
     return {code: entry for code, entry in known.items() if "name" in entry and code not in base.neighbours}
 
 
+def entry_override(code: str) -> str:
+    """Return an override that brings a neighbour in. Any override of its entry does, and this one changes no run."""
+    return f"states.{code}.playable=false"
+
+
 def add_neighbours(base: MergedSource, codes: Collection[str], upper: MergedSource) -> None:
     """Add some of `waiting_states` to a scenario in place, with every entry that concerns them and no absent state.
 

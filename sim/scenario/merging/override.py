@@ -97,8 +97,9 @@ def _with_state_ids(written: MergedSource, parts: list[str], document: Document)
         data = {part: data}
     upper = MergedSource(data, {(): (Document(data, {(): document.place(())}, document.lines, {}), ())})
     settle_states(written, upper)
-    if upper.warnings:
+    if any(fault.severity == "error" for fault in upper.warnings):
         raise ScenarioError(upper.warnings)
+    written.warnings += upper.warnings
     for depth in range(len(parts)):
         ((parts[depth], data),) = data.items()
     return parts, data

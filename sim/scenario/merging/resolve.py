@@ -108,9 +108,12 @@ class Resolved(NamedTuple):
 
     def _find_path(self, dotted: str) -> KeyPath:
         """Parse a path, with list indices as numbers. One of an older format is translated, with a warning."""
-        from sim.scenario.migration.old_paths import upgrade_path  # deferred: it imports the schema
+        from sim.scenario.merging.state_names import StateNames  # deferred: these import the schema
+        from sim.scenario.migration.old_paths import upgrade_path
         from sim.scenario.models.introspection import SCENARIO
 
+        if self.written.value(path_of(dotted)) is None:
+            dotted = ".".join(StateNames(self.written, MergedSource({}, self.written.origins)).path(dotted.split("."), ("why",)))
         current = dotted if self.written.value(path_of(dotted)) is not None else upgrade_path(dotted)
         path: KeyPath = ()
         for part in path_of(current):

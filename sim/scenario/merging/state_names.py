@@ -1,6 +1,5 @@
 """Read what an author writes for a state: its id or its name, and whether the scenario has it yet or it is a neighbour."""
 
-import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -13,19 +12,16 @@ from sim.scenario.merging.state_mentions import KEYED_BY_STATE, Mention, mention
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.pydantic_errors import dotted
+from sim.utils.countries.state_lookup import RUSSIA, UNION, is_union_name, real_state, states_called
+
+ON_LAND = frozenset({"base", "between", "control", "held_by", "host", "in", "location", "neighbours", "target"})
+"""The keys whose state needs land."""
 
 
 def names_of(entry: Any) -> Iterator[str]:
     """Yield the names of a state or an armed group, in every language that its entry has."""
     name = as_mapping(entry).get("name")
     return (text for text in (name.values() if isinstance(name, dict) else [name]) if isinstance(text, str))
-
-
-def real_state(word: str) -> str | None:
-    """Return the ISO code of the real state with this code or name, or None."""
-    from sim.utils.countries.country_names import known_states, state_named  # deferred: slow, and few files need it
-
-    return word if word in known_states() else state_named(word)
 
 
 class StateNames:
@@ -52,11 +48,7 @@ class StateNames:
         if word in self.ids:
             return [word]
         entries: Mapping[str, Any] = self.waiting | self.states | (self.actors if may_be_actor else {})
-        wanted = _folded(word)
-        found = [code for code, entry in entries.items() if wanted in map(_folded, (code, *names_of(entry)))]
-        if not found and word[:1].isupper() and (code := real_state(word)) in entries:
-            return [str(code)]
-        return found
+        return states_called(word, {code: names_of(entry) for code, entry in entries.items()})
 
     def code(self, word: str, path: KeyPath) -> str:
         """Return the id for a word, or the word if it has none. Two meanings add an error to the warnings of `upper`."""
@@ -65,7 +57,39 @@ class StateNames:
             message = f"{dotted(path)}: {quote(word)} is the name of {' and of '.join(found)}"
             self.upper.warnings += (self.upper.fault("ambiguous-name", path, message, f"write {' or '.join(found)}"),)
         self.entering.update(self.waiting.keys() & found[:1])
+        if found == [UNION] and self._could_be_russia(word) and (obstacle := self._obstacle_to_union(word, path)):
+            self._warn_of_russia(word, path, obstacle)
+            return RUSSIA
         return found[0] if found else word
+
+    def _could_be_russia(self, word: str) -> bool:
+        """Return whether a word for the Union is also one under which statistical tables list Russia."""
+        return is_union_name(word) and word not in names_of(self.states.get(UNION)) and real_state(word) == RUSSIA
+
+    def _obstacle_to_union(self, word: str, path: KeyPath) -> str:
+        """Return why the Union cannot stand at a path, or "". Files with Russia there are valid, and must remain so."""
+        holder = self.upper.value(path[:-1])
+        beside, is_key = as_mapping(holder), path[-1] == word
+        key = next(part for part in reversed(path) if isinstance(part, str) and not part[:1].isdecimal())
+        needs_land = (key in ON_LAND and beside.get("kind") != "coup") or path[:2] == ("map", "pieces")
+        if path == ("states", word):
+            needs_land = not as_mapping(beside.get(word)).keys().isdisjoint(("neighbours", "towns"))
+        if needs_land and as_mapping(self.states.get(UNION)).get("territory") is False:
+            return "has no land of its own"
+        others = holder if is_key or isinstance(holder, list) else [beside.get("target"), *key.split("-")]
+        if UNION in (others or ()):
+            return "is already named here"
+        organisation = path[1] if path[0] == "organisations" else beside.get("organisation")
+        members = as_mapping(self.base.value(("organisations", str(organisation), "members")))
+        if RUSSIA in members and UNION not in members and "join" not in path:
+            return f"is no member of {organisation}"
+        return ""
+
+    def _warn_of_russia(self, word: str, path: KeyPath, obstacle: str) -> None:
+        """Warn that a name of the Union is read as Russia."""
+        message = f"{dotted(path)}: {quote(word)} is read as Russia, because the Union ({UNION}) {obstacle}"
+        remedy = f"write {RUSSIA}, or the republic that you mean"
+        self.upper.warnings += (self.upper.fault("ambiguous-name", path, message, remedy, severity="warning"),)
 
     def pair(self, key: str, path: KeyPath) -> tuple[str, ...]:
         """Return the two ids in the key of a pair, or the key alone if it is not two known things."""
@@ -75,15 +99,18 @@ class StateNames:
 
     def path(self, parts: Sequence[str], place: KeyPath) -> list[str]:
         """Return the parts of a dotted path with ids for names. `place` is where the path is written."""
-        return [
+        ids = [
             "-".join(self.pair(part, place)) if above == "pairs" else self.code(part, place) if above in KEYED_BY_STATE else part
             for above, part in zip(("", *parts), parts, strict=False)
         ]
-
-
-def _folded(name: str) -> str:
-    """Return a name without its case, and with one form for each accent and space that a keyboard can type in two ways."""
-    return " ".join(unicodedata.normalize("NFKC", name).casefold().split())
+        word = next((word for part in parts for word in part.split("-") if is_union_name(word)), None)
+        if word is None or self.base.value(tuple(ids)) is not None or not self._could_be_russia(word):
+            return ids
+        of_russia = [code if code == part else code.replace(UNION, RUSSIA) for part, code in zip(parts, ids, strict=True)]
+        if of_russia == ids or self.base.value(tuple(of_russia)) is None:
+            return ids
+        self._warn_of_russia(word, place, "has no such entry")
+        return of_russia
 
 
 def _other_ids(source: MergedSource) -> Iterator[str]:
@@ -111,7 +138,9 @@ def settle_states(base: MergedSource, upper: MergedSource) -> None:
     for mention, codes in keys.items():
         turned = "-".join(reversed(codes))
         # An author cannot look up the order of a neighbour's pairs in the parent.
-        is_turned = len(codes) == 2 and base.value(("pairs", turned)) is not None and bool({*codes} & {*base.neighbours})
+        # A pair with the Union may be written in the order of the pair with Russia, which has the same names.
+        has_any_order = bool({*codes} & {*base.neighbours}) or (UNION in codes and UNION not in mention.word)
+        is_turned = len(codes) == 2 and base.value(("pairs", turned)) is not None and has_any_order
         is_turned = is_turned and names.declared.isdisjoint(codes)
         _rename_key(upper, mention.path, turned if is_turned else "-".join(codes), is_turned)
     for section in ("remove", "replace"):

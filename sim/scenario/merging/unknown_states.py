@@ -7,10 +7,12 @@ from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.merging.neighbours import waiting_states
 from sim.scenario.merging.state_mentions import STATE_KEYS
-from sim.scenario.merging.state_names import names_of, real_state
+from sim.scenario.merging.state_names import names_of
+from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.pydantic_errors import dotted
 from sim.utils.countries.known_states import known_states
+from sim.utils.countries.state_lookup import real_state
 
 NO_STATE = re.compile(r'there is no (?:actor or )?state(?: or [a-z ]+)? "([^"]+)"')
 MOST_LISTED = 40
@@ -49,7 +51,19 @@ def with_state_remedy(fault: Diagnostic, written: MergedSource, own: MergedSourc
     others = [*as_mapping(written.data.get("actors")), *as_mapping(written.data.get("groups"))] if " or " in fault.message else []
     spellings = [*reachable, *others] if word.isupper() else [name for entry in reachable.values() for name in names_of(entry)]
     is_kept = fault.suggestion is not None and not fault.suggestion.startswith("declare it")
-    return replace(fault, suggestion=did_you_mean(word, spellings) or (fault.suggestion if is_kept else _listing(written)))
+    if (spelling := did_you_mean(word, spellings)) is None and fault.path[-1:] in (("by",), ("aggressor",)):
+        return replace(fault, suggestion=_armed_group(word, fault.path, written))
+    return replace(fault, suggestion=spelling or (fault.suggestion if is_kept else _listing(written)))
+
+
+def _armed_group(word: str, path: KeyPath, written: MergedSource) -> str:
+    """Return the remedy for an attacker that is no known state, and so may be an armed group."""
+    code = "-".join(re.findall(r"[a-z0-9]+", word.lower())) or "rebels"
+    use = "" if path[-1] == "by" else f" in place of `{path[-1]}`"
+    return (
+        f"for an armed group, add `actors: {{{code}: {{name: {quote(word)}, men: 5000}}}}` and write `by: {code}`{use}; "
+        f"for one that rules a state, name that state; for a new state, {_listing(written)}"
+    )
 
 
 def _is_for_a_state(fault: Diagnostic, value: str) -> bool:

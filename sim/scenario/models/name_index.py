@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from sim.scenario.models.battlefields import name_of
 from sim.scenario.models.common import first_day_of
@@ -18,11 +18,13 @@ from sim.scenario.models.effects.states import renames_in
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.script import opcodes
 from sim.utils.alphabet import ALPHABET
+from sim.utils.countries.state_lookup import state_id
 from sim.utils.translation import translate
 from sim.vocab import kinds, law
 from sim.vocab.calendar import NEVER
 from sim.world.tables.quantities import RESOURCE_SORTS
 
+T = TypeVar("T")
 ITS_OWN_RULES = "its own rules"
 """The citation used when an organisation names no article."""
 SORTS = (
@@ -233,6 +235,22 @@ class Names:
     def state(self, name: str | None) -> int:
         """Return the index of a state, or -1 for None."""
         return self.place("states", name)
+
+    def state_id(self, word: str) -> str:
+        """Return the id for a state's id or name, or else the word. Raises ValueError if several states have the name."""
+        if ("states", word) in self._places or not word or not isinstance(word, str):
+            return word
+        texts = {code: [self.texts.get((sort, code), {}) for sort in ("states", "first_names")] for code in self.states}
+        return state_id(word, {code: [name for text in own for name in text.values()] for code, own in texts.items()})
+
+    def by_state_id(self, values: Mapping[str, T]) -> dict[str, T]:
+        """Return a mapping with `state_id` of each key. Raises ValueError as that does, or if one state has two values."""
+        by_id: dict[str, T] = {}
+        for word, value in values.items():
+            if by_id.setdefault(code := self.state_id(word), value) != value:
+                words = " and ".join(repr(one) for one in values if self.state_id(one) == code)
+                raise ValueError(f"{code} is given twice, as {words}")
+        return by_id
 
     def organisation(self, name: str | None) -> int:
         """Return the index of an organisation, or -1 for None."""

@@ -15,6 +15,7 @@ from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.synonyms import meant_word
+from sim.world.parameters import PARAMETERS
 from sim.world.tables.quantities import REGISTER
 
 SAID_OTHERWISE: dict[str, tuple[str, ...]] = {
@@ -298,6 +299,8 @@ def remedy_for_key(written: MergedSource, path: KeyPath, shape: Shape | None) ->
             return f"the model computes {key}, which conditions can read but no effect changes: remove this effect"
         if key in ONLY_SET:
             return f"{key} is no number: write set: {{{key}: {_plain(value)}, to: {'democracy' if key == 'regime' else 'true'}}}"
+    if len(path) == 1 and any(parameter.name == key for parameter in PARAMETERS):
+        return f"{key} is a parameter: write `parameters: {{{key}: {_plain(value)}}}`"
     if key in SAID_ELSEWHERE:
         place, remedy = SAID_ELSEWHERE[key]
         if place in path[-3:-1] or (place == "do" and len(path) > 4 and path[-4] == "do"):

@@ -18,6 +18,7 @@ from sim.scenario.reader.main_files import main_files
 from sim.utils.archives import UNREADABLE, UnsupportedArchive, content_entries, member_chunks
 from sim.utils.atomic_files import write_atomically
 from sim.utils.cache_dirs import ENTRY_NAME, usable_folder
+from sim.utils.command_lines import quote_word
 from sim.utils.font_files import ENDINGS as FONTS
 from sim.utils.input_files import note_input
 
@@ -60,7 +61,7 @@ def unpacked(path: Path, *, register: bool = True) -> Path:
         with zipfile.ZipFile(path) as archive:
             entries = [entry for entry in content_entries(archive, (MAIN_FILE, "README.md")) if entry.filename != SCHEMA_FILE]
             if any(entry.filename.startswith("results/") for entry in entries):
-                raise _refused(path, "contains results, not a scenario", f"article4 unpack {path}")
+                raise _refused(path, "contains results, not a scenario", f"article4 unpack {quote_word(path)}")
             if path.suffix.lower() != ENDING:
                 entries = [entry for entry in entries if not _is_extra(entry)]
             _check(path, entries)

@@ -30,6 +30,7 @@ from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.renamed_keys import KINDS, follow_path
 from sim.scenario.reader.text_files import MAX_FAULTS
+from sim.utils.command_lines import quote_word
 
 KEY_MARK = "[key]"
 """The suffix of a Pydantic error location when the key, not the value, is invalid."""
@@ -79,7 +80,7 @@ def _format_fault(written: MergedSource) -> Diagnostic | None:
         message = f"format {found} is older than this version, which reads formats 1 to {FORMAT}"
         document, inside = written.inside(("format",))
         file = document.place(inside).file.removesuffix(f"/{MAIN_FILE}")
-        hint = f"`article4 upgrade {file}` converts it and preserves comments and layout"
+        hint = f"`article4 upgrade {quote_word(file)}` converts it and preserves comments and layout"
         return written.fault("unknown-format", ("format",), message, hint)
     message = f"format must be from 1 to {FORMAT}, not {describe_value(found)}: this version reads no other"
     newer = isinstance(found, int) and found > FORMAT

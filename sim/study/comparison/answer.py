@@ -9,16 +9,18 @@ from sim.batch.answers import words
 from sim.batch.answers.batch import batch_answer, changed_sentence
 from sim.batch.answers.crisis import CrisisWords, help_shares
 from sim.batch.answers.parts import Answer, Change, Share, Side
-from sim.batch.council.findings import completed_runs, measure_texts
+from sim.batch.council.findings import completed_runs
 from sim.batch.metadata_reader import read_summary
 from sim.presentation.numbers import humanise
 from sim.study.comparison.findings import Findings, all_findings
 from sim.study.comparison.gravity import crisis_key
 from sim.study.comparison.milestones import CRISIS, DEFEAT, EVENT, GENERATED_MARK, GOVERNMENT, HELP, MEMBERSHIP
-from sim.study.comparison.outcomes import COUNT, SHARE, Outcome
+from sim.study.comparison.outcomes import COUNT, NOTABLE, SHARE, Outcome
 
 Data = dict[str, Any]
 CHANCE = "A simulation, not a record. Brackets hold 95 % intervals, for chance alone."
+ENDING = "Ending: "
+"""The start of the title of an ending as an outcome."""
 TONES = {"troops": "troops", "material aid": "aid", "a mission": "mission", "sanctions": "sanctions"}
 ASSUMPTIONS = {
     "deterrence": "strength of deterrence",
@@ -60,33 +62,48 @@ class _Comparison:
         titles = [one.get("scenario", {}).get("title") for one in (self.before, self.after)]
         is_one = titles[0] and titles[0] == titles[1]
         title = f"{titles[0]}, before and after a change" if is_one else f"“{findings.title}” against “{findings.baseline}”"
-        has_measures = self.after and completed_runs(self.after)
-        titles_told, values_told = (
-            tuple(one.title for one in outcomes),
-            tuple(f": {one.level(one.second)} of runs." for one in outcomes),
-        )
-        measures = measure_texts(self.after, with_inherited=False) if has_measures else []
         return Answer(
             question=f"{title}: {words.counted(findings.runs, 'pair')} of runs",
             sentence=self._added_crisis() or self._sentence(outcomes),
             changed=self._changed(),
-            facts=[*self._refusal_before(outcomes)],
+            facts=[*self._arrival(outcomes), *self._refusal_before(outcomes)],
             changes=[*map(self._change, outcomes)],
-            measures=[
-                f"After the change: {text}"
-                for text in measures
-                if not text.startswith(titles_told) and not text.endswith(values_told)
-            ],
             closing=[*self._closing(outcomes)],
             chance=CHANCE,
         )
 
     def _changed(self) -> str:
         changes = [re.sub(r"^Added \((\d{4})[-\d]*\): (.*)", r"\2 (\1)", one["text"]) for one in self.explained["changes"]]
+        changes = [text.removeprefix("Changed: ") for text in changes]
         is_parent = self.after.get("variant", {}).get("parent") == self.before.get("scenario", {}).get("id", "")
         if self.explained["summary"] and is_parent and self.after["overrides"] == self.before["overrides"]:
             return f"Changed: {self.explained['summary']}"
         return changed_sentence(changes or self.findings.changes(0))
+
+    def _arrival(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
+        """If the first outcome is a grant of troops that often stays on paper after the change, yield how often they arrive."""
+        entry = self.entries.get(outcomes[0].name) if outcomes else None
+        is_grant = entry is not None and entry["category"] == HELP and entry["key"][2] == "troops"
+        event = (
+            crisis_key(entry["key"])[1] if entry and is_grant else outcomes[0].name.removesuffix(".troops") if outcomes else ""
+        )
+        if is_grant or (outcomes and outcomes[0].name.endswith(".troops")):
+            for total in (one for one in self.after.get("crisis_totals", ()) if one["event"] == event):
+                shares = {one.tone: one.value for one in help_shares(total, completed_runs(self.after))}
+                if shares.get("troops_promised", 0.0) >= NOTABLE:
+                    yield f"After the change, the council's troops arrive {words.in_runs(shares.get('troops', 0.0))}."
+
+    def _last_day(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
+        """Yield the number of members and the likeliest ending before and after, unless the user has asked something else."""
+        known = {} if self.findings.asked else {one.name: one for one in self.findings.outcomes}
+        if (members := known.get("members_end")) is not None:
+            before, after = (f"{value:.1f}".removesuffix(".0") for value in (members.first, members.second))
+            instead = f", instead of {before}" if members.is_clear and before != after else ", about as before"
+            yield f"The alliance ends with {after} {'member' if after == '1' else 'members'} on average{instead}."
+        endings = [one for name, one in known.items() if name.startswith("ending_")]
+        if (ending := max(endings, key=lambda one: one.second, default=None)) and ending.second and ending not in outcomes[:1]:
+            shares = f"{ending.level(ending.second)}, from {ending.level(ending.first)}"
+            yield f"Likeliest ending: “{ending.title.removeprefix(ENDING)}” ({shares})."
 
     def _refusal_before(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         """If the first outcome is the grant of troops in a crisis, yield who stood in its way, and who came all the same."""
@@ -107,6 +124,8 @@ class _Comparison:
         outcome = next((one for one in asked or outcomes if one.is_clear), None)
         if outcome is None:
             what = f"“{asked[0].title}” does not change" if asked and outcomes != asked else "Nothing changes"
+            if not asked and (self.entries or any(one.is_clear for one in self.findings.outcomes)):
+                what = "Little else changes: no war, government, membership or ending differs"
             return f"{what} clearly in {words.counted(self.findings.runs, 'pair')} of runs."
         title, entry = self._title(outcome), self.entries.get(outcome.name)
         before, after = outcome.level(outcome.first), outcome.level(outcome.second)
@@ -119,10 +138,14 @@ class _Comparison:
             return f"{clause} {how} ({crisis})."
         if (entry is not None and entry["key"][0] in (MEMBERSHIP, GOVERNMENT)) or outcome.name.startswith("member_"):
             return f"{title} {how}."
+        if outcome.name.startswith("ending_"):
+            return f"The ending “{title.removeprefix(ENDING)}” comes {how}."
         if outcome.name.endswith((".troops", ".lost")):
             crisis, _, clause = title.rpartition(": ")
             return f"{crisis}: {'troops are granted' if outcome.name.endswith('.troops') else clause} {how}."
-        return f"“{title}” happens {how}." if entry is not None and entry["category"] == CRISIS else f"{title}: {how}."
+        return (
+            f"“{title}” happens {how}." if entry is not None and entry["category"] in (CRISIS, GOVERNMENT) else f"{title}: {how}."
+        )
 
     def _title(self, outcome: Outcome) -> str:
         title = outcome.title.replace(GENERATED_MARK, "")
@@ -155,16 +178,14 @@ class _Comparison:
 
     def _closing(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         findings, names = self.findings, {one.name for one in outcomes}
+        yield from self._last_day(outcomes)
         if any(one.get("runs_with", {}).get("nuclear_powers_fight") for one in (self.before, self.after)):
             yield "Two nuclear powers fight in some of these runs, but nuclear war is not modelled."
         assumed = [one["parameters"][0] for one in self.explained.get("assumptions", ()) if one["name"] in names]
         if links := [*dict.fromkeys(ASSUMPTIONS.get(name.partition("_")[0], humanise(name)) for name in assumed)]:
             yield f"This rests on the assumed {', and the assumed '.join(links[:2])}."
         has_changes = any(one.is_clear for one in outcomes)
-        seats = [one for one in findings.outcomes if one.name.startswith("member") and one.is_clear]
-        if has_changes and not seats and all(entry["category"] != MEMBERSHIP for entry in self.entries.values()):
-            yield "No clear change in who is a member at the end."
-        if has_changes and "paths" not in self.explained:
+        if has_changes and "paths" not in self.explained and self.before:
             yield "Causes were not traced; compare does so with --partings above 0."
         yield from filter(None, [findings.warning])
 

@@ -7,7 +7,7 @@ from statistics import median_low
 from typing import NamedTuple
 
 import numpy as np
-import scipy  # loads `stats`, which takes a second, only when it is used
+import scipy  # loads `special` only when it is used. `stats` would take a second, which a batch cannot spare
 
 from sim.batch.intervals import paired_difference, paired_shares
 from sim.study.comparison.milestones import CRISIS, DEFEAT, HELP, OTHER, Key, Milestone
@@ -88,10 +88,9 @@ def consequences(pairs: Sequence[Pair], stored: Iterable[Tally] | None = None) -
     """
     results = [_tested(tally) for tally in tallies(pairs, stored)]
     tested = [result for result in results if result is not None]
-    adjusted = scipy.stats.false_discovery_control([p_value for _, p_value in tested]) if tested else []
-    clear = [
-        one for (one, _), p in zip(tested, adjusted, strict=True) if p <= FALSE_DISCOVERIES and (one.low > 0 or one.high < 0)
-    ]
+    ranked = enumerate(sorted(p_value for _, p_value in tested), start=1)
+    limit = max((p_value for rank, p_value in ranked if p_value <= FALSE_DISCOVERIES * rank / len(tested)), default=-1.0)
+    clear = [one for one, p_value in tested if p_value <= limit and (one.low > 0 or one.high < 0)]
     return sorted(clear, key=lambda one: (one.date, not one.event, one.key)), len(results)
 
 
@@ -108,7 +107,7 @@ def _tested(tally: Tally) -> tuple[Consequence, float] | None:
     difference = (paired_shares if is_share else paired_difference)(first, second)
     label = (example.key, str(date.fromordinal(example.day)), example.category, example.title, example.event)
     numbers = (float(first.mean()), float(second.mean()), difference.value, difference.low, difference.high, len(first))
-    p_value = min(1.0, 2.0 * float(scipy.stats.binom.cdf(min(more, fewer), more + fewer, 0.5)))
+    p_value = min(1.0, 2.0 * float(scipy.special.bdtr(min(more, fewer), more + fewer, 0.5)))
     return Consequence(*label, "share" if is_share else "mean", *numbers), p_value
 
 

@@ -225,7 +225,7 @@ def _choices(search: PairSearch, ruling: Ruling, side: int) -> dict[str, str]:
 
 def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | None:
     """Return the path to a change of membership that a state decides on in only one run."""
-    _, state, organisation, verb, _ = milestone.key
+    _, state, organisation, verb = milestone.key
     day, seat, away = milestone.day, (state, organisation), -1 if verb == "joins" else 1
     rows = search.runs[side].rows
     ruptures = rows[(rows["kind"] == kinds.E_RUPTURE) & (rows["day"] == day)]

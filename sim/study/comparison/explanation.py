@@ -21,7 +21,7 @@ from sim.study.comparison.answer import comparison_answers, summaries_of
 from sim.study.comparison.assumptions import AssumptionCheck, Headline
 from sim.study.comparison.batches import ComparedBatches
 from sim.study.comparison.chain import Consequence, Pair, Tally, consequences, tallies, typical_pair, unmatched
-from sim.study.comparison.findings import Findings, all_findings, chain_name
+from sim.study.comparison.findings import Findings, all_findings, chain_name, labels_of
 from sim.study.comparison.influences import TheChange
 from sim.study.comparison.milestones import MOVED, Key, MilestoneReader
 from sim.study.comparison.pair_search import CONDITION
@@ -29,6 +29,7 @@ from sim.study.comparison.paths import search_pair
 from sim.study.comparison.stored_milestones import StoredMilestones
 from sim.study.comparison.summary import comparison_summary
 from sim.study.comparison.tracing import Question, about_expression, about_milestone, trace
+from sim.study.crisis_outcomes import shared_titles
 from sim.study.outcome_names import CRISES, NamedOutcome
 from sim.study.serialisation import as_data
 from sim.study.sweep_worker import PointSimulator
@@ -63,7 +64,10 @@ def explain_comparison(
         BatchError: A batch is damaged, or a file cannot be written.
     """
     explanation, (first, *others) = _described(batches), batches.folders
-    readers = {name: MilestoneReader(start) for name, start in batches.scenarios.items()}
+    shared = shared_titles([*batches.scenarios.values()])
+    readers = {name: MilestoneReader(start, shared) for name, start in batches.scenarios.items()}
+    for event in shared.keys() & explanation["crises"].keys():
+        explanation["crises"][event]["target"] = ""  # its flag would stand for one side only
     pairs: dict[str, list[Pair]] = {name: [] for name in others}
     for done, seed in enumerate(seeds if batches.starts else (), start=1):
         baseline = readers[first].milestones(seed)
@@ -114,10 +118,6 @@ def _described(batches: ComparedBatches) -> Data:
     summaries = {name: summary for name, folder in folders.items() if (summary := read_summary(folder)) is not None}
     cards = {name: read_run_metadata(folder) for name, folder in folders.items()}
     known = {name: start.scenario for name, start in batches.scenarios.items()}
-    titles: Data = {"scenarios": {name: summary["scenario"]["title"] for name, summary in summaries.items()}}
-    for kind in ("statistics", "measures"):
-        titles[kind] = {entry["name"]: entry["meaning"] for one in reversed(summaries.values()) for entry in one[kind]}
-    titles["states"] = {state: title for one in summaries.values() for state, title in one["names"]["states"].items()}
     described = {}
     for name in others:
         before, after = known.get(first), known.get(name)
@@ -127,9 +127,7 @@ def _described(batches: ComparedBatches) -> Data:
             summary = english(after.summary) if after.summary != before.summary else ""
             described[name] = {"summary": summary, "is_complete": True}
             described[name]["changes"] = as_data([*scenario_changes(before, after), *changes])
-    totals = (entry for one in reversed(summaries.values()) for entry in one.get("crisis_totals", ()) if entry["event"])
-    crises = {entry["event"]: {key: entry[key] for key in ("kind", "target", "peak")} for entry in totals}
-    return {"format": FORMAT, "first": first, "titles": titles, "crises": crises, "others": described}
+    return {"format": FORMAT, "first": first, **labels_of(summaries), "others": described}
 
 
 def _option_changes(first: Data | None, second: Data | None, with_overrides: bool) -> list[Change]:

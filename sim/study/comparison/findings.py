@@ -23,7 +23,7 @@ from sim.study.tables import is_clear
 Data = Mapping[str, Any]
 Entry = tuple[Data, Outcome]
 """A milestone that clearly differs, as stored and as an outcome."""
-MAIN_RESULTS, MOST_TOTALS = 6, 2
+MAIN_RESULTS = 6
 THE_CHANGE = " (part of the change)"
 BEFORE_AFTER = ("before", "after", "difference")
 THEN = " > "
@@ -85,7 +85,7 @@ class Findings:
         """Return the `headlines` as statements, or that there are none."""
         headlines = self.headlines()
         if not headlines:
-            return [Statement(f"No {'other ' * bool(self.asked)}outcome differs clearly in {self.runs:,} pairs of runs.")]
+            return [Statement(f"No {'other ' * bool(self.asked)}main outcome differs clearly in {self.runs:,} pairs of runs.")]
         statements = [self._statement(outcome) for outcome in headlines]
         if all(one.size < NOTABLE and one.name not in MISSION for one in headlines):
             return [one._replace(text=f"Only small differences. The largest: {one.text}") for one in statements]
@@ -137,19 +137,20 @@ class Findings:
     def headlines(self) -> list[Outcome]:
         """Return the gravest clear differences that were not asked about, each fact once.
 
-        Totals over a run mostly repeat its events, so a few stand only where no event differs. If no difference is notable, the
-        largest stands alone, or with those of `MISSION`.
+        Those of `MISSION` mostly repeat a run's events, so they stand only where no event differs. Routine totals never do, and
+        neither does the seat of a state that the change itself moves.
         """
         chain = [(entry, one) for entry, one in without_repeats(self.chain()) if not entry["is_change"] and not is_routine(entry)]
         steps = {name: len(trace["steps"]) or UNTRACED for name, trace in self.explained.get("paths", {}).items()}
         notable = ((entry, one, steps.get(one.name, 0)) for entry, one in chain if one.size >= NOTABLE)
         events = [(weight_of_milestone(entry, self.crises) * PER_STEP**length, one) for entry, one, length in notable]
-        seats = {f"member_{entry['key'][1]}" for entry, one in chain if entry["category"] == MEMBERSHIP and one.size >= NOTABLE}
+        moves = ((entry, one) for entry, one in self.chain() if entry["category"] == MEMBERSHIP)
+        seats = {f"member_{entry['key'][1]}" for entry, one in moves if one.size >= NOTABLE}
         clear = [one for one in self.outcomes if one.is_clear and one.name not in (*self.question, *seats)]
         wholes = [one for one in clear if one.size >= NOTABLE or one.name in MISSION]
-        wholes = [one for one in wholes if not events or one.is_measure or one.name.startswith("member_")]
-        telling = [one for one in wholes if weight_of_outcome(one) > ROUTINE]
-        wholes = telling if self.asked else [*telling, *[one for one in wholes if one not in telling][:MOST_TOTALS]]
+        wholes = [one for one in wholes if weight_of_outcome(one) > ROUTINE and not (events and one.name in MISSION)]
+        endings = sorted((one for one in wholes if one.name.startswith("ending_")), key=lambda one: -one.size)
+        wholes = [one for one in wholes if one not in endings[1:]]  # what one ending loses, the others gain
         ranked = sorted([*events, *((weight_of_outcome(one), one) for one in wholes)], key=lambda item: -item[0] * item[1].size)
         chosen, told = [], {(one.first, one.second) for one in self.asked}
         asked = set(told)
@@ -157,7 +158,7 @@ class Findings:
             if (one.first, one.second) not in (told if one in wholes else asked):
                 chosen.append(one)
                 told.add((one.first, one.second))
-        return chosen[:MAIN_RESULTS] or ([] if self.asked else sorted(clear, key=lambda one: -one.size)[:1])
+        return chosen[:MAIN_RESULTS]
 
     def outcome_block(self, title: str, outcomes: Sequence[Outcome]) -> Block:
         """Return a table of some of the outcomes."""
@@ -283,6 +284,17 @@ def chain_name(key: Sequence[str]) -> str:
 def all_findings(comparison: dict[str, Any], explanation: Data) -> list[Findings]:
     """Return the findings for each scenario but the baseline."""
     return [Findings(comparison, explanation, other) for other in comparison["others"]]
+
+
+def labels_of(summaries: Mapping[str, Data]) -> dict[str, Any]:
+    """Return the `titles` and `crises` of `consequences.json`, given the summaries by scenario."""
+    titles: dict[str, Any] = {"scenarios": {name: summary["scenario"]["title"] for name, summary in summaries.items()}}
+    in_reverse = [*summaries.values()][::-1]  # so that the baseline's words are kept
+    for kind in ("statistics", "measures"):
+        titles[kind] = {entry["name"]: entry["meaning"] for one in in_reverse for entry in one[kind]}
+    titles["states"] = {state: title for one in summaries.values() for state, title in one["names"]["states"].items()}
+    totals = (entry for one in in_reverse for entry in one.get("crisis_totals", ()) if entry["event"])
+    return {"titles": titles, "crises": {one["event"]: {key: one[key] for key in ("kind", "target", "peak")} for one in totals}}
 
 
 def scenario_title(explanation: Data, name: str) -> str:

@@ -7,7 +7,8 @@ from sim.study.comparison.milestones import CRISIS, DEFEAT, EVENT, GOVERNMENT, H
 from sim.study.comparison.outcomes import MISSION, Outcome
 
 Data = Mapping[str, Any]
-WAR, TROOPS, LAND, SEAT, OTHER_CRISIS, LESSER_HELP, MEASURE, ROUTINE = 10.0, 7.0, 6.0, 5.0, 4.0, 2.0, 1.0, 0.5
+WAR, TROOPS, LAND, SEAT, OTHER_CRISIS = 10.0, 7.0, 6.0, 5.0, 4.0
+ENDING, LEADER, LESSER_HELP, MEASURE, ROUTINE = 3.0, 2.5, 2.0, 1.0, 0.5
 """The weights of kinds of difference. They order an answer's rows and enter no figure."""
 PER_STEP, UNTRACED = 0.92, 8
 """The factor for each step between the change and a difference, and the steps assumed where no path was found."""
@@ -27,7 +28,7 @@ def weight_of_milestone(entry: Data, crises: Data) -> float:
     if category == HELP:
         return TROOPS if key[2] == "troops" else LESSER_HELP
     if category == GOVERNMENT:
-        return SEAT if key[-1] == "fall" else ROUTINE
+        return LEADER if key[0] == EVENT else SEAT if key[-1] == "fall" else ROUTINE
     return {DEFEAT: LAND, MEMBERSHIP: SEAT}.get(category, MEASURE)
 
 
@@ -35,7 +36,9 @@ def weight_of_outcome(outcome: Outcome) -> float:
     """Return the gravity of an outcome of a whole run."""
     if outcome.name.startswith("member_"):
         return SEAT
-    return MEASURE if outcome.is_measure or outcome.name in MISSION or outcome.name.startswith("ending_") else ROUTINE
+    if outcome.name.startswith("ending_"):
+        return ENDING
+    return MEASURE if outcome.is_measure or outcome.name in MISSION else ROUTINE
 
 
 def without_repeats(chain: Sequence[tuple[Data, Outcome]]) -> list[tuple[Data, Outcome]]:

@@ -3,7 +3,7 @@
 A milestone has a key that is the same in every run and scenario, so that its frequency can be compared.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import NamedTuple
 
@@ -35,8 +35,6 @@ GRANTS = {
 }  # fmt: skip
 GROUND_LOST = (FROZEN_LINE, TERRITORY_LOST)
 """The outcomes that leave land in the challenger's hands, ceded or not."""
-PERIOD = 5
-"""Years. Changes of membership are counted by period, because leaving in 1999 and in 2008 are different histories."""
 READ = (kinds.E_HAPPENED, kinds.E_CRISIS_OPENED, kinds.E_LEADER, kinds.E_ANSWERED, kinds.E_OUTCOME, *SEAT_CHANGES)
 CAUSES = {kinds.E_COURSE_LEFT: COURSE, kinds.E_DISPUTE_OPENED: DISPUTE, kinds.E_DISPUTE_SETTLED: DISPUTE}
 """Rows that are no milestones, but lie on the paths to them."""
@@ -76,10 +74,15 @@ class StoredCrisis(NamedTuple):
 
 
 class MilestoneReader:
-    """Simulates runs of one scenario and reads their milestones."""
+    """Simulates runs of one scenario and reads their milestones.
 
-    def __init__(self, start: Start) -> None:
-        self.start, self.names = start, start.names
+    Args:
+        start: The scenario.
+        shared: The `shared_titles` of the scenarios that are compared.
+    """
+
+    def __init__(self, start: Start, shared: Mapping[str, str] | None = None) -> None:
+        self.start, self.names, self._shared = start, start.names, shared or {}
         self._effects = effects_of(start.scenario, start.names)
         self._brings = [frozenset(kind for effect in effects for kind in BRINGS.get(effect, ())) for effects in self._effects]
         self._events = [*map(self._describe_event, range(len(self._effects)))]
@@ -160,6 +163,8 @@ class MilestoneReader:
         is_government = not brings.isdisjoint((kinds.E_LEADER, kinds.E_LEADER_LEFT))
         category = CRISIS if is_attack or kinds.E_CRISIS_OPENED in brings else GOVERNMENT if is_government else OTHER
         title = common_title(self.start, name)
+        if name in self._shared:
+            return name, category, self._shared[name], self._shared[name]
         return name, category, title, self.names.words("events", name) or title
 
     def _move(self, war: Milestone) -> Milestone:
@@ -176,8 +181,7 @@ class MilestoneReader:
         return Milestone(key, row.day, CRISIS, f"{text}{GENERATED_MARK}", f"{text}{GENERATED_MARK}", row=row)
 
     def _new_leader(self, row: Row) -> Milestone:
-        # A regular succession says so. Every other unscripted change of leader is a lost fight or a coup.
-        is_regular = row.detail in (kinds.DIED, kinds.RESIGNED, kinds.TERM_ENDED, kinds.VOTED_OUT)
+        is_regular = row.detail not in (kinds.OUSTED, kinds.DEPOSED)  # one who fills a vacancy has no exit to report
         state = self._state(row.who)
         text = sentence_case(
             f"{state} gets a new leader{GENERATED_MARK}" if is_regular else f"the government of {state} is overthrown"
@@ -186,20 +190,21 @@ class MilestoneReader:
         return Milestone(key, row.day, GOVERNMENT, text, text, row=row)
 
     def _seat_change(self, row: Row) -> Milestone:
-        verb, since = SEAT_CHANGES[row.kind], date.fromordinal(row.day).year // PERIOD * PERIOD
-        key = (MEMBERSHIP, self._id(row.who), self.names.organisations[row.organisation], verb, str(since))
+        verb = SEAT_CHANGES[row.kind]
+        key = (MEMBERSHIP, self._id(row.who), self.names.organisations[row.organisation], verb)
         text = sentence_case(f"{self._state(row.who)} {verb} {self.names.called(row.organisation, row.day)}")
-        return Milestone(key, row.day, MEMBERSHIP, f"{text}, {since} to {since + PERIOD - 1}", text, row=row)
+        return Milestone(key, row.day, MEMBERSHIP, text, text, row=row)
 
     def _result(self, row: Row, crisis: Milestone) -> Iterator[Milestone]:
+        target = "the target" if crisis.event in self._shared else self._state(row.who)
         if row.kind == kinds.E_ANSWERED and row.detail in GRANTS:
             council, granted = self.names.called(row.organisation, row.day), GRANTS[row.detail]
-            whom = f" for {self._state(row.who)}" if row.detail < kinds.ENVOYS_RECALLED else ""
+            whom = f" for {target}" if row.detail < kinds.ENVOYS_RECALLED else ""
             text = sentence_case(f"{council} approves {granted}{whom}: {crisis.title}")
             key = (HELP, self.names.organisations[row.organisation], granted, *crisis.key)
             yield Milestone(key, row.day, HELP, text, text, row=row)
         elif row.kind == kinds.E_OUTCOME and row.detail in GROUND_LOST:
-            text = sentence_case(f"{self._state(row.who)} loses ground: {crisis.title}")
+            text = sentence_case(f"{target} loses ground: {crisis.title}")
             yield Milestone((DEFEAT, *crisis.key), row.day, DEFEAT, text, text, row=row)
 
     def _id(self, state: int) -> str:

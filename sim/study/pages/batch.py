@@ -6,12 +6,14 @@ from pathlib import Path
 from typing import Any
 
 from sim.batch.answers.batch import batch_answer
+from sim.batch.answers.parts import Answer
 from sim.batch.council.findings import has_findings
 from sim.batch.intervals import share
 from sim.batch.layout import SCENARIO_COPY
 from sim.batch.render import blocks, classes_of, dated_appeals, headline
 from sim.presentation.charts import Point, time_series_chart
 from sim.presentation.numbers import percentage
+from sim.scenario.origin_note import MARK
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.study.commands import AGAIN, command_of, compare_command, stored_batch, watch_command
 from sim.study.headline import crisis_label, target_label
@@ -35,6 +37,7 @@ FEW_RUNS = 30
 def batch_page(
     folder: Path,
     summary: dict[str, Any],
+    answer: Answer,
     card: Mapping[str, Any],
     source: str = "",
     more: Sequence[str] = (),
@@ -45,20 +48,29 @@ def batch_page(
     Args:
         folder: Its folder.
         summary: Its summary.
+        answer: The answer that leads the page. If it is not the summary's own, that one follows.
         card: Its run metadata.
         source: The scenario as the user named it, if that is known to be the one that was simulated.
         more: Further sections.
         commands: The commands behind those.
     """
-    answer, flags = batch_answer(summary), Flags([summary])
+    own, flags = batch_answer(summary), Flags([summary])
     asked, world = stored_batch(folder, card, source)
-    watched = (folder / SCENARIO_COPY / MAIN_FILE).as_posix() if card["overrides"] else source or world
-    shown = [one for one in answer.examples if one.is_grave or watched in (source, card["scenario"]["id"])]
+    watched = (folder / SCENARIO_COPY / MAIN_FILE).as_posix() if card["overrides"] else world
+    shown = [one for one in answer.examples if one.is_grave or watched == card["scenario"]["id"] or _names_own_crises(folder)]
     runs = [(one.text, line) for one in shown if (line := watch_command(card, watched, one.seed))]
-    comparison = [("To see what the change causes", compare_command(answer.parent, source or world))] * bool(answer.parent)
+    causes = compare_command(answer.parent, world, asked, source) if answer.parent else ""
+    comparison = [("To see what the change causes", causes)] * bool(causes)
     parts = [pictures(answer, flags), "" if answer.members or answer.ends else membership(summary), next_steps(comparison + runs)]
+    parts += [folded("The scenario on its own", banner(own, "h2") + pictures(own, flags))] * (answer != own)
     parts += [*more, *batch_details(summary), reproduction([command_of(asked, AGAIN, world), *commands], [card])]
     return document(summary["scenario"]["title"], parts, banner(answer), flags.style() + font_style())
+
+
+def _names_own_crises(folder: Path) -> bool:
+    """Return whether a batch's scenario copy tells `watch` which crises are the author's. It skips other minor ones."""
+    copy = folder / SCENARIO_COPY / MAIN_FILE
+    return copy.is_file() and MARK in copy.read_bytes()
 
 
 def next_steps(commands: Sequence[tuple[str, str]]) -> str:

@@ -114,3 +114,13 @@ def test_the_ending_names_the_towns_that_stay_lost(tmp_path):
     end = next(row for row in ended_fights(game, 0) if row["subject"] in game.space.world.main_fight["crisis"])
     game.space.world.theatres["opened"][closed_row(game.space, end)] = 0  # as if another fight had taken its row
     assert lost_in_main_fight(game) == lost
+
+
+def test_a_member_of_another_alliance_sits_with_its_own_allies(tmp_path, monkeypatch):
+    skip_background_work(monkeypatch)
+    file = what_if(tmp_path, "crisis: {kind: aggression, target: Poland, by: Belarus, men: 20000}")
+    stage, screen = seated(Game.start(file, 1, {"Poland": "person"}, bookmark=ADDED_CRISIS))
+    to_the_question(stage, screen)
+    table = {seat.state for seat in screen.round.prompt.pages[0].stage.seats}
+    assert {"POL", "USA"} <= table and table.isdisjoint({"BLR", "RUS"})
+    stage.app.close()

@@ -167,7 +167,9 @@ def _stage_in(chamber: Chamber, game: Game, seat: str | None, brief: Brief, pale
     names = game.names
     picture, spots, view, worried = _setting(chamber, game, str(seat), brief, palette)
     moods: dict[int, Mood] = {names.state(state): "angry" for state, stand in brief.stands.items() if stand.tone == "danger"}
-    seats, present = [], {*chamber.attending} | {names.state(seat)} - {-1}
+    others = {*chamber.attending} if brief.organisation else chamber.companions_of(names.state(seat))
+    others |= {state for state in chamber.attending if names.states[state] in brief.stands}
+    seats, present = [], others | {names.state(seat)} - {-1}
     for one in chamber.seats(sorted(present), moods, worried):
         if (stand := brief.stands.get(one.state)) is not None:
             tip = replace(one.tip, badge=stand.label, note=f"{stand.reason}\n{stand.figures}".strip())

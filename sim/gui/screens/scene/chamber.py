@@ -119,6 +119,22 @@ class Chamber:
         """The `members` that are not away."""
         return tuple(state for state in self.members if not self.is_away(state))
 
+    def companions_of(self, state: int) -> set[int]:
+        """Return who sits with a state outside a session of this council: usually those `attending`.
+
+        An outsider sits with its own alliance if that shares no member with this one, and never with an enemy's allies.
+        """
+        members, world = {*self.members}, self.space.world
+        if state < 0 or state in members:
+            return {*self.attending}
+        for index, entry in enumerate(self.scenario.organisations.values()):
+            seats = enumerate(world.seats["status"][index])
+            own = {one for one, status in seats if status in kinds.BELONGING and world.states["present"][one]}
+            if entry.kind == "alliance" and world.organisations["present"][index] and state in own and own.isdisjoint(members):
+                return own
+        is_at_war = any(state in parties and not members.isdisjoint(parties) for parties in self.wars.values())
+        return set() if is_at_war else {*self.attending}
+
     def seats(self, states: Iterable[int], moods: Mapping[int, Mood], worried: int = -1) -> tuple[Seat, ...]:
         """Return the seats of some states, with the `moods` that go with their stances. One state may be `worried` throughout."""
         return tuple(

@@ -1,0 +1,72 @@
+"""What a variant changes, from a few pairs of runs with its parent: the short comparison that the command `batch` stores."""
+
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+from sim.batch.compare import DerivedOutcomes, RunTable, compare_runs
+from sim.batch.parquet import scan_table
+from sim.batch.request import FORMAT
+from sim.scenario.build import Start
+from sim.study.changes import changed_events, scenario_changes
+from sim.study.comparison.chain import Pair, consequences
+from sim.study.comparison.findings import labels_of
+from sim.study.comparison.milestones import MOVED, MilestoneReader
+from sim.study.crisis_outcomes import shared_titles
+from sim.study.serialisation import as_data
+from sim.study.sweep_worker import PointSimulator
+
+Data = dict[str, Any]
+PARENT, VARIANT = "parent", "variant"
+
+
+def compare_with_parent(parent: Start, variant: Start, folder: Path, summary: Data, pairs: int) -> Data:
+    """Compare the first runs of a finished batch with the same seeds of its parent. No cause is traced.
+
+    Args:
+        parent: The parent, over the variant's period.
+        variant: The batch's scenario.
+        folder: The batch's folder.
+        summary: Its summary.
+        pairs: The number of seeds.
+
+    Returns:
+        The `comparison` and the `explanation`, as far as they go, in the forms of `comparison.json` and `consequences.json`.
+
+    Raises:
+        BatchError: The table of runs is damaged.
+    """
+    after = scan_table(folder / "runs.parquet").head(pairs).collect()
+    simulator = PointSimulator.of(parent, None, ())
+    before = simulator.runs(after["seed"].to_numpy().astype(np.uint64))
+    entries = [(one.is_ending, one._asdict()) for one in simulator.measures]
+    described = summary | {
+        "scenario": {"title": parent.scenario.title.get("en") or next(iter(parent.scenario.title.values()))},
+        "measures": [entry for is_ending, entry in entries if not is_ending],
+        "endings": [entry for is_ending, entry in entries if is_ending and entry["name"] in variant.scenario.endings],
+    }
+    # An ending that only the variant has is reached by no run of the parent.
+    before = before.with_columns(**{name: False for name in after.columns if name.startswith("ending_") and name not in before})
+    tables = (
+        RunTable(PARENT, before.columns, before.get_column, described),
+        RunTable(VARIANT, after.columns, after.get_column, summary),
+    )
+    other = compare_runs(*tables, DerivedOutcomes((), {}))
+    explained = {"summary": "", "is_complete": True, "changes": as_data(scenario_changes(parent.scenario, variant.scenario))}
+    explained |= _chain(parent, variant, after["seed"].to_list())
+    return {
+        "comparison": {"format": FORMAT, "first": PARENT, "others": [other]},
+        "explanation": {**labels_of({PARENT: described, VARIANT: summary}), "others": {VARIANT: explained}},
+    }
+
+
+def _chain(parent: Start, variant: Start, seeds: list[int]) -> Data:
+    """Return the milestones that clearly differ. Tables have no governments, so both sides' chronicles are read."""
+    shared, changed = shared_titles([parent, variant]), changed_events(parent.scenario, variant.scenario)
+    readers = [MilestoneReader(start, shared) for start in (parent, variant)]
+    runs = ((seed, *(reader.milestones(seed) for reader in readers)) for seed in seeds)
+    pairs = [Pair(seed, first, second) for seed, first, second in runs if first is not None and second is not None]
+    chain, examined = consequences(pairs)
+    entries = [as_data(one) | {"is_change": one.event in changed and one.category != MOVED} for one in chain]
+    return {"pairs": len(pairs), "examined": examined, "chain": entries}
