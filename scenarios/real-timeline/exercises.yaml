@@ -225,7 +225,7 @@ events:
     source: "ksor.yaml exercises: 1-6 September"
 
   brotherhood_2023_kgz:
-    title: "Unbreakable Brotherhood-2023"
+    title: "Unbreakable Brotherhood-2023 (relocated)"
     at: 2023-10-06
     if: >-
       member(KGZ, CSTO) and in_force(CSTO) and fact(host-kgz) and (flag(exercise-without-a-host) or not member(ARM, CSTO) or not

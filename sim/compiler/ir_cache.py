@@ -20,6 +20,7 @@ from sim.compiler.digests import code_digest, layout_digest
 from sim.compiler.registry import RULES
 from sim.compiler.tables import LAYOUTS
 from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
+from sim.utils.module_files import modules_in
 
 
 class Callee(NamedTuple):
@@ -89,7 +90,7 @@ def checks_indices() -> bool:
 
 def own_digest(folder: Path) -> str:
     """Return the SHA-256 of the exact bytes of the Python files in a folder."""
-    return hashlib.sha256(b"\0".join(path.read_bytes() for path in sorted(folder.glob("*.py")))).hexdigest()
+    return hashlib.sha256(b"\0".join(path.read_bytes() for path in modules_in(folder))).hexdigest()
 
 
 @functools.cache

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from sim.utils.cache_dirs import read_checksummed, usable_folder, write_checksummed
+from sim.utils.module_files import modules_in
 
 PACKAGE = Path(__file__).resolve().parent.parent
 SHIPPED = Path(__file__).with_name("rules.program")
@@ -32,7 +33,7 @@ ZERO_COUNTS_IN = ("value", "level", "is_async", "simple")
 
 def rule_sources() -> list[Path]:
     """Return every file that affects compiled code, in a fixed order."""
-    files = [path for floor in RULE_FLOORS for path in sorted((PACKAGE / floor).rglob("*.py"))]
+    files = [path for floor in RULE_FLOORS for path in modules_in(PACKAGE / floor)]
     return [*files, *(PACKAGE / name for name in RULE_FILES)]
 
 

@@ -17,6 +17,7 @@ from sim.compiler.registry import RULES, Rule
 from sim.compiler.sources import PACKAGE, rule_sources
 from sim.engine import day
 from sim.utils.gc_control import others_freeze
+from sim.utils.module_files import modules_in
 from sim.world import parameters  # noqa: F401  # states the layout of the setting
 
 if TYPE_CHECKING:
@@ -163,7 +164,7 @@ def asked_in(*folders: Path) -> set[str]:
 
     A shipped program exports these functions. Otherwise each would be compiled on the user's machine at its first call.
     """
-    texts = (path.read_text("utf-8") for folder in folders for path in folder.rglob("*.py"))
+    texts = (path.read_text("utf-8") for folder in folders for path in modules_in(folder))
     return {name for text in texts for name in CALL.findall(text)}
 
 

@@ -21,6 +21,7 @@ from sim.scenario.models.name_index import ITS_OWN_RULES
 from sim.utils.asset_paths import asset
 from sim.utils.atomic_files import rewrite_file
 from sim.utils.messages import message_id
+from sim.utils.module_files import modules_in
 from sim.utils.po_editor import PoEditor, PoError
 from sim.utils.translation import NAME_CONTEXTS, read_catalogue, text_folders
 from sim.vocab import kinds, theatre
@@ -114,7 +115,7 @@ def extract_screen_tables(nodes: list[ast.AST]) -> Iterator[str]:
 def extract_sources(package: Path) -> Iterator[Entry]:
     """Yield the messages in the source files of `sim`."""
     screen_nodes = []
-    for path in sorted(package.rglob("*.py")):
+    for path in modules_in(package):
         source, is_screen = path.read_text(encoding="utf-8"), path.is_relative_to(package / "gui")
         if is_screen or any(f"{name}(" in source for name in (*MARKERS, "translate_plural")):  # parsing all would take seconds
             nodes = [*ast.walk(ast.parse(source))]

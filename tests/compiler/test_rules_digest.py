@@ -33,6 +33,14 @@ def test_line_ends_change_no_digest(uncached, rule_file):
     assert uncached() == expected
 
 
+def test_copies_that_cannot_be_imported_are_no_sources(tmp_path, monkeypatch):
+    monkeypatch.setattr(sources, "PACKAGE", tmp_path)
+    for name in ("vote.py", "._vote.py", "vote (1).py", ".ipynb_checkpoints/vote-checkpoint.py", ".old/vote.py"):
+        (tmp_path / "judgement" / name).parent.mkdir(exist_ok=True)
+        (tmp_path / "judgement" / name).touch()
+    assert [path for path in sources.rule_sources() if path.exists()] == [tmp_path / "judgement" / "vote.py"]
+
+
 @pytest.mark.parametrize("default", [0, False, None, []])
 def test_a_new_field_counts_only_when_it_is_set(default):
     statement = ast.parse("import math").body[0]

@@ -143,7 +143,8 @@ class CrisisWords:
         return f"{self.name(first)} {adverb}{verb}{company}" + (f": {reason}" if reason else "")
 
     def _reason(self, state: str, ballot: str) -> str:
-        return self._words_for(state, self.course["votes"][state][ballot]["motive"], ballot == "yes")
+        votes = self.course["votes"][state][ballot]
+        return self._words_for(state, votes.get("reason", votes["motive"]), ballot == "yes")  # earlier summaries lack it
 
     def _words_for(self, state: str, motive: str | None, is_for: bool) -> str:
         enemy, leader = self.course["aggressor"], self.council.get("leader", "")

@@ -54,18 +54,20 @@ class Course:
         held = [motion for motion in motions if (motion["noes"] if answer == "noes" else motion["is_held"])]
         if answer == "noes":
             self.counts["verdicts", request][held[-1]["verdict"]] += 1
+        stated = _listed_motives(held[-1], "stated_reasons") if held else {}
         for state, ballot, motive in _ballots(held[-1]) if held else ():
             self.counts["voters", request][state] += 1
             self.counts["motives", request, state, ballot][motive] += 1
+            self.counts["reasons", request, state, ballot][stated.get(state, motive)] += 1
             if answer == "noes" and ballot == "no":
                 self.counts["blockers", request][state] += 1
         return answer
 
     def _add_opponents(self, request: tuple[str, str], motion: Data) -> None:
         """Count the members that would not have backed a withdrawn motion. Tables before format 5 do not name them."""
-        for state, motive in (word.split(":") for word in (motion.get("opponents") or "").split()):
+        for state, motive in _listed_motives(motion, "opponents").items():
             self.counts["opponents", request][state] += 1
-            self.counts["doubts", request, state]["merits" if motive == "legality" and motion["claim"] else motive] += 1
+            self.counts["doubts", request, state][motive] += 1
 
     def _add_forces(self, crisis: Data, forces: Sequence[Data]) -> None:
         if not forces:
@@ -124,7 +126,14 @@ class Course:
     def _votes_of(self, request: tuple[str | None, str | None], state: str) -> Iterator[tuple[str, Data]]:
         for ballot in BALLOTS:
             if motives := self.ranked("motives", request, state, ballot):
-                yield ballot, {"count": sum(motives.values()), "motive": next(iter(motives))}
+                reason = next(iter(self.ranked("reasons", request, state, ballot)))
+                yield ballot, {"count": sum(motives.values()), "motive": next(iter(motives)), "reason": reason}
+
+
+def _listed_motives(motion: Data, column: str) -> dict[str, str]:
+    """Return the motives in a column of `STATE:motive` words, by state. Older tables lack the column, and give none."""
+    listed = (word.split(":") for word in (motion.get(column) or "").split())
+    return {state: "merits" if motive == "legality" and motion["claim"] else motive for state, motive in listed}
 
 
 def _ballots(motion: Data) -> Iterator[tuple[str, str, str | None]]:
@@ -168,9 +177,8 @@ def _motions_on_request(crises: pl.LazyFrame, decisions: pl.LazyFrame) -> pl.Laz
     appeals = crises.filter("appealed").select(*CRISIS, "organisation", "wanted")
     motions = decisions.join(appeals, on=[*CRISIS, "organisation"], maintain_order="left")
     motions = motions.filter(pl.col("claim").is_not_null() | (strength_of("instrument") == pl.col("wanted")))
-    return motions.select(
-        *CRISIS, "claim", "reason", "verdict", "^(vote_.*|why_.*|opponents)$", is_held=pl.sum_horizontal(BALLOTS) > 0, **OBSTACLES
-    )
+    votes = "^(vote_.*|why_.*|opponents|stated_reasons)$"
+    return motions.select(*CRISIS, "claim", "reason", "verdict", votes, is_held=pl.sum_horizontal(BALLOTS) > 0, **OBSTACLES)
 
 
 def _by_crisis(rows: pl.LazyFrame) -> dict[tuple[int, int], list[Data]]:

@@ -15,6 +15,7 @@ from sim.scenario.models.name_index import Names
 from sim.utils.messages import translatable
 from sim.utils.translation import translate
 from sim.vocab import deeds, kinds
+from sim.world.tables.vote_terms import LEAST_MOTIVE
 
 Terms = tuple[tuple[str, float], ...]
 """The motives of a vote in logits, by display name, largest in magnitude first."""
@@ -24,8 +25,6 @@ GENERIC = ("habit", "anticipation")
 """Motives that say little about a state, so that any other which decides its position is preferred."""
 IMPERSONAL = (("legality", True), ("habit", True), ("habit", False))
 """The motives, each with whether it is for a yes, that are about the motion and not about the voter. They are a last resort."""
-LEAST_MOTIVE = 0.1
-"""The logits that a motive needs to take the place of an impersonal one."""
 DEEDS = translatable({
     deeds.SENT_TROOPS: "{state} sent it troops in {year}",
     deeds.BACKED: "{state} backed its appeal in {year}",

@@ -13,6 +13,7 @@ from sim.scenario.reader.catalogues import built_in_catalogues
 from sim.scenario.reader.text_places import TextLayout, TextPlace, add_translations, collect_texts
 from sim.utils.fast_yaml import LOADER
 from sim.utils.input_warnings import warn_about_input
+from sim.utils.module_files import modules_in
 
 
 @cache
@@ -24,7 +25,7 @@ def _scenario_layout() -> TextLayout:
 
         return marshal.dumps(derive_scenario_layout())
 
-    sources = b"".join(file.read_bytes() for file in sorted(Path(__file__).parent.rglob("*.py")))
+    sources = b"".join(file.read_bytes() for file in modules_in(Path(__file__).parent))
     return marshal.loads(stored_on_disk(sources, derive))
 
 

@@ -27,8 +27,9 @@ LEAST_SHARE = 0.005
 
 METHOD = (
     "Shares within a crisis are of the times that it happens. Votes are the last on the commonest request, or on the ruling that "
-    "it needs, and a reason is the commonest deciding motive. Troops, days, deaths and advances are medians. A sentence without "
-    "an adverb holds in at least nine cases of ten, and one with “usually” in more than half."
+    "it needs. A member's reason is the motive that most often sets it apart from the other side. Troops, days, deaths and "
+    "advances are medians. A sentence without an adverb holds in at least nine cases of ten, and one with “usually” in more "
+    "than half."
 )
 FEW_RUNS = 30
 """A share among fewer runs than this is shown with its interval."""

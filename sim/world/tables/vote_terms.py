@@ -9,6 +9,8 @@ from sim.world.tables.polity import VOTES
 FIRST_TERM = [field.name for field in VOTES.fields].index(f"term_{kinds.VOTE_TERMS[0]}")
 TERMS = len(kinds.VOTE_TERMS)
 """`reals_at(vote, FIRST_TERM, TERMS)` is the array. Compiled functions cannot return one."""
+LEAST_MOTIVE = 0.1
+"""The logits that a motive needs to be given as a reason in place of a larger, impersonal one. It affects no decision."""
 
 
 @rule
