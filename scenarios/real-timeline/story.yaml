@@ -148,7 +148,7 @@ expect:
     at_most: 0.03
     because: "found 0; the law calls it a domestic affair"
   osh_aid:
-    title: "but material aid"
+    title: "June 2010 often brings material aid"
     share: "granted(kyrgyz_june_2010) == \"aid\""
     at_least: 0.30
     because: "found 0.35; else words: somebody has to pay"
@@ -159,14 +159,21 @@ expect:
     at_least: 0.5
     at_most: 0.92
     because: "found 0.71; aid for which nobody pays is none"
-  no_troops_for_armenia: {title: "and never troops", share: "granted(armenia_sept_2022) >= \"peacekeepers\"", at_most: 0.02}
+  no_troops_for_armenia:
+    title: "September 2022 brings no troops"
+    share: "granted(armenia_sept_2022) >= \"peacekeepers\""
+    at_most: 0.02
   uzbekistan_drops_out:
     title: "Uzbekistan is out by the end of 2000"
     measure: uzbekistan_2000
     at_most: 0.40
     because: "found 0.03"
-  georgia_drops_out: {title: "so is Georgia", measure: georgia_2000, at_most: 0.48, because: "found 0.08"}
-  azerbaijan_drops_out: {title: "and Azerbaijan", measure: azerbaijan_2000, at_most: 0.58, because: "found 0.01"}
+  georgia_drops_out: {title: "Georgia is out by the end of 2000", measure: georgia_2000, at_most: 0.48, because: "found 0.08"}
+  azerbaijan_drops_out:
+    title: "Azerbaijan is out by the end of 2000"
+    measure: azerbaijan_2000
+    at_most: 0.58
+    because: "found 0.01"
   the_others_stay:
     title: "Kazakhstan, Belarus, Kyrgyzstan and Tajikistan are in at the end"
     share: "member(KAZ, CSTO) and member(BLR, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO)"

@@ -19,6 +19,7 @@ COMFORTABLE = 6000.0
 """GDP per head, in USD, above which a government has no special need of money. An assumption."""
 HALF = 0.5
 STRONGEST = 1.5
+"""The greatest strength of a want. An assumption."""
 
 
 @rule

@@ -1,9 +1,9 @@
-"""Determine which coalitions carry a motion, using the same functions that count real votes (Charter 12).
+"""Determine which coalitions carry a motion, using the function that counts real votes (Charter 12).
 
 The voting power indices in `sim.study.power` build on this, so that they describe the council that is actually simulated.
 """
 
-from sim.charter.charter_12_decisions import count_by_rule, is_vetoed
+from sim.charter.charter_12_decisions import verdict_on
 from sim.compiler import entry
 from sim.compiler.ffi import Reals, Wholes
 from sim.vocab import kinds
@@ -28,8 +28,5 @@ def note_carried(world: World, setting: Setting, motion: int, voters: Wholes, co
                 choice = kinds.YES
                 yes += 1
             world.votes[motion, voters[index]].choice = choice
-        carried[row] = 0.0
-        if not is_vetoed(world, setting, motion):
-            no = voters.shape[0] - yes
-            if count_by_rule(world, setting, motion, yes=yes, no=no, abstain=0, absent=0) == kinds.ADOPTED:
-                carried[row] = 1.0
+        verdict = verdict_on(world, setting, motion, yes=yes, no=voters.shape[0] - yes, abstain=0, absent=0)
+        carried[row] = 1.0 if verdict == kinds.ADOPTED or verdict == kinds.ADOPTED_LIMITED else 0.0

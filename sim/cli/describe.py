@@ -15,9 +15,9 @@ def command(
     out: Annotated[Path | None, typer.Option(help="Write the description into this file instead of printing it.")] = None,
     overrides: SetOption = None,
 ) -> int:
-    """Describe a scenario in Markdown, following the ODD protocol, with its law, parameters and data dictionary.
+    """Describe a scenario in Markdown, following the ODD protocol, to attach to a paper.
 
-    The description is generated from the model and the scenario, so it always matches this version.
+    It has the model's equations, and an appendix with the parameters, the constants and the columns of the results.
     """
     from sim.scenario.build import build
     from sim.scenario.load import load

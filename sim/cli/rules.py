@@ -18,7 +18,7 @@ def command(
         str | None, typer.Option("--on", metavar="DATE", help="Show the law as amended by dated events up to this date.")
     ] = None,
     numbers: Annotated[
-        bool, typer.Option("--numbers", help="List the model parameters with unit, range and source instead.")
+        bool, typer.Option("--numbers", help="List the parameters and constants instead; as JSON, the parameters.")
     ] = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON.")] = False,
 ) -> int:
@@ -70,7 +70,8 @@ def show_law(world: str, organisation: str | None, on: str | None, as_json: bool
 
 
 def show_numbers(as_json: bool) -> None:
-    """The parameters that a scenario may set under `parameters:`."""
+    """Print the parameters, which a scenario may set, and the constants. JSON stays a list of parameters, for programs."""
+    from sim.report.rule_constants import rule_constants
     from sim.world.parameters import PARAMETERS
 
     if as_json:
@@ -78,3 +79,6 @@ def show_numbers(as_json: bool) -> None:
         return
     for p in PARAMETERS:
         show(f"{p.name} = {p.default:g} {p.unit} ({p.low:g} to {p.high:g}): {p.meaning} [{p.source}]")
+    show("\nConstants of the rules, which only an edit of the source changes:\n")
+    for constant in rule_constants():
+        show(f"{constant.assignments()}: {constant.reason} [sim/{constant.module.replace('.', '/')}.py]")

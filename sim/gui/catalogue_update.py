@@ -25,6 +25,7 @@ from sim.utils.module_files import modules_in
 from sim.utils.po_editor import PoEditor, PoError
 from sim.utils.translation import NAME_CONTEXTS, read_catalogue, text_folders
 from sim.vocab import kinds, theatre
+from sim.vocab.motives import VOTE_MOTIVES
 from sim.world.parameters import PARAMETERS
 from sim.world.tables.polity import ORGANISATIONS, SEATS, STATES
 from sim.world.tables.quantities import FROM_DATES, REGISTER
@@ -130,6 +131,7 @@ def extract_data() -> Iterator[str]:
     yield from (text for quantity in (*REGISTER, *FROM_DATES) for text in quantity.told if text != "{}")
     tables = (organisations.OFFICES, world.UNITS, *diplomacy.PRESSURES.values(), deals.GIVEN.values())
     yield from (text for table in tables for text in table)
+    yield from (message_id(text) for one in VOTE_MOTIVES for text in (one.label, one.in_favour, one.against))
     yield "your country"  # the argument of `Reader.state`
     fields = (*STATES.fields, *SEATS.fields, *ORGANISATIONS.fields)
     yield from (field.meaning for field in fields if display_name(field.name) in COLUMNS)

@@ -20,11 +20,8 @@ def judge_own_help(world: WorldRows, setting: SettingRows, crisis: int, patron: 
         return 0, 0.0
     vote = world.votes[row, patron]
     values = reals_at(vote, FIRST_TERM, TERMS)
-    for term in range(kinds.T_ANTICIPATION):
+    for term in range(TERMS):
         noted(world, questions.OF_VOTE_TERM[term], values[term])
-    noted(world, questions.LEADERSHIP, vote.term_anticipation)
-    noted(world, questions.INTEREST, vote.term_interest)
-    noted(world, questions.PROMISES, vote.term_promises)
     vote.choice = kinds.YES if reluctance(world, crisis, patron) < vote.probability else kinds.NO
     vote.term_legality = min(0.0, vote.term_legality)  # the charter is no reason to act outside it
     log_event(

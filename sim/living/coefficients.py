@@ -24,9 +24,11 @@ HOME_WEIGHTS = (
     -5.0, 0.0, 0.64, 0.21, 0.42, 0.52, 0.9, 1.42, -0.26, -0.23, -0.52, 1.37, 0.3,  # rising
     -4.72, 0.0, 0.48, -0.02, 0.75, 0.63, 0.57, 1.72, -0.24, -0.39, 0.18, 1.49, 0.0,  # coup attempt
 )  # fmt: skip
+"""The regressions of a fall, a rising and a coup attempt: the constant, six regimes, then the other `COLUMNS`."""
 AFTER_COLD_WAR = (-0.94, 0.0, -1.24)
 """What the years from `COLD_WAR_OVER` on add to each row."""
 COLD_WAR_OVER = 1992
+"""The first year after the Cold War in the regressions."""
 ESTABLISHED = -1.95
 """What a rich democracy with a calm past adds to each row. It was fitted with the other weights held (standard error 0.56): such
 states had 4 events where the other terms expect 20."""
@@ -38,7 +40,9 @@ USUAL_LOG_INCOME, USUAL_LOG_POPULATION, GROWTH_SCALE = 8.0, 16.0, 10.0
 SUCCESSION_WEIGHTS = (-0.89, 0.0, -2.34, -1.68, -0.69, -1.79, 0.66)
 """The constant, then the regimes, for a regular exit."""
 TENURE = -0.27
+"""The weight of log(1 + years in office) on a regular exit."""
 DEATH_AT_SIXTY, DEATH_PER_DECADE, SIXTY, DECADE = -4.37, 0.78, 60.0, 10.0
+"""The yearly log-odds that a leader of sixty dies in office, and what each further decade adds."""
 
 REGIME_AFTER_FALL = (0, 22, 13, 3, 9, 0, 5)
 """How often each regime followed the 52 falls since 1992."""

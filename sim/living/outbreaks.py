@@ -22,8 +22,9 @@ from sim.world.row_types import OpeningRow, SettingRows, WorldRows
 from sim.world.succession import has_installed
 
 LOWEST = (0.0, 0.1, 0.3, 0.55, 0.5, 0.4, 0.4)
+"""The least intensity of a generated crisis, by risk. Assumed from the recorded crises of the real timeline."""
 HIGHEST = (0.0, 0.2, 0.5, 0.85, 0.8, 0.7, 0.7)
-"""The range of a generated crisis's intensity, by risk. Assumed from the recorded crises of the real timeline."""
+"""The greatest intensity of a generated crisis, by risk. Assumed from the same crises."""
 FOREIGN_HAND = (0.0, 1.0, 1.0, 1.0, 0.1, FOREIGN_HAND_IN_RISING, 0.0)
 """Its evidence of foreign involvement, likewise."""
 KINDS = (kinds.NO_CRISIS, kinds.BORDER_CLASH, kinds.BORDER_CLASH, kinds.AGGRESSION, kinds.UNREST, kinds.INSURGENCY, kinds.COUP)

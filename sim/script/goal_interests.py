@@ -14,6 +14,7 @@ from sim.world.row_types import GoalWantRow, WorldRows
 GOAL_WEIGHT = 2.0
 """The logits that a goal of weight 1 is worth. An assumption: enough to turn a doubtful vote, and little enough to be bought."""
 STRONGEST = 20.0
+"""The most logits, either way, that a state's goals add to one interest."""
 MEASURE_CLAUSES = tuple(NUMBER[f"in_case_of.{case}.measures"] for case in law.CASES)
 INTERVENTION = (1 << kinds.PEACEKEEPERS) | (1 << kinds.RAPID_REACTION_FORCE)
 """The measures that a state proposes to allow when it wants troops to be lawful in a case."""

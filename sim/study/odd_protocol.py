@@ -1,78 +1,78 @@
 """Generate a scenario's model description according to the ODD protocol (Grimm et al. 2020).
 
-Only the design concepts are static prose. Entities, schedule, charter, parameters and columns are read from the layout, the code
-and the scenario, so the description always matches the model that runs.
+The schedule and the submodels are sections of `docs/model.md`, whose equations are tested, so that there is one description.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
 
 from sim import __version__
-from sim.batch.data_dictionary import TABLES
-from sim.charter.articles import ARTICLES
-from sim.judgement import interests, terms, war_terms
 from sim.report.law import describe_charter_on
 from sim.scenario.build import Start
-from sim.study.schedule import order_of_the_day
+from sim.scenario.models.objectives import ExpectEntry
+from sim.study.model_page import sections_between
+from sim.study.odd_appendix import appendix, markdown_table
 from sim.utils.escaping import for_markdown
 from sim.vocab import kinds
-from sim.world.layout import WORLD
-from sim.world.parameters import PARAMETERS
-from sim.world.promises import pull_on_vote
-from sim.world.tables.quantities import REGISTER
 
 ENTITIES = {
-    "states": "governments: the agents that decide",
-    "organisations": "alliances, arbiters and forums, each with its law",
-    "seats": "a state's membership in an organisation",
-    "pairs": "the relation of one state to another",
-    "disputes": "disputes that may escalate to fighting",
-    "crises": "situations that may be brought before an organisation",
-    "actors": "armed groups and movements",
-    "theatres": "areas in which a crisis is fought",
-    "deployments": "collective forces",
-    "units": "contingents assigned to them",
-    "bases": "foreign bases",
+    "states": "Governments, which are the agents. Each has a population, an economy, an army, a regime and a stability",
+    "organisations": "Alliances, arbiters and forums. Each has a charter, a leading power and a credibility",
+    "seats": "A state's membership of an organisation, with its public's support and its grievance",
+    "pairs": "One state's affinity for another, its dependence on it, its fear of it, and their account of favours",
+    "disputes": "Quarrels between two states, which may turn into fighting",
+    "crises": "Attacks, risings, coups, disasters and the like, each with a target, an intensity and often an aggressor",
+    "actors": "Armed groups and movements",
+    "theatres": "The fight of a crisis: its places, and each side's formations and will",
+    "deployments": "Forces that are sent to help, made up of the members' contingents",
+    "units": "Troops that members have assigned to such forces in advance",
+    "bases": "Troops that one state keeps in another",
 }
 """The main tables of the world state, with what a row of each represents."""
 
 CONCEPTS = {
     "Basic principles": (
-        "Alliance assistance has four stages: the charter classifies a crisis and limits the response, each member "
-        "decides whether to support it, a decision rule aggregates the votes, and forces must arrive in time."
+        "Help is the end of a chain: a state appeals, the charter limits the answer, each member votes, those that send troops "
+        "race the enemy, and everybody remembers the outcome. Decisions are random-utility choices among named motives."
     ),
     "Emergence": (
-        "Which states receive help, how much and how late, and which remain members emerge from charters, "
-        "relations and forces. Documented events and their dates are imposed."
+        "Who is helped, how much and how late, how fights end and who stays a member emerge from charters, relations and forces. "
+        "A scenario's events are imposed on their dates if their conditions hold. Under [living history](#living-history), "
+        "recorded wars and upheavals move or fail to happen as far as their causes change, and others arise."
     ),
     "Adaptation": (
-        "A government makes each decision (votes, contributions, appeals, renewals, scripted choices) by an "
-        "ordered logit over the decision terms listed below. It does not optimise. One private reluctance per crisis "
-        "decides its ruling, its votes and its contingent; docs/model.md#equations-of-the-decision has the equations."
+        "Governments follow probabilistic rules, and do not optimise. A [vote](#vote) is an ordered logit, and one private "
+        "[reluctance](#position) per crisis decides a state's ruling, votes and contingent. An [appeal](#request) and "
+        "[membership](#membership) have their own equations. A choice that a scenario scripts is drawn by its written weights."
     ),
-    "Objectives": ("The sum of the decision terms. Player objectives are scored but do not affect any agent's behaviour."),
-    "Learning": ("None. A ledger of deeds, grievance, credibility and dependence carry memory, but the weights are fixed."),
+    "Objectives": (
+        "A government's support for an option is the sum of its motives. The goals that a scenario gives a state enter that sum "
+        "as the motive `interest`, and decide what it wants in [bargaining](#bargaining)."
+    ),
+    "Learning": "None: the weights are fixed. [Favours, grievances](#memory) and credibility carry the past.",
     "Prediction": (
-        "Members anticipate the decision rule: a member that cannot block a motion alone opposes it less. A state "
-        "weighs the chance of success before it appeals."
+        "A target estimates its chance in the council before it chooses what to ask for. Sponsors count votes in advance, and "
+        "an [attacker](#the-attacker) imagines the council's answer."
     ),
     "Sensing": (
-        "Governments observe the variables of all states without error. Their knowledge of who is behind a crisis "
-        "is limited by the evidence."
+        "Governments know the variables and motives of all states without error, but not each other's reluctance. What they "
+        "know of a foreign hand in a crisis is limited by the evidence."
     ),
-    "Interaction": ("Through councils, pressure and reward, trade and energy, and troops."),
+    "Interaction": "Through councils, deals, pressure and reward, dependence, and troops.",
     "Stochasticity": (
-        "Random numbers are counter-based: each is keyed to the decision it affects (this state's position in this "
-        "crisis in this run), not to the order of draws. Two scenarios with the same seed share their random "
-        "numbers, so differences between them are caused by the change."
+        "Reluctance, the outbreak of crises, the fortunes of a fight and the success of talks are [random](#randomness). A "
+        "batch can also sample coded data and the weights of decisions."
     ),
-    "Collectives": ("Organisations, with organs that decide for them."),
-    "Observation": ("The tables of the data dictionary below, and the measures of the scenario."),
+    "Collectives": "Organisations decide by their charters, through a council of all members or a smaller organ.",
+    "Observation": "A batch records each run, crisis, decision, force, deal and year, and the scenario's measures (appendix E).",
 }
 
 
 def description(start: Start) -> str:
-    """Return the ODD description of a scenario as Markdown."""
+    """Return the ODD description of a scenario as Markdown.
+
+    Raises:
+        MissingAssetsError: The installation lacks `docs/model.md`.
+    """
     scenario = start.scenario
     title = scenario.title.get("en") or next(iter(scenario.title.values()))
     parts = [f"# {for_markdown(title)}: model description", ""]
@@ -85,71 +85,71 @@ def description(start: Start) -> str:
         ("4. Design concepts", [f"**{name}.** {text}\n" for name, text in CONCEPTS.items()]),
         ("5. Initialisation", _initialisation(start)),
         ("6. Input data", _input(start)),
-        ("7. Submodels", _submodels(start)),
-        ("Data dictionary", _dictionary()),
+        ("7. Submodels", _submodels()),
+        ("Appendix", appendix(start)),
     ):
         parts += [f"## {heading}", "", "\n".join(lines).strip("\n"), ""]
     return "\n".join(parts).rstrip() + "\n"
 
 
-def _table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> list[str]:
-    """Return the lines of a Markdown table."""
-    lines = [f"| {' | '.join(head)} |", f"|{' --- |' * len(head)}"]
-    return [*lines, *(f"| {' | '.join(cell.replace('|', '/') for cell in row)} |" for row in rows), ""]
-
-
 def _purpose(start: Start) -> list[str]:
     """Describe the model's purpose and the patterns that it is tested against."""
     scenario = start.scenario
-    summary = (scenario.summary or {}).get("en", "")
     found = [
-        "The model examines when a collective security organisation helps a member in a crisis, and how this "
-        "changes with a different charter, membership or relations between members.",
+        "The model examines when a collective security organisation helps a member in a crisis, whether that help comes in time, "
+        "and how both change with a different charter, membership or relations between members.",
         "",
     ]
-    if summary:
+    if summary := (scenario.summary or {}).get("en", ""):
         found += [f"This scenario: {for_markdown(summary)}", ""]
     if scenario.expect:
-        found += ["It is tested against these patterns (`article4 check --expect`):", ""]
-        found += [f"- {for_markdown((entry.title or {}).get('en') or name)}" for name, entry in scenario.expect.items()]
-        found += [""]
-    return [*found, "If a scenario has a historical record, `article4 hindcast` scores its forecasts against that record."]
+        found += ["`article4 check --expect` tests these patterns. Its author chose them, so they are no validation:", ""]
+        found += markdown_table(("pattern", "measured as", "bounds"), (_pattern(*item) for item in scenario.expect.items()))
+    return [*found, "`docs/validation.md` scores the model's forecasts against the historical record, beside simple rivals."]
+
+
+def _pattern(name: str, entry: ExpectEntry) -> tuple[str, str, str]:
+    quantity = f"share of runs with {entry.share}" if entry.share else f"mean of {entry.mean or entry.measure}"
+    conditions = [f"given {entry.given}"] * bool(entry.given) + [f"with {override}" for override in entry.set]
+    bounds = [
+        f"{word} {bound:g}" for word, bound in (("at least", entry.at_least), ("at most", entry.at_most)) if bound is not None
+    ]
+    title = (entry.title or {}).get("en") or name
+    return for_markdown(title), for_markdown(", ".join([quantity, *conditions])), " and ".join(bounds)
 
 
 def _entities(start: Start) -> list[str]:
-    """Describe the entities, their counts and the state variables that conditions can read."""
-    tables = {table.name: table for table in WORLD}
+    """Describe the entities with their numbers, and the scales."""
     scenario = start.scenario
-    counts = {name: len(getattr(scenario, name)) for name in ENTITIES if hasattr(scenario, name)}
-    rows = [(name, what, str(counts.get(name, "")), str(len(tables[name].fields))) for name, what in ENTITIES.items()]
-    span = scenario.span
-    found = _table(("table", "each row represents", "here", "fields"), rows)
-    found += [f"Time runs in days from {span.first} to {span.last}. Space: capitals, towns and borders on the globe.", ""]
-    found += ["State variables that conditions read and events change:", ""]
-    quantities = [(one.name, ", ".join(one.takes), one.column.unit, one.meaning) for one in REGISTER]
-    return found + _table(("quantity", "of", "unit", "meaning"), quantities)
+    counts = {name: len(getattr(scenario, name)) for name in ENTITIES if name != "pairs" and hasattr(scenario, name)}
+    rows = [(name, what, str(counts.get(name, ""))) for name, what in ENTITIES.items()]
+    return [
+        *markdown_table(("entity", "what it is", "declared here"), rows),
+        f"Time runs in days from {scenario.span.first} to {scenario.span.last}. Capitals and towns lie on the globe, and "
+        "distances are in km. Appendix A lists the state variables that a scenario reads and changes.",
+    ]
 
 
 def _schedule() -> list[str]:
-    """Describe the daily schedule."""
-    rows = [(str(number), step.when or "every day", step.what, step.rule) for number, step in enumerate(order_of_the_day(), 1)]
-    intro = "Each day runs these steps in order. States act in the order of their ids; no random draw depends on that order."
-    return [intro, "", *_table(("", "when", "what", "rule"), rows)]
+    return [sections_between("A day", "From appeal to answer").partition("\n\n")[2], "", "Appendix D lists the functions."]
 
 
 def _initialisation(start: Start) -> list[str]:
-    """Describe the initial state."""
-    scenario, now = start.scenario, start.space.world.now[0]
-    members = [
-        state for place, state in enumerate(start.names.states)
-        if kinds.IS_IN[int(start.space.world.seats["status"][int(now["focus"]), place])]
-    ]  # fmt: skip
-    who = ", ".join(members) if members else "no members yet"
-    return [
-        f"{len(scenario.states)} states. Members of {scenario.focus} on {scenario.span.first}: {who}. Every value "
-        "is in the scenario files, with its source or marked as a judgement; `article4 show scenario` prints the merged "
-        "scenario.",
+    """Describe the initial state, with the charter of the organisation in focus."""
+    scenario, world = start.scenario, start.space.world
+    statuses = world.seats["status"][int(world.now["focus"][0])]
+    members = [state for state, status in zip(start.names.states, statuses, strict=False) if kinds.IS_IN[int(status)]]
+    focus, first = scenario.focus, scenario.span.first
+    late = f" Until {scenario.start}, every run follows the historical record." if scenario.start else ""
+    found = [
+        f"There are {len(scenario.states)} states. Members of {focus} on {first}: {', '.join(members) or 'none yet'}. Every "
+        f"value is in the scenario's files, and `article4 show scenario {scenario.id}` prints them merged. Runs differ only in "
+        f"their seed.{late}",
+        "",
+        f"The law of {focus} on {scenario.first_day}, which later events may amend (`article4 show rules --on DATE`):",
+        "",
     ]
+    return found + [f"- {for_markdown(text)}" for part in describe_charter_on(start, focus, scenario.first_day) for text in part]
 
 
 def _input(start: Start) -> list[str]:
@@ -159,41 +159,19 @@ def _input(start: Start) -> list[str]:
         "crisis" if entry.crisis else next((key for effect in entry.do for key in effect.model_fields_set), "date alone")
         for entry in events.values()
     )
-    told = ", ".join(f"{count} {name.replace('_', ' ')}" for name, count in sorts.most_common(8))
+    told = ", ".join(f"`{name}` ({count})" for name, count in sorts.most_common(8))
     return [
-        f"{len(events)} dated or conditional events, by their first effect: {told}. Dated values of population, "
-        "output, forces and ties are interpolated between their dates.",
+        f"The scenario has {len(events)} dated or conditional events. Their commonest first effects are {told or 'none'}. Dated "
+        "values of population, output, forces and ties are interpolated between their dates.",
+        "",
+        "It uses living history." if start.scenario.history == "living" else "It does not use living history.",
     ]
 
 
-def _submodels(start: Start) -> list[str]:
-    """Describe the charter, the decision terms and the parameters."""
-    scenario = start.scenario
-    focus, day = scenario.focus, scenario.span.first
-    found = [f"### The law of {focus} on {day}", ""]
-    found += [f"- {for_markdown(text)}" for section in describe_charter_on(start, focus, day) for text in section]
-    found += ["", "The articles that the model implements (`article4 show rules` lists them clause by clause):", ""]
-    found += _table(
-        ("article", "title", "how well its text is known"), [(a.label, a.title, a.status.replace("_", " ")) for a in ARTICLES]
-    )
-    found += ["### Decision terms", ""]
-    rules = vars(interests) | vars(terms) | vars(war_terms) | {"opinion": terms.home_opinion, "promises": pull_on_vote}
-    judged = [(name, _first(rules[name].__doc__)) for name in kinds.VOTE_TERMS]
-    found += [*_table(("term", "what it weighs"), judged), "### Parameters", ""]
-    values = start.setting.parameters[0]
-    rows = [(p.name, f"{float(values[p.name]):g}", f"{p.low:g} to {p.high:g}", p.unit, p.meaning, p.source) for p in PARAMETERS]
-    return found + _table(("number", "here", "range", "unit", "meaning", "source"), rows)
-
-
-def _first(text: str | None) -> str:
-    """Return the first paragraph of a docstring on one line."""
-    return " ".join((text or "").strip().split("\n\n")[0].split())
-
-
-def _dictionary() -> list[str]:
-    """Describe every result column."""
-    found = ["Per-state columns (such as `member_KAZ`) and the scenario's measures are described in each file's metadata.", ""]
-    for name, columns in TABLES.items():
-        found += [f"### `{name}.parquet`", ""]
-        found += _table(("column", "unit", "meaning"), [(column, told.unit, told.meaning) for column, told in columns.items()])
-    return found
+def _submodels() -> list[str]:
+    return [
+        "The names in the equations that are not defined beside them are parameters, whose values are in appendix B. Appendix C "
+        "has the constants.",
+        "",
+        sections_between("From appeal to answer", ""),
+    ]

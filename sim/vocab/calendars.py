@@ -28,6 +28,7 @@ PHONES = ("wait", "dial")
 """The options of a telephone call in the last night. `dial` names the member as `whom`."""
 WAIT, DIAL = range(2)
 PHONE_CALLS = 2
+"""The calls that a state can make in the last night. A choice of game design."""
 
 RELATIONS = ("neutral", "friend", "betrayed")
 """What a member remembers. friend: the last pledge to it that fell due was kept, and its red line has not been crossed since.

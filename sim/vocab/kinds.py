@@ -1,11 +1,13 @@
 """The model's enumerations, each as a tuple of names and the integer constants that stand for them.
 
 A name's number is its index in the tuple. Numbers are stored in world states and saves, so append and never reorder. Event kinds
-are defined in `sim.vocab.events`; their numbers are also available here as `E_...`.
+and the motives of a vote are defined in `sim.vocab.events` and `sim.vocab.motives`; their numbers are also available here as
+`E_...` and `T_...`.
 """
 
-from sim.vocab import deals, history, law, theatre
+from sim.vocab import deals, history, law, motives, theatre
 from sim.vocab.events import *  # noqa: F403
+from sim.vocab.motives import *  # noqa: F403
 
 CRISIS_KINDS = (
     "none",
@@ -353,45 +355,10 @@ ANY_ALLIANCE, NOT_AGAINST_MEMBERS, NO_OTHER_ALLIANCE = range(3)
 CRISES_MODES = ("scripted", "drawn", "both")
 SCRIPTED, DRAWN, BOTH = range(3)
 
-VOTE_TERMS = (
-    "habit",
-    "solidarity",
-    "shared_threat",
-    "patrons_pull",
-    "ties_to_aggressor",
-    "sovereignty",
-    "cost",
-    "overstretch",
-    "opinion",
-    "legality",
-    "credibility",
-    "reciprocity",
-    "prospects",
-    "entrapment",
-    "anticipation",
-    "interest",
-    "promises",
-)
+VOTE_TERMS = tuple(one.name for one in motives.VOTE_MOTIVES)
 """The named terms whose sum is the utility of saying yes."""
-(
-    T_HABIT,
-    T_SOLIDARITY,
-    T_SHARED_THREAT,
-    T_PATRONS_PULL,
-    T_TIES_TO_AGGRESSOR,
-    T_SOVEREIGNTY,
-    T_COST,
-    T_OVERSTRETCH,
-    T_OPINION,
-    T_LEGALITY,
-    T_CREDIBILITY,
-    T_RECIPROCITY,
-    T_PROSPECTS,
-    T_ENTRAPMENT,
-    T_ANTICIPATION,
-    T_INTEREST,
-    T_PROMISES,
-) = range(17)
+CARRIES_OVER = tuple(one.carries_over for one in motives.VOTE_MOTIVES)
+"""For each of them, whether it also counts in the decision on a contingent."""
 
 CONCERNS = ("none", "both are members", "a member is attacked", "many die")
 """Reasons why an official speaks, or brings a crisis before the council, without a request."""

@@ -1,8 +1,8 @@
 """Vocabulary of the questions that the simulation can put to a user's agent. Numbers are stored in saves: only append."""
 
-from sim.vocab.kinds import T_ANTICIPATION, VOTE_TERMS
+from sim.vocab.motives import VOTE_MOTIVES
 
-MOTIVES = (
+_OWN = (
     "habit", "need", "modesty", "credibility", "pride", "patron", "grievance", "self_inflicted", "off_territory",
     "between_members", "closedness", "confession", "non_state_enemy", "foreign_hand", "dependence", "solidarity", "distance",
     "overstretch", "opinion", "leadership", "enemy", "interest", "case_by_case", "promises", "relations", "boldness", "strength",
@@ -10,6 +10,7 @@ MOTIVES = (
     "prospects", "feud", "peace", "restraint", "spillover", "opening", "estrangement", "turn", "decline",
     "sovereignty", "legality", "entrapment",
 )  # fmt: skip
+MOTIVES = tuple(dict.fromkeys((*_OWN, *(one.listed_as for one in VOTE_MOTIVES))))
 """The named terms of decisions other than votes and offers, which have their own (`kinds.VOTE_TERMS`, `deals.MOTIVES`)."""
 (
     HABIT, NEED, MODESTY, CREDIBILITY, PRIDE, PATRON, GRIEVANCE, SELF_INFLICTED, OFF_TERRITORY, BETWEEN_MEMBERS, CLOSEDNESS,
@@ -20,12 +21,8 @@ MOTIVES = (
 """The motives of an attack from `REACH` to "opening" are in the order of `history.ATTACK_MOTIVES`."""
 PROSPECTS = MOTIVES.index("prospects")
 ESTRANGEMENT, TURN, DECLINE = range(42, 45)
-RENAMED = {
-    "shared_threat": "threat", "patrons_pull": "dependence", "ties_to_aggressor": "relations", "cost": "distance",
-    "reciprocity": "grievance",
-}  # fmt: skip
-OF_VOTE_TERM = tuple(MOTIVES.index(RENAMED.get(term, term)) for term in VOTE_TERMS[:T_ANTICIPATION])
-"""The motive under which a contribution lists each term that it takes over from the vote."""
+OF_VOTE_TERM = tuple(MOTIVES.index(one.listed_as) for one in VOTE_MOTIVES)
+"""The motive under which a contribution, or a patron's own help, lists each term that it takes over from the vote."""
 
 ATTACKS = ("hold", "force", "clash", "war")
 """The options of an attack, numbered as `history.RISKS`."""

@@ -17,6 +17,7 @@ UNCERTAIN = ("coding", "parameters")
 """The groups that can be sampled. `now.uncertain` has one bit for each, in this order."""
 CODING, PARAMETERS = 1, 2
 RUNS_A_DRAW = 20
+"""The consecutive seeds that share one sample of the parameters, so that its effect can be told from chance."""
 MOVED = 0.25
 """Default half-width of a weight's uncertainty, as a share of its allowed range. An estimate, not a measurement."""
 VALUE, BELOW, ABOVE, MEASURED = range(4)

@@ -80,6 +80,7 @@ GROUPS = {
     "causes": Group("causes:measure_causes", dict.fromkeys(("placebos", "turning-points"), VALIDATION)),
     "rulings": Group("rulings:measure_rulings", {"september-2022": STUDY, "forced-rulings": VALIDATION}),
     "headline": Group("rulings:measure_headline", {"headline-claim": "README.md", "without-hindsight": STUDY}),
+    "constants": Group("constants:measure_constants", {"constants": VALIDATION}),
     "guarantees": Group("guarantees:measure_guarantees", {"guarantees": VALIDATION}),
     "majority-study": Group(
         "majority_study:measure_study",

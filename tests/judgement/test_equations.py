@@ -1,4 +1,4 @@
-"""The manual's equations give the model's votes."""
+"""The manual's equations give the model's appeals, votes and moves of membership."""
 
 import math
 import re
@@ -10,10 +10,11 @@ import pytest
 from sim.compiler import call
 from sim.engine.run import Run
 from sim.game.diplomacy.motion_view import MotionFork
-from sim.judgement import appeal, war_terms
+from sim.judgement import appeal, contribution, membership, war_terms
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.vocab import kinds, law, theatre
+from sim.world.alignment import decline, turn_from
 from sim.world.queries import allied, is_member
 
 PAGE = Path(__file__).parents[2] / "docs" / "model.md"
@@ -154,3 +155,53 @@ def test_the_equations_of_the_manual_give_the_appeal():
             exec(EQUATIONS["appeal"], values)
             utility = call(appeal.utility_of_asking, world, fork.setting, fork.crisis, measure)
             assert values["asking"] == pytest.approx(utility), event
+
+
+def test_the_equations_of_the_manual_give_the_rates_of_freezing_and_leaving():
+    frozen = []
+    for event, fork in votes_on_troops("afghan-border-2021"):
+        world, setting, group = fork.space.world, fork.setting, int(fork.proposal["organisation"])
+        leader = int(world.organisations["leading"][group])
+        for state in set(fork.votes()) - {leader}:
+            seat, pair = world.seats[group, state], world.pairs[state, leader]
+            seat["grievance"], seat["status"] = min(1, seat["grievance"] + 0.6), kinds.MEMBER  # so that some would freeze
+            is_welcome = pair["affinity"] >= setting.parameters["welcome_affinity"][0]
+            values = facts_of(fork, state) | {
+                "exp": math.exp,
+                "logistic": lambda logits: 1 / (1 + math.exp(-logits)),
+                "affinity_for_leader": pair["affinity"],
+                "grievance_with_leader": pair["grievance"],
+                "has_base": is_welcome and call(membership.has_base, world, state, leader),
+                "outside_patron": world.states["outside_patron"][state],
+                "standing": call(membership.standing, world, setting, state, leader),
+                "turn": call(turn_from, world, setting, state, leader),
+                "decline": call(decline, world, setting, leader),
+                "enemy_within": call(membership.enemy_within, world, setting, group, state),
+                "interest": seat["attachment"],
+                "promises": 0,
+            }
+            exec(EQUATIONS["membership"], values)
+            moves = (kinds.FREEZE, kinds.GIVE_NOTICE)
+            rates = [call(membership.rate_of_move, world, setting, group, state, move) for move in moves]
+            assert [values["freezing"], values["leaving"]] == pytest.approx(rates), (event, state)
+            frozen.append(rates[0] > 0)
+    assert any(frozen)
+
+
+def test_a_motive_counts_for_a_contingent_exactly_if_it_is_declared_to():
+    start = build(load("real-timeline", ["start=2022-01-04"]))
+    run = next(run for seed in range(1, 20) if has_force(run := Run(start, seed)))
+    world, force, state = run.space.world, int(run.space.world.deployments["serial"].argmax()), start.names.state("BLR")
+    votes = world.ruling_votes[call(contribution.adopting_ruling, world, force)]
+    for name, carries_over in zip(kinds.VOTE_TERMS, kinds.CARRIES_OVER, strict=True):
+        before = call(contribution.contribution_utility, world, run.setting, force, state)
+        votes[f"term_{name}"][state] += 1.0
+        assert (call(contribution.contribution_utility, world, run.setting, force, state) > before) == carries_over, name
+
+
+def has_force(run):
+    for _ in range(10):
+        [*run.live(run.day + 1)]
+        if (run.space.world.deployments["decided"] >= run.day - 1).any() and run.space.world.deployments["serial"].any():
+            return True
+    return False

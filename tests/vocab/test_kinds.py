@@ -20,6 +20,6 @@ def test_the_numbers_stand_in_the_order_of_the_names():
     assert kinds.INSTRUMENTS[kinds.RAPID_REACTION_FORCE] == "rapid_reaction_force"
     assert kinds.REASONS[kinds.BORDER_INCIDENT] == "border incident"
     assert kinds.EVENT_KINDS[kinds.E_MISSION_REPORTED] == "mission reported"
-    assert len(kinds.VOTE_TERMS) == kinds.T_PROMISES + 1
+    assert kinds.VOTE_TERMS[kinds.T_PROMISES] == "promises" and kinds.T_PROMISES == 16
     assert kinds.SEAT_STATUSES[kinds.EXPELLED] == "expelled"
     assert kinds.DECISION_KINDS[kinds.EDIT] == "edit"

@@ -38,10 +38,10 @@ def variant(events: dict, **options) -> Start:
     return build(load_text(yaml.safe_dump(document)), **options)
 
 
-def september(start: Start, runs: int) -> tuple[float, ...]:
+def september(start: Start, runs: int, skipped: int = 0) -> tuple[float, ...]:
     """Return the share of runs with the attack; and in those, of upheld claims, the alliance's troops, any, and expected ones."""
     event, upheld, expected, sent, helped = start.names.event(SEPTEMBER), [], [], [], []
-    for seed in range(1, runs + 1):
+    for seed in range(skipped + 1, skipped + runs + 1):
         run = Run(start, seed)
         rows, rulings = run.finish()
         if not run.space.world.events["fired"][event]:

@@ -1,0 +1,31 @@
+"""Read sections of `docs/model.md` for use in another Markdown document. An installed package has a copy of the page."""
+
+import re
+
+from sim.utils.asset_paths import MissingAssetsError, asset_folder
+
+TEST_MARK = re.compile(r"<!-- equations: \w+ -->\n\n")
+LINK_TO_PAGE = re.compile(r"\[([^\]]+)\]\((\w[\w/-]*\.md(?:#[\w-]+)?)\)")
+
+
+def sections_between(first: str, following: str) -> str:
+    """Return the page from one second-level heading up to another, with each heading one level lower.
+
+    Links to the manual's other pages become plain references, because the result stands alone.
+
+    Args:
+        first: The first heading.
+        following: The heading before which to stop; "" for the end of the page.
+
+    Raises:
+        MissingAssetsError: The installation lacks the page.
+        ValueError: The page lacks one of the headings.
+    """
+    page = asset_folder().parent / "docs" / "model.md"
+    try:
+        text = page.read_text(encoding="utf-8")
+    except OSError as error:
+        raise MissingAssetsError(f"{page} cannot be read ({error.strerror}): install article4 again") from None
+    text = text[text.index(f"\n## {first}\n") : text.index(f"\n## {following}\n") if following else None]
+    text = LINK_TO_PAGE.sub(r"\1 (`docs/\2`)", TEST_MARK.sub("", text))
+    return re.sub(r"(?m)^##", "###", text).strip()
