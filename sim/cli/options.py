@@ -118,12 +118,13 @@ def compile_first(quiet: bool, whole: bool = True) -> None:
     """Recompile the model if it was edited, showing progress. Functions are compiled separately if only a few runs will
     follow.
     """
-    from sim.engine.compiling import NOTICE, compile_pieces, compile_rules, has_pieces, is_compiled
+    from sim.engine.compiling import NOTICE, PLAIN_HINT, compile_pieces, compile_rules, has_pieces, is_compiled
 
     if is_compiled() if whole else has_pieces():
         return
     if not quiet:
         print_notice(NOTICE)
+        print_notice(PLAIN_HINT)
 
     def progress(done: int, of: int) -> None:
         if not quiet:

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 ABOUT_SECONDS = 120
 """Approximate elapsed time of a full compilation on two cores. A test compares it with the manual's page on performance."""
 NOTICE = f"the rules were edited since they were compiled: compiling what is new (all of them take about {ABOUT_SECONDS} seconds)"
+PLAIN_HINT = "to try a few runs without compiling, set NUMBA_DISABLE_JIT=1: plain Python gives the same results"
 FEW = 8
 """With at most this many uncompiled phases of the day, one process is faster than starting workers."""
 MOST_PARTS = 4

@@ -45,7 +45,7 @@ from sim.mesa.consultation import Consultation
 from sim.mesa.news import CouncilRuling, News
 from sim.mesa.parameters import ParameterAttributes
 from sim.mesa.records import Crisis, Event, Motion, event_from_row
-from sim.mesa.reporters import REPORTERS, agent_reporter
+from sim.mesa.reporters import REPORTERS
 from sim.mesa.reporters import cohesion as cohesion
 from sim.mesa.reporters import credibility as credibility
 from sim.mesa.reporters import member_count as member_count
@@ -112,7 +112,7 @@ class AllianceModel(WorldAccess, ParameterAttributes):
             on_event: Called with each event.
             state_class: A subclass of `State` for all states, or one by id or name, with `"*"` for the rest.
             model_reporters: Reporters in addition to `REPORTERS`, as Mesa's `DataCollector` takes them.
-            agent_reporters: Likewise, for each agent. Organisations are agents too, and report None for what they lack.
+            agent_reporters: Likewise, for each agent. Organisations are agents too. An agent reports None for what it lacks.
             **parameters: Model parameters, such as `vote_habit=0.8`. `seed` is accepted as another name for `rng`.
 
         Raises:
@@ -163,8 +163,7 @@ class AllianceModel(WorldAccess, ParameterAttributes):
             self.agents_by_type[State] = AgentSet(self._state_at, random=self.random)
         self._consultation = Consultation(self, self._run, self.orders, self._state_at)
         self.collect = collect
-        reporters = {name: agent_reporter(reporter) for name, reporter in (agent_reporters or {}).items()}
-        self.datacollector = ClockedCollector({**REPORTERS, **(model_reporters or {})}, reporters or None)
+        self.datacollector = ClockedCollector({**REPORTERS, **(model_reporters or {})}, dict(agent_reporters or {}))
         if collect:
             self.datacollector.collect(self)
 

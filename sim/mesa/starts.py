@@ -15,7 +15,7 @@ from typing import Any
 import numpy as np
 
 from sim.engine.run import Run
-from sim.history.late_start import build_at_start
+from sim.mesa.built_starts import built_once
 from sim.scenario.build import Start
 from sim.scenario.load import load
 from sim.scenario.portable_start import Opening, opening_from_buffers, opening_of
@@ -63,7 +63,7 @@ def start_of(
     uncertain: bool = False,
     overrides: Iterable[str] = (),
 ) -> Opening:
-    """Build a scenario's initial state once, for use by many models.
+    """Return a scenario's initial state, for use by many models. It does not follow later edits of the scenario's files.
 
     Args:
         scenario: A scenario id or path. An already built `Start` is used as is, and the other arguments are ignored.
@@ -84,7 +84,7 @@ def start_of(
     for warning in loaded.warnings:
         if warning.key == "retired-parameter":
             warnings.warn(warning.render(), FutureWarning, stacklevel=2)
-    return opening_of(build_at_start(loaded, crises=crises, uncertain=uncertain))
+    return built_once(loaded, crises, uncertain)
 
 
 def opened(scenario: "str | os.PathLike[str] | Opening | Start", crises: str, uncertain: bool) -> Opening:
@@ -115,7 +115,7 @@ def with_parameters(opening: Opening, values: Mapping[str, Any]) -> Opening:
     for name, value in values.items():
         if name not in BY_NAME:
             near = get_close_matches(name, BY_NAME, 1)
-            hint = f"did you mean {near[0]!r}?" if near else "`article4 show description` lists the parameters"
+            hint = f"did you mean {near[0]!r}?" if near else "`article4 show rules --numbers` lists the parameters"
             raise TypeError(f"{name!r} is neither an argument of the model nor a parameter; {hint}")
         parameter = BY_NAME[name]
         if isinstance(value, str):  # from a text field

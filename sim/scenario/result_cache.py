@@ -25,6 +25,7 @@ from sim.scenario.watched_files import WatchedFiles, files_beside
 from sim.utils.asset_paths import asset_folder
 from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
 from sim.utils.deprecation import warn_deprecated
+from sim.utils.file_digests import digest_of_content
 from sim.utils.font_files import MAX_BYTES
 from sim.utils.input_files import note_input
 from sim.utils.input_warnings import recording_warnings, warn_about_input
@@ -109,8 +110,7 @@ def cached_result(
     key = hashlib.sha256(_program_digest(text_folders()) + ascii(names).encode()).hexdigest()
     entry = _from_memory((str(main), key)) or _from_disk(key, adapters)
     if entry is not None:
-        for warning in entry.warnings:
-            warn_deprecated(*warning) if len(warning) == 2 else warn_about_input(*warning)
+        repeat_warnings(entry.warnings)
     else:
         watched = WatchedFiles.of_main_file(main)
         sources = Sources([*map(str, watched.paths)], [*map(str, watched.mains)], watched.parents)
@@ -128,6 +128,12 @@ def cached_result(
         while len(_memory) > IN_MEMORY:
             _memory.popitem(last=False)
     return entry.result
+
+
+def repeat_warnings(warnings: list[tuple[str, ...]]) -> None:
+    """Issue again the warnings that `recording_warnings` has collected."""
+    for warning in warnings:
+        warn_deprecated(*warning) if len(warning) == 2 else warn_about_input(*warning)
 
 
 def forget() -> None:
@@ -177,7 +183,7 @@ def _digest_of_file(file: str) -> bytes:
     """Return the digest of a regular file, or zeros if it cannot be read. No reader accepts more than `MAX_BYTES`."""
     with suppress(OSError):
         if os.path.isfile(file) and os.path.getsize(file) <= MAX_BYTES:
-            return hashlib.sha256(Path(file).read_bytes()).digest()
+            return digest_of_content(file)
     return bytes(32)
 
 

@@ -99,7 +99,8 @@ class Names:
             return self
         if hasattr(rows, "dtype"):  # an array is filtered much faster as a whole
             kind = rows["kind"]  # type: ignore[bad-index]
-            rows = rows[(kind == kinds.E_RENAMED) | (kind == kinds.E_HAPPENED)]  # type: ignore[bad-index]
+            chosen = rows[(kind == kinds.E_RENAMED) | (kind == kinds.E_HAPPENED)]  # type: ignore[bad-index]
+            rows = [dict(zip(chosen.dtype.names, row, strict=True)) for row in chosen.tolist()]  # a record's fields are slow
         rows = [row for row in rows if row["kind"] in (kinds.E_RENAMED, kinds.E_HAPPENED)]
         latest = {int(row["subject"]): bool(row["detail"]) for row in rows if row["kind"] == kinds.E_HAPPENED}
         plain = self.plain_events.difference(latest).union(event for event, is_plain in latest.items() if is_plain)
