@@ -103,7 +103,7 @@ def _purpose(start: Start) -> list[str]:
     if summary := (scenario.summary or {}).get("en", ""):
         found += [f"This scenario: {for_markdown(summary)}", ""]
     if scenario.expect:
-        found += ["`article4 check --expect` tests these patterns. Its author chose them, so they are no validation:", ""]
+        found += ["`article4 check --expect` tests these patterns, which the scenario's author chose. They are in sample:", ""]
         found += markdown_table(("pattern", "measured as", "bounds"), (_pattern(*item) for item in scenario.expect.items()))
     return [*found, "`docs/validation.md` scores the model's forecasts against the historical record, beside simple rivals."]
 

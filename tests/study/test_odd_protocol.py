@@ -38,7 +38,8 @@ def test_the_steps_of_a_day_are_in_the_order_of_the_engine():
 def test_all_seven_elements_stand_there_with_the_numbers_of_this_world():
     assert re.findall(r"^## (\d)\.", told(), re.M) == [*"1234567"]
     assert re.search(r"^\| vote_habit \| 0.77 \|", told(), re.M)
-    assert all((f"| {one.name} |" in told()) == (one.source != RETIRED) for one in PARAMETERS)
+    listed = re.findall(r"(?m)^\| (\w+) \| [-\d]", told().partition("### B.")[2].partition("### C.")[0])
+    assert listed == [one.name for one in PARAMETERS if one.source != RETIRED]
     assert "| theatre.losses | KILLED = 0.35 | Share of losses that are killed." in told()
 
 

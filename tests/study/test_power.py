@@ -1,15 +1,20 @@
 """Voting power against published values: the Security Council of the United Nations, and the Council of the EEC of 1958."""
 
 from functools import cache
+from itertools import combinations
 
+import numpy as np
 import pytest
 import yaml
 
+from sim.engine.run import Run
 from sim.scenario.build import build
-from sim.scenario.load import load_text
+from sim.scenario.load import load, load_text
+from sim.scenario.models.charters import Vote
 from sim.study import power
 from sim.study.power import councils
 from sim.utils.fast_yaml import DUMPER, LOADER
+from sim.vocab import kinds
 
 BIG, ELECTED = ["USA", "RUS", "CHN", "GBR", "FRA"], [f"E{number:02}" for number in range(10)]
 
@@ -84,3 +89,58 @@ def test_drawn_coalitions_come_close_to_all(monkeypatch):
     for state, one in powers(security_council()).items():
         assert one.shapley == pytest.approx(whole[state].shapley, abs=0.01)
         assert one.banzhaf == pytest.approx(whole[state].banzhaf, abs=0.02)
+
+
+VOTING_KEYS = {
+    "rule": ["{rule: silence}", "{rule: unanimity}", "{rule: majority}", "{rule: 3/4}", "{rule: leader}"],
+    "by": ["{rule: majority, by: board}"],
+    "quorum": ["{rule: majority, quorum: 1.0}"],
+    "weighted": ["{rule: 2/3, weighted: true}"],
+    "without": ["{without: aggressor}"],
+    "veto": ["{rule: majority, veto: [COS]}", "{rule: majority, veto: great_powers}"],
+    "binds": ["{binds: willing}", "{rule: 3/4, binds: willing}"],
+    "against": ["{rule: 3/4, against: [absent, abstaining]}"],
+}
+CHARTERS = [f"votes.use_of_force={vote}" for votes in VOTING_KEYS.values() for vote in votes] + ["dissent=1", "dissent=2"]
+
+
+def test_every_voting_key_is_tried():
+    assert VOTING_KEYS.keys() == Vote.model_fields.keys()
+
+
+@pytest.mark.extended(but=["dissent=1"])
+@pytest.mark.parametrize("charter", CHARTERS)
+def test_the_power_is_that_in_a_real_vote_on_troops(charter):
+    """Every coalition votes on Costerra's earthquake, and Banzhaf's index is counted from the council's rulings."""
+    seats = "organisations.COMPACT.members"
+    changes = [f"organisations.COMPACT.charter.{charter}", f"{seats}.DUN.status=member", f"{seats}.VAL.weight=3"]
+    start = build(load("tutorial", [*changes, "organisations.COMPACT.charter.organs={board: {seats: 3}}"]))
+    powers = {one.state: one for one in power.voting_power(start, "COMPACT", kinds.USE_OF_FORCE)}
+    run = next(run for seed in range(1, 50) if reaches_a_vote_on_troops(run := Run(start, seed)))
+    morning, rows = run.space.buffer.copy(), run.space.world.decisions
+
+    def is_carried(coalition):
+        run.space.take(morning)
+        for row in np.flatnonzero((rows["serial"] > 0) & (rows["kind"] == kinds.VOTE)):
+            rows["option"][row] = kinds.YES if start.names.states[rows["state"][row]] in coalition else kinds.NO
+        (ruling,) = (one for part in run.live(run.day + 1) for one, _ in part.rulings if one.yes + one.no)
+        return ruling.verdict in (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
+
+    everybody = frozenset(("BRE", "VAL", "COS", "DUN"))
+    carried = {frozenset(one): is_carried(one) for size in range(5) for one in combinations(everybody, size)}
+    swings = {state: sum(carried[one] and not carried[one - {state}] for one in carried) for state in everybody}
+    assert {state: one.banzhaf for state, one in powers.items()} == pytest.approx(
+        {state: count / sum(swings.values()) for state, count in swings.items() if count or state in powers}
+    )
+    assert all(one.blocks != carried[everybody - {state}] for state, one in powers.items())
+
+
+def reaches_a_vote_on_troops(run):
+    """Advance to the morning of a run's first vote on troops, and return whether it has one in its first months."""
+    motions = run.space.world.proposals
+    for _ in range(60):
+        is_due = (motions["serial"] > 0) & (motions["deadline"] == run.day) & (motions["stage"] == kinds.PROPOSAL_OPEN)
+        if (motions["matter"][is_due] == kinds.USE_OF_FORCE).any():
+            return True
+        [*run.live(run.day + 1)]
+    return False

@@ -161,13 +161,14 @@ def screen(values, first, second):
         return found | {name: september(starts[name], runs, skipped)[2] for name in wanted & VERSIONS.keys()}
 
     usual, confirmed, changes = findings({*FINDINGS}, first, 0), findings({*FINDINGS}, second, 2 * first), []
+    print("as shipped", confirmed, file=sys.stderr)
     for index, (name, value) in enumerate(values.items()):
         for factor in (0.5, min(1.5, 1 / value) if 0 < value < 1 else 1.5):
             factors[index] = factor
             moved = {key for key, share in findings({*FINDINGS}, first, 0).items() if abs(share - usual[key]) >= SUSPECT}
             if moved:
                 changes.append([name, value * factor, findings(moved, second, 2 * first)])
-            print(name, factor, *changes[-1][2:] * bool(moved), file=sys.stderr, flush=True)
+            print(name, factor, changes[-1][2] if moved else "", file=sys.stderr, flush=True)
         factors[index] = 1.0
     return confirmed, changes
 
