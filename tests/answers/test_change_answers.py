@@ -99,3 +99,13 @@ def test_a_neighbour_that_one_side_names_enters_both():
     more, own = aligning_overrides([("real-timeline", ()), (file, ())])
     changes = scenario_changes(load("real-timeline", more).scenario, load(file, own).scenario)
     assert [one.path for one in changes] == ["states.POL.active_military"]
+
+
+def test_a_war_that_never_comes_leads_and_a_forestalled_move_is_no_news(capsys):
+    leaves = {"at": "2021-11-01", "do": [{"leave": {"organisation": "CSTO", "state": "ARM"}}]}
+    file = write(extends="real-timeline", start="2021-10-01", events={"leaves": leaves, "ukraine_2022": {"if": "false"}})
+    screen(capsys, "batch", file, "--runs", 24)
+    labels = json.loads((OUT / "against-parent.json").read_text("utf-8"))["explanation"]["crises"]
+    assert labels["ukraine_2022"]["kind"] == labels["kursk_2024"]["kind"] == "aggression"
+    titles = [one.title for one in answer_of(OUT, read_summary(OUT)).changes]
+    assert any("Kursk" in title for title in titles[:2]) and not any("Armenia freezes" in title for title in titles), titles

@@ -4,9 +4,9 @@ from statistics import mean
 
 from sim import lab
 from sim.engine.run import Run
+from sim.history.late_start import build_at_start
 from sim.report.positions.reasons import IMPERSONAL, stated_motive
 from sim.report.rulings import reasons
-from sim.scenario.build import build
 from sim.scenario.load import load
 
 CHANGE = ["start=2020-06-01"]
@@ -25,7 +25,7 @@ def expected_reason(vote, others):
 
 
 def test_every_stated_reason_follows_from_the_votes_of_its_run():
-    start = build(load("real-timeline", CHANGE))
+    start = build_at_start(load("real-timeline", CHANGE))
     decisions = lab.batch("real-timeline", runs=4, jobs=1, change=CHANGE).decisions.drop_nulls("stated_reasons")
     rulings = {
         (seed, int(one.ruling.serial), int(one.ruling.day)): one for seed in range(1, 5) for one in Run(start, seed).finish()[1]

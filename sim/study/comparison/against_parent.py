@@ -9,6 +9,7 @@ from sim.batch.compare import DerivedOutcomes, RunTable, compare_runs
 from sim.batch.parquet import scan_table
 from sim.batch.request import FORMAT
 from sim.scenario.build import Start
+from sim.scenario.models.series import number
 from sim.study.changes import changed_events, scenario_changes
 from sim.study.comparison.chain import Pair, consequences
 from sim.study.comparison.findings import labels_of
@@ -55,10 +56,18 @@ def compare_with_parent(parent: Start, variant: Start, folder: Path, summary: Da
     other = compare_runs(*tables, DerivedOutcomes((), {}))
     explained = {"summary": "", "is_complete": True, "changes": as_data(scenario_changes(parent.scenario, variant.scenario))}
     explained |= _chain(parent, variant, after["seed"].to_list())
+    labels = labels_of({PARENT: described, VARIANT: summary})
+    labels["crises"] = _written_crises(parent) | labels["crises"]
     return {
         "comparison": {"format": FORMAT, "first": PARENT, "others": [other]},
-        "explanation": {**labels_of({PARENT: described, VARIANT: summary}), "others": {VARIANT: explained}},
+        "explanation": {**labels, "others": {VARIANT: explained}},
     }
+
+
+def _written_crises(parent: Start) -> Data:
+    """Return the labels of the parent's crises as written. The batch's tables know nothing of one that the change prevents."""
+    crises = ((name, event.crisis) for name, event in parent.scenario.events.items() if event.crisis)
+    return {name: {"kind": one.kind, "target": one.target, "peak": number(one.intensity)} for name, one in crises}
 
 
 def _chain(parent: Start, variant: Start, seeds: list[int]) -> Data:

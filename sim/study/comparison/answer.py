@@ -148,7 +148,8 @@ class _Comparison:
         )
 
     def _title(self, outcome: Outcome) -> str:
-        title = outcome.title.replace(GENERATED_MARK, "")
+        is_new_war = outcome.name.startswith(f"{CRISIS}/aggression/")  # the same states may fight a recorded one too
+        title = "A new war: " * is_new_war + outcome.title.replace(GENERATED_MARK, "")
         return re.sub(r", (\d{4}) to (\d{4})$", r" between \1 and \2", title) if outcome.name.startswith(MEMBERSHIP) else title
 
     def _change(self, outcome: Outcome) -> Change:

@@ -1,6 +1,7 @@
 """The sentences and tables about one scenario against the baseline, shared by the terminal and the page."""
 
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any, NamedTuple
 
 from sim.batch.render import rules_warning
@@ -55,6 +56,7 @@ class Findings:
         self.warning = rules_warning(comparison, self.name)
         self.explained: Data = explanation["others"][self.name]
         self.crises: Data = explanation.get("crises", {})
+        self.focus: str = explanation.get("focus", "")
         self.outcomes = ranked_outcomes(other, explanation["titles"])
         self.title, self.baseline = (scenario_title(explanation, name) for name in (self.name, self.first))
         self.question = {name: outcome_named(other, explanation["titles"], name) for name in comparison.get("question", ())}
@@ -143,7 +145,8 @@ class Findings:
         chain = [(entry, one) for entry, one in without_repeats(self.chain()) if not entry["is_change"] and not is_routine(entry)]
         steps = {name: len(trace["steps"]) or UNTRACED for name, trace in self.explained.get("paths", {}).items()}
         notable = ((entry, one, steps.get(one.name, 0)) for entry, one in chain if one.size >= NOTABLE)
-        events = [(weight_of_milestone(entry, self.crises) * PER_STEP**length, one) for entry, one, length in notable]
+        weight = partial(weight_of_milestone, crises=self.crises, focus=self.focus)
+        events = [(weight(entry) * PER_STEP**length, one) for entry, one, length in notable]
         moves = ((entry, one) for entry, one in self.chain() if entry["category"] == MEMBERSHIP)
         seats = {f"member_{entry['key'][1]}" for entry, one in moves if one.size >= NOTABLE}
         clear = [one for one in self.outcomes if one.is_clear and one.name not in (*self.question, *seats)]
@@ -287,14 +290,15 @@ def all_findings(comparison: dict[str, Any], explanation: Data) -> list[Findings
 
 
 def labels_of(summaries: Mapping[str, Data]) -> dict[str, Any]:
-    """Return the `titles` and `crises` of `consequences.json`, given the summaries by scenario."""
+    """Return the `titles`, `crises` and `focus` of `consequences.json`, given the summaries by scenario."""
     titles: dict[str, Any] = {"scenarios": {name: summary["scenario"]["title"] for name, summary in summaries.items()}}
     in_reverse = [*summaries.values()][::-1]  # so that the baseline's words are kept
     for kind in ("statistics", "measures"):
         titles[kind] = {entry["name"]: entry["meaning"] for one in in_reverse for entry in one[kind]}
     titles["states"] = {state: title for one in summaries.values() for state, title in one["names"]["states"].items()}
     totals = (entry for one in in_reverse for entry in one.get("crisis_totals", ()) if entry["event"])
-    return {"titles": titles, "crises": {one["event"]: {key: one[key] for key in ("kind", "target", "peak")} for one in totals}}
+    crises = {one["event"]: {key: one[key] for key in ("kind", "target", "peak")} for one in totals}
+    return {"titles": titles, "crises": crises, "focus": next((one.get("focus", "") for one in summaries.values()), "")}
 
 
 def scenario_title(explanation: Data, name: str) -> str:

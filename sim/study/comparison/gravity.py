@@ -19,8 +19,11 @@ def crisis_key(key: Sequence[str]) -> tuple[str, ...]:
     return {HELP: tuple(key[3:]), DEFEAT: tuple(key[1:]), MOVED: (EVENT, key[1])}.get(key[0], tuple(key))
 
 
-def weight_of_milestone(entry: Data, crises: Data) -> float:
-    """Return the gravity of an item of a chain. `crises` has the `kind` and `peak` of scripted crises by event."""
+def weight_of_milestone(entry: Data, crises: Data, focus: str = "") -> float:
+    """Return the gravity of an item of a chain.
+
+    `crises` has the `kind` and `peak` of scripted crises by event. Seats outside the organisation in `focus` count for little.
+    """
     key, category = entry["key"], entry["category"]
     if category == CRISIS:
         crisis = crises.get(entry["event"], {"kind": key[1], "peak": 0.5})
@@ -29,6 +32,8 @@ def weight_of_milestone(entry: Data, crises: Data) -> float:
         return TROOPS if key[2] == "troops" else LESSER_HELP
     if category == GOVERNMENT:
         return LEADER if key[0] == EVENT else SEAT if key[-1] == "fall" else ROUTINE
+    if category == MEMBERSHIP and focus and key[2] != focus:
+        return MEASURE
     return {DEFEAT: LAND, MEMBERSHIP: SEAT}.get(category, MEASURE)
 
 
@@ -42,7 +47,11 @@ def weight_of_outcome(outcome: Outcome) -> float:
 
 
 def without_repeats(chain: Sequence[tuple[Data, Outcome]]) -> list[tuple[Data, Outcome]]:
-    """Leave out the help and the defeats that change only as their crisis does, and lesser help that gives way to other help."""
+    """Leave out the help and the defeats that change only as their crisis does, and lesser help that gives way to other help.
+
+    Where the change itself moves a state's seat, the moves that this forestalls are left out too.
+    """
+    seats = {tuple(entry["key"][1:3]) for entry, _ in chain if entry["category"] == MEMBERSHIP and entry["is_change"]}
     crises = {tuple(entry["key"]): one.value for entry, one in chain if entry["category"] == CRISIS}
     help: dict[tuple[str, ...], str] = {}
     for entry, one in sorted(chain, key=lambda item: -weight_of_milestone(item[0], {}) * item[1].size):
@@ -52,6 +61,7 @@ def without_repeats(chain: Sequence[tuple[Data, Outcome]]) -> list[tuple[Data, O
     def is_repeat(entry: Data, outcome: Outcome) -> bool:
         key = crisis_key(entry["key"])
         follows_crisis = entry["category"] in (HELP, DEFEAT) and crises.get(key, 0.0) / outcome.value > 0.5
-        return follows_crisis or (entry["category"] == HELP and help[key] != outcome.name)
+        is_forestalled = key[0] == MEMBERSHIP and key[1:3] in seats and outcome.value < 0 and not entry["is_change"]
+        return follows_crisis or is_forestalled or (entry["category"] == HELP and help[key] != outcome.name)
 
     return [item for item in chain if not is_repeat(*item)]
