@@ -13,6 +13,8 @@ from sim.batch.layout import AGAINST_PARENT, CARD
 from sim.batch.metadata_reader import read_json
 
 Data = dict[str, Any]
+PARENT_TITLE = 45
+"""The columns of the parent's title, so that the question keeps to two lines."""
 
 
 def stored_comparison(folder: Path) -> Data | None:
@@ -33,7 +35,7 @@ def answer_of(folder: Path, summary: Data) -> Answer:
 
     (other,) = stored["comparison"]["others"]
     (answer,) = comparison_answers(stored["comparison"], stored["explanation"], {other["scenario"]: summary})
-    parent = short_title(stored["explanation"]["titles"]["scenarios"][stored["comparison"]["first"]])
+    parent = short_title(stored["explanation"]["titles"]["scenarios"][stored["comparison"]["first"]], PARENT_TITLE)
     part = f"; the first {other['runs']:,}" if other["runs"] < completed_runs(summary) else ","
     question = f"{own.question}{part} against “{parent}”"
     return answer._replace(question=question, measures=own.measures, examples=own.examples, parent=own.parent)

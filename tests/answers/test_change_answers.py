@@ -44,6 +44,7 @@ def test_the_figures_are_those_of_both_batches_and_the_change_itself_is_no_headl
     before, after = (runs["members_end"].mean() for runs in (parent, pl.read_parquet(OUT / "runs.parquet")))
     shown = re.search(r"ends with ([\d.]+) members on average, instead of (\d(?:\.\d)?)", printed).groups()
     assert [*map(float, shown)] == pytest.approx([after, before], abs=0.051)
+    assert "“Russia invades Ukraine” still happens in every run" in printed and "The CSTO ends with" in printed
     assert answer.changes and not any("Russia is a member" in one.title for one in answer.changes)
     assert answer.sentence in printed and answer.sentence in page_text(OUT)
     assert main(["report", "out"]) == 0 and answer.sentence in page_text(OUT)

@@ -125,7 +125,7 @@ class CrisisWords:
             return self._objection(noes, course["answers"][answer], share, verb)
         if answer == "withdrawn" and course["opponents"]:
             objection = self._objection(course["opponents"], course["answers"][answer], 1.0, "objects")
-            return f"it is {words.how_often(share)}dropped before a vote, as {objection}"
+            return f"the request is {words.how_often(share)}dropped before a vote, as {objection}"
         return words.OBSTACLES[answer].format(often=words.how_often(share))
 
     def _objection(self, noes: Data, refusals: int, share: float, verb: str) -> str:
@@ -137,7 +137,7 @@ class CrisisWords:
         others = [self.name(state) for state, one in noes.items() if state != first and 2 * one["count"] > refusals]
         company = f", with {others[0] if len(others) == 1 else f'{len(others)} others'}" if others else ""
         reason, adverb = (
-            self._words_for(first, noes[first]["motive"], False),
+            self._words_for(first, noes[first].get("reason", noes[first]["motive"]), False),
             words.how_often(share * noes[first]["count"] / refusals),
         )
         return f"{self.name(first)} {adverb}{verb}{company}" + (f": {reason}" if reason else "")

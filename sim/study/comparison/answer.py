@@ -12,6 +12,7 @@ from sim.batch.answers.parts import Answer, Change, Share, Side
 from sim.batch.council.findings import completed_runs
 from sim.batch.metadata_reader import read_summary
 from sim.presentation.numbers import humanise
+from sim.report.names import sentence_case
 from sim.study.comparison.findings import Findings, all_findings
 from sim.study.comparison.gravity import crisis_key
 from sim.study.comparison.milestones import CRISIS, DEFEAT, EVENT, GENERATED_MARK, GOVERNMENT, HELP, MEMBERSHIP
@@ -74,7 +75,7 @@ class _Comparison:
 
     def _changed(self) -> str:
         changes = [re.sub(r"^Added \((\d{4})[-\d]*\): (.*)", r"\2 (\1)", one["text"]) for one in self.explained["changes"]]
-        changes = [text.removeprefix("Changed: ") for text in changes]
+        changes = [re.sub(r"^Cancelled: (.*)", r"“\1” is cancelled", text.removeprefix("Changed: ")) for text in changes]
         is_parent = self.after.get("variant", {}).get("parent") == self.before.get("scenario", {}).get("id", "")
         if self.explained["summary"] and is_parent and self.after["overrides"] == self.before["overrides"]:
             return f"Changed: {self.explained['summary']}"
@@ -91,7 +92,18 @@ class _Comparison:
             for total in (one for one in self.after.get("crisis_totals", ()) if one["event"] == event):
                 shares = {one.tone: one.value for one in help_shares(total, completed_runs(self.after))}
                 if shares.get("troops_promised", 0.0) >= NOTABLE:
-                    yield f"After the change, the council's troops arrive {words.in_runs(shares.get('troops', 0.0))}."
+                    yield f"After the change, an alliance's troops arrive {words.in_runs(shares.get('troops', 0.0))}."
+
+    def _lasting_war(self) -> Iterator[str]:
+        """Yield that the gravest recorded war comes all the same, if the change is about a state whose wars it could alter."""
+        variant = self.after.get("variant", {})
+        wars = [one for one in self.after.get("crisis_totals", ()) if one["event"] in variant.get("wars", ())]
+        war = max(wars, key=lambda one: one["peak"], default=None)
+        if war is None or self.findings.asked or not self.entries or f"{EVENT}/{war['event']}" in self.entries:
+            return
+        share, leader = war["runs"] / completed_runs(self.after), self.after["councils"][self.after["focus"]]["leader"]
+        if share > 0.5 and {war["target"], leader} & {*variant["states"]}:
+            yield f"“{self.after['names']['events'][war['event']]}” still happens {words.in_runs(share)}."
 
     def _last_day(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         """Yield the number of members and the likeliest ending before and after, unless the user has asked something else."""
@@ -99,7 +111,9 @@ class _Comparison:
         if (members := known.get("members_end")) is not None:
             before, after = (f"{value:.1f}".removesuffix(".0") for value in (members.first, members.second))
             instead = f", instead of {before}" if members.is_clear and before != after else ", about as before"
-            yield f"The alliance ends with {after} {'member' if after == '1' else 'members'} on average{instead}."
+            called = self.after.get("councils", {}).get(self.after.get("focus"), {}).get("names", {"": "the alliance"})
+            alliance = sentence_case([*called.values()][-1])  # the rows above may be about another organisation
+            yield f"{alliance} ends with {after} {'member' if after == '1' else 'members'} on average{instead}."
         endings = [one for name, one in known.items() if name.startswith("ending_")]
         if (ending := max(endings, key=lambda one: one.second, default=None)) and ending.second and ending not in outcomes[:1]:
             shares = f"{ending.level(ending.second)}, from {ending.level(ending.first)}"
@@ -130,7 +144,8 @@ class _Comparison:
         title, entry = self._title(outcome), self.entries.get(outcome.name)
         before, after = outcome.level(outcome.first), outcome.level(outcome.second)
         if outcome.unit != SHARE:
-            return f"{title}: {after} instead of {before}{' in an average run' * (outcome.unit == COUNT)}."
+            mean = (" times" if entry else "") + " in an average run" if outcome.unit == COUNT else ""
+            return f"{title}: {after} instead of {before}{mean}."
         noun, before = "run" if outcome.given is None else "case", {0.0: "none", 1.0: "all"}.get(outcome.first, before)
         how = f"{words.in_runs(outcome.second, noun)} instead of {before}"
         if entry is not None and entry["category"] in (HELP, DEFEAT):
@@ -163,7 +178,7 @@ class _Comparison:
             Side(outcome.level(value), value if outcome.unit == SHARE else None, context if all(contexts) else ())
             for value, context in zip((outcome.first, outcome.second), contexts, strict=True)
         )
-        title = self._title(outcome) + ", in an average run" * (outcome.unit == COUNT)
+        title = self._title(outcome) + f", {'times ' * bool(entry)}in an average run" * (outcome.unit == COUNT)
         title += f", in the {words.counted(outcome.pairs, 'pair')} where both runs have it" if outcome.given else ""
         year = entry["date"][:4] if entry is not None and key[0] == EVENT else ""
         difference = re.sub(r"\[(\S+), (\S+)\]", r"(\1 to \2)", outcome.difference())
@@ -179,6 +194,7 @@ class _Comparison:
 
     def _closing(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         findings, names = self.findings, {one.name for one in outcomes}
+        yield from self._lasting_war()
         yield from self._last_day(outcomes)
         if any(one.get("runs_with", {}).get("nuclear_powers_fight") for one in (self.before, self.after)):
             yield "Two nuclear powers fight in some of these runs, but nuclear war is not modelled."
