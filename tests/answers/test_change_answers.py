@@ -44,6 +44,7 @@ def test_the_figures_are_those_of_both_batches_and_the_change_itself_is_no_headl
     before, after = (runs["members_end"].mean() for runs in (parent, pl.read_parquet(OUT / "runs.parquet")))
     shown = re.search(r"ends with ([\d.]+) members on average, instead of (\d(?:\.\d)?)", printed).groups()
     assert [*map(float, shown)] == pytest.approx([after, before], abs=0.051)
+    assert "“Russia invades Ukraine” still happens in every run" in printed and "The CSTO ends with" in printed
     assert answer.changes and not any("Russia is a member" in one.title for one in answer.changes)
     assert answer.sentence in printed and answer.sentence in page_text(OUT)
     assert main(["report", "out"]) == 0 and answer.sentence in page_text(OUT)
@@ -99,3 +100,13 @@ def test_a_neighbour_that_one_side_names_enters_both():
     more, own = aligning_overrides([("real-timeline", ()), (file, ())])
     changes = scenario_changes(load("real-timeline", more).scenario, load(file, own).scenario)
     assert [one.path for one in changes] == ["states.POL.active_military"]
+
+
+def test_a_war_that_never_comes_leads_and_a_forestalled_move_is_no_news(capsys):
+    leaves = {"at": "2021-11-01", "do": [{"leave": {"organisation": "CSTO", "state": "ARM"}}]}
+    file = write(extends="real-timeline", start="2021-10-01", events={"leaves": leaves, "ukraine_2022": {"if": "false"}})
+    screen(capsys, "batch", file, "--runs", 24)
+    labels = json.loads((OUT / "against-parent.json").read_text("utf-8"))["explanation"]["crises"]
+    assert labels["ukraine_2022"]["kind"] == labels["kursk_2024"]["kind"] == "aggression"
+    titles = [one.title for one in answer_of(OUT, read_summary(OUT)).changes]
+    assert any("Kursk" in title for title in titles[:2]) and not any("Armenia freezes" in title for title in titles), titles
