@@ -6,6 +6,9 @@ from sim.vocab import kinds
 from sim.world.row_types import WorldRows
 from sim.world.tables.vote_terms import FIRST_TERM, LEAST_MOTIVE, TERMS, deciding_term
 
+TELLING = 0.33
+"""The share of the deciding motive from which a smaller one may be given as the reason. It affects no decision."""
+
 
 @rule
 def is_on_other_side(world: WorldRows, ruling: int, voter: int, other: int) -> bool:
@@ -36,6 +39,7 @@ def stated_term(world: WorldRows, ruling: int, voter: int) -> int:
     for other in range(world.states.shape[0]):
         others += 1 if is_on_other_side(world, ruling, voter, other) else 0
     values, side = reals_at(vote, FIRST_TERM, TERMS), 1.0 if is_for else -1.0
+    least = 0.0 if deciding < 0 or is_impersonal(deciding, is_for, is_claim) else TELLING * side * values[deciding]
     apart, widest, largest, most = -1, 0.0, -1, 0.0
     for term in range(TERMS):
         value = side * values[term]
@@ -47,7 +51,7 @@ def stated_term(world: WorldRows, ruling: int, voter: int) -> int:
         for other in range(world.states.shape[0]):
             if is_on_other_side(world, ruling, voter, other):
                 gap -= side * reals_at(world.ruling_votes[ruling, other], FIRST_TERM, TERMS)[term]
-        if gap > others * LEAST_MOTIVE and gap > widest:
+        if gap > others * LEAST_MOTIVE and gap > widest and value >= least:
             apart, widest = term, gap
     if apart >= 0 or not is_impersonal(deciding, is_for, is_claim):
         return apart if apart >= 0 else deciding

@@ -4,7 +4,8 @@ import re
 
 from sim.utils.asset_paths import MissingAssetsError, asset_folder
 
-TEST_MARK = re.compile(r"<!-- equations: \w+ -->\n\n")
+LEFT_OUT = re.compile(r"<!-- equations: \w+ -->\n\n|<!-- manual only -->\n\n.*?\n\n", re.DOTALL)
+"""The marks by which tests find equations, and the marked paragraphs, which are about the program and not the model."""
 LINK_TO_PAGE = re.compile(r"\[([^\]]+)\]\((\w[\w/-]*\.md(?:#[\w-]+)?)\)")
 
 
@@ -27,5 +28,5 @@ def sections_between(first: str, following: str) -> str:
     except OSError as error:
         raise MissingAssetsError(f"{page} cannot be read ({error.strerror}): install article4 again") from None
     text = text[text.index(f"\n## {first}\n") : text.index(f"\n## {following}\n") if following else None]
-    text = LINK_TO_PAGE.sub(r"\1 (`docs/\2`)", TEST_MARK.sub("", text))
+    text = LINK_TO_PAGE.sub(r"\1 (`docs/\2`)", LEFT_OUT.sub("", text))
     return re.sub(r"(?m)^##", "###", text).strip()

@@ -6,6 +6,7 @@ The schedule and the submodels are sections of `docs/model.md`, whose equations 
 from collections import Counter
 
 from sim import __version__
+from sim.history.late_start import at_start
 from sim.report.law import describe_charter_on
 from sim.scenario.build import Start
 from sim.scenario.models.objectives import ExpectEntry
@@ -55,7 +56,7 @@ CONCEPTS = {
     ),
     "Sensing": (
         "Governments know the variables and motives of all states without error, but not each other's reluctance. What they "
-        "know of a foreign hand in a crisis is limited by the evidence."
+        "know of a foreign hand in a crisis is limited by the evidence, and a staff may misjudge where an assault will come."
     ),
     "Interaction": "Through councils, deals, pressure and reward, dependence, and troops.",
     "Stochasticity": (
@@ -72,6 +73,7 @@ def description(start: Start) -> str:
 
     Raises:
         MissingAssetsError: The installation lacks `docs/model.md`.
+        RecordError: The scenario cannot be simulated up to its `start`.
     """
     scenario = start.scenario
     title = scenario.title.get("en") or next(iter(scenario.title.values()))
@@ -102,6 +104,11 @@ def _purpose(start: Start) -> list[str]:
     ]
     if summary := (scenario.summary or {}).get("en", ""):
         found += [f"This scenario: {for_markdown(summary)}", ""]
+    found += [
+        "Some weights of its decisions are fitted to the CSTO's recorded answers to crises, and its risks of war and upheaval to "
+        "[public datasets](#sources-and-limits).",
+        "",
+    ]
     if scenario.expect:
         found += ["`article4 check --expect` tests these patterns, which the scenario's author chose. They are in sample:", ""]
         found += markdown_table(("pattern", "measured as", "bounds"), (_pattern(*item) for item in scenario.expect.items()))
@@ -136,20 +143,20 @@ def _schedule() -> list[str]:
 
 def _initialisation(start: Start) -> list[str]:
     """Describe the initial state, with the charter of the organisation in focus."""
-    scenario, world = start.scenario, start.space.world
+    scenario, world = start.scenario, at_start(start).space.world
     statuses = world.seats["status"][int(world.now["focus"][0])]
     members = [state for state, status in zip(start.names.states, statuses, strict=False) if kinds.IS_IN[int(status)]]
-    focus, first = scenario.focus, scenario.span.first
+    focus, first = scenario.focus, scenario.first_day
     late = f" Until {scenario.start}, every run follows the historical record." if scenario.start else ""
     found = [
         f"There are {len(scenario.states)} states. Members of {focus} on {first}: {', '.join(members) or 'none yet'}. Every "
         f"value is in the scenario's files, and `article4 show scenario {scenario.id}` prints them merged. Runs differ only in "
         f"their seed.{late}",
         "",
-        f"The law of {focus} on {scenario.first_day}, which later events may amend (`article4 show rules --on DATE`):",
+        f"The law of {focus} on {first}, which later events may amend (`article4 show rules --on DATE`):",
         "",
     ]
-    return found + [f"- {for_markdown(text)}" for part in describe_charter_on(start, focus, scenario.first_day) for text in part]
+    return found + [f"- {for_markdown(text)}" for part in describe_charter_on(start, focus, first) for text in part]
 
 
 def _input(start: Start) -> list[str]:

@@ -5,7 +5,7 @@ from statistics import mean
 from sim import lab
 from sim.engine.run import Run
 from sim.history.late_start import build_at_start
-from sim.report.positions.reasons import IMPERSONAL, stated_motive
+from sim.report.positions.reasons import IMPERSONAL, deciding_motive, stated_motive
 from sim.report.rulings import reasons
 from sim.scenario.load import load
 
@@ -16,10 +16,12 @@ def expected_reason(vote, others):
     is_for = vote.choice == "yes"
     side = 1 if is_for else -1
     own = [(name, value) for name, value in vote.terms if (name, is_for) not in IMPERSONAL and name != "anticipation"]
+    deciding = deciding_motive(vote.terms, is_for)
+    least = 0.1 if not deciding or (deciding, is_for) in IMPERSONAL else max(0.1, 0.33 * side * dict(vote.terms)[deciding])
     gaps = {
         name: side * mean(value - dict(other.terms).get(name, 0.0) for other in others)
         for name, value in own
-        if others and side * value >= 0.1
+        if others and side * value >= least
     }
     return max(gaps, key=gaps.get) if gaps and max(gaps.values()) > 0.1 else stated_motive(vote.terms, is_for)
 

@@ -101,14 +101,14 @@ def test_the_equations_of_the_manual_give_the_days_of_a_front(start):
                 rearguard = sum(one[1] for one in enemy if one[2] == words.PATROL) / sum(one[1] for one in enemy)
                 attack = computed(
                     "attack", run.setting, cover=place["cover"], dug=place["dug"], in_town=depth <= 11, ordered=ordered,
-                    is_defenders_town=place["has_fallen"] != side, attacking=sum(one[3] for one in attackers),
+                    is_enemys_town=place["has_fallen"] != side, attacking=sum(one[3] for one in attackers),
                     guarding=sum(one[3] for one in own if one not in attackers), defence=sum(one[3] for one in enemy),
                     is_first_onslaught=side == words.CHALLENGER and run.day - contest["opened"] < 7, rearguard=rearguard * side,
                     fortune=0.75 + call(uniform_for_key, KEY, index, side) / 2,
                 )  # fmt: skip
                 assert attack["staff_attacks"] or ordered
                 km += attack["km"] if side == words.CHALLENGER else -attack["km"]
-                tolls[side], tolls[1 - side] = tolls[side] + attack["attackers_toll"], tolls[1 - side] + attack["defenders_toll"]
+                tolls[side], tolls[1 - side] = tolls[side] + attack["own_toll"], tolls[1 - side] + attack["enemy_toll"]
                 seen.update({("side", side), ("town", depth <= 11), ("ordered", ordered > 0), ("rearguard", rearguard > 0)})
             if all(sides):
                 assert (km if depth <= 11 else min(km, depth - 10)) == pytest.approx(after[1]["advance"][index])
