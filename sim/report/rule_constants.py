@@ -23,12 +23,12 @@ TECHNICAL = frozenset(
     NEEDS_MANDATE NEEDS_AS_USUAL ELSEWHERE RULINGS CRISES DEALS NOT_YET BY_KIND BOTH_OFFER FIRST_TASK LAST_TASK RISING_LAYOUT
     LAYOUT_OF NO_OR_YES AFFINITY DEPENDENCE FIRST_DECLARED NO_LINK ALL_CLOSED ALL_MEMBERS CODING PARAMETERS ANSWER_YES ANSWER_NO
     NOTHING_MORE THE_CHAIR GREAT_POWERS REFUSED SURELY SECRETARY TO_BE_DRAWN OF_SEVERAL PLACE KEPT LEFT TURNS SECURITY OUSTED
-    RELIEVED REACHED FELL order_preview.DEEPEST GUESTS_LOST SAVED BLANK CONSTANT HALF_DEMOCRACY INCOME GROWTH CONFLICT HEAT POPULATION
-    SENDS REFUSES REARGUARD
+    RELIEVED REACHED FELL order_preview.DEEPEST GUESTS_LOST SAVED BLANK CONSTANT HALF_DEMOCRACY INCOME GROWTH CONFLICT HEAT
+    POPULATION SENDS REFUSES REARGUARD
 
     WHO_BEGINS HOW_HARD REACTION RELUCTANCE VOICE HAND PURSE GUESSED SIZE RIVALRY CONTAGION REGIME ORIENTATION SANCTION INTENSITY
     SUCCESS ELECTION
-    """.split()
+    """.split()  # noqa: SIM905  # a list would need quotes on over a hundred names
 )
 """Units, tolerances, sizes of tables, codes and steps of the random numbers, which assume nothing. So do the `DRAW_` names."""
 
@@ -85,8 +85,9 @@ def _numbers_defined(statement: ast.stmt | None) -> Iterator[str]:
 
 
 def _docstring(statement: ast.stmt | None) -> str:
-    is_text = isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)
-    return " ".join(str(ast.literal_eval(statement.value)).split()) if is_text else ""
+    if isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant):
+        return " ".join(str(statement.value.value).split())
+    return ""
 
 
 def _number_text(value: float | tuple[float, ...]) -> str:

@@ -13,8 +13,6 @@ from sim.world.row_types import FormationRow, SettingRows, TheatreSideRow, World
 
 DRAW_ASSAULT = 0
 """First RNG index, within a turn, for assaults. The indices used by `plans` follow."""
-DEEPEST = 1.0
-"""Relative increase in cover at full entrenchment."""
 DIGGING = 0.1
 """Entrenchment added by each turn in which a location does not change hands."""
 UNSUPPORTED = 0.7
@@ -155,9 +153,9 @@ def chance(setting, cover, attack, defence):
 
 
 @rule
-def cover_of(place):
+def cover_of(setting, place):
     """Return a location's defensive multiplier, including entrenchment."""
-    return place.cover * (1.0 + DEEPEST * place.dug)
+    return place.cover * (1.0 + setting.parameters[0].fortification * place.dug)
 
 
 @rule
@@ -186,7 +184,7 @@ def assault(world, setting, theatre, key, index, attacker, attack, defence):
     """
     p = setting.parameters[0]
     place = world.theatre_places[theatre, index]
-    both, cover = attack + defence, cover_of(place)
+    both, cover = attack + defence, cover_of(setting, place)
     fought = EVEN * p.fight_losses * ratio(attack * defence, both * both)
     if attacker == words.HOLDER:
         place.toll0 += fought * defence * cover

@@ -75,7 +75,7 @@ def odds_of(world, setting, theatre, side, index):
     """Return the probability that a side's full assault on a location succeeds."""
     place = world.theatre_places[theatre, index]
     against = place.guard0 + place.strike0 if side == words.CHALLENGER else place.guard1 + place.strike1
-    return chance(setting, cover_of(place), strike_at(world, setting, theatre, side, index), against + place.between)
+    return chance(setting, cover_of(setting, place), strike_at(world, setting, theatre, side, index), against + place.between)
 
 
 @rule

@@ -63,4 +63,4 @@ def test_every_constant_has_a_reason_and_every_exception_exists():
     statements = [(path.stem, one) for path in rule_sources() for one in ast.parse(path.read_bytes()).body]
     targets = [(stem, one.targets[0]) for stem, one in statements if isinstance(one, ast.Assign)]
     names = [(stem, part.id) for stem, target in targets for part in ast.walk(target) if isinstance(part, ast.Name)]
-    assert TECHNICAL <= {word for stem, name in names for word in (name, f"{stem}.{name}")}
+    assert {word for stem, name in names for word in (name, f"{stem}.{name}")} >= TECHNICAL

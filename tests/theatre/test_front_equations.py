@@ -127,4 +127,6 @@ def test_the_equation_of_the_manual_gives_the_chance_of_an_assault(start):
     place = start.space.fork().world.theatre_places[0, 0]
     place["cover"], place["dug"] = 1.5, 0.4
     chance = computed("assault", start.setting, attack=3000, defence=2000, cover=1.5, dug=0.4)["chance"]
-    assert chance == pytest.approx(call(battle.chance, start.setting, call(battle.cover_of, place), 3000.0, 2000.0))
+    assert chance == pytest.approx(
+        call(battle.chance, start.setting, call(battle.cover_of, start.setting, place), 3000.0, 2000.0)
+    )

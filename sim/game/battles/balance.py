@@ -61,7 +61,7 @@ def read_balance(space: StateBuffer, setting: Setting, slot: int) -> Balance | N
     attacker = words.HOLDER if line["strike0"] > line["strike1"] or before["gained"] >= 1.0 else words.CHALLENGER
     strike, reach = float(line[f"strike{attacker}"]), float(call(share_at_front, world, slot, index))
     attacking = float(call(with_support, strike, float(line[f"guard{attacker}"]))) / power[attacker] if strike else 1.0
-    terrain, cover = float(call(terrain_of, before)), float(call(cover_against, before, attacker))
+    terrain, cover = float(call(terrain_of, before)), float(call(cover_against, setting, before, attacker))
     factors = {
         "skill": (willing[0] / men[0], willing[1] / men[1] / reach),
         "will": (power[0] / willing[0], power[1] / willing[1]),

@@ -11,12 +11,13 @@ from sim.game.battles.balance import Balance
 from sim.theatre.axes import CONTACT_KM, TOWN_KM, entry_of, is_engaged, km_between
 from sim.theatre.battle import troops_by
 from sim.theatre.consequences import final_status
+from sim.theatre.front.combat import spirit_of
 from sim.theatre.losses import KILLED
 from sim.vocab import contingents, kinds
 from sim.vocab import theatre as words
 from sim.vocab.calendar import NEVER
 from sim.world.crises.appeals import is_before_council
-from sim.world.layout import World
+from sim.world.layout import Setting, World
 from sim.world.military.arrivals import troops_there
 from sim.world.troops import side_helped
 
@@ -80,6 +81,8 @@ class FightDay(NamedTuple):
     """The day of the council's answer, or 0."""
     killed: tuple[float, float] = (0.0, 0.0)
     """The dead soldiers of the holder and of the challenger, with their allies'."""
+    spirit: tuple[float, float] = (1.0, 1.0)
+    """The share of its power that its will leaves to each side's own army. Will weakens an army only on a front."""
     balance: Balance | None = None
     """That of the main battle, if a screen has added it."""
 
@@ -150,7 +153,7 @@ class FightDay(NamedTuple):
         return words.HELD if self.is_front and status == words.CONTESTED and self.km_to_town(index) > 0.0 else status
 
 
-def read_fight(world: World, slot: int, serial: int) -> FightDay:
+def read_fight(world: World, setting: Setting, slot: int, serial: int) -> FightDay:
     """Return the fight of a crisis from its row of the theatres. On the morning after its end, the places are as it left them."""
     theatre, sides, places = (table[slot].copy() for table in (world.theatres, world.theatre_sides, world.theatre_places))
     theatre["until"], theatre["ends"], sides["target"] = NEVER, words.RUNNING, sides["shown"]
@@ -167,7 +170,8 @@ def read_fight(world: World, slot: int, serial: int) -> FightDay:
     units, answered = world.formations[slot], _answered(world, slot, serial, answer)
     attackers = KILLED * float(units["lost"][units["side"] == words.CHALLENGER].sum())
     killed = max(0.0, float(theatre["dead"]) - attackers), attackers
-    return FightDay(today, theatre, sides, places, forces, help, answer, landing, answered, killed)
+    holder, challenger = (float(call(spirit_of, setting, side)) if theatre["is_front"] else 1.0 for side in sides)
+    return FightDay(today, theatre, sides, places, forces, help, answer, landing, answered, killed, (holder, challenger))
 
 
 def _forces(world: World, slot: int) -> Iterator[Force]:

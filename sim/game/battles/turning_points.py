@@ -50,7 +50,7 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
         decided: The decisions that the seat has made in this fight.
     """
     slot, state = theatre_of(game.space, serial), game.names.state(seat)
-    fight, side = read_fight(game.space.world, slot, serial), side_of(game.space, slot, state)
+    fight, side = read_fight(game.space.world, game.setting, slot, serial), side_of(game.space, slot, state)
     own = [one.row for one in fight.forces if one.row in commands_of(game.space, slot, state) and one.owner == state]
     if side >= 0 and is_offered_terms(game, serial, side) and _is_offer_new(game, seat, serial, since):
         return TurningPoint("terms")

@@ -59,7 +59,7 @@ class WarPlans:
         """Read the fight of a crisis. Raises ValueError if the seat has no part in it."""
         self.game, self.point, self.battle = game, point, battle_of(game, serial, seat)
         battle = self.battle
-        self.fight = read_fight(game.space.world, battle.slot, serial)
+        self.fight = read_fight(game.space.world, game.setting, battle.slot, serial)
         own = (one for one in self.fight.forces if one.row in battle.units and one.owner == battle.place)
         self.own = sorted(own, key=lambda one: -one.men)
         self.line = int(call(main_line, battle.space.world, battle.slot)) if battle.is_front else self._contested_place()

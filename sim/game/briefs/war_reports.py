@@ -9,7 +9,6 @@ from sim.game.battles.balance import Balance
 from sim.game.battles.fight_day import FightDay
 from sim.game.battles.turning_points import TurningPoint
 from sim.theatre.axes import TOWN_KM
-from sim.theatre.front.combat import BROKEN
 from sim.theatre.prospects import SPENT
 from sim.utils.messages import translatable
 from sim.utils.translation import ENGLISH, translate
@@ -87,8 +86,7 @@ def cause_words(day: FightDay, index: int, winner: int, language: str) -> str:
         return translate("hardly anybody stood in their way", language)
     if winner == words.CHALLENGER and day.is_front and place["watch"] >= 0.5 * men[loser]:
         return translate("only a rearguard stood in their way", language)
-    spirit = np.minimum(1.0, BROKEN + day.sides["will"]) if day.is_front else np.ones(2)
-    numbers, will = men[winner] / men[loser], spirit[winner] / spirit[loser]
+    numbers, will = men[winner] / men[loser], day.spirit[winner] / day.spirit[loser]
     skill = power[winner] / max(1.0, power[loser]) / numbers / will
     if max(numbers, will, skill) < CLEAR:
         return translate("they pressed on without better odds", language)

@@ -58,7 +58,7 @@ class WarDecisions:
         if is_off_map(game.scenario, game.names, game.space.world, serial):
             return False
         slot = theatre_of(game.space, serial)
-        present = {one.row for one in read_fight(game.space.world, slot, serial).forces if one.owner == state}
+        present = {one.row for one in read_fight(game.space.world, game.setting, slot, serial).forces if one.owner == state}
         return side_of(game.space, slot, state) >= 0 or not present.isdisjoint(commands_of(game.space, slot, state))
 
     def next_day(self, turn: Turn) -> int:
@@ -92,7 +92,9 @@ class WarDecisions:
         return [day for branch, day, one in keys if (branch, one) == (self.game.branch.number, turn) and day <= self.game.day]
 
     def _lost(self, turn: Turn) -> frozenset[int]:
-        return read_fight(self.game.space.world, theatre_of(self.game.space, int(turn.subject)), int(turn.subject)).lost
+        return read_fight(
+            self.game.space.world, self.game.setting, theatre_of(self.game.space, int(turn.subject)), int(turn.subject)
+        ).lost
 
     def _point(self, turn: Turn) -> TurningPoint | None:
         game, serial = self.game, int(turn.subject)
@@ -110,7 +112,7 @@ class WarDecisions:
             return self._lost(turn)
         (earlier := copy_of(self.game)).rewind(day)
         slot = theatre_of(earlier.space, int(turn.subject))
-        return read_fight(earlier.space.world, slot, int(turn.subject)).lost if slot >= 0 else self._lost(turn)
+        return read_fight(earlier.space.world, self.game.setting, slot, int(turn.subject)).lost if slot >= 0 else self._lost(turn)
 
 
 def is_worth_asking(war: WarPlans) -> bool:

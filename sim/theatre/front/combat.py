@@ -6,7 +6,6 @@ All constants are assumptions. `docs/validation.md` compares the resulting pace 
 from sim.compiler import rarely_called, rule
 from sim.theatre.axes import TOWN_KM, depth_held, is_besieged, is_engaged, km_from_border, length_of, next_inland, worth_occupied
 from sim.theatre.battle import (
-    DEEPEST,
     DIGGING,
     DRAW_ASSAULT,
     EVEN,
@@ -24,8 +23,6 @@ from sim.vocab.calendar import WEEK
 from sim.world.rng import uniform_for_key
 from sim.world.row_types import FormationRow, SettingRows, TheatrePlaceRow, TheatreSideRow, WorldRows
 
-BROKEN = 0.4
-"""The share of its power that an army keeps without any will. Each point of will adds one, up to the full power."""
 OVERSTRETCH_KM = 600.0
 """The advance after which half of an invader's troops guard the land behind them."""
 SLIPS_AWAY = 0.75
@@ -45,9 +42,9 @@ FORTUNE = 0.5
 
 
 @rule
-def spirit_of(side: TheatreSideRow) -> float:
+def spirit_of(setting: SettingRows, side: TheatreSideRow) -> float:
     """Return the share of its power that its will leaves to an army."""
-    return share(BROKEN + share(side.will))
+    return share(setting.parameters[0].broken_power + share(side.will))
 
 
 @rule
@@ -57,16 +54,16 @@ def share_at_front(world: WorldRows, theatre: int, index: int) -> float:
 
 
 @rule
-def fitness_of(world: WorldRows, theatre: int, formation: FormationRow) -> float:
+def fitness_of(world: WorldRows, setting: SettingRows, theatre: int, formation: FormationRow) -> float:
     """Return the factor that will and distance put on a formation's power. Allies do not share their host's despair."""
-    fitness = 1.0 if formation.guest == 1 else spirit_of(world.theatre_sides[theatre, formation.side])
+    fitness = 1.0 if formation.guest == 1 else spirit_of(setting, world.theatre_sides[theatre, formation.side])
     return fitness * share_at_front(world, theatre, formation.stood) if formation.side == words.CHALLENGER else fitness
 
 
 @rule
 def fighting_power(world: WorldRows, setting: SettingRows, theatre: int, formation: FormationRow) -> float:
     """Return a formation's power where it stands."""
-    return power_of(setting, formation) * fitness_of(world, theatre, formation)
+    return power_of(setting, formation) * fitness_of(world, setting, theatre, formation)
 
 
 @rule
@@ -81,7 +78,7 @@ def form_line(world: WorldRows, setting: SettingRows, theatre: int) -> None:
         place = world.theatre_places[theatre, formation.stood]
         is_fighting = is_engaged(formation, place)
         if is_fighting or place.status == words.HELD:
-            take_position(setting, formation, place, fitness_of(world, theatre, formation))
+            take_position(setting, formation, place, fitness_of(world, setting, theatre, formation))
         if not is_fighting and formation.side == words.HOLDER and formation.stood == formation.place and place.has_fallen == 0:
             if formation.task <= words.GUARD and formation.depth <= TOWN_KM:
                 place.dug = share(place.dug + DIGGING * share(ratio(present(formation), third)))
@@ -101,10 +98,10 @@ def terrain_of(place: TheatrePlaceRow) -> float:
 
 
 @rule
-def cover_against(place: TheatrePlaceRow, attacker: int) -> float:
+def cover_against(setting: SettingRows, place: TheatrePlaceRow, attacker: int) -> float:
     """Return the defender's multiplier on the line. Fortifications count in a town, for the side that has it."""
     is_fortified = is_besieged(place) and (place.has_fallen == 1) == (attacker == words.HOLDER)
-    return terrain_of(place) * (1.0 + DEEPEST * place.dug if is_fortified else 1.0)
+    return terrain_of(place) * (1.0 + setting.parameters[0].fortification * place.dug if is_fortified else 1.0)
 
 
 @rule
@@ -147,7 +144,7 @@ def attack(setting: SettingRows, place: TheatrePlaceRow, attacker: int, fortune:
     """
     is_invader = attacker == words.CHALLENGER
     power = with_support(place.strike1, place.guard1) if is_invader else with_support(place.strike0, place.guard0)
-    defence, cover = power_against(place, attacker), cover_against(place, attacker)
+    defence, cover = power_against(place, attacker), cover_against(setting, place, attacker)
     fought = EVEN * setting.parameters[0].fight_losses * ratio(power * defence, (power + defence) * (power + defence)) / WEEK
     fought *= 1.0 - SLIPS_AWAY * ratio(place.watch, place.men0) if is_invader else 1.0
     effort = share(ratio(words.EACH_SIDE * ordered, power))
@@ -181,7 +178,9 @@ def fight_on_line(world: WorldRows, setting: SettingRows, theatre: int, key: int
 def change_hands(world: WorldRows, setting: SettingRows, theatre: int, index: int, winner: int) -> None:
     """Give a town to a side, which moves both sides' will. Losers that stood their ground there scatter, by the odds."""
     place, loser = world.theatre_places[theatre, index], world.theatre_sides[theatre, 1 - winner]
-    rout = share(1.0 - ratio(cover_against(place, winner) * power_against(place, winner), power_against(place, 1 - winner)))
+    rout = share(
+        1.0 - ratio(cover_against(setting, place, winner) * power_against(place, winner), power_against(place, 1 - winner))
+    )
     for row in range(words.FORMATIONS):
         formation = world.formations[theatre, row]
         if formation.side == 1 - winner and formation.guest == 0 and formation.task != words.PATROL:

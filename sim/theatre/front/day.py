@@ -21,9 +21,6 @@ from sim.world.rng import L_COURSE, derive_key, partial_key
 from sim.world.row_types import SettingRows, WorldRows
 from sim.world.troops import count_down_order
 
-FRUSTRATION = 0.005
-"""The will that an invader loses on each day on which it is halted short of its aim. An assumption."""
-
 
 @rule
 def fight_along_front(world: WorldRows, setting: SettingRows, theatre: int, key: int) -> None:
@@ -46,7 +43,7 @@ def fight_along_front(world: WorldRows, setting: SettingRows, theatre: int, key:
         if world.theatre_places[theatre, index].advance != 0.0:
             move_line(world, setting, theatre, index, world.theatre_places[theatre, index].advance)
     if invader.target < 0 and not has_its_aim(world, theatre):
-        win_ground(invader, -FRUSTRATION)
+        win_ground(invader, -setting.parameters[0].will_halted)
     holder.will, invader.will = share(holder.will), share(invader.will)
     for index in range(words.FORMATIONS):
         if world.formations[theatre, index].men > 0.0:

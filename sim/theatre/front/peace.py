@@ -66,7 +66,7 @@ def cannot_hold(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
     if world.now[0].day - world.theatres[theatre].regained_on >= WEEK or world.theatre_places[theatre, main].advance > 0.0:
         return False
     invader = strength_by(world, setting, theatre, words.CHALLENGER, 0) * share_at_front(world, theatre, main)
-    cover = cover_against(world.theatre_places[theatre, main], words.HOLDER)
+    cover = cover_against(setting, world.theatre_places[theatre, main], words.HOLDER)
     return strength_by(world, setting, theatre, words.HOLDER, 0) > CONFIDENT * cover * invader
 
 

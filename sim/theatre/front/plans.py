@@ -6,7 +6,7 @@ rearguard on the main axis, while the rest of the army and its allies fortify a 
 
 from sim.compiler import rule
 from sim.theatre.axes import depth_held, is_besieged, main_line, next_inland
-from sim.theatre.battle import DEEPEST, DIGGING, troops_by
+from sim.theatre.battle import DIGGING, troops_by
 from sim.theatre.front.combat import share_at_front, spirit_of, terrain_of
 from sim.vocab import contingents
 from sim.vocab import theatre as words
@@ -29,7 +29,7 @@ def strength_by(world: WorldRows, setting: SettingRows, theatre: int, side: int,
     """Return the power that a side will have in so many days, with the troops that are on their way and before any losses."""
     record = world.theatre_sides[theatre, side]
     brought_up = min(record.distant, setting.parameters[0].reinforcement * days)
-    power = record.power * (1.0 + brought_up / max(1.0, record.men)) * spirit_of(record)
+    power = record.power * (1.0 + brought_up / max(1.0, record.men)) * spirit_of(setting, record)
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         is_known = guest.guest == 1 and guest.men > 0.0 and guest.promised <= world.now[0].day
@@ -68,7 +68,8 @@ def choose_rally(world: WorldRows, setting: SettingRows, theatre: int) -> int:
         place = world.theatre_places[theatre, index]
         km += depth_held(place)
         dug = share(place.dug + (words.EACH_SIDE - 1) * DIGGING * km / setting.parameters[0].advance_speed)
-        if not is_besieged(place) and expected_odds(world, setting, theatre, index, WEEK) <= UNTENABLE * (1.0 + DEEPEST * dug):
+        tenable = UNTENABLE * (1.0 + setting.parameters[0].fortification * dug)
+        if not is_besieged(place) and expected_odds(world, setting, theatre, index, WEEK) <= tenable:
             return index
         index = next_inland(world, theatre, index, last)
     return last
@@ -90,7 +91,7 @@ def review_plan(world: WorldRows, setting: SettingRows, theatre: int, main: int)
     contest, odds = world.theatres[theatre], expected_odds(world, setting, theatre, main, WEEK)
     has_turned = contest.staff_plan == words.FALL_BACK and max(odds, expected_odds(world, setting, theatre, main, 0)) < 1.0
     town = world.theatre_places[theatre, main]
-    is_untenable = odds > UNTENABLE * (1.0 + DEEPEST * town.dug * (1 - town.has_fallen))
+    is_untenable = odds > UNTENABLE * (1.0 + setting.parameters[0].fortification * town.dug * (1 - town.has_fallen))
     if is_untenable and town.behind < 0 and main != contest.objective:  # a best town at the border leaves no depth to give
         is_untenable = most_valuable_town(world, theatre, main) != main
     contest.staff_plan = words.FALL_BACK if is_untenable else words.FORWARD if has_turned else contest.staff_plan

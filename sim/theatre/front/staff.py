@@ -88,7 +88,7 @@ def order_attack(world: WorldRows, setting: SettingRows, theatre: int, side: int
     """Let a side's staff attack in a sector if the odds are better than even. A first onslaught needs only to gain ground."""
     contest, place, is_invader = world.theatres[theatre], world.theatre_places[theatre, index], side == words.CHALLENGER
     strike, guard = (place.strike1, place.guard1) if is_invader else (place.strike0, place.guard0)
-    defence, free = 1.0 + cover_against(place, side) * power_against(place, side), 0.0
+    defence, free = 1.0 + cover_against(setting, place, side) * power_against(place, side), 0.0
     needed = setting.parameters[0].assault_even * defence if is_invader and is_first_onslaught(world, theatre) else defence
     may_attack = strike + guard > needed and ((contest.offer | contest.held_fire) >> side) & 1 == 0
     if is_invader:

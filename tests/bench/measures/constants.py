@@ -36,6 +36,8 @@ LIKELIEST = (
     "bargaining.bidding", "bargaining.obstacles", "living.attack", "living.deterrence",
 )  # fmt: skip
 """The modules on the way from a war to the vote, the troops and its end."""
+PARAMETERS = {"fortification": 1.0, "broken_power": 0.4, "will_halted": 0.005}
+"""The constants that mattered most, and so are parameters."""
 PLACEBO = "theatre.axes.ROAD_WORTH"
 """Only a game's scores and a player's offer of peace read it."""
 INVASION = """format: 7
@@ -77,7 +79,7 @@ def screened():
     """Return the value of each screened constant by its qualified name. Tables are left out."""
     constants = (one for one in rule_constants() if one.module.startswith(LIKELIEST))
     named = ((f"{one.module}.{name}", value) for one in constants for name, value in one.values.items())
-    return {name: value for name, value in named if not isinstance(value, tuple)}
+    return {name: value for name, value in named if not isinstance(value, tuple)} | PARAMETERS
 
 
 class WithFactors(ast.NodeTransformer):
@@ -100,7 +102,7 @@ class WithFactors(ast.NodeTransformer):
         return self.multiplied(node, f"{owner}.{node.attr}") if owner else self.generic_visit(node)
 
     def multiplied(self, node, name):
-        if name not in self.values:
+        if name not in self.values or name in PARAMETERS:
             return node
         product = f"{ast.unparse(node)} * factor_of({[*self.values].index(name)})"
         return ast.parse(f"int({product} + 0.5)" if isinstance(self.values[name], int) else f"({product})", mode="eval").body
@@ -160,16 +162,21 @@ def screen(values, first, second):
         found = invasion(starts[""], range(skipped + 1, skipped + 1 + 2 * runs)) if wanted - VERSIONS.keys() else {}
         return found | {name: september(starts[name], runs, skipped)[2] for name in wanted & VERSIONS.keys()}
 
+    def set_factor(index, name, factor):
+        factors[index] = factor
+        for start in starts.values() if name in PARAMETERS else ():
+            start.setting.parameters[name][0] = values[name] * factor
+
     usual, confirmed, changes = findings({*FINDINGS}, first, 0), findings({*FINDINGS}, second, 2 * first), []
     print("as shipped", confirmed, file=sys.stderr)
     for index, (name, value) in enumerate(values.items()):
         for factor in (0.5, min(1.5, 1 / value) if 0 < value < 1 else 1.5):
-            factors[index] = factor
+            set_factor(index, name, factor)
             moved = {key for key, share in findings({*FINDINGS}, first, 0).items() if abs(share - usual[key]) >= SUSPECT}
             if moved:
                 changes.append([name, value * factor, findings(moved, second, 2 * first)])
             print(name, factor, changes[-1][2] if moved else "", file=sys.stderr, flush=True)
-        factors[index] = 1.0
+        set_factor(index, name, 1.0)
     return confirmed, changes
 
 
@@ -190,12 +197,12 @@ def report(values, confirmed, changes, first, second):
     ]
     assert all(name != PLACEBO for name, _, _ in changes), "the placebo has an effect"
     method = (
-        f"{len(values)} constants were each halved, and raised by half (a share to at most 1), on {first} seeds, or twice as many "
-        f"for the invasion. The {len(changes)} changes that moved a finding by {number(100 * SUSPECT)} points were run again on "
-        f"{second:,} other seeds (likewise), and the table has those that then moved it by {number(100 * MATTERS)}. A placebo "
-        "moved nothing."
+        f"{len(values)} numbers were each halved, and raised by half (a share to at most 1), on {first} seeds. The "
+        f"{len(changes)} changes that moved a finding by {number(100 * SUSPECT)} points were run again on {second:,} other "
+        f"seeds, and the table has those that then moved it by {number(100 * MATTERS)}. The invasion has twice as many seeds. "
+        "A placebo moved nothing."
     )
-    return Figure(table(["Constant", "Value", "Changed to", "Finding", "As shipped", "Then"], rows), method)
+    return Figure(table(["Number", "Value", "Changed to", "Finding", "As shipped", "Then"], rows), method)
 
 
 def measure_constants(scale):

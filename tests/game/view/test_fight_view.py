@@ -62,7 +62,7 @@ def test_reading_a_day_of_a_fight_hides_its_recorded_end_and_leaves_it_in_the_ga
     game = Game.start("real-timeline", 1, {"KAZ": "person"}, bookmark="bloody-january")
     (crisis,), world, before = led_by(game, "KAZ"), game.space.world, game.space.buffer.copy()
     slot = Battle(game, crisis, "KAZ").slot
-    assert read_fight(world, slot, crisis).theatre["until"] == NEVER > world.theatres["until"][slot]
+    assert read_fight(world, game.setting, slot, crisis).theatre["until"] == NEVER > world.theatres["until"][slot]
     assert np.array_equal(game.space.buffer, before)
 
 

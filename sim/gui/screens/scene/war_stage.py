@@ -31,7 +31,7 @@ NARROWEST_KM = 60.0
 def war_stage(chamber: Chamber, serial: int, card: Card, palette: str, side: int = words.HOLDER) -> Stage:
     """Return the stage of a crisis that is being fought on a council's morning, as one side sees it."""
     world, names, slot = chamber.space.world, chamber.names, theatre_of(chamber.space, serial)
-    fight, crisis = read_fight(world, slot, serial), world.crises[open_crisis_index(chamber.space, serial)]
+    fight, crisis = read_fight(world, chamber.setting, slot, serial), world.crises[open_crisis_index(chamber.space, serial)]
     fight = fight._replace(balance=read_balance(chamber.space, chamber.setting, slot))
     holder, challenger = fight.sides["state"].tolist()
     seen, actor = named_theatre(chamber.scenario, names, world, slot), int(fight.sides["actor"][words.CHALLENGER])

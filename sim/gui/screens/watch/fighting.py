@@ -47,7 +47,7 @@ def _days_of(story: Story, episode: Episode, slot: int, first: int, last: int) -
     days |= {int(row["day"]) + after for row in captures_in(story.events, episode.serial) for after in (0, 1)}
     mornings = (story.morning(day) for day in range(first, last + 1) if day in days or last - first < MOST_MORNINGS)
     fights = [
-        read_fight(space.world, slot, episode.serial)._replace(balance=read_balance(space, setting, slot))
+        read_fight(space.world, setting, slot, episode.serial)._replace(balance=read_balance(space, setting, slot))
         for space, setting, _ in mornings
         if space.world.theatres["opened"][slot] == episode.day
     ]

@@ -16,7 +16,6 @@ from sim.gui.kit.widgets import bar, explain
 from sim.gui.number_format import format_number
 from sim.gui.screens.scene.text import draw_text, text_height
 from sim.gui.screens.scene.war_records import War
-from sim.theatre.front.combat import BROKEN
 from sim.theatre.prospects import SPENT
 from sim.utils.messages import translatable
 from sim.vocab import theatre as words
@@ -174,7 +173,7 @@ def _draw_will(ui: Ui, war: War, day: FightDay, box: Box) -> None:
 def _will_note(day: FightDay, side: int) -> str:
     if not day.is_front:
         return translate("Below the mark, a side gives up its attack or breaks.")
-    power = percent(round(min(1.0, BROKEN + float(day.sides["will"][side])), 2))
+    power = percent(round(day.spirit[side], 2))
     effect = translate("With this will, its own army fights at {share} of its strength.", share=power)
     if side == words.HOLDER:
         return f"{effect} {translate('It defends even without any. Its allies are not weakened.')}"
