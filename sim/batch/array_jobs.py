@@ -12,9 +12,9 @@ from sim.batch.files import write_error_message
 from sim.batch.layout import REQUEST, SHARDS
 from sim.batch.metadata_reader import check_format, damaged, is_request
 from sim.batch.request import differences, without_display_text
-from sim.batch.request_differences import plain_differences
 from sim.batch.result_folders.claims import claim_folder
 from sim.batch.result_folders.kinds import BATCH
+from sim.batch.result_folders.request_differences import plain_differences
 from sim.utils.command_lines import quote_word
 
 SHARE = re.compile(r"shard-([0-9]+)-of-([0-9]+)")

@@ -25,9 +25,9 @@ from sim.batch.layout import CARD, FILES, FINDINGS, LABELS, REQUEST, SHARDS, SUM
 from sim.batch.lock import Lock
 from sim.batch.parquet import read_table
 from sim.batch.request import FORMAT, Request, fingerprint, json_text, without_display_text
-from sim.batch.request_differences import plain_differences
 from sim.batch.result_folders.claims import claim_folder
 from sim.batch.result_folders.kinds import BATCH
+from sim.batch.result_folders.request_differences import plain_differences
 from sim.batch.scenario_copy import remove_results, write_copy
 from sim.batch.shards import Shard
 from sim.batch.tables import names_of

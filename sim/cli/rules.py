@@ -71,7 +71,7 @@ def show_law(world: str, organisation: str | None, on: str | None, as_json: bool
 
 def show_numbers(as_json: bool) -> None:
     """Print the parameters, which a scenario may set, and the constants. JSON stays a list of parameters, for programs."""
-    from sim.report.rule_constants import rule_constants
+    from sim.study.rule_constants import rule_constants
     from sim.world.parameters import PARAMETERS
 
     if as_json:

@@ -24,6 +24,8 @@ from sim.utils.input_warnings import InputWarning
 
 FEWEST_PAIRS, MOST_PAIRS, RUNS_A_PAIR = 100, 500, 10
 """A hundred pairs show a change of about 15 points. A pair costs three runs, and all chronicles are kept in memory."""
+MOST_DAYS_APART = 365
+"""A variant may begin a little before its parent, to tell how it diverges. Beyond a year, their counts do not compare."""
 
 
 def compare_batch_with_parent(
@@ -68,7 +70,8 @@ def _parent_of(world: str, name: str, batch: PlannedBatch) -> Start:
     more, own = aligning_overrides([(parent, ()), (world, request.overrides)])
     loaded = load_for_runs(parent, more)
     start = build_at_start(loaded, crises=request.crises, uncertain=request.uncertain)
-    if own or start.scenario.first_day != batch.start.scenario.first_day or start.scenario.span.last < last:
+    gap = abs((start.scenario.first_day - batch.start.scenario.first_day).days)
+    if own or gap > MOST_DAYS_APART or start.scenario.span.last < last:
         raise BatchError("it covers other years")
     start = start if request.since is None else follow_record(start, parent, request.since)
     space = start.space.fork()

@@ -15,9 +15,9 @@ from sim.batch.layout import LABELS, SCENARIO_COPY, SHARDS
 from sim.batch.metadata_reader import damaged, read_json
 from sim.batch.parquet import scan_table
 from sim.batch.request import installation
-from sim.batch.request_differences import plain_differences
 from sim.batch.result_folders.claims import claim_folder
 from sim.batch.result_folders.kinds import BATCH, COMPARISON, SWEEP
+from sim.batch.result_folders.request_differences import plain_differences
 from sim.experiments import comparisons
 from sim.experiments.batches import PlannedBatch, plan_again, run_batch
 from sim.experiments.comparisons import ComparisonResult, finish_comparison

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 
 from sim.batch.data_dictionary import TABLES
 from sim.charter.articles import ARTICLES
-from sim.report.rule_constants import rule_constants
 from sim.scenario.build import Start
+from sim.study.rule_constants import rule_constants
 from sim.study.schedule import order_of_the_day
 from sim.world.parameters import PARAMETERS
 from sim.world.params.retired import RETIRED

@@ -29,9 +29,9 @@ from sim.batch.metadata_reader import check_format
 from sim.batch.parquet import scan_table
 from sim.batch.remote import Workers, call_remotely, identity
 from sim.batch.request import FORMAT, json_text
-from sim.batch.request_differences import plain_differences
 from sim.batch.result_folders.claims import claim_folder, derived_files, move_to_earlier_results
 from sim.batch.result_folders.kinds import SWEEP, SWEEP_FINDINGS
+from sim.batch.result_folders.request_differences import plain_differences
 from sim.batch.scenario_copy import remove_results, write_copy
 from sim.compiler.sources import rules_digest
 from sim.scenario.build import Start

@@ -99,7 +99,7 @@ def test_partitions_of_different_sweeps_are_refused_and_overlapping_ones_are_not
         assert run(f"{SWEEP} --shard {shard} --quiet --out out") == 0
     assert run("merge out --quiet --out all") == 0 and contents("all") == contents(whole / "sweep")
     assert run(f"{SWEEP} --seed 2 --shard 2/2 --quiet --out out") == 0
-    assert run("merge out") == 1 and "first_seed" in capsys.readouterr().err
+    assert run("merge out") == 1 and "--seed: " in capsys.readouterr().err
     assert run(f"{SWEEP} --shard 1/22 --out other") == 2 and not Path("other").exists()
 
 

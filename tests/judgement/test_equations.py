@@ -10,6 +10,7 @@ import pytest
 from sim.compiler import call
 from sim.engine.run import Run
 from sim.game.diplomacy.motion_view import MotionFork
+from sim.history.late_start import build_at_start
 from sim.judgement import appeal, contribution, membership, war_terms
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -189,7 +190,7 @@ def test_the_equations_of_the_manual_give_the_rates_of_freezing_and_leaving():
 
 
 def test_a_motive_counts_for_a_contingent_exactly_if_it_is_declared_to():
-    start = build(load("real-timeline", ["start=2022-01-04"]))
+    start = build_at_start(load("real-timeline", ["start=2022-01-01"]))
     run = next(run for seed in range(1, 20) if has_force(run := Run(start, seed)))
     world, force, state = run.space.world, int(run.space.world.deployments["serial"].argmax()), start.names.state("BLR")
     votes = world.ruling_votes[call(contribution.adopting_ruling, world, force)]

@@ -6,10 +6,10 @@ from functools import cache
 from pathlib import Path
 
 from sim.compiler.sources import rule_sources
-from sim.report.rule_constants import TECHNICAL, rule_constants
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.study.odd_protocol import description
+from sim.study.rule_constants import TECHNICAL, rule_constants
 from sim.study.schedule import WHEN, order_of_the_day
 from sim.world.parameters import PARAMETERS
 from sim.world.params.retired import RETIRED

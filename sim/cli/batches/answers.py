@@ -9,7 +9,7 @@ from sim.batch.answers.parts import Answer
 from sim.batch.compare import STORIES_DATA
 from sim.batch.metadata_reader import read_json, read_run_metadata
 from sim.cli.layout.answers import AS_ASCII, HEIGHT, WIDTH, answer_lines
-from sim.cli.layout.wrapping import wrap
+from sim.cli.layout.wrapping import columns, wrap
 from sim.cli.output import TableOutput, page_width, print_notice, show_line
 from sim.experiments.result_page import write_result_page
 from sim.study.batch_answer import answer_of
@@ -26,8 +26,10 @@ def write_page(folder: Path, summary: Data | None = None, source: str = "") -> P
 def print_batch(folder: Path, summary: Data, page: Path | None, source: str = "") -> None:
     """Print a batch's answer on one screen. For the arguments, see `write_page`."""
     answer, card = answer_of(folder, summary), read_run_metadata(folder)
-    purpose = "For the causes" if answer.changes else "For what it causes"
-    comparison = [f"{purpose}: {compare_command(answer.parent, source, card)}"] if answer.parent and source and card else []
+    comparison = []
+    if answer.parent and source and card:
+        parts = ["For the causes:" if answer.changes else "For what it causes:", compare_command(answer.parent, source, card)]
+        comparison = parts if columns(" ".join(parts)) > WIDTH else [" ".join(parts)]  # a command is never broken
     _print_answer(answer, comparison + _pointer(page))
 
 

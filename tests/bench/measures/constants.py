@@ -24,8 +24,8 @@ from sim.compiler.sources import rule_sources
 from sim.engine.compiling import compile_rules
 from sim.engine.run import Run
 from sim.history.late_start import build_at_start
-from sim.report.rule_constants import rule_constants
 from sim.scenario.load import load_text
+from sim.study.rule_constants import rule_constants
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 
