@@ -7,6 +7,7 @@ from pathlib import Path
 import polars as pl
 import pytest
 from answer_checks import page_text, screen
+from scipy.stats import binomtest
 
 from sim import lab
 from sim.batch.metadata_reader import read_summary
@@ -16,6 +17,7 @@ from sim.experiments.periods import aligning_overrides
 from sim.scenario.load import load
 from sim.study.batch_answer import answer_of
 from sim.study.changes import scenario_changes
+from sim.study.comparison.chain import sign_test
 
 pytestmark = pytest.mark.extended
 OUT = Path("out")
@@ -110,3 +112,8 @@ def test_a_war_that_never_comes_leads_and_a_forestalled_move_is_no_news(capsys):
     assert labels["ukraine_2022"]["kind"] == labels["kursk_2024"]["kind"] == "aggression"
     titles = [one.title for one in answer_of(OUT, read_summary(OUT)).changes]
     assert any("Kursk" in title for title in titles[:2]) and not any("Armenia freezes" in title for title in titles), titles
+
+
+@pytest.mark.parametrize("signs", [(1, 0), (3, 3), (2, 14), (4900, 5100)])
+def test_the_sign_test_is_scipys(signs):
+    assert sign_test(*signs) == pytest.approx(binomtest(signs[0], sum(signs)).pvalue)

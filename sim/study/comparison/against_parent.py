@@ -4,6 +4,7 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
+import polars as pl
 
 from sim.batch.compare import DerivedOutcomes, RunTable, compare_runs
 from sim.batch.parquet import scan_table
@@ -13,13 +14,15 @@ from sim.scenario.models.series import number
 from sim.study.changes import changed_events, scenario_changes
 from sim.study.comparison.chain import Pair, consequences
 from sim.study.comparison.findings import labels_of
-from sim.study.comparison.milestones import MOVED, MilestoneReader
+from sim.study.comparison.milestones import MOVED, OTHER, Milestone, MilestoneReader
 from sim.study.crisis_outcomes import shared_titles
 from sim.study.serialisation import as_data
 from sim.study.sweep_worker import PointSimulator
 
 Data = dict[str, Any]
 PARENT, VARIANT = "parent", "variant"
+AT_A_TIME = 50
+"""The parent's runs whose raw results are in memory together."""
 
 
 def compare_with_parent(parent: Start, variant: Start, folder: Path, summary: Data, pairs: int) -> Data:
@@ -40,7 +43,7 @@ def compare_with_parent(parent: Start, variant: Start, folder: Path, summary: Da
     """
     after = scan_table(folder / "runs.parquet").head(pairs).collect()
     simulator = PointSimulator.of(parent, None, ())
-    before = simulator.runs(after["seed"].to_numpy().astype(np.uint64))
+    before = pl.concat(simulator.runs(part["seed"].to_numpy().astype(np.uint64)) for part in after.iter_slices(AT_A_TIME))
     entries = [(one.is_ending, one._asdict()) for one in simulator.measures]
     described = summary | {
         "scenario": {"title": parent.scenario.title.get("en") or next(iter(parent.scenario.title.values()))},
@@ -70,11 +73,17 @@ def _written_crises(parent: Start) -> Data:
     return {name: {"kind": one.kind, "target": one.target, "peak": number(one.intensity)} for name, one in crises}
 
 
+def _counted(reader: MilestoneReader, seed: int) -> list[Milestone] | None:
+    """Return the milestones of a run that a chain counts, without what only its paths need; None if the run fails."""
+    milestones = reader.milestones(seed)
+    return milestones and [one._replace(text="", row=None) for one in milestones if one.category != OTHER]
+
+
 def _chain(parent: Start, variant: Start, seeds: list[int]) -> Data:
     """Return the milestones that clearly differ. Tables have no governments, so both sides' chronicles are read."""
     shared, changed = shared_titles([parent, variant]), changed_events(parent.scenario, variant.scenario)
     readers = [MilestoneReader(start, shared) for start in (parent, variant)]
-    runs = ((seed, *(reader.milestones(seed) for reader in readers)) for seed in seeds)
+    runs = ((seed, *(_counted(reader, seed) for reader in readers)) for seed in seeds)
     pairs = [Pair(seed, first, second) for seed, first, second in runs if first is not None and second is not None]
     chain, examined = consequences(pairs)
     entries = [as_data(one) | {"is_change": one.event in changed and one.category != MOVED} for one in chain]

@@ -94,12 +94,12 @@ class _Comparison:
                 if shares.get("troops_promised", 0.0) >= NOTABLE:
                     yield f"After the change, an alliance's troops arrive {words.in_runs(shares.get('troops', 0.0))}."
 
-    def _lasting_war(self) -> Iterator[str]:
+    def _lasting_war(self, shown: set[str]) -> Iterator[str]:
         """Yield that the gravest recorded war comes all the same, if the change is about a state whose wars it could alter."""
         variant = self.after.get("variant", {})
         wars = [one for one in self.after.get("crisis_totals", ()) if one["event"] in variant.get("wars", ())]
-        war = max(wars, key=lambda one: one["peak"], default=None)
-        if war is None or self.findings.asked or not self.entries or f"{EVENT}/{war['event']}" in self.entries:
+        war = max(wars, key=lambda one: (round(one["peak"], 1), one["date"]), default=None)
+        if war is None or self.findings.asked or not self.entries or f"{EVENT}/{war['event']}" in shown:
             return
         share, leader = war["runs"] / completed_runs(self.after), self.after["councils"][self.after["focus"]]["leader"]
         if share > 0.5 and {war["target"], leader} & {*variant["states"]}:
@@ -194,7 +194,7 @@ class _Comparison:
 
     def _closing(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         findings, names = self.findings, {one.name for one in outcomes}
-        yield from self._lasting_war()
+        yield from self._lasting_war(names)
         yield from self._last_day(outcomes)
         if any(one.get("runs_with", {}).get("nuclear_powers_fight") for one in (self.before, self.after)):
             yield "Two nuclear powers fight in some of these runs, but nuclear war is not modelled."

@@ -1,5 +1,6 @@
 """Find the milestones whose frequency clearly differs between two scenarios, and a pair of runs that is typical of them."""
 
+import math
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
@@ -7,7 +8,6 @@ from statistics import median_low
 from typing import NamedTuple
 
 import numpy as np
-import scipy  # loads `special` only when it is used. `stats` would take a second, which a batch cannot spare
 
 from sim.batch.intervals import paired_difference, paired_shares
 from sim.study.comparison.milestones import CRISIS, DEFEAT, HELP, OTHER, Key, Milestone
@@ -107,8 +107,14 @@ def _tested(tally: Tally) -> tuple[Consequence, float] | None:
     difference = (paired_shares if is_share else paired_difference)(first, second)
     label = (example.key, str(date.fromordinal(example.day)), example.category, example.title, example.event)
     numbers = (float(first.mean()), float(second.mean()), difference.value, difference.low, difference.high, len(first))
-    p_value = min(1.0, 2.0 * float(scipy.special.bdtr(min(more, fewer), more + fewer, 0.5)))
-    return Consequence(*label, "share" if is_share else "mean", *numbers), p_value
+    return Consequence(*label, "share" if is_share else "mean", *numbers), sign_test(more, fewer)
+
+
+def sign_test(more: int, fewer: int) -> float:
+    """Return the exact two-sided p-value of so many signs. Importing SciPy would add a twentieth to a batch's time and memory."""
+    count, log_ways = more + fewer, math.lgamma(more + fewer + 1)
+    logs = (log_ways - math.lgamma(least + 1) - math.lgamma(count - least + 1) for least in range(min(more, fewer) + 1))
+    return min(1.0, 2.0 * sum(math.exp(one - count * math.log(2.0)) for one in logs))
 
 
 def unmatched(pair: Pair) -> Iterator[tuple[Milestone, bool]]:
