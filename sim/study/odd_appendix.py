@@ -34,8 +34,8 @@ def appendix(start: Start) -> list[str]:
     lines += markdown_table(("module", "constant", "meaning and reason"), constants)
     lines += ["### D. The functions of a day", "", *markdown_table(("function, in order", "when"), functions)]
     lines += ["### E. Result tables", "", "Each file's metadata also describes its per-state columns and its measures.", ""]
-    for name, columns in TABLES.items():
-        rows = ((column, told.unit, told.meaning) for column, told in columns.items())
-        lines += [f"#### `{name}.parquet`", "", *markdown_table(("column", "unit", "meaning"), rows)]
+    for table, columns in TABLES.items():
+        rows = ((name, column.unit, column.meaning) for name, column in columns.items())
+        lines += [f"#### `{table}.parquet`", "", *markdown_table(("column", "unit", "meaning"), rows)]
     lines += ["### F. The CSTO's articles in the model", "", "`article4 show rules` lists them clause by clause.", ""]
     return lines + markdown_table(("article", "title", "how well its text is known"), articles)

@@ -166,10 +166,10 @@ def _input(start: Start) -> list[str]:
         "crisis" if entry.crisis else next((key for effect in entry.do for key in effect.model_fields_set), "date alone")
         for entry in events.values()
     )
-    told = ", ".join(f"`{name}` ({count})" for name, count in sorts.most_common(8))
+    effects = ", ".join(f"`{name}` ({count})" for name, count in sorts.most_common(8))
     return [
-        f"The scenario has {len(events)} dated or conditional events. Their commonest first effects are {told or 'none'}. Dated "
-        "values of population, output, forces and ties are interpolated between their dates.",
+        f"The scenario has {len(events)} dated or conditional events. Their commonest first effects are {effects or 'none'}. "
+        "Dated values of population, output, forces and ties are interpolated between their dates.",
         "",
         "It uses living history." if start.scenario.history == "living" else "It does not use living history.",
     ]
