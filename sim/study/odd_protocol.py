@@ -163,8 +163,7 @@ def _input(start: Start) -> list[str]:
     """Describe the external inputs during a run."""
     events = start.scenario.events
     sorts = Counter(
-        "crisis" if entry.crisis else next((key for effect in entry.do for key in effect.model_fields_set), "date alone")
-        for entry in events.values()
+        "crisis" if entry.crisis else next((effect.key() for effect in entry.do), "date alone") for entry in events.values()
     )
     effects = ", ".join(f"`{name}` ({count})" for name, count in sorts.most_common(8))
     return [

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from sim.compiler.sources import rule_sources
 from sim.scenario.build import build
-from sim.scenario.load import load
+from sim.scenario.load import load, load_text
 from sim.study.odd_protocol import description
 from sim.study.rule_constants import TECHNICAL, rule_constants
 from sim.study.schedule import WHEN, order_of_the_day
@@ -64,3 +64,8 @@ def test_every_constant_has_a_reason_and_every_exception_exists():
     targets = [(stem, one.targets[0]) for stem, one in statements if isinstance(one, ast.Assign)]
     names = [(stem, part.id) for stem, target in targets for part in ast.walk(target) if isinstance(part, ast.Name)]
     assert {word for stem, name in names for word in (name, f"{stem}.{name}")} >= TECHNICAL
+
+
+def test_an_effect_with_a_condition_is_counted_by_its_kind():
+    events = "events: {x: {at: 2000-11-01, do: [{if: 'true', leave: {organisation: COMPACT, state: COS}}]}}"
+    assert "`leave` (1)" in description(build(load_text(f"format: 7\nextends: tutorial\n{events}")))
