@@ -6,8 +6,8 @@ from collections import Counter
 
 import pytest
 from bench import figures
+from bench.campaign_targets import measure_source
 from bench.figures import BLOCK, GROUPS, ROOT, VERSION
-from bench.measures.campaign_targets import measure_source
 from bench.measures.compiling import EDIT, FULL
 from bench.measures.scenario_results import count_content, page_rows
 
@@ -59,7 +59,7 @@ def test_every_figure_names_its_version_and_its_command(blocks):
 def test_every_group_has_its_function_and_its_rows():
     assert all(callable(pkgutil.resolve_name(f"bench.measures.{group.function}")) for group in GROUPS.values())
     assert {name for name, page in page_rows().items() if "results" in page} == set(figures.STORIES)
-    assert {name for name, page in page_rows().items() if "endings" in page} == set(figures.CAMPAIGNS)
+    assert {name for name, page in page_rows().items() if "endings" in page} == set(figures.WORLDS)
     assert EDIT[1] in (ROOT / EDIT[0]).read_text(encoding="utf-8")
 
 

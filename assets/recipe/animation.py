@@ -1,11 +1,14 @@
-"""`python -m assets.recipe.animation`: record the README's animation of one crisis, `assets/pictures/watch.gif`."""
+"""`python -m assets.recipe.animation`: record the README's animation of its what-if, `assets/pictures/watch.gif`."""
 
+import tempfile
 from pathlib import Path
 
 import pygame
 from PIL import Image
 
+from assets.recipe.what_if import write_what_if
 from sim.game.core.setup import Setup
+from sim.game.watch.history import History
 from sim.gui.app import App
 from sim.gui.screens.flow.watching import WatchExits, load_history
 from sim.gui.screens.watch.beats import APPEAL
@@ -13,14 +16,21 @@ from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.settings import Settings
 
 FILE = Path(__file__).parents[1] / "pictures" / "watch.gif"
-SIZE, STEP, FRAME_MS = (960, 540), 0.25, 170
+SIZE, STEP, FRAME_MS = (960, 540), 0.3, 170
 """The animation's size, the scene's seconds between two of its frames, and the milliseconds for which each is shown."""
+SEED = 2
+"""The first seed with the usual course, in which the council sends KSOR and Tajikistan keeps its land."""
 
 
 def main() -> None:
-    """Record January 2022 in Kazakhstan, which has all four beats."""
-    history = load_history(Setup("real-timeline"), has_seed=False)
-    act = next(act for act, one in enumerate(history.episodes) if history.names.states[one.target] == "KAZ")
+    """Record the crisis on which `article4 watch invasion.yaml --seed 2` opens."""
+    with tempfile.TemporaryDirectory() as folder:
+        record(load_history(Setup(str(write_what_if(Path(folder))), seed=SEED), has_seed=True))
+
+
+def record(history: History) -> None:
+    """Write the animation of the first crisis that a what-if adds, from the appeal to the outcome."""
+    act = next(act for act, one in enumerate(history.episodes) if one.serial in history.added)
     app = App((1280, 720), headless=True, settings=Settings())
     app.push(screen := WatchScreen(app, history, WatchExits(app)))
     screen.go_to(act, APPEAL)

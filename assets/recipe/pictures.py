@@ -1,6 +1,6 @@
 """`python -m assets.recipe.pictures`: regenerate the screenshots in `assets/pictures/`.
 
-The ending needs a game with decisions in it, which a baseline player makes. The page of a batch needs `chromium` on the `PATH`.
+The ending needs a game with decisions in it, which a baseline player makes. The pages of batches need `chromium` on the `PATH`.
 """
 
 import argparse
@@ -15,6 +15,7 @@ from unittest.mock import patch
 from PIL import Image
 from playwright.sync_api import sync_playwright
 
+from assets.recipe.what_if import write_what_if
 from sim.game.session import Game
 from sim.game.storage.saves import save
 from sim.game.turns.baselines import judgement
@@ -25,8 +26,9 @@ FOLDER = Path(__file__).parents[1] / "pictures"
 
 SIZE = (1280, 720)
 
-BATCH, PAGE_WIDTH = "batch", 1100
-"""The name and width of the picture of a batch's page."""
+BATCH, FRONT, PAGE_WIDTH = "batch", "front", 1100
+"""The names of the pictures of the README's two batches, and the width of their pages."""
+MARGIN = 12
 
 PICTURES = {
     "opening": screenshot.ScreenshotRequest("real-timeline", 3, panel="featured"),
@@ -46,18 +48,20 @@ def played() -> Game:
 GAMES = {"verdict": played}
 
 
-def draw_batch(file: Path) -> None:
-    """Run the README's first batch, and take a screenshot of its page down to the end of the first table."""
+def draw_batch(name: str, file: Path) -> None:
+    """Run one of the README's batches and draw its page: the what-if's map, or the timeline's top with its first table."""
     with tempfile.TemporaryDirectory() as folder:
-        out = Path(folder) / "timeline"
-        batch = ["batch", "real-timeline", "--runs", "1000", "--seed", "1", "--out", str(out)]
+        out, scenario = Path(folder) / "results", write_what_if(Path(folder)) if name == FRONT else "real-timeline"
+        batch = ["batch", str(scenario), "--runs", "1000", "--seed", "1", "--out", str(out)]
         subprocess.run([sys.executable, "-m", "sim.cli", *batch], check=True, stdout=subprocess.DEVNULL)
         with sync_playwright() as playwright:
             browser = playwright.chromium.launch(executable_path=shutil.which("chromium"))
             page = browser.new_page(viewport={"width": PAGE_WIDTH, "height": SIZE[1]})
             page.goto((out / "report.html").as_uri())
-            bottom = page.locator("table").first.evaluate("table => table.getBoundingClientRect().bottom")
-            page.screenshot(path=file, full_page=True, clip={"x": 0, "y": 0, "width": PAGE_WIDTH, "height": bottom})
+            part = page.locator("section:has(.front)" if name == FRONT else "table").first
+            box = part.evaluate("part => part.getBoundingClientRect().toJSON()")
+            top, bottom = (box["top"] - MARGIN, box["bottom"] + MARGIN) if name == FRONT else (0, box["bottom"])
+            page.screenshot(path=file, full_page=True, clip={"x": 0, "y": top, "width": PAGE_WIDTH, "height": bottom - top})
 
 
 def draw_screen(name: str, file: Path) -> None:
@@ -74,8 +78,8 @@ def draw_screen(name: str, file: Path) -> None:
 
 def draw(name: str, file: Path) -> None:
     """Draw one picture, and reduce it to 256 colours. It is not dithered, which would make flat panels grainy."""
-    if name == BATCH:
-        draw_batch(file)
+    if name in (BATCH, FRONT):
+        draw_batch(name, file)
     else:
         draw_screen(name, file)
     picture = Image.open(file).convert("RGB")
@@ -86,7 +90,7 @@ def main() -> None:
     """Draw the pictures that are asked for, or all."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help="pictures to draw; all when none is named")
-    for name in parser.parse_args().names or (*PICTURES, BATCH):
+    for name in parser.parse_args().names or (*PICTURES, BATCH, FRONT):
         draw(name, FOLDER / f"{name}.png")
         print(f"{name}.png {(FOLDER / f'{name}.png').stat().st_size / 1e6:.2f} MB")
 

@@ -162,11 +162,14 @@ VOTES = translatable({
 }, context="chronicle")  # fmt: skip
 
 CLAUSES = translatable({
-    "mandate_days": "a mandate lasts {n:g} days", "days": "a request is considered for {n:g} {n:one=day|other=days}",
-    "chair_months": "the chair passes after {n:g} months", "secretary_years": "a secretary general serves for {n:g} years",
-    "exit_months": "withdrawal requires {n:g} months' notice", "term_years": "the treaty runs for {n:g} years at a time",
-    "arrears_years": "a member loses its vote after {n:g} years of unpaid dues",
-    "ratification_months": "a signatory is expected to ratify within {n:g} months",
+    "mandate_days": "a mandate lasts {n:g} {n:one=day|other=days}",
+    "days": "a request is considered for {n:g} {n:one=day|other=days}",
+    "chair_months": "the chair passes after {n:g} {n:one=month|other=months}",
+    "secretary_years": "a secretary general serves for {n:g} {n:one=year|other=years}",
+    "exit_months": "withdrawal requires {n:g} {n:one=month's|other=months'} notice",
+    "term_years": "the treaty runs for {n:g} {n:one=year|other=years} at a time",
+    "arrears_years": "a member loses its vote after {n:g} {n:one=year|other=years} of unpaid dues",
+    "ratification_months": "a signatory is expected to ratify within {n:g} {n:one=month|other=months}",
 }, context="clause")  # fmt: skip
 """Templates for numeric charter clauses, by name (`sim.world.tables.polity.CHARTERS`)."""
 

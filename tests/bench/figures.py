@@ -38,7 +38,7 @@ STORIES = (
     "no-renewal-1999", "preserved-ussr", "preserved-ussr-federation", "ecowas", "fourteen-votes", "nato",
     "afghan-border-2021",
 )  # fmt: skip
-CAMPAIGNS = ("siberia", "preserved-ussr")
+WORLDS = ("real-timeline", "siberia", "preserved-ussr")
 
 
 class Group(NamedTuple):
@@ -69,7 +69,7 @@ GROUPS = {
         {
             "out-of-sample": VALIDATION,
             "in-sample": VALIDATION,
-            "own-hindcast": "scenarios/real-timeline/README.md",
+            "own-hindcast": "scenarios/real-timeline/hindcast.md",
             "other-organisations": "scenarios/real-timeline/record/alliances/forecasts.md",
         },
     ),
@@ -89,11 +89,7 @@ GROUPS = {
     "bargaining": Group("history:measure_bargaining", {"deals": VALIDATION}),
     "scenarios": Group("scenario_results:measure_results", scenario_pages("results", STORIES)),
     "present": Group("scenario_results:measure_present", scenario_pages("forecast", ["present"])),
-    "endings": Group("campaigns:measure_endings", scenario_pages("endings", CAMPAIGNS)),
-    "source": Group("campaign_targets:measure_source", scenario_pages("source", CAMPAIGNS)),
-    "random-play": Group("campaign_targets:measure_random_play", scenario_pages("random-play", CAMPAIGNS)),
-    "turning-points": Group("campaigns:measure_turning_points", scenario_pages("turning-points", CAMPAIGNS)),
-    "steering": Group("campaigns:measure_steering", scenario_pages("steering", CAMPAIGNS)),
+    "endings": Group("campaigns:measure_endings", scenario_pages("endings", WORLDS)),
     "chapters": Group("chapters:measure_chapters", {"chapters": VALIDATION}),
     "war-skill": Group("war_skill:measure_war_skill", {"war-skill": VALIDATION}),
     "ladder-v3": Group("skill:measure_third_ladder", {"ladder-v3": "docs/programs.md"}),

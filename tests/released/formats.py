@@ -6,8 +6,10 @@
 A shape is a set of lines, each a path with a type or an allowed value. Descriptions, defaults and class names are no part of it.
 """
 
+import importlib
 import json
 import os
+import re
 import sys
 import tempfile
 import zipfile
@@ -25,6 +27,8 @@ WORLD = HERE / "7c13c6b" / "worlds" / "warsaw-pact"
 """A frozen scenario, so that the ids in the written files never change."""
 ONLY_ADDED_TO = ("seat protocol",)
 """Clients compare its number with 1 and ignore what they do not know, so an addition keeps the number."""
+NOTE_WRITTEN = re.compile(r'game\.notes(?:\[|\.setdefault\()([\w"]+)(?:\] = |, )')
+"""An assignment to a note. Its key is a text or the name of a constant."""
 UNKNOWN = "?"
 """The type of a null or an empty container in a written file. It stands for whatever other runs put there."""
 
@@ -87,6 +91,18 @@ def must(*arguments):
     return out
 
 
+def note_keys():
+    """The keys that the source assigns in a game's notes, whichever screen or program does it."""
+    import sim
+
+    keys, root = set(), Path(sim.__file__).parents[1]
+    for path in (root / "sim").rglob("*.py"):
+        for written in NOTE_WRITTEN.findall(path.read_text(encoding="utf-8")):
+            module = importlib.import_module(".".join(path.relative_to(root).with_suffix("").parts))
+            keys.add(getattr(module, written) if written.isidentifier() else written.strip('"'))
+    return keys
+
+
 def save_format():
     from sim.game.cards.ledger import Ledger
     from sim.game.storage import contents, save_file, save_header
@@ -99,6 +115,7 @@ def save_format():
     parts = {"header": save_header.Header, "index": contents.Index, "ledger": Ledger, "goal": GenericGoal}
     parts |= {"notes.schedule": SavedSchedule, "notes.seats": SessionRecord}
     lines = {line for name, kind in parts.items() for line in type_lines(kind, name)} | order_log_format()[1]
+    lines |= {f"note: {key}" for key in note_keys()}
     return save_file.FORMAT, lines | {f"header.{key}: written" for key in header} | {f"revision: {contents.REVISION}"}
 
 

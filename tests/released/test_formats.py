@@ -1,6 +1,7 @@
 """A stored format that has changed since the last release has the next number."""
 
 import json
+from functools import cache
 
 import formats
 import pytest
@@ -15,8 +16,10 @@ from sim.scenario.reader.formats import FORMAT
 pytestmark = pytest.mark.extended
 
 RELEASED = json.loads(formats.RECORD.read_bytes())
+installed = cache(formats.describe)
 SEEDED = {
     "save": ("sim/game/cards/ledger.py", r"(?m)^    taken: int = 0$", r"\g<0>\n    seeded: int = 0"),
+    "save, by a note of the window": ("sim/gui/view_state.py", r'notes\["seat"\] = ', r'\g<0>self.game.notes["seeded"] = '),
     "scenario": ("sim/scenario/models/cards.py", r"(?m)^    stake: ", r"    seeded: int = 0\n\g<0>"),
     "packed scenario": ("sim/scenario/reader/zip_archive.py", r'"\.webp"', r'\g<0>, ".seeded"'),
     "results": ("sim/batch/request.py", r'"series": self\.series,', r'\g<0> "seeded": 0,'),
@@ -30,7 +33,7 @@ SEEDED = {
 
 @pytest.mark.parametrize("name", formats.FORMATS)
 def test_a_changed_format_has_a_new_number(name):
-    complaint = formats.complaint(name, RELEASED["formats"][name], formats.describe(name))
+    complaint = formats.complaint(name, RELEASED["formats"][name], installed(name))
     assert not complaint, complaint
 
 
@@ -63,10 +66,10 @@ def test_every_scenario_key_loads_under_format_3():
     assert set(range(3, FORMAT + 1)) <= set(schema["properties"]["format"]["enum"])
 
 
-@pytest.mark.parametrize("name", formats.FORMATS)
-def test_a_seeded_change_is_noticed(name, tmp_path):
+@pytest.mark.parametrize("change", dict.fromkeys([*formats.FORMATS, *SEEDED]))
+def test_a_seeded_change_is_noticed(change, tmp_path):
     """The installed formats count as released here, because some of them already have their next number."""
-    record = tmp_path / "formats.json"
-    record.write_text(json.dumps({"formats": {name: formats.describe(name)}}))
-    done = run_in_copy(changed_copy(tmp_path / "copy", [SEEDED[name]]), "formats.py", name, RELEASED_FORMATS=str(record))
+    name, record = change.partition(",")[0], tmp_path / "formats.json"
+    record.write_text(json.dumps({"formats": {name: installed(name)}}))
+    done = run_in_copy(changed_copy(tmp_path / "copy", [SEEDED[change]]), "formats.py", name, RELEASED_FORMATS=str(record))
     assert done.returncode == 1 and f"{name}: the format has changed" in done.stdout, done.stdout + done.stderr

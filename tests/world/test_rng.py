@@ -72,14 +72,8 @@ def luck_at(seed, kind, occasion):
 
 
 def test_each_part_of_the_key_matters():
-    base = expected_word(1, 2, 3, 4, 5)
-    others = [
-        expected_word(9, 2, 3, 4, 5),
-        expected_word(1, 9, 3, 4, 5),
-        expected_word(1, 2, 9, 4, 5),
-        expected_word(1, 2, 3, 5, 4),
-    ]
-    assert base not in others
+    keys = [(1, 2, 3, 4, 5), (9, 2, 3, 4, 5), (1, 9, 3, 4, 5), (1, 2, 9, 4, 5), (1, 2, 3, 9, 5), (1, 2, 3, 4, 9), (1, 2, 3, 5, 4)]
+    assert len({int(call(rng.random_bits, *map(np.uint64, key))) for key in keys}) == len(keys)
 
 
 @pytest.mark.parametrize(

@@ -82,7 +82,7 @@ def against_both(values: Values, question: str) -> list[str]:
 def measure_hindcasts(scale: float) -> dict[str, Figure]:
     """Score the real timeline's crises, the held-out smaller ones and those of other organisations."""
     runs, unseen, alliances = scaled(1000, scale), RECORD.parent / "further-crises" / "unseen", RECORD.parent / "alliances"
-    own_page = RECORD.parents[1] / "README.md"
+    own_page = RECORD.parents[1] / "hindcast.md"
     own, write_own = run_hindcast(runs, own_page)
     smaller, _ = run_hindcast(runs, own_page, "--record", unseen / "record.yaml", "--events", unseen / "events.yaml")
     others, write_others = run_hindcast(runs, alliances / "forecasts.md", "--alliances", alliances / "alliances.yaml")

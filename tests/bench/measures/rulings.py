@@ -1,5 +1,6 @@
 """What turns on a council's ruling, and whether an attacker expects what the council then does."""
 
+import textwrap
 from collections.abc import Iterator
 from statistics import fmean
 from typing import NamedTuple
@@ -30,6 +31,7 @@ WORLDS = {
 }
 SHARES = ("Azerbaijan attacks", "The council calls it an attack", "CSTO troops come")
 YEAR = 365
+PAGE_WIDTH = 130
 
 
 def variant(events: dict, **options) -> Start:
@@ -72,15 +74,17 @@ def measure_september(runs: int) -> Figure:
 def measure_headline(scale: float) -> dict[str, Figure]:
     """Return the README's finding on Armenia in 2022, and the same comparison without the inputs chosen in hindsight."""
     runs, without = scaled(1000, scale), {name: {"requires": "false"} for name in HINDSIGHT}
-    at_war, veto, no_veto = (september(variant(events), runs)[2] for events in (MAJORITY, NO_INVASION, NO_INVASION | MAJORITY))
+    at_war, veto, no_veto = (september(variant(events), runs) for events in (MAJORITY, NO_INVASION, NO_INVASION | MAJORITY))
     plain = {rule: september(variant(without | change), runs) for rule, change in (("Consensus", {}), ("Majority", MAJORITY))}
     text = (
         "**In the model, abolishing the veto would not have brought the alliance to Armenia's defence in 2022, while Russia was "
-        "at war in\nUkraine.** When Azerbaijan attacks, a council that votes by majority sends troops in "
-        f"{100 * at_war:.1f} % of cases. Without the war in Ukraine\nit does so in {percent(no_veto)}, against {percent(veto)} "
-        "with the veto. This assumes, with hindsight, that Russia and Belarus had turned from Armenia\ntowards Azerbaijan. "
-        f"Without that assumption, the first figure is {percent(plain['Majority'][2])}."
+        "at war in Ukraine.** When Azerbaijan attacks, a council that votes by majority sends troops in "
+        f"{100 * at_war[2]:.1f} % of cases. Without the war in Ukraine it does so in {percent(no_veto[2])}, against "
+        f"{percent(veto[2])} with the veto. But a willing Russia also comes alone: counting its own troops, Armenia gets help in "
+        f"{percent(no_veto[3])} against {percent(veto[3])}. All this assumes, with hindsight, that Russia and Belarus had turned "
+        f"from Armenia towards Azerbaijan. Without that assumption, the first figure is {percent(plain['Majority'][2])}."
     )
+    text = textwrap.fill(text.replace(" %", "\0%"), PAGE_WIDTH).replace("\0", " ")  # keeps a number with its sign
     rows = [[rule, *map(percent, shares[:3])] for rule, shares in plain.items()]
     method = f"{runs:,} runs of each version of history."
     return {"headline-claim": Figure(text, method), "without-hindsight": Figure(table(["Rule", *SHARES], rows), method)}

@@ -6,7 +6,7 @@
 #                 expression that names something which the other columns' scenarios lack.
 # columns         The scenarios to compare, by heading. By default the page's own.
 # endings         Each ending's condition in words.
-# turning_points  The choices to force. A pattern stands for the copies of a template.
+# source          The facts of an alternate world's source, for `campaign_targets.py`.
 
 afghan-border-2021:
   results:
@@ -104,13 +104,23 @@ preserved-ussr:
     russias-six: The alliance has exactly the source's six members
     common-market: Five republics, one bank and national armies
     permanent-negotiation: Any other Union
-  turning_points: [taxes, oath, rouble, defiance, presidency, warheads, caspian-oil, "*-secession"]
 
 preserved-ussr-federation:
   results:
     - {label: The Union ends, expect: it-mostly-holds}
     - {label: It becomes a Renewed Federation, expect: federation-is-likelier}
     - {label: Ukraine is still a member at the end, expect: ukraine-is-the-weak-link}
+
+real-timeline:
+  endings:
+    treaty-lapses: The treaty has ended, Russia has left, or fewer than three members remain
+    wider-alliance: Seven members or more
+    inner-circle: Three or four members
+    armenia-leaves: Armenia has left
+    empty-chair: A member has frozen its membership or given notice
+    guarantee-believed: The alliance is credible, and has let no state down lately
+    uneven-guarantee: It is credible, but a state bears it a grudge
+    paper-alliance: Few expect it to send troops
 
 siberia:
   source:
@@ -133,10 +143,6 @@ siberia:
     red-isthmus: Costa Rica is a member
     peace-of-nicoya: A neutral Costa Rica governs Nicoya
     long-watch: Anything else
-  turning_points: [
-    terms, guarantee, oil-clause, rebel-answer, command, railway, southern-offer, canal-answer, manchuria, nicoya-question,
-    succession,
-  ]
 
 ecowas:
   results:

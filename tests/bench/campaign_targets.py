@@ -1,23 +1,33 @@
-"""Two targets of the campaigns: the source's course is the likeliest, and random play seldom scores well.
+"""Two targets of the alternate worlds: the source's course is the likeliest, and random play seldom scores well.
 
-The facts of each source are under `source` in `scenario_pages.yaml`. They are read on the morning of its `day`, or at the end.
+    python tests/bench/campaign_targets.py [--only source|random-play] [--scale 1]
+
+source       A course is one combination of the source's facts, each true or false. The facts are under `source` in
+             `measures/scenario_pages.yaml`. They are read on the morning of its `day`, or at the end.
+random-play  Random answers, which include random orders in battle, should reach the best third of the scale in under a fifth of
+             a seat's games.
 """
 
+import argparse
+import sys
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from itertools import chain
+from pathlib import Path
 from random import Random
 from statistics import fmean
 from typing import Any
 
-from bench.bench_endings import MOST_SHARE, Campaign
-from bench.measures.campaigns import campaigns, name_of, title_of
-from bench.measures.figure import Figure, percent, scaled, table
+sys.path[:0] = [str(Path(__file__).resolve().parents[depth]) for depth in (2, 1)]
 
-from sim.engine.run import Run
-from sim.game.core.bookmarks import EVENING, HOUR
-from sim.game.turns.table import Table
-from sim.scenario.evaluate import Expression, read_out
+from bench.bench_endings import MOST_SHARE, Campaign  # noqa: E402
+from bench.measures.campaigns import campaigns, title_of  # noqa: E402
+from bench.measures.figure import Figure, percent, scaled, table  # noqa: E402
+
+from sim.engine.run import Run  # noqa: E402
+from sim.game.core.bookmarks import EVENING, HOUR  # noqa: E402
+from sim.game.turns.table import Table  # noqa: E402
+from sim.scenario.evaluate import Expression, read_out  # noqa: E402
 
 FIRST_SEED = 7001
 BEST_THIRD, MOST_LUCKY = 67, 0.2
@@ -53,7 +63,7 @@ def run_courses(campaign: Campaign, source: dict[str, Any], seeds: Iterable[int]
 def measure_source(scale: float) -> dict[str, Figure]:
     """Measure how often runs follow the source, against the likeliest other course, and the share of the commonest ending."""
     runs, figures = scaled(2000, scale), {}
-    for name, campaign, page in campaigns():
+    for name, campaign, page in campaigns("source"):
         labels = list(page["source"]["facts"])
         results = list(run_courses(campaign, page["source"], range(1, runs + 1)))
         courses = Counter(course for course, _ in results)
@@ -93,13 +103,13 @@ def measure_random_play(scale: float) -> dict[str, Figure]:
     seeds = range(FIRST_SEED, FIRST_SEED + games)
     played = {
         name: {
-            (entry.title["en"], name_of(campaign, seat)): [
+            (entry.title["en"], campaign.start.scenario.states[seat].name["en"]): [
                 [random_score(name, bookmark, seat, length, seed) for seed in seeds] for length in (HOUR, EVENING)
             ]
             for bookmark, entry in campaign.start.scenario.bookmarks.items()
             for seat in entry.seats
         }
-        for name, campaign, _ in campaigns()
+        for name, campaign, _ in campaigns("source")
     }
     overall = random_play_cells(scores for seats in played.values() for scores in seats.values())
     head = ("Start", "Seat", "Mean, an hour", "Mean, an evening", "Best third, an hour", "Best third, an evening", "Target")
@@ -111,3 +121,19 @@ def measure_random_play(scale: float) -> dict[str, Figure]:
         rows += [("This campaign", "All seats", *random_play_cells(seats.values())), ("All campaigns", "All seats", *overall)]
         figures[f"{name}-random-play"] = Figure(table(head, rows), method)
     return figures
+
+
+def main() -> None:
+    """Print the tables that the command line asks for."""
+    measures = {"source": measure_source, "random-play": measure_random_play}
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--only", choices=measures)
+    parser.add_argument("--scale", type=float, default=1.0, help="multiply the size of every sample")
+    asked = parser.parse_args()
+    for part in [asked.only] if asked.only else measures:
+        for name, figure in measures[part](asked.scale).items():
+            print(f"{name}: {figure.method}\n\n{figure.text}\n")
+
+
+if __name__ == "__main__":
+    main()
