@@ -90,8 +90,7 @@ def campaign(world: WorldRows, setting: SettingRows, motion: int, buyer: int, te
         if u >= p.deal_will * wish or visits_left(world, buyer) == 0:
             return
         chance = chance_of_adoption(world, setting, motion)
-        is_safe = (chance if term == deals.YES else 1.0 - chance) >= p.deal_enough
-        seller, gain, price = cheapest_vote(world, setting, motion, buyer, term=term, is_safe=is_safe)
+        seller, gain, price = cheapest_vote(world, setting, motion, buyer, term=term, chance=chance)
         if seller < 0 or u >= p.deal_will * wish * gain:
             return
         give, money = affordable_payment(world, setting, motion, buyer, seller, get=term, price=price, benefit=wish * gain)
@@ -123,13 +122,13 @@ def affordable_payment(
 
 
 @rule
-def campaign_gain(world: WorldRows, setting: SettingRows, motion: int, seller: int, term: int) -> float:
-    """Return what a vote adds to a campaign, in probability.
+def campaign_gain(world: WorldRows, setting: SettingRows, motion: int, seller: int, term: int, chance: float) -> float:
+    """Return what a vote adds to a campaign, in probability. `chance` is that of adoption without it.
 
     Vetoes are complements: lifting one is worth more once the others are lifted. A veto therefore counts at the mean of its
     effect today and its effect as the last obstacle.
     """
-    proposal, today = world.proposals[motion], prices.swing(world, setting, motion, seller, term)
+    proposal, today = world.proposals[motion], prices.swing(world, setting, motion, seller, term, chance)
     if term == deals.NO or not can_block(world, proposal.organisation, proposal.matter, seller):
         return today
     _, bearable = expected(world, setting, motion, seller)
@@ -148,13 +147,15 @@ def has_approached(world: WorldRows, buyer: int, seller: int, serial: int) -> bo
 
 @rule
 def cheapest_vote(
-    world: WorldRows, setting: SettingRows, motion: int, buyer: int, term: int, is_safe: bool
+    world: WorldRows, setting: SettingRows, motion: int, buyer: int, term: int, chance: float
 ) -> tuple[int, float, float]:
     """Return (member, gain in probability, reservation price) of the best vote to buy; the member is -1 if there is none.
 
-    If the outcome looks safe, only a played state's vote is still in doubt, since the head count cannot predict it.
+    `chance` is that of adoption. If the outcome looks safe, only a played state's vote is still in doubt, since the head count
+    cannot predict it.
     """
     p, proposal = setting.parameters[0], world.proposals[motion]
+    is_safe = (chance if term == deals.YES else 1.0 - chance) >= p.deal_enough
     found, best, best_gain, best_price = -1, 0.0, 0.0, 0.0
     for seller in range(world.states.shape[0]):
         if seller == buyer or (is_safe and world.states[seller].played == 0) or not has_a_say(world, motion, seller):
@@ -167,7 +168,7 @@ def cheapest_vote(
         price = max(0.0, price)
         if price >= WITHIN_REACH * p.deal_most_worth:
             continue
-        gain = campaign_gain(world, setting, motion, seller, term)
+        gain = campaign_gain(world, setting, motion, seller, term, chance)
         gain *= prices.compliance(world, setting, motion, buyer, seller, term=term, worth=price + p.deal_margin)
         if gain > best * (price + p.deal_margin):
             found, best, best_gain, best_price = seller, ratio(gain, price + p.deal_margin), gain, price

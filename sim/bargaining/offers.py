@@ -4,6 +4,7 @@ from sim.bargaining import prices
 from sim.bargaining.obstacles import request_obstacle
 from sim.bargaining.wants import want
 from sim.compiler import rule
+from sim.judgement.headcount import chance_of_adoption
 from sim.vocab import deals, kinds
 from sim.vocab.arithmetic import clamp, logistic, ratio
 from sim.vocab.calendar import year_of
@@ -78,9 +79,8 @@ def appraise(world: WorldRows, setting: SettingRows, deal: int) -> None:
     else:
         wish = prices.stake(world, setting, motion, buyer) * (1.0 if get.term == deals.YES else -1.0)
         cost = prices.promise_cost(world, setting, organisation, buyer, give.term, subject=give.subject, value=give.value)
-        benefit = (
-            wish * prices.swing(world, setting, motion, seller, get.term) * world.states[seller].reputation / prices.MIDDLING
-        )
+        swing = prices.swing(world, setting, motion, seller, get.term, chance_of_adoption(world, setting, motion))
+        benefit = wish * swing * world.states[seller].reputation / prices.MIDDLING
         record.motive_worth = min(benefit, 2.0 * p.deal_margin) if wish > 0.0 else wish - p.deal_margin
         record.motive_reluctance = -cost - ratio(record.money, prices.unit_price(world, setting, buyer))
         record.motive_leverage = -max(0.0, worth - get.compensated - rent)

@@ -64,13 +64,11 @@ def chance_if(world: WorldRows, setting: SettingRows, motion: int, voter: int, c
 
 
 @rule
-def swing(world: WorldRows, setting: SettingRows, motion: int, voter: int, term: int) -> float:
-    """Return how much a promised yes or no raises the probability of that outcome. Requires `poll`."""
+def swing(world: WorldRows, setting: SettingRows, motion: int, voter: int, term: int, present: float) -> float:
+    """Return how much a promised yes or no raises the probability of that outcome. `present` is `chance_of_adoption`."""
     is_yes = term == deals.YES
     promised = chance_if(world, setting, motion, voter, kinds.YES if is_yes else kinds.NO)
-    if world.states[voter].played == 0:
-        present = chance_of_adoption(world, setting, motion)
-    else:
+    if world.states[voter].played == 1:
         opposite = chance_if(world, setting, motion, voter, kinds.NO if is_yes else kinds.YES)
         with_yes, with_no = (promised, opposite) if is_yes else (opposite, promised)
         present = UNDECIDED * with_yes + (1.0 - UNDECIDED) * with_no

@@ -87,9 +87,11 @@ def patron_of(world, organisation, state):
     yardstick = world.states[leading].gdp if leading >= 0 else world.states[state].gdp
     patron, pull = -1, 0.0
     for other in range(world.states.shape[0]):
+        affinity = world.pairs[state, other].affinity
+        if affinity <= pull or other == state:  # a weight is at most 1
+            continue
         if world.states[other].present == 1 and not is_member(world, organisation, other):
-            weight = ratio(world.states[other].gdp, world.states[other].gdp + yardstick)
-            attraction = world.pairs[state, other].affinity * (0.0 if other == state else weight)
+            attraction = affinity * ratio(world.states[other].gdp, world.states[other].gdp + yardstick)
             patron, pull = other if attraction > pull else patron, max(pull, attraction)
     return patron, pull
 

@@ -8,7 +8,7 @@ Most lookups fall between the same two dates as the previous one. The current se
 world state, and the dates are searched only when it ends.
 """
 
-from sim.compiler import rarely_called, rule
+from sim.compiler import always_inlined, rarely_called, rule
 from sim.dynamics import economy, relations
 from sim.vocab.arithmetic import clamp, share
 from sim.vocab.calendar import NEVER
@@ -107,6 +107,7 @@ def turn_to_next_of_pair(world, setting, course):
     find_stretch(world.pair_stretches[course], setting.pair_trends[course], world.now[0].day, push)
 
 
+@always_inlined
 @rule
 def level_of_course(world, setting, course):
     """Return today's value of a pair's series: affinity in -1..1 or dependence in 0..1."""

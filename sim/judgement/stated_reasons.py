@@ -47,11 +47,13 @@ def stated_term(world: WorldRows, ruling: int, voter: int) -> int:
             continue
         if value > most:
             largest, most = term, value
+        if others == 0 or value < least:
+            continue
         gap = others * value
         for other in range(world.states.shape[0]):
             if is_on_other_side(world, ruling, voter, other):
                 gap -= side * reals_at(world.ruling_votes[ruling, other], FIRST_TERM, TERMS)[term]
-        if gap > others * LEAST_MOTIVE and gap > widest and value >= least:
+        if gap > others * LEAST_MOTIVE and gap > widest:
             apart, widest = term, gap
     if apart >= 0 or not is_impersonal(deciding, is_for, is_claim):
         return apart if apart >= 0 else deciding

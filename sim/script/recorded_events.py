@@ -56,8 +56,8 @@ def weigh_pending_wars(world: WorldRows, setting: SettingRows) -> None:
     """Begin the first recorded war whose causes suffice today, although today is not its date."""
     for event in range(setting.script_parts[BY_CONDITION].first):
         entry = setting.script[event]
-        if is_pending(world, setting, event) and reaches_threshold(world, setting, event):
-            if truth(world, setting, entry.requires) and agents_answer(world, setting, event, 1.0) != history.NO_RISK:
+        if is_pending(world, setting, event) and truth(world, setting, entry.requires):
+            if reaches_threshold(world, setting, event) and agents_answer(world, setting, event, 1.0) != history.NO_RISK:
                 chance_of_recorded(world, setting, event)  # logs the motives
                 move_event(world, setting, event, world.now[0].day - entry.at)
                 return
