@@ -7,6 +7,7 @@ RELEASE is a folder written by `freeze.py`. PARTs: surface programs commands sav
 Prints what fails (-v: everything), then PASS or FAIL with the count; exits 0 or 1.
 """
 
+import gc
 import json
 import os
 import shlex
@@ -177,18 +178,19 @@ def saves_checks(facts):
         demand(not lost, f"{len(lost)} results differ: {lost[0] if lost else ''}")
 
     kinds = {
-        "saves": ("", whole),
         "standings": (" keeps its goals, scores and meters", keeps_standings),
         "tables": (" goes on at its question", at_its_question),
     }
-    # Save by save, so that its scenario is built once.
-    for path in dict.fromkeys(path for kind in kinds for path in facts.get(kind, ())):
+    # Save by save, so that its scenario is built once. `whole` comes last, because its second save displaces that scenario.
+    for path in dict.fromkeys(path for kind in ("saves", *kinds) for path in facts.get(kind, ())):
         for kind, (claim, test) in kinds.items():
             if path in facts.get(kind, ()):
                 yield f"{path}{claim}", partial(test, path, facts[kind][path])
         if path in facts.get("articles", ()):
             yield f"{path}: article", partial(must, "article", path, "--out", "article.html")
             yield f"{path}: replay", partial(must, "replay", path, "--decisions")
+        if path in facts.get("saves", ()):
+            yield path, partial(whole, path, facts["saves"][path])
 
 
 def settings_checks(facts):
@@ -320,6 +322,7 @@ def migrated_facts(corpus):
 
 
 def main(arguments):
+    gc.set_threshold(200_000)  # the default would scan the loaded scenarios again and again
     release, *parts = [one for one in arguments if not one.startswith("-")]
     wanted = [one[2:] for one in arguments if one.startswith("-k")] or [""]
     unwanted = [one[2:] for one in arguments if one.startswith("-x")]

@@ -8,7 +8,7 @@ from sim.game.battles.fight_day import FightDay
 from sim.game.briefs.war_reports import balance_words, cause_words, in_sentence, rounded
 from sim.report.names import sentence_case
 from sim.theatre.prospects import SPENT
-from sim.utils.translation import translate
+from sim.utils.translation import list_names, translate
 from sim.vocab.theatre import CHALLENGER, CONTESTED, HELD, HOLDER, RUNNING
 
 LOW_WILL = 2.0 * SPENT
@@ -90,7 +90,7 @@ def _of_towns(before: FightDay, after: FightDay, towns: Mapping[int, str], langu
 def _of_allies(before: FightDay, after: FightDay, states: Sequence[str], language: str) -> Iterator[Dispatch]:
     side, landed = int(after.theatre["against"]), [one for one in after.help if before.day < one.arrives <= after.day]
     for day in {one.arrives for one in landed}:
-        senders = ", ".join(states[one.state] for one in landed if one.arrives == day)
+        senders = list_names((states[one.state] for one in landed if one.arrives == day), language)
         yield Dispatch(translate("Allied troops arrive", language), senders, side, True, day, is_arrival=True)
     engaged = {one.row for one in before.forces if one.is_engaged}
     for one in (one for one in after.forces if one.is_guest and one.is_engaged and one.row not in engaged):

@@ -22,6 +22,7 @@ from sim.gui.screens.flow.featured_starts import start_in
 from sim.gui.screens.flow.watching import WatchExits
 from sim.scenario.load import load
 from sim.scenario.models.bookmarks import ADDED_CRISIS
+from sim.utils.translation import list_names
 
 pytestmark = pytest.mark.extended
 INVASION = "crisis: {kind: aggression, target: TJK, by: AFG, men: 20000}"
@@ -110,7 +111,7 @@ def test_the_ending_names_the_towns_that_stay_lost(tmp_path):
     file = what_if(tmp_path, INVASION.replace("20000", "40000"))
     game = Table.start(file, "RUS", ADDED_CRISIS, 1).play_out(lambda _: PASS).game
     lost = lost_in_main_fight(game)
-    assert "Panj" in lost and f"The attackers keep {', '.join(lost)}." in campaign_brief(game, "RUS").text
+    assert "Panj" in lost and f"The attackers keep {list_names(lost, 'en')}." in campaign_brief(game, "RUS").text
     end = next(row for row in ended_fights(game, 0) if row["subject"] in game.space.world.main_fight["crisis"])
     game.space.world.theatres["opened"][closed_row(game.space, end)] = 0  # as if another fight had taken its row
     assert lost_in_main_fight(game) == lost

@@ -292,6 +292,16 @@ def test_a_second_shift_to_a_town_takes_nobody_out_of_it():
     assert len(repeats) > len({*repeats})
 
 
+def test_a_spectator_sees_the_rapid_force_by_its_name_although_it_leaves_before_the_end(invasion):
+    for history in (History(Setup(invasion, seed)) for seed in range(1, 30)):
+        act, episode = next((act, one) for act, one in enumerate(history.episodes) if one.serial in history.added)
+        gone = history.events[history.events["kind"] == kinds.E_GONE]
+        if episode.has_rapid_force and ((gone["day"] > episode.day) & (gone["day"] < episode.ending["day"] - 1)).any():
+            assert beats_of(history, act, "standard")[-2].stage.war.relief == "KSOR"
+            return
+    raise AssertionError("no force has left early")
+
+
 def lost_war(invasion):
     for history in (History(Setup(invasion, seed)) for seed in range(1, 30)):
         act, episode = next((act, one) for act, one in enumerate(history.episodes) if one.serial in history.added)

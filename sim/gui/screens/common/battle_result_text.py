@@ -1,7 +1,8 @@
 """How a fight ended, in a few sentences."""
 
 from sim.game.battles.battle_summary import Aftermath
-from sim.gui.i18n import translate
+from sim.gui.i18n import chosen, translate
+from sim.utils.translation import list_names
 from sim.vocab import theatre as words
 
 STORY_WORDS = {
@@ -94,8 +95,9 @@ def _line_words(after: Aftermath) -> str:
     """Name the places that a front leaves lost or divided; "" if there are none."""
     if not after.is_front or after.end == "government_fallen":
         return ""
+    fates = [*zip(after.seen.places, after.fates, strict=True)]
     lost, split = (
-        ", ".join(one.name for one, fate in zip(after.seen.places, after.fates, strict=True) if fate == wanted)
+        list_names((one.name for one, fate in fates if fate == wanted), chosen["language"])
         for wanted in ("lost", "contested")
     )
     told = [translate("The attackers keep {places}.", places=lost)] if lost else []

@@ -11,7 +11,7 @@ from sim.game.turns.schedule import is_story_over
 from sim.game.view.appeals import Appeals
 from sim.game.view.situation import describe_result, goal_text
 from sim.gui.date_format import format_month
-from sim.gui.i18n import translate
+from sim.gui.i18n import chosen, translate
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.flow.ending_choices import defence_words, repayment_words
@@ -20,6 +20,7 @@ from sim.gui.settings import Settings
 from sim.report.phrases import with_article
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.utils.messages import translatable
+from sim.utils.translation import list_names
 from sim.vocab import deeds
 
 VOTE_WORDS = translatable({"yes": "for", "no": "against", "abstain": "abstained", "absent": "absent", "barred": "had no vote"})
@@ -121,7 +122,7 @@ def own_headline(game: Game, state: str) -> tuple[str, str]:
         return headline, f"{dead} {words}".strip()
     if named is not None and named.name == "hold" and named.is_won and _is_attack_defeated(game):
         return translate("The defenders prevail"), translate("No ground stays lost.")
-    if has_own_story and (places := ", ".join(lost_in_main_fight(game))):
+    if has_own_story and (places := list_names(lost_in_main_fight(game), chosen["language"])):
         words = f"{words} {translate('The attackers keep {places}.', places=places)}".strip()
     if named is not None and (title := named.headline if named.is_won else named.missed) is not None:
         return goal_text(game.names, named, title), words
@@ -171,7 +172,7 @@ def _ground_words(account: CrisisAccount) -> str:
         return translate("No ground stays lost.")
     if after is not None and after.end == "government_fallen":
         return ""
-    if places := ", ".join(lost_places(account.seen, account.fates if after is None else after.fates)):
+    if places := list_names(lost_places(account.seen, account.fates if after is None else after.fates), chosen["language"]):
         return translate("The attackers hold {places}." if after is None else "The attackers keep {places}.", places=places)
     return translate("No town stays lost.") if after is not None and after.is_front else ""
 

@@ -52,7 +52,7 @@ def war_stage(chamber: Chamber, serial: int, card: Card, palette: str, side: int
     lands = states[country].name, states[names.state(origin)].name if origin else ""
     war = War(
         Geography(tuple(towns), road.country, origin or "", lands), (fight,), states, (states[holder], enemy), side,
-        _relief_name(chamber, serial), tuple(map(chamber.capital_of, range(len(states)))),
+        relief_name(chamber, serial), tuple(map(chamber.capital_of, range(len(states)))),
         dict(refusals(chamber.space, chamber.setting, serial)),
     )  # fmt: skip
     if world.states["played"].any() and call(is_announced, world, chamber.setting, serial):
@@ -65,7 +65,7 @@ def _is_entered(fight: FightDay, index: int) -> bool:
     return fight.is_front and bool(fight.places["wanted"][index] or index in fight.places["behind"])
 
 
-def _relief_name(chamber: Chamber, serial: int) -> str:
+def relief_name(chamber: Chamber, serial: int) -> str:
     """Return the name of the council's rapid reaction force if its units go to a crisis, or else a plain one."""
     world, entry = chamber.space.world, chamber.scenario.organisations[chamber.names.organisations[chamber.council]]
     forces = world.deployments

@@ -18,13 +18,14 @@ from sim.gui.screens.scene.war.news import date_words, pace_of
 from sim.gui.screens.scene.war.race import capture_milestones, captures_in
 from sim.gui.screens.scene.war.refusals import refusals
 from sim.gui.screens.scene.war_records import Advance, Geography, War
-from sim.gui.screens.scene.war_stage import war_stage
+from sim.gui.screens.scene.war_stage import relief_name, war_stage
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import FIGHTING, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.outcome import outcome_title
 from sim.orders.troop_orders import side_seen_by, theatre_of
 from sim.report.names import sentence_case
+from sim.utils.translation import list_names
 from sim.vocab import kinds
 from sim.vocab import theatre as words
 
@@ -64,7 +65,7 @@ def occupied_words(end: FightDay) -> str:
 
 def held_words(war: War) -> str:
     """Return which places the attackers hold on the last morning."""
-    places = ", ".join(town.called for town in war.geography.towns if town.index in war.days[-1].lost)
+    places = list_names((town.called for town in war.geography.towns if town.index in war.days[-1].lost), chosen["language"])
     return translate("The attackers hold {places}.", places=places) if places else translate("The attackers hold no place.")
 
 
@@ -92,6 +93,8 @@ def fighting_beat(scene: CrisisScene, first: int, last: int, seat: str = "") -> 
     )
     refused = story.morning(max(running or days, key=lambda day: sum(one.answer == ANSWER_NO for one in day.help)).day)
     war = war._replace(refusals=dict(refusals(refused.space, refused.setting, episode.serial)))  # not with hindsight
+    if coming := next((one for one in days if one.help), None):  # by the last morning the force may have gone home
+        war = war._replace(relief=relief_name(chamber_on(story, coming.day, episode.council), episode.serial))
     war = war._replace(captions=tuple(battle_words(day, names, language) if seat else _latest_news(war, day) for day in days))
     after = card._replace(text=sentence_case(course_words(running, names, language)))
     if days[-1].outcome != words.RUNNING:
