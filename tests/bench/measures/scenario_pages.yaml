@@ -100,9 +100,9 @@ preserved-ussr:
     separate-ways: The Union has ended otherwise
     marshals: Officers govern the Union
     greater-russia: The two presidencies are merged
-    renewed-federation: Six republics, a Union tax, one army and an elected president
+    renewed-federation: At least six republics, a Union tax, one army and an elected president
     russias-six: The alliance has exactly the source's six members
-    common-market: Five republics, one bank and national armies
+    common-market: At least five republics, one bank and national armies
     permanent-negotiation: Any other Union
 
 preserved-ussr-federation:
@@ -136,10 +136,10 @@ siberia:
     unsigned: The treaty never took effect
     war-of-the-blocs: Siberia fought the Confederation, or Australia and New Zealand
     home-front: Manchuria is lost
-    caribbean-league: Siberia has left, and two members remain
+    caribbean-league: Siberia has left, and at least two members remain
     ships-stop: Fewer than three members
     southern-tide: An old ally is in the Confederation
-    common-market: An economic union of four
+    common-market: An economic union of four or more
     red-isthmus: Costa Rica is a member
     peace-of-nicoya: A neutral Costa Rica governs Nicoya
     long-watch: Anything else
