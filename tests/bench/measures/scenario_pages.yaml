@@ -21,9 +21,9 @@ afghan-border-2021:
 ballot-2010:
   columns: {Real timeline: real-timeline, Wider law: wider-law-2010, Ballot: ballot-only-2010, Both: ballot-2010}
   results:
-    - {label: Troops sent to Osh, measure: osh_troops}
+    - {label: Troops approved for Osh, measure: osh_troops}
     - {label: Kyrgyzstan's grievance at the end of 2011, measure: kyrgyz_bitterness_2011, decimals: 2}
-    - {label: Troops sent to Almaty in 2022, measure: troops_to_almaty}
+    - {label: Troops approved for Almaty in 2022, measure: troops_to_almaty}
     - {label: Azerbaijan attacks Armenia by the end of September 2022, share: fired(armenia_sept_2022), day: 2022-10-01}
     - {label: Armenia then gets more than a statement, measure: more_than_words_2022}
 
