@@ -13,7 +13,7 @@ from sim.compiler import call
 from sim.report.standoffs import Standoff, read_standoff
 from sim.scenario.models.battlefields import name_feature, sites_anywhere, sites_of
 from sim.scenario.models.maps import MapEntry
-from sim.scenario.models.name_index import Names
+from sim.scenario.models.name_index import Names, written_crises
 from sim.scenario.models.schema import Scenario
 from sim.theatre.losses import theatre_is_pogrom
 from sim.utils.alphabet import ALPHABET
@@ -112,9 +112,8 @@ def place_names(scenario: Scenario, target: str | None = None) -> PlaceNames:
     found: dict[int, Mapping[Any, str]] = {}
     for name in scenario.states if target is None else (target,):
         found |= {site.number: site.name for site in sites_anywhere(name, scenario.states[name])}
-    for event in scenario.events.values():
-        if event.crisis is not None:
-            found |= {site.number: site.name for site in sites_of(scenario, event.crisis)}
+    for _, crisis in written_crises(scenario):
+        found |= {site.number: site.name for site in sites_of(scenario, crisis)}
     return found
 
 

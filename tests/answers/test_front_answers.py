@@ -17,7 +17,8 @@ from sim.batch.fronts.outlines import is_inside
 from sim.cli import main
 from sim.report.front.captures import find_place
 from sim.report.sentences import EventContext, Row, format_event
-from sim.scenario.load import load_text
+from sim.report.theatres import place_names
+from sim.scenario.load import load, load_text
 from sim.scenario.models.battlefields import sites_anywhere
 from sim.scenario.models.name_index import Names
 from sim.vocab import kinds
@@ -104,6 +105,20 @@ def test_a_war_that_is_chosen_has_a_map_with_the_towns_of_its_time(capsys):
     screen(capsys, "batch", "mine.yaml", "--runs", 3)
     (front,) = assert_true_of_the_tables(OUT).fronts
     assert [town.place["is_capital"] for town in front.towns if town.name == "Akmola"] == [False]
+
+
+def test_a_calendars_war_names_its_places_when_other_crises_are_generated(capsys):
+    screen(capsys, "batch", "siberia-convoy", "--runs", 5, "--crises", "drawn")
+    assert pl.read_parquet(OUT / "crises.parquet")["places_fallen"].str.contains("songhua").any()
+
+
+def test_a_war_among_a_calendars_effects_names_its_places(capsys):
+    war = {"crisis": INVASION | {"target": "KAZ", "by": "CHN", "men": 200_000} | road("Ford", "Mill")}
+    calendar = {"brigade": {"leaves": [war]}}
+    Path("mine.yaml").write_text(json.dumps({"format": 7, "extends": "armenia-2021", "calendar": calendar}))
+    screen(capsys, "batch", "mine.yaml", "--runs", 10)
+    assert pl.read_parquet(OUT / "crises.parquet").filter(target="KAZ")["places_fallen"].str.contains("p0").any()
+    assert place_names(load("mine.yaml").scenario)[hash_id("p0")]["en"] == "Ford"
 
 
 def test_a_place_is_named_by_its_date_its_language_and_its_event():

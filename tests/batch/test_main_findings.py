@@ -53,7 +53,10 @@ def screen_of(folder, scenario, *options):
 
 def assert_one_screen(printed):
     lines = printed.splitlines()  # the last names the folder, whose path varies
-    assert len(lines) <= 24 and max(map(len, lines[:-1])) <= 80, printed
+    # A command is left for the terminal to wrap, so that it can be copied. Its further rows count.
+    wrapped = [line for line in lines[:-1] if len(line) > 80]
+    assert all(line.startswith("article4 ") for line in wrapped), printed
+    assert len(lines) + sum((len(line) - 1) // 80 for line in wrapped) <= 24, printed
 
 
 def test_it_answers_the_mission_on_one_screen(batch):

@@ -29,19 +29,26 @@ def find_place(names: Names, number: int, event: int, target: int) -> NamedPlace
     Args:
         names: The scenario's names.
         number: The place's number.
-        event: The index of the scripted event that opened the crisis, or -1.
+        event: The index of the scripted event that opened the crisis, or -1. Other events are searched last, because a
+            calendar can open a crisis too.
         target: The index of the state attacked. Other states are searched after it, because an army may be attacked abroad.
     """
     state = names.states[target] if target >= 0 else ""
     written = f"{names.events[event]}/{state}" if 0 <= event < len(names.events) else ""
-    for place, name in names.place_texts.get(written, {}).items():
-        if hash_id(place) == number:
-            return NamedPlace(place, name)
+    if place := _written_place(names, written, number):
+        return place
     for country in (state, *names.states):
         for town, name in names.place_texts.get(country, {}).items():
             if kind := _kinds_at(town).get(number):
                 return NamedPlace(f"{town}-{kind}", name, kind.replace("_", " "))
-    return None
+    crises = (owner for owner in names.place_texts if owner.endswith(f"/{state}"))
+    return next(filter(None, (_written_place(names, owner, number) for owner in crises)), None)
+
+
+def _written_place(names: Names, crisis: str, number: int) -> NamedPlace | None:
+    """Return the place with a number among those that are written for a crisis, given as `event/target`."""
+    places = names.place_texts.get(crisis, {}).items()
+    return next((NamedPlace(place, name) for place, name in places if hash_id(place) == number), None)
 
 
 @lru_cache(maxsize=4096)

@@ -224,6 +224,12 @@ class CalendarEntry(Strict):
         """The acts' summits in order; none in a calendar of appeals."""
         return [act.summit for act in self.acts if act.summit is not None]
 
+    @property
+    def effects(self) -> list[PlainEffect]:
+        """The effects that its brigade and its asks may have."""
+        of_brigade = [*self.brigade.leaves, *self.brigade.returns, *self.brigade.rests] if self.brigade else []
+        return [*of_brigade, *(effect for ask in self.asks.values() for effect in ask.do)]
+
     def is_played_by(self, state: str, first_day: date) -> bool:
         """Return whether a game of a state that begins on a day is a game of this calendar."""
         return state == self.state and self.opens <= first_day <= self.crisis.until

@@ -217,7 +217,10 @@ class Names:
 
     @cached_property
     def place_texts(self) -> dict[str, dict[str, Mapping[Any, str]]]:
-        """The names of places by id: a state's towns under its id, and a crisis's written places under `event/target`."""
+        """The names of places by id: a state's towns under its id, and a crisis's written places under `event/target`.
+
+        The event is empty for the effects of the calendar.
+        """
         grouped: dict[str, dict[str, Mapping[Any, str]]] = {}
         for (sort, key), text in self.texts.items():
             if sort == "places":
@@ -420,16 +423,22 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
                 yield ("plots", str(number)), motion.plot.title
 
 
+def written_crises(scenario: Scenario) -> Iterable[tuple[str, CrisisEffect]]:
+    """Yield each `crisis` of the events and of the calendar, after the id of its event, which is empty for the calendar."""
+    effects = {name: (event.crisis, *bodies(event.do)) for name, event in scenario.events.items()}
+    if scenario.calendar is not None:
+        effects[""] = tuple(bodies(scenario.calendar.effects))
+    return ((name, effect) for name, own in effects.items() for effect in own if isinstance(effect, CrisisEffect))
+
+
 def _place_texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, Any]]]:
     """Yield the names of capitals, towns and written places, and the dated names of any of them."""
     for name, state in scenario.states.items():
         yield ("places", f"{name}/{name}-capital"), state.capital.name
         yield from ((("places", f"{name}/{key}"), town.name) for key, town in {**state.front_towns, **state.towns}.items())
-    for name, event in scenario.events.items():
-        for crisis in (event.crisis, *bodies(event.do)):
-            if isinstance(crisis, CrisisEffect):
-                for key, place in crisis.places.items():
-                    yield ("places", f"{name}/{crisis.target}/{key}"), name_of(key, place)
+    for name, crisis in written_crises(scenario):
+        for key, place in crisis.places.items():
+            yield ("places", f"{name}/{crisis.target}/{key}"), name_of(key, place)
     for name, dated in scenario.map.place_names.items():
         yield ("place_names", name), {first_day_of(since).toordinal(): text for since, text in dated.items()}
 
