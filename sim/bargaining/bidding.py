@@ -128,7 +128,7 @@ def campaign_gain(world: WorldRows, setting: SettingRows, motion: int, seller: i
     Vetoes are complements: lifting one is worth more once the others are lifted. A veto therefore counts at the mean of its
     effect today and its effect as the last obstacle.
     """
-    proposal, today = world.proposals[motion], prices.swing(world, setting, motion, seller, term, chance)
+    proposal, today = world.proposals[motion], prices.swing(world, setting, motion, seller, term=term, present=chance)
     if term == deals.NO or not can_block(world, proposal.organisation, proposal.matter, seller):
         return today
     _, bearable = expected(world, setting, motion, seller)
@@ -168,7 +168,7 @@ def cheapest_vote(
         price = max(0.0, price)
         if price >= WITHIN_REACH * p.deal_most_worth:
             continue
-        gain = campaign_gain(world, setting, motion, seller, term, chance)
+        gain = campaign_gain(world, setting, motion, seller, term=term, chance=chance)
         gain *= prices.compliance(world, setting, motion, buyer, seller, term=term, worth=price + p.deal_margin)
         if gain > best * (price + p.deal_margin):
             found, best, best_gain, best_price = seller, ratio(gain, price + p.deal_margin), gain, price

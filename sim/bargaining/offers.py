@@ -79,7 +79,7 @@ def appraise(world: WorldRows, setting: SettingRows, deal: int) -> None:
     else:
         wish = prices.stake(world, setting, motion, buyer) * (1.0 if get.term == deals.YES else -1.0)
         cost = prices.promise_cost(world, setting, organisation, buyer, give.term, subject=give.subject, value=give.value)
-        swing = prices.swing(world, setting, motion, seller, get.term, chance_of_adoption(world, setting, motion))
+        swing = prices.swing(world, setting, motion, seller, term=get.term, present=chance_of_adoption(world, setting, motion))
         benefit = wish * swing * world.states[seller].reputation / prices.MIDDLING
         record.motive_worth = min(benefit, 2.0 * p.deal_margin) if wish > 0.0 else wish - p.deal_margin
         record.motive_reluctance = -cost - ratio(record.money, prices.unit_price(world, setting, buyer))

@@ -60,7 +60,8 @@ def test_the_account_adds_up_and_the_ending_names_what_stays_lost(start, seed):
     assert sum(map(int, re.findall(r"\d+", f"{security.result} {security.detail}"))) == 100
     text = calendar_brief(game, review, Settings()).text
     lost = [place.name for place, fate in zip(account.seen.places, account.fates, strict=True) if fate == "lost"]
-    assert (f"keep {', '.join(lost)}." if lost else "stays lost") in text and "fallen short" not in text
+    listed = " and ".join(filter(None, (", ".join(lost[:-1]), *lost[-1:])))
+    assert (f"keep {listed}." if lost else "stays lost") in text and "fallen short" not in text
     assert "No ally sent" not in text or not any(ally.has_sent for ally in review.allies)
 
 
