@@ -425,9 +425,9 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
 
 def written_crises(scenario: Scenario) -> Iterable[tuple[str, CrisisEffect]]:
     """Yield each `crisis` of the events and of the calendar, after the id of its event, which is empty for the calendar."""
-    effects = {name: (event.crisis, *bodies(event.do)) for name, event in scenario.events.items()}
+    effects: dict[str, Iterable[object]] = {name: (event.crisis, *bodies(event.do)) for name, event in scenario.events.items()}
     if scenario.calendar is not None:
-        effects[""] = tuple(bodies(scenario.calendar.effects))
+        effects[""] = bodies(scenario.calendar.effects)
     return ((name, effect) for name, own in effects.items() for effect in own if isinstance(effect, CrisisEffect))
 
 
