@@ -231,7 +231,8 @@ start_for_runs(sys.argv[1], (), "scripted", 0, True)
 def test_every_file_that_is_read_is_among_the_dependencies(name, tmp_path):
     """A new kind of file that the cache does not know about would give stale results."""
     folder = Path(shutil.copytree(RELEASED / "f5acd91" / "worlds" / name, tmp_path / name))
-    environment = os.environ | {"PYTHONPATH": str(ROOT)}
+    # With a cache prefix, a module's bytecode is not beside its source, and the audit would miss the module.
+    environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTHONPYCACHEPREFIX": ""}
     done = subprocess.run([sys.executable, "-c", AUDIT, str(folder)], env=environment, capture_output=True, text=True, check=True)
     opened = {Path(re.sub(r"__pycache__.(\w+).*", r"\1.py", line)).resolve() for line in done.stdout.splitlines()}
     homes = (tmp_path, result_cache.PACKAGE, asset_folder(), scenario_folder())
