@@ -49,6 +49,7 @@ def test_the_figures_are_those_of_both_batches_and_the_change_itself_is_no_headl
     assert "“Russia invades Ukraine” still happens in every run" in printed and "The CSTO ends with" in printed
     assert answer.changes and not any("Russia is a member" in one.title for one in answer.changes)
     assert answer.sentence in printed and answer.sentence in page_text(OUT)
+    assert "What changes" in page_text(OUT) and "What changes, and why" not in page_text(OUT)  # only `compare` finds causes
     assert main(["report", "out"]) == 0 and answer.sentence in page_text(OUT)
 
 

@@ -46,6 +46,7 @@ def test_a_war_that_does_not_happen_leads_and_its_defeat_is_not_told_again(capsy
     assert answer.sentence.startswith("“Russia") and not any("loses ground" in title for title in changes)
     assert changes["Russia invades Ukraine"].cause == "Why: “Russian troops seize Crimea” does not happen."
     assert any("rests on the assumed" in text for text in answer.closing) and "log-odds" in page_text(OUT)
+    assert "What changes, and why" in page_text(OUT)
 
 
 @pytest.mark.extended

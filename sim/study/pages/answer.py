@@ -70,6 +70,8 @@ def pictures(answer: Answer, flags: Flags) -> str:
     ends = [[f"<strong>{text(one.title)}</strong>", _bar(one.outcomes), text(one.dead)] for one in answer.ends]
     note = "Runs with and without troops may also differ in other ways." if len(ends) > 1 else ""
     changes = [_change(one, flags) for one in answer.changes]
+    has_causes = any(one.cause for one in answer.changes)
+    title, subject = ("What changes, and why", "Outcome and cause") if has_causes else ("What changes", "Outcome")
     parts = [
         f'<ul class="cards">{cards}</ul>' * bool(cards),
         paragraph("lead", *answer.facts),
@@ -77,7 +79,7 @@ def pictures(answer: Answer, flags: Flags) -> str:
         _members(answer.members, flags),
         _section("How it ends", note, "ends", ["Runs", "Outcome", "Deaths"], ends),
         _crises(answer.crises, flags),
-        _section("What changes, and why", "", "changes", ["Outcome and cause", "Before and after", "Difference"], changes),
+        _section(title, "", "changes", [subject, "Before and after", "Difference"], changes),
         *(paragraph("closing", one) for one in (*answer.measures, *answer.closing)),
     ]
     return "".join(parts)
