@@ -29,7 +29,6 @@ from sim.utils.atomic_files import write_atomically
 MEMBER = "member_"
 """Prefix of the `runs.parquet` columns that say whether a state is a member at the end."""
 COMPARISON_DATA, COMPARISON_TABLES = "comparison.json", "comparison.md"
-STORIES_DATA, STORIES_TABLES = "stories.json", "stories.md"
 CONSEQUENCES_DATA = "consequences.json"
 
 

@@ -13,7 +13,8 @@ from sim.hindcast import baselines, conditional_forecasts
 from sim.hindcast.alliances import origin_of_case
 from sim.hindcast.cases import Case
 from sim.hindcast.conditional_forecasts import ForecastOrigin, Progress, count_outcomes
-from sim.hindcast.questions import history_with, questions_of
+from sim.hindcast.questions import questions_of
+from sim.history.late_start import history_with
 from sim.history.recorded_decisions import ANSWERS, MISSION, read_occasions
 from sim.scenario.build import Start
 from sim.world.buffer import StateBuffer

@@ -27,7 +27,7 @@ def command(
     """
     from sim.cli.batch_screen import print_blocks
     from sim.experiments.batches import yearly_states
-    from sim.hindcast.questions import record_beside
+    from sim.history.late_start import record_beside
     from sim.presentation.numbers import humanise
     from sim.presentation.tables import Block
     from sim.study.power import councils, is_at_work

@@ -22,7 +22,8 @@ from sim.experiments.agents import Agents, with_agents
 from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions, RunOptions, day_within, partition_name, share_of, uncertainty
 from sim.experiments.processes import local_processes
-from sim.hindcast.questions import RECORD, history_with, read_occasions, record_beside, record_of
+from sim.hindcast.questions import RECORD, read_occasions, record_of
+from sim.history.late_start import history_with, record_beside
 from sim.history.recorded_decisions import ANSWERS, Occasion, RecordError, crises_of
 from sim.history.replay_record import HistoryReplay, last_recorded_day, recorded_options, replay_until
 from sim.scenario.load import LoadedScenario, load_for_runs

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from sim.batch.compare import STORIES_DATA, STORIES_TABLES, compare_folders
-from sim.batch.layout import CARD
+from sim.batch.compare import compare_folders
+from sim.batch.layout import CARD, STORIES_DATA, STORIES_TABLES
 from sim.batch.render import rules_warning
 from sim.batch.request import FORMAT, json_text
 from sim.batch.result_folders.claims import claim_folder, locked, replacing_results

@@ -8,9 +8,10 @@ from sim.experiments.batches import connected
 from sim.experiments.options import ExecutionOptions, OptionError
 from sim.hindcast.agent_forecasts import compare_agents, forecast_with_agents
 from sim.hindcast.conditional_forecasts import Progress
-from sim.hindcast.questions import Question, history_with
+from sim.hindcast.questions import Question
 from sim.hindcast.runner import Hindcast, hindcast
 from sim.hindcast.training import training_origins
+from sim.history.late_start import history_with
 from sim.history.recorded_decisions import Occasion
 from sim.scenario.start import Start
 

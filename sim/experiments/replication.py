@@ -15,8 +15,7 @@ from sim.experiments.comparisons import finish_comparison
 from sim.experiments.display import Display
 from sim.experiments.options import ExecutionOptions
 from sim.experiments.sweeps import PlannedSweep, run_sweep
-from sim.hindcast.questions import record_beside
-from sim.history.late_start import build_at_start
+from sim.history.late_start import build_at_start, record_beside
 from sim.scenario.build import Start
 from sim.study import archive
 from sim.study.archive import NOTES, ArchivedBatch, ArchivedSweep, Origin, archived_sweeps, contents_label, rerun_request

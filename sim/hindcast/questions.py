@@ -6,7 +6,7 @@ from pathlib import Path
 
 from sim.batch.errors import BatchError
 from sim.history.late_start import RECORD as RECORD
-from sim.history.late_start import record_with_owner
+from sim.history.late_start import record_beside
 from sim.history.record_reader import report
 from sim.history.record_references import unknown_state_diagnostics, with_state_ids
 from sim.history.recorded_decisions import Occasion, RecordError, crises_of, read_occasions
@@ -52,23 +52,10 @@ def record_of(world: str) -> Path:
     return file
 
 
-def record_beside(world: str) -> Path | None:
-    """Like `record_of`, but return None if there is no record."""
-    record_and_owner = record_with_owner(world)
-    return None if record_and_owner is None else record_and_owner[0]
-
-
 def alliances_beside(world: str) -> Path | None:
     """Return the path of the record of other organisations that belongs to a scenario, or None."""
     record = record_beside(world)
     return record.parent / ALLIANCES if record is not None and (record.parent / ALLIANCES).is_file() else None
-
-
-def history_with(world: str, further: tuple[Occasion, ...]) -> tuple[Occasion, ...]:
-    """Return the scenario's own record, if any, merged with `further`. Rows of `further` replace those with the same id."""
-    own = record_beside(world)
-    known = {one.id: one for one in (() if own is None else read_occasions(own))}
-    return tuple((known | {one.id: one for one in further}).values())
 
 
 def world_with(world: str, events: Path | None, overrides: tuple[str, ...]) -> LoadedScenario:

@@ -6,8 +6,8 @@ A baseline that is fitted on the other cases of a held-out record knows that rec
 from collections.abc import Sequence
 
 from sim.hindcast.conditional_forecasts import ForecastOrigin, forecast_origins
-from sim.hindcast.questions import FURTHER, Question, history_with, world_with
-from sim.history.late_start import record_with_owner
+from sim.hindcast.questions import FURTHER, Question, world_with
+from sim.history.late_start import history_with, record_with_owner
 from sim.history.record_references import with_state_ids
 from sim.history.recorded_decisions import crises_of, read_occasions
 from sim.scenario.build import build

@@ -22,6 +22,19 @@ def past_of(world: str) -> tuple[Occasion, ...]:
     return () if found is None else read_occasions(found[0])
 
 
+def record_beside(world: str) -> Path | None:
+    """Return the path of a scenario's record, or None if there is no record."""
+    record_and_owner = record_with_owner(world)
+    return None if record_and_owner is None else record_and_owner[0]
+
+
+def history_with(world: str, further: tuple[Occasion, ...]) -> tuple[Occasion, ...]:
+    """Return the scenario's own record, if any, merged with `further`. Rows of `further` replace those with the same id."""
+    own = record_beside(world)
+    known = {one.id: one for one in (() if own is None else read_occasions(own))}
+    return tuple((known | {one.id: one for one in further}).values())
+
+
 def record_with_owner(world: str) -> tuple[Path, str] | None:
     """Return a scenario's record and the main file of the scenario that has it, which may be a parent; None without a record."""
     from sim.scenario.merging.extends import read_with_parents  # deferred: a cached start needs none of it

@@ -19,7 +19,7 @@ from sim.batch.array_jobs import SHARE
 from sim.batch.compare import COMPARISON_DATA
 from sim.batch.errors import BatchError
 from sim.batch.files import write_error_message
-from sim.batch.layout import CARD, EARLIER, SCENARIO_COPY, TIMING
+from sim.batch.layout import CARD, EARLIER, OWN_POINTS, SCENARIO_COPY, TIMING
 from sim.batch.metadata_reader import MAX_CARD_BYTES, check_format, has_current_rules, read_json, read_run_metadata, rules_label
 from sim.batch.request import FORMAT, json_text, sampled_inputs
 from sim.batch.result_folders.claims import record_exports
@@ -258,7 +258,7 @@ def _commands(folder: Path, cards: Mapping[str, Card], sweeps: Mapping[str, Card
         options = read_json(folder / name / sweep.OPTIONS)
         if options is not None and origins[name] is Origin.stored:
             files = [_world(name, f"{world}.yaml") for world in card["worlds"]]
-            table = str(PurePosixPath(RESULTS, name, SCENARIO_COPY, sweep.OWN_POINTS))
+            table = str(PurePosixPath(RESULTS, name, SCENARIO_COPY, OWN_POINTS))
             again = str(PurePosixPath(AGAIN, name))
             commands.append(sweep_command(as_unpacked(card), options | {"overrides": []}, files, table, again))
         elif (findings := read_json(folder / name / sweep.SWEPT)) is not None:

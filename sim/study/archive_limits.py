@@ -5,8 +5,7 @@ from collections.abc import Sequence
 from pathlib import Path, PurePosixPath
 
 from sim.batch.errors import BatchError
-from sim.batch.layout import CARD
-from sim.study.sweep import CARD as SWEEP_CARD
+from sim.batch.layout import CARD, SWEEP_CARD
 
 RESULTS, WORLDS, README, MANIFEST = "results", "worlds", "README.md", "archive.json"
 MAX_BYTES = 50_000_000_000

@@ -8,8 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from sim.batch.agent_records import agent_options
-from sim.batch.compare import STORIES_DATA
-from sim.batch.layout import SCENARIO_COPY
+from sim.batch.layout import OWN_POINTS, SCENARIO_COPY, STORIES_DATA, SWEEP_CARD, SWEEP_OPTIONS
 from sim.batch.metadata_reader import has_current_rules, read_json
 from sim.batch.request import sampled_inputs, seed_span
 from sim.batch.scenario_copy import flat_scenario
@@ -158,9 +157,7 @@ def stored_batch(folder: Path, card: Card, source: str = "") -> tuple[Card, str]
 
 def stored_sweep_command(folder: Path, out: str) -> str | None:
     """Return the command that reproduces the sweep in a folder into `out`, or None if its format lacks the options."""
-    from sim.study.sweep import CARD, OPTIONS, OWN_POINTS  # deferred: slow, and every batch writes a page
-
-    card, options = read_json(folder / CARD), read_json(folder / OPTIONS)
+    card, options = read_json(folder / SWEEP_CARD), read_json(folder / SWEEP_OPTIONS)
     if card is None or options is None:
         return None
     copies, worlds = folder / SCENARIO_COPY, [*card["worlds"]]

@@ -13,7 +13,7 @@ from sim.batch.intervals import share
 from sim.batch.limits import LARGEST_SEED
 from sim.batch.parameter_uncertainty import uncertainty_range
 from sim.engine.run import Run
-from sim.hindcast.questions import history_with
+from sim.history.late_start import history_with
 from sim.history.replay_record import as_recorded
 from sim.scenario.build import Start, build, with_reference
 from sim.scenario.load import LoadedScenario, load

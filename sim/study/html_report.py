@@ -7,9 +7,9 @@ from typing import Any
 
 from sim.batch.answers.batch import batch_answer
 from sim.batch.answers.parts import Answer
-from sim.batch.compare import COMPARISON_DATA, STORIES_DATA
+from sim.batch.compare import COMPARISON_DATA
 from sim.batch.errors import BatchError
-from sim.batch.layout import SCENARIO_COPY
+from sim.batch.layout import SCENARIO_COPY, STORIES_DATA, SWEEP_CARD
 from sim.batch.metadata_reader import read_json, read_run_metadata, read_summary
 from sim.batch.render import blocks, comparison_blocks
 from sim.hindcast.page import KEPT as HINDCAST
@@ -26,7 +26,6 @@ from sim.study.comparison.page import comparison_figures, comparison_sections, c
 from sim.study.pages.answer import Flags, banner, pictures
 from sim.study.pages.batch import batch_details, batch_page, membership_charts, next_steps, yearly_charts
 from sim.study.pages.document import document, folded, font_style, reproduction, table
-from sim.study.sweep import CARD as SWEEP_CARD
 from sim.study.sweep import SWEPT
 from sim.study.sweep_page import sweep_drawings, sweep_sections
 

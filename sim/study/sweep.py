@@ -24,7 +24,7 @@ from sim.batch.agent_records import Record, agent_options, as_field
 from sim.batch.earlier_results import is_other_program
 from sim.batch.errors import BatchError, Interrupted
 from sim.batch.files import open_sink, write_error_message
-from sim.batch.layout import SCENARIO_COPY
+from sim.batch.layout import OWN_POINTS, SCENARIO_COPY, SWEEP_CARD, SWEEP_OPTIONS
 from sim.batch.metadata_reader import check_format
 from sim.batch.parquet import scan_table
 from sim.batch.remote import Workers, call_remotely, identity
@@ -44,13 +44,10 @@ from sim.world.rng import SCHEME
 
 PIECE = 64
 """Runs per chunk: a fraction of a second of work, so that an interruption loses little."""
-CARD, RUNS, POINTS, PIECES = "sweep.json", "runs.parquet", "points.parquet", ".pieces"
+CARD, RUNS, POINTS, PIECES = SWEEP_CARD, "runs.parquet", "points.parquet", ".pieces"
 SWEPT = SWEEP_FINDINGS
 """The file that holds a sweep's analysis."""
-OPTIONS = "sweep-options.json"
-"""The file with the options that do not affect the runs, and the titles of the outcomes."""
-OWN_POINTS = "points.csv"
-"""The copy of a user's table of points, beside the scenario copies."""
+OPTIONS = SWEEP_OPTIONS
 PIECE_NAME = re.compile(r"([0-9]+)-([0-9]+)-([0-9]+)\.parquet")
 
 

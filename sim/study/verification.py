@@ -8,8 +8,8 @@ from typing import Any
 import numpy as np
 import polars as pl
 
-from sim.batch.compare import COMPARISON_DATA, CONSEQUENCES_DATA, STORIES_DATA
-from sim.batch.layout import FILES, FINDINGS, RUN_TABLES
+from sim.batch.compare import COMPARISON_DATA, CONSEQUENCES_DATA
+from sim.batch.layout import FILES, FINDINGS, RUN_TABLES, STORIES_DATA
 from sim.batch.metadata_reader import read_json
 from sim.batch.parquet import column_names, scan_table
 from sim.study.sweep import POINTS, RUNS, SWEPT

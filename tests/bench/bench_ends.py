@@ -21,8 +21,9 @@ from theatre.rollouts import COLUMNS, foresee
 from sim.calibration.emulator import chances, fit_emulator
 from sim.hindcast.conditional_forecasts import crisis_now, forecast_origins
 from sim.hindcast.conflict_outcomes import LONGEST, YEAR
-from sim.hindcast.questions import FURTHER, history_with, questions_of, read_occasions, record_of, world_with
+from sim.hindcast.questions import FURTHER, questions_of, read_occasions, record_of, world_with
 from sim.hindcast.scores import scored
+from sim.history.late_start import history_with
 from sim.scenario.build import build
 from sim.vocab.theatre import OUTCOMES
 from sim.world.buffer import StateBuffer

@@ -7,7 +7,8 @@ import pytest
 
 from sim.cli.app import run_command_line
 from sim.hindcast.page import BEGIN, END
-from sim.hindcast.questions import history_with, read_occasions
+from sim.hindcast.questions import read_occasions
+from sim.history.late_start import history_with
 
 pytestmark = pytest.mark.extended
 

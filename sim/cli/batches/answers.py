@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from sim.batch.answers.parts import Answer
-from sim.batch.compare import STORIES_DATA
+from sim.batch.layout import STORIES_DATA
 from sim.batch.metadata_reader import read_json, read_run_metadata
 from sim.cli.layout.answers import AS_ASCII, HEIGHT, WIDTH, answer_lines
 from sim.cli.layout.wrapping import columns, wrap

@@ -16,7 +16,7 @@ from sim.game.session import Game
 from sim.game.watch.episodes import MUSTER, Episode
 from sim.game.watch.folding import asks_little, has_unopposed_troops, is_invasion_with_appeal, is_unopposed_aid
 from sim.game.watch.story import Morning, Story
-from sim.hindcast.questions import history_with
+from sim.history.late_start import history_with
 from sim.history.recorded_decisions import Occasion
 from sim.orders.order_log import EDIT_KEYS, EDIT_KIND, Desk, OrderRefused, Orders
 from sim.report.invented_names import Name

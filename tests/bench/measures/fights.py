@@ -13,8 +13,9 @@ from sim.hindcast import baselines
 from sim.hindcast.conditional_forecasts import crisis_now, forecast_origins
 from sim.hindcast.conflict_outcomes import LONGEST, YEAR
 from sim.hindcast.hindsight import without_hindsight
-from sim.hindcast.questions import history_with, questions_of, read_occasions, record_of, world_with
+from sim.hindcast.questions import questions_of, read_occasions, record_of, world_with
 from sim.hindcast.scores import paired_losses, scored
+from sim.history.late_start import history_with
 from sim.scenario.build import build
 from sim.vocab import history
 from sim.vocab.theatre import OUTCOMES
