@@ -18,6 +18,8 @@ if TYPE_CHECKING:  # slow to import, so the loaders below implement it without i
     from importlib.abc import Loader
 
 TABLE = os.path.join(os.path.dirname(__file__), "aliases.txt")
+DISSOLVED = "none"
+"""The replacement of a package whose modules went to different places."""
 
 _warned: set[str] = set()
 
@@ -36,53 +38,79 @@ class AliasTable:
     """The parsed table.
 
     Attributes:
-        modules: The current path for each old module path.
+        modules: The current path for each old module path that has a line of its own.
+        packages: The new path of each package that moved with everything below it, or `DISSOLVED`.
         names: For each current module path, the replacement for each of its old names, members and keywords.
     """
 
     def __init__(self, text: str) -> None:
         """Parse the text of a table. Raises ValueError for a malformed or contradictory line."""
-        entries: dict[str, str] = {}
+        self.packages: dict[str, str] = {}
+        moved: dict[str, str] = {}
+        renamed: dict[str, str] = {}
         for number, line in enumerate(text.splitlines(), 1):
             words = line.partition("#")[0].split()
             if not words:
                 continue
             if len(words) != 3 or words[1] != "->":
                 raise ValueError(f"aliases.txt, line {number}: expected `old -> new`, found {line!r}")
-            if entries.setdefault(words[0], words[2]) != words[2]:
-                raise ValueError(f"aliases.txt, line {number}: {words[0]} already has the replacement {entries[words[0]]}")
-        self.modules: dict[str, str] = {}
-        for old in entries:
-            if ":" not in old:
-                chain = [old]
-                while chain[-1] in entries:
-                    if entries[chain[-1]] in chain:
-                        raise ValueError(f"aliases.txt: the replacements of {old} form a loop")
-                    chain.append(entries[chain[-1]])
-                self.modules[old] = chain[-1]
+            old, _, new = words
+            entries = renamed if ":" in old else moved
+            if old[-1] == "*":
+                if new != DISSOLVED and not new.endswith(".*"):
+                    raise ValueError(f"aliases.txt, line {number}: expected `{old} -> new.*` or `{DISSOLVED}`, found {line!r}")
+                entries, old, new = self.packages, old.removesuffix(".*"), new.removesuffix(".*")
+            if entries.setdefault(old, new) != new:
+                raise ValueError(f"aliases.txt, line {number}: {old} already has the replacement {entries[old]}")
+        self._prefixes = tuple(self.packages)
+        self.modules = moved
+        for old, new in moved.items():
+            if new in moved or new.startswith(self._prefixes):
+                moved[old] = self.current(new)
         self.names: dict[str, dict[str, str]] = {}
-        for old, new in entries.items():
-            module, colon, name = old.partition(":")
-            if colon:
-                self.names.setdefault(self.current(module), {})[name] = new
-        self._parents = {self.current(old.rpartition(".")[0]) for old in self.modules}
+        self._homes: dict[str, str] = {}
+        for old, new in renamed.items():
+            module, _, name = old.partition(":")
+            self.names.setdefault(self._homes.get(module) or self._home(module), {})[name] = new
+        # For each current package, the old paths of its modules and subpackages.
+        self._children: dict[str, list[str]] = {}
+        for old in (*moved, *self.packages):
+            parent = old.rpartition(".")[0]
+            self._children.setdefault(self._homes.get(parent) or self._home(parent), []).append(old)
+
+    def _home(self, module: str) -> str:
+        """Return a module's current path and remember it, because many lines share one and every start reads them all."""
+        self._homes[module] = self.current(module)
+        return self._homes[module]
 
     def current(self, module: str) -> str:
-        """Return the current path of a module, given its old or its current one."""
-        return self.modules.get(module, module)
+        """Return the current path of a module, given its old or its current one. Raises ValueError for a loop of moves."""
+        path, moves = module, 0
+        while (new := self.modules.get(path) or self._in_moved_package(path)) is not None:
+            path, moves = new, moves + 1
+            if moves > len(self.modules) + len(self.packages):
+                raise ValueError(f"aliases.txt: the replacements of {module} form a loop")
+        return path
+
+    def _in_moved_package(self, module: str) -> str | None:
+        """Return where a module went with its nearest listed package, or None if it did not move with one."""
+        package = module if module.startswith(self._prefixes) else ""
+        while package and package not in self.packages:
+            package = package.rpartition(".")[0]
+        new = self.packages.get(package, DISSOLVED)
+        return None if new == DISSOLVED else new + module.removeprefix(package)
 
     def affects(self, module: str) -> bool:
         """Return whether a module needs aliases added after it has been imported."""
-        return module in self.names or module in self._parents
+        return module in self.names or module in self._children
 
     def apply(self, module: ModuleType) -> None:
         """Add its aliases to an imported module."""
         attributes: dict[str, str] = {}
-        if module.__name__ in self._parents:  # `from package import old_module` looks for an attribute first
-            for old, new in self.modules.items():
-                parent, _, name = old.rpartition(".")
-                if self.current(parent) == module.__name__ and new != f"{module.__name__}.{name}":
-                    attributes[name] = new
+        for old in self._children.get(module.__name__, ()):  # `from package import old_module` looks for an attribute first
+            name, new = old.rpartition(".")[2], self.modules.get(old) or self.current(old)
+            if new != f"{module.__name__}.{name}" or self.packages.get(old) == DISSOLVED:
+                attributes[name] = new
         for old, new in self.names.get(module.__name__, {}).items():
             if old.endswith(")"):
                 path, _, keyword = old[:-1].partition("(")
@@ -105,7 +133,8 @@ class AliasTable:
             if name in attributes:
                 path, _, member = attributes[name].partition(":")
                 path = self.current(path)
-                _warn(f"{module.__name__}.{name}", f"{path}.{member}" if member else path)
+                if self.packages.get(path) != DISSOLVED:
+                    _warn(f"{module.__name__}.{name}", f"{path}.{member}" if member else path)
                 target = importlib.import_module(path)
                 return _lookup(target, member) if member else target
             if fallback is not None:
@@ -197,6 +226,22 @@ class _MovedLoader:
         return compile(f"import runpy; runpy.run_module({self.new!r}, run_name='__main__', alter_sys=True)", name, "exec")
 
 
+class _DissolvedLoader:
+    """Loads an empty package in place of a dissolved one, so that the old paths below it are found.
+
+    It cannot lead to a current package, because importing an old module sets an attribute of its parent, and could replace one.
+    """
+
+    def __init__(self, table: AliasTable) -> None:
+        self.table = table
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        return None
+
+    def exec_module(self, module: ModuleType) -> None:
+        self.table.apply(module)
+
+
 class _AliasingLoader:
     """Runs a module's own loader, then adds the module's aliases."""
 
@@ -221,8 +266,13 @@ class AliasFinder:
 
     def find_spec(self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None) -> ModuleSpec | None:
         """Return the spec of an old module path or of a module with aliases, and None for every other module."""
-        if name in self.table.modules:
-            return ModuleSpec(name, cast("Loader", _MovedLoader(self.table.modules[name])))
+        if self.table.packages.get(name) == DISSOLVED:
+            return ModuleSpec(name, cast("Loader", _DissolvedLoader(self.table)), is_package=True)
+        if (new := self.table.current(name)) != name:
+            from importlib.util import find_spec  # slow to import, and only old paths get here
+
+            exists = name in self.table.modules or find_spec(new) is not None
+            return ModuleSpec(name, cast("Loader", _MovedLoader(new))) if exists else None
         if self.table.affects(name):
             for finder in sys.meta_path:
                 if not isinstance(finder, AliasFinder) and (spec := finder.find_spec(name, path, target)) is not None:

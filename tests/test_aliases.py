@@ -2,7 +2,9 @@
 
 import hashlib
 import importlib
+import importlib.util
 import inspect
+import pickle
 import re
 import subprocess
 import sys
@@ -53,6 +55,11 @@ if __name__ == "__main__":
 TABLE = """
 demo.oldest -> demo.older  # moved twice
 demo.older -> demo.clock
+demo.before.* -> demo.tools.*
+demo.before.watch -> demo.clock
+demo.split.* -> none
+demo.split.tools -> demo.before.saw
+demo.before.saw:TOOTH_COUNT -> TEETH
 demo.older:MOST -> LIMIT
 demo.clock:Lived -> Clock
 demo.clock:root -> math:sqrt
@@ -73,6 +80,9 @@ def clock(tmp_path, monkeypatch):
     (tmp_path / "demo").mkdir()
     (tmp_path / "demo" / "__init__.py").write_text("", encoding="utf-8")
     (tmp_path / "demo" / "clock.py").write_text(SOURCE, encoding="utf-8")
+    (tmp_path / "demo" / "tools").mkdir()
+    (tmp_path / "demo" / "tools" / "__init__.py").write_text("", encoding="utf-8")
+    (tmp_path / "demo" / "tools" / "saw.py").write_text("TEETH = 40\nclass Saw: ...", encoding="utf-8")
     monkeypatch.syspath_prepend(tmp_path)
     monkeypatch.setattr(sys, "meta_path", [AliasFinder(AliasTable(TABLE)), *sys.meta_path])
     monkeypatch.setattr(_aliases, "_warned", set())
@@ -108,6 +118,41 @@ def test_an_old_name_works_and_warns_once_at_the_callers_line(clock, code, repla
     assert str(caught[0].message).endswith(f"use {replacement}")
 
 
+@pytest.mark.parametrize(
+    ("code", "current"),
+    [
+        ("import demo.before.saw as found", "demo.tools.saw"),
+        ("from demo.before import saw as found", "demo.tools.saw"),
+        ("import demo; found = demo.before", "demo.tools"),
+        ("import demo.before.watch as found", "demo.clock"),
+        ("from demo.before import watch as found", "demo.clock"),
+        ("import demo.split.tools as found", "demo.tools.saw"),
+        ("import demo; found = demo.split.tools", "demo.tools.saw"),
+    ],
+)
+def test_a_module_of_a_moved_or_dissolved_package_is_loaded_once(clock, code, current):
+    names = {}
+    with pytest.warns(DeprecationWarning) as caught:
+        exec(compile(code, "user.py", "exec"), names)
+    assert names["found"] is sys.modules[current] and names["found"].__name__ == current
+    assert {one.filename for one in caught} == {"user.py"}
+
+
+@pytest.mark.filterwarnings("ignore:.* is a deprecated alias")
+def test_pickles_and_old_names_follow_a_moved_package(clock):
+    saw = importlib.import_module("demo.tools.saw")
+    assert pickle.loads(b"cdemo.before.saw\nSaw\n.") is saw.Saw
+    assert saw.TOOTH_COUNT == 40
+
+
+@pytest.mark.filterwarnings("ignore:.* is a deprecated alias")
+@pytest.mark.parametrize("name", ["demo.before.hammer", "demo.split.hammer", "demo.beforehand"])
+def test_a_module_that_never_existed_is_not_found(clock, name):
+    assert importlib.util.find_spec(name) is None
+    with pytest.raises(ModuleNotFoundError, match=name):
+        importlib.import_module(name)
+
+
 def test_new_names_do_not_warn_and_old_ones_fail_in_tests(clock):
     assert clock.scale(2, factor=3, offset=1) == clock.Clock.start(day=5).advance(days=2)
     for _ in range(2):
@@ -137,7 +182,13 @@ def test_an_unknown_name_is_still_an_attribute_error(clock):
 
 @pytest.mark.parametrize(
     ("text", "message"),
-    [("a => b", "line 1: expected"), ("a -> b\na -> c", "line 2: a already has"), ("a -> b\nb -> a", "loop")],
+    [
+        ("a => b", "line 1: expected"),
+        ("a -> b\na -> c", "line 2: a already has"),
+        ("a -> b\nb -> a", "loop"),
+        ("a.* -> b", "line 1: expected"),
+        ("a.* -> b.*\nb.c -> a.c", "loop"),
+    ],
 )
 def test_a_bad_table_is_refused(text, message):
     with pytest.raises(ValueError, match=message):
