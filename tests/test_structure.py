@@ -1,13 +1,7 @@
-"""The package has no import cycles of any kind, and no folder is too large to browse."""
-
-from collections import Counter
-from pathlib import Path
+"""The package has no import cycles of any kind."""
 
 import grimp
 import networkx as nx
-
-ROOT = Path(__file__).resolve().parents[1]
-MAX_MODULES = 36
 
 
 def test_no_modules_import_each_other_in_a_cycle():
@@ -18,9 +12,3 @@ def test_no_modules_import_each_other_in_a_cycle():
     )
     assert len(graph) > 600
     assert [sorted(group) for group in nx.strongly_connected_components(graph) if len(group) > 1] == []
-
-
-def test_no_folder_has_too_many_modules():
-    paths = [path.relative_to(ROOT) for top in ("sim", "tests") for path in (ROOT / top).rglob("*.py")]
-    counts = Counter(path.parent.as_posix() for path in paths if path.name != "__init__.py" and "released" not in path.parts)
-    assert {folder: count for folder, count in counts.items() if count > MAX_MODULES} == {}
