@@ -7,7 +7,7 @@
 27.4 Protocols are ratified before they take effect. Not modelled: the two years to 2012 are left to dated facts of a
      scenario.
 
-What is changed is one clause of the charter, or one that the scenario declares, named by its number in `sim.world.law`.
+What is changed is one clause of the charter, or one that the scenario declares.
 Source: Treaty, Article 9; Charter, Article 27; protocols of 10 December 2010 and 8 November 2018.
 """
 
